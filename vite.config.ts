@@ -45,15 +45,17 @@ export default defineConfig(({ mode }) => ({
               test: /(ValueChip|messageModels|courseLength|bugLesson|formatMs|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
+            // Practice needs this, and nothing else of the next two groups.
+            { name: 'tabs', test: /[\\/]TabBar\.tsx$/ },
             // Every screen with a run draws these.
             {
               name: 'diagrams',
-              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|RunMachineStrip|contestTimeline|branchRecords|useSlideDisplay|useTimelineSource)\.tsx?$/,
+              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|RunMachineStrip|columnTimeline|branchRecords|useSlideDisplay|useTimelineSource)\.tsx?$/,
             },
             // A lesson and the sandbox both need all of these, and they compress better together.
             {
               name: 'commands',
-              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|ClusterDiagram|pseudocode|slotVotes|slotVotesModel|useHighlightedCall|keyValue|FullPageLink|ShortcutTable|CodeListing|Panel|logPanel|imageExport)\.(tsx?|css)$/,
+              test: /[\\/](LinkAndEmbed|presentationCommands|ClusterDiagram|slotVotes|slotVotesModel|useHighlightedCall|keyValue|FullPageLink|logPanel|imageExport)\.(tsx?|css)$/,
             },
             // The strip downloads a statechart and its dialog together.
             { name: 'statechart', test: /[\\/](RoleChart|StatechartDialog)\.tsx$/ },

@@ -4,9 +4,9 @@ import { expect, test } from './test';
 
 /**
  * Loose guards against accidents, in gzipped kB of script and style. A first visit opens Home. A
- * lesson and the sandbox each come with all their dialogs, which then work without a connection.
+ * lesson and the sandbox each come with the dialogs that save work, and `bench` also with Details.
  */
-const MAX_KB = { home: 428, stage: 520, bench: 608 };
+const MAX_KB = { home: 441, stage: 487, sandbox: 567, bench: 634 };
 
 for (const [view, maxKb] of Object.entries(MAX_KB)) {
   test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, async ({
@@ -14,7 +14,7 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   }) => {
     const loaded = codeLoadedBy(page);
     await page.goto(`./#paused&view=${view}`);
-    const name = view === 'home' ? 'Timeline' : 'Cluster';
+    const name = view === 'home' || view === 'sandbox' ? 'Timeline' : 'Cluster';
     await expect(page.getByRole('region', { name, exact: true })).toBeVisible();
     await page.waitForLoadState('networkidle');
     // The first picture shares its stylesheets with the page.
@@ -24,6 +24,19 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
     expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
   });
 }
+
+const MAX_PRACTICE_KB = 390;
+
+test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, async ({ page }) => {
+  const loaded = codeLoadedBy(page);
+  await page.goto('./#view=practice');
+  await expect(page.getByRole('tablist').first()).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  const files = [...new Map(await Promise.all(loaded))];
+  const sum = files.reduce((total, [, bytes]) => total + bytes, 0);
+  expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(MAX_PRACTICE_KB * 1000);
+  expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
+});
 
 /** The name and size of each script and stylesheet. The list grows as the page loads. */
 function codeLoadedBy(page: Page): readonly Promise<readonly [string, number]>[] {

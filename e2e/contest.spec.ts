@@ -16,7 +16,11 @@ class Whiteboard extends Paxoscope {
   async begin(protocol, servers, clients = 1) {
     await this.page.goto(`./#view=sandbox&protocol=${protocol}`);
     await this.page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
-    if (clients > 1) await this.button('+ Client').click();
+    if (clients > 1) {
+      await this.button('C1 Requests and clients').click();
+      await this.button('+ Client').click();
+      await this.page.keyboard.press('Escape');
+    }
     await this.button('Present').click();
     await expect(this.caption).toBeVisible();
   }
@@ -44,9 +48,15 @@ class Whiteboard extends Paxoscope {
     await this.submitProposal(value);
   }
 
-  /** Points along an arrow until it, and not one that crosses it, is the target. */
+  /** Points at a message's mark, or along its arrow until that, and not one that crosses it, is the target. */
   async point(name) {
     const arrow = this.onTimeline(new RegExp(`^${name}`)).last();
+    if (await arrow.evaluate((element) => element.matches('.column-mark'))) {
+      const { x, y, width, height } = await arrow.boundingBox();
+      await this.page.mouse.move(x + width / 2, y + height / 2);
+      await expect(arrow).toHaveAttribute('data-pointed');
+      return [x + width / 2, y + height / 2];
+    }
     const line = this.page.locator(
       `.timeline-arrow[data-arrow="${await arrow.getAttribute('data-arrow')}"]`,
     );
@@ -79,8 +89,13 @@ class Whiteboard extends Paxoscope {
     return this.change(() => this.button(`${server} in the timeline: crash it`).click());
   }
 
-  mark(name) {
-    return this.panel('Timeline').getByRole('img', { name });
+  /** Their accessible names, in the order in which they are drawn. */
+  async expectColumns(...names) {
+    const listNames = () =>
+      this.page.locator('.column-body').evaluateAll((all) => all.map((one) => one.ariaLabel));
+    await expect
+      .poll(async () => (await listNames()).filter((name) => names.includes(name)))
+      .toEqual(names);
   }
 
   async expectLabels(...patterns) {
@@ -94,6 +109,7 @@ class Whiteboard extends Paxoscope {
 async function proposeX(page, servers) {
   const board = new Whiteboard(page);
   await board.begin('basic', servers);
+  await board.pictureChoice('Ballots').click();
   await board.propose('S1', 'X');
   await board.nextUntil(/sends accept/);
   return board;
@@ -107,14 +123,41 @@ test('a second proposer finds a value that is already chosen', { tag: '@fast' },
   await board.nextUntil(/X is now chosen/);
   await board.crash('S1');
   await board.propose('S5', 'Y');
-  await board.nextUntil(/X won instance 0 at 1\.S1\. S5 had to adopt X from 1\.S1 instead of Y/);
-  await expect(board.mark(/accepted X at 1\.S1, chosen by this vote/)).toHaveCount(3);
-  await board.expectLabels(/own( value)?Y/, /adoptsXfrom 1\.S1/);
+  await board.nextUntil(/X was chosen in ballot 1\.S1\. Y lost: S5 had to adopt X from 1\.S1/);
+  await board.expectColumns(
+    'accept 1.S1, own X, ★ chosen',
+    'S1 crashed',
+    'prepare 1.S5, wants Y, majority',
+    'accept 1.S5, adopts X, ★ again',
+  );
   expect((await axe(page).analyze()).violations).toEqual([]);
 
-  await board.mark('S2 in instance 0: promised 1.S5').click();
+  await board.onArrow('prepare 1.S5, S5 to S2', 'Crash S2 just after it');
   await expect(board.button('S2 in the timeline: restart it')).toBeVisible();
-  await expect(board.mark(/^S2 in instance 0/).last()).toHaveAccessibleName(/promised 1\.S5/);
+  await board.expectColumns('S1 crashed', 'S2 crashed');
+});
+
+test('a mark drops its request or its reply, a cross takes that back, and the proposer’s own opens the menu', async ({
+  page,
+}) => {
+  const board = await proposeX(page, 3);
+  const label = page.locator('.timeline-pointer');
+  await board.point('prepare .*S1 to S3');
+  await expect(label).toHaveText('drop it');
+  await board.drop('prepare .*S1', 'S3');
+  const cross = await board.point('prepare .*S1 to S3.*dropped');
+  await expect(label).toHaveText('let it arrive');
+  await board.change(() => page.mouse.click(...cross));
+  await expect(board.onTimeline(/dropped/)).toHaveCount(0);
+
+  await board.nextUntil(/sends accept/);
+  await board.onArrow('prepare .*S1 to S2', 'Drop its reply');
+  await expect(board.onTimeline(/^prepare .*S1 to S2/)).toHaveAccessibleDescription(
+    /the reply was lost/,
+  );
+
+  await board.onTimeline('S1 promised its own prepare 1.S1').click();
+  await expect(page.getByRole('menuitem', { name: 'Crash S1 here' })).toBeVisible();
 });
 
 test('a second proposer sees a value that is not chosen', async ({ page }) => {
@@ -122,8 +165,8 @@ test('a second proposer sees a value that is not chosen', async ({ page }) => {
   await board.drop('accept .*S1', 'S2', 'S4', 'S5');
   await board.propose('S5', 'Y');
   await board.drop('prepare .*S5', 'S1', 'S2');
-  await board.nextUntil(/S5 had to adopt X from 1\.S1 instead of Y\. X won instance 0 at 1\.S5/);
-  await expect(board.mark(/accepted X at 1\.S5, chosen by this vote/)).toHaveCount(3);
+  await board.nextUntil(/X was chosen in ballot 1\.S5\. Y lost: S5 had to adopt X from 1\.S1/);
+  await board.expectColumns('accept 1.S1, own X, 2 of 5', 'accept 1.S5, adopts X, ★ chosen');
 });
 
 test('a second proposer does not see a value, whose accept then comes too late', async ({
@@ -136,8 +179,11 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.drop('prepare .*S5', 'S1', 'S2');
   await board.nextUntil(/own value, Y/);
   await board.onArrow('accept .*S1 to S3', /^Release/);
-  await board.nextUntil(/reported no vote.*S3 rejected S1’s late accept for X\. Y won/);
-  await board.expectLabels(/rejects ?(accept )?1\.S1:? ?(promised|<) 1\.S5/);
+  await board.nextUntil(
+    /Y was chosen in ballot 1\.S5\. X lost: S5’s majority reported no vote for it/,
+  );
+  await board.expectColumns('accept 1.S5, own Y, ★ chosen', 'accept 1.S1, late X, 1.S5 is higher');
+  await expect(page.locator('.column-delay')).toHaveCount(1);
 });
 
 test('two proposers duel', async ({ page }) => {
@@ -152,13 +198,14 @@ test('two proposers duel', async ({ page }) => {
   await board.onArrow('accept .*S1 to S2', /^Release/);
   await board.nextUntil(/must propose/);
   await board.onArrow('accept 1.S3.*S3 to S2', /^Release/);
-  await board.nextUntil(/won instance 0/);
-  await board.expectLabels(/rejects ?(accept )?1\.S1/, /rejects ?(accept )?1\.S3/);
-  await expect(board.mark(/chosen by this vote/)).toHaveCount(2);
+  await board.nextUntil(/was chosen in ballot/);
+  await expect(page.getByRole('img', { name: /^accept .*★ chosen/ })).toHaveCount(1);
 });
 
 test('a lane’s menu starts a rival in the past', async ({ page }) => {
-  const board = await proposeX(page, 3);
+  const board = new Whiteboard(page);
+  await board.begin('basic', 3);
+  await board.propose('S1', 'X');
   await page.keyboard.press('End');
   const name = await board.button('S3 in the timeline: crash it').boundingBox();
   const [x] = await board.point('prepare .*S1 to S2');
@@ -167,15 +214,17 @@ test('a lane’s menu starts a rival in the past', async ({ page }) => {
   });
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await board.submitProposal('Y');
-  await board.nextUntil(/won instance 0/);
-  await board.expectLabels(/own( value)?X/, /own( value)?Y/);
+  await board.nextUntil(/was chosen in ballot/);
+  await expect(board.pictureChoice('Ballots')).toBeChecked();
+  await board.expectColumns('prepare 1.S1, wants X, majority', 'prepare 1.S3, wants Y, majority');
 });
 
-test('a new leader fills one slot and adopts the next, and a column’s number shows either', async ({
+test('a new leader fills one slot and adopts the next, and Ballots shows either', async ({
   page,
 }) => {
   const board = new Whiteboard(page);
   await board.begin('multi', 3, 2);
+  await board.pictureChoice('Ballots').click();
   await board.change(() => board.button('Put').click());
   await board.nextUntil(/proposes a=x/);
   await board.drop('p2a .*S2', 'S1', 'S3');
@@ -187,9 +236,14 @@ test('a new leader fills one slot and adopts the next, and a column’s number s
   await board.crash('S2');
   await board.nextUntil(/It adopts a\+=y in slot 2, and fills slot 1 with a no-op/);
   await page.keyboard.press('End');
-  await board.expectLabels(/adoptsa\+=yfrom 1\.S2/, /slot 1:no-op/);
-  await page.getByRole('columnheader', { name: /^Slot 1/ }).click();
-  await board.expectLabels(/no vote( reported)?: no-op/);
+  await board.pictureChoice('Slots').click();
+  await board.onTimeline(/^Slot 2: a\+=y/).press('Enter');
+  await board.pictureChoice('Ballots').click();
+  await board.expectColumns('accept 1.S2, new a+=y, ★ chosen', 'accept 1.S3, adopts a+=y, ★ again');
+  await board.pictureChoice('Slots').click();
+  await board.onTimeline(/^Slot 1: no-op/).press('Enter');
+  await board.pictureChoice('Ballots').click();
+  await board.expectColumns('accept 1.S2, new a=x, 1 of 3', 'accept 1.S3, no-op, ★ chosen');
 });
 
 test('an old leader’s late accept is rejected', async ({ page }) => {
@@ -203,12 +257,12 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
   await board.nextUntil(/elected/);
   await board.onArrow('p2a .*S2 to S1', /^Release/);
   await page.keyboard.press('End');
-  await board.expectLabels(/rejects ?(accept )?1\.S2:? ?(promised|<) 1\.S3/);
+  await board.expectColumns('accept 1.S2, late a=x, 1.S3 is higher');
 });
 
 for (const [width, height, pictureWidth] of [
-  [1280, 720, 1234],
-  [1024, 768, 978],
+  [1280, 720, 1232],
+  [1024, 768, 976],
   [820, 1100, null],
 ])
   test(`at ${width}×${height}, a dropped reply leaves the phases, Done, Min and the store in view`, async ({
@@ -234,13 +288,13 @@ for (const [width, height, pictureWidth] of [
 test('an exported timeline has the marks and their key', async ({ page }) => {
   const board = await proposeX(page, 3);
   await board.propose('S3', 'Y');
-  await board.nextUntil(/won instance 0/);
+  await board.nextUntil(/was chosen in ballot/);
   await board.button('Exit').click();
   await board.button('Share').click();
   const download = page.waitForEvent('download');
   await board.button(/Timeline.*SVG/i).click();
   const svg = readFileSync(await (await download).path(), 'utf8');
-  for (const text of [/(promised|P) 1\.S3/, /adopts/, /chosen by these votes/, /won instance 0/])
+  for (const text of [/promised/, /adopts/, /★ chosen/, /amber: accepted/, /was chosen in ballot/])
     expect(svg).toMatch(text);
 });
 
@@ -257,12 +311,12 @@ test.describe('on a phone', () => {
       await board.propose(rival, value);
       await board.nextUntil(/sends accept|adopt|beats/);
     }
-    await board.nextUntil(/won instance 0/);
+    await board.nextUntil(/was chosen in ballot/);
     await board.button('Exit').click();
     await page.setViewportSize({ width: 320, height: 664 });
-    await expect(page.locator('.timeline-axis')).toContainText('← more');
+    await expect(page.locator('.column-fold').first()).toBeVisible();
 
-    const first = board.mark('S1 in instance 0: promised 1.S1');
+    const first = board.onTimeline('S1 promised its own prepare 1.S1');
     await expect(first).toBeHidden();
     const input = await page.context().newCDPSession(page);
     const y = (await page.locator('.timeline').boundingBox()).y + 60;

@@ -35,12 +35,21 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
       return element.checkVisibility(options) && !isForScreenReaders;
     }
 
+    /** An element's box without its scrollbars, which hide what lies below them. */
+    function getVisibleBox(element: Element): DOMRect {
+      const box = element.getBoundingClientRect();
+      if (!(element instanceof HTMLElement)) return box;
+      const width = box.width - (element.offsetWidth - element.clientWidth - element.clientLeft);
+      const height = box.height - (element.offsetHeight - element.clientHeight - element.clientTop);
+      return new DOMRect(box.x, box.y, width, height);
+    }
+
     /** Whether an ancestor cuts the text off, hides all of it, or can scroll to it. */
     function findClipping(element: Element, box: DOMRect): DrawnText['problem'] | 'hidden' {
       for (const ancestor of getAncestors(element)) {
         const { overflowX, overflowY, display, position } = getComputedStyle(ancestor);
         const hasBox = display !== 'contents' && display !== 'inline';
-        const edge = ancestor.getBoundingClientRect();
+        const edge = getVisibleBox(ancestor);
         const excessX = Math.max(edge.left - box.left, box.right - edge.right);
         const excessY = Math.max(edge.top - box.top, box.bottom - edge.bottom);
         for (const [overflow, excess, size] of [

@@ -274,9 +274,9 @@ test('Open in Paxoscope continues at the frame’s slide or run', async ({ page,
   await button(lesson, 'Slide 2').click();
   await expectSlide(await openTab(lesson), 5);
   await button(sandbox, 'Put').click();
-  await expect((await openTab(sandbox)).getByRole('list', { name: 'Requests' })).toContainText(
-    'a=x',
-  );
+  await expect(
+    (await openTab(sandbox)).getByRole('list', { name: 'Latest request' }),
+  ).toContainText('a=x');
 });
 
 test('an embedded slide prints as it looks', async ({ page, host, frame }) => {

@@ -46,13 +46,13 @@ for (const [size, input, viewport] of [
     test('one click shows a race, and Put works afterwards', async ({ page }) => {
       const user = await openSandbox(page, input);
       await start(user, 'Race two proposers');
-      await user.playUntil(caption(user, 'plum won; pear lost because'));
+      await user.playUntil(caption(user, 'b=y won; a=x lost because'));
       await expect(user.narration).toBeInViewport();
       await user.playUntil(user.button('Play'));
-      expect(await user.decidedValues(0)).toEqual(['plum', 'plum', 'plum']);
+      await expect(user.cell(/^S\d, key\/value store: (a: x, b: y|b: y, a: x)$/)).toHaveCount(3);
       await expect(user.button('Details')).toHaveAttribute('aria-expanded', 'false');
-      await user.send('Put', 'a=x ok');
-      await user.playUntil(caption(user, /a=x is answered|C1 got its answer|was served once/));
+      await user.send('Put', 'a=z ok');
+      await user.playUntil(caption(user, /a=z is answered|C1 got its answer|was served once/));
     });
 
     test('one click blocks garbage collection', async ({ page }) => {
@@ -74,7 +74,7 @@ test('Servers and Protocol keep the client and the speed, and a leader can be cr
   await list('Servers').selectOption('5');
   await expect(user.button('Crash the leader')).toHaveCount(0);
   await list('Protocol').selectOption('multi');
-  await user.playUntil(user.server('S5, up'));
+  await user.playUntil(user.lane('S5'));
   await expect(user.button('Put')).toBeVisible();
   await expect(list('Speed')).toHaveValue('0.02');
   await user.activate(user.button('Crash the leader'));
@@ -96,7 +96,7 @@ test('two clicks show the harm of a bug, and Undo brings the run back', async ({
 for (const input of ['mouse', 'keyboard'] as const) {
   test(`a hole that nobody waits for is filled by ${input}`, async ({ page }) => {
     const user = await openSandbox(page, input);
-    await user.server('S2, up').focus();
+    await user.lane('S2').focus();
     await page.keyboard.press('s');
     await page.getByRole('textbox', { name: 'Instance' }).fill('1');
     await page.keyboard.press('Enter');
@@ -116,6 +116,7 @@ for (const input of ['mouse', 'keyboard'] as const) {
 
 test('a double click crashes a server once, and its menu has no Done', async ({ page }) => {
   const user = await openSandbox(page, 'mouse');
+  await user.pictureChoice('Cluster').click();
   await user.server('S2, up').dblclick();
   await user.playUntil(caption(user, 'S2 crashed'));
   await expect(user.position).toHaveValue('1');
@@ -124,4 +125,21 @@ test('a double click crashes a server once, and its menu has no Done', async ({ 
   await expect(page.getByRole('menuitem', { name: 'Done…' })).toHaveCount(0);
   await page.getByRole('menuitem', { name: 'Inspect' }).click();
   await user.playUntil(user.panel('Inspector'));
+});
+
+test('a proposal in a decided instance says why nothing happens, and leaves no focus frame', async ({
+  page,
+}) => {
+  const user = await openSandbox(page, 'mouse');
+  await user.send('Put', 'a=x ok');
+  const name = await user.lane('S3').boundingBox();
+  const timeline = user.panel('Timeline').getByRole('group', { name: /^Space-time/ });
+  await page.mouse.click(name.x + name.width + 20, name.y + name.height + 25);
+  await expect(timeline).toBeFocused();
+  await expect(timeline).toHaveCSS('outline-style', 'none');
+
+  await user.lane('S3').press('s');
+  await page.getByRole('textbox', { name: 'Instance' }).fill('0');
+  await page.keyboard.press('Enter');
+  await user.playUntil(page.locator('.toast', { hasText: /already knows/ }));
 });

@@ -132,7 +132,7 @@ test('a reload within a lesson shows no title slide', async ({ page }) => {
 });
 
 test('the page starts without a picture that cannot be downloaded', async ({ page }) => {
-  await page.route('**/assets/first-pictures-*.json', (route) => route.abort());
+  await page.route('**/assets/first-picture-*.json', (route) => route.abort());
   const start = await openEarly(page, `./${LESSON}`);
   await start();
   await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeEnabled();

@@ -1,4 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
+import { PROTOCOL_NAMES } from '../src/protocols/registry';
+import { getExperiments } from '../src/session/experiments/experiments';
 import { findDrawnTexts } from './drawnTexts';
 import { findLayoutProblems } from './layoutProblems';
 import { Paxoscope } from './paxoscope';
@@ -6,7 +9,11 @@ import { expect, test } from './test';
 
 // The screens of a first visit, in the windows that visitors really have.
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({
+  contextOptions: { reducedMotion: 'reduce' },
+  // Playwright hides scrollbars, but on Windows they take room.
+  launchOptions: { ...launchOptions(recordedBrowser()), ignoreDefaultArgs: ['--hide-scrollbars'] },
+});
 
 const WINDOWS = [
   { width: 1366, height: 650 },
@@ -111,6 +118,65 @@ async function openSandbox(page: Page, options = ''): Promise<Paxoscope> {
   return scope;
 }
 
+/** A phone folds the experiments and the cluster's settings away. */
+async function unfoldToolbar(scope: Paxoscope): Promise<void> {
+  if (await scope.button('Try').isVisible()) await scope.button('Try').click();
+}
+
+const INTERFERENCES: Record<string, (scope: Paxoscope) => Promise<void>> = {
+  'left alone': async () => {},
+  'with a crash': (scope) =>
+    scope
+      .onTimeline(/: crash it$/)
+      .last()
+      .press('Enter'),
+  async 'with a drop'(scope) {
+    // The switch may have gone to a picture without arrows.
+    await scope.pictureChoice('Messages').click();
+    await scope
+      .onTimeline(/S\d to S\d/)
+      .first()
+      .press('Enter');
+  },
+};
+
+for (const viewport of [WINDOWS[0], WINDOWS.at(-1)])
+  for (const protocol of PROTOCOL_NAMES)
+    test(`every experiment ends whole: ${protocol}, ${viewport.width} px`, async ({ page }) => {
+      test.slow();
+      await page.setViewportSize(viewport);
+      const scope = await openSandbox(page, `&protocol=${protocol}`);
+      for (const { title } of getExperiments(protocol))
+        for (const [name, interfere] of Object.entries(INTERFERENCES)) {
+          await unfoldToolbar(scope);
+          await scope.button(title).click();
+          await scope.button('Next phase').click();
+          await scope.button('Next phase').click();
+          await interfere(scope);
+          await scope.toEnd();
+          const what = `${title}, ${name}`;
+          expect.soft(await findDamagedTexts(page), what).toEqual([]);
+          expect
+            .soft(await page.locator('.app').innerText(), what)
+            .not.toMatch(/script|Time advances/);
+        }
+    });
+
+test('a bug’s run fits a laptop, and Start over brings the requests back', async ({ page }) => {
+  await page.setViewportSize(WINDOWS[0]);
+  const scope = await openSandbox(page);
+  await scope.choose('See a bug', 'The proposer keeps its own value');
+  await expect(scope.button('Put')).toBeHidden();
+  await scope.toEnd();
+  await expect(page.locator('.safety-status')).toContainText('Safety violated');
+  await waitForLayout(page);
+  const texts = await findDrawnTexts(page, '.sandbox');
+  expect(texts.filter(({ problem }) => problem !== null)).toEqual([]);
+  await scope.button('Start over').click();
+  await put(scope, 'a');
+  await expect(page.getByText('Bugs enabled')).toBeHidden();
+});
+
 for (const viewport of WINDOWS)
   test.describe(`${viewport.width}×${viewport.height}`, () => {
     test.use({ viewport });
@@ -175,6 +241,22 @@ for (const viewport of WINDOWS)
       await checkRequest(scope, scope.button('Next phase'), scope.narration);
     });
 
+    test('five servers and two clients fit', async ({ page }) => {
+      const scope = await openSandbox(page);
+      await unfoldToolbar(scope);
+      await page.getByRole('combobox', { name: 'Servers' }).selectOption('5');
+      await scope.button('C1 Requests and clients').click();
+      await scope.button('+ Client').click();
+      const client = page.getByRole('combobox', { name: 'Client' });
+      await expect(client).toBeVisible();
+      await page.keyboard.press('Escape');
+      await put(scope, 'a');
+      await client.selectOption('C2');
+      await put(scope, 'b');
+      expect.soft(await findDamagedTexts(page)).toEqual([]);
+      expect(await findLayoutProblems(page)).toEqual([]);
+    });
+
     test('Present shows a whole request, and holds still', async ({ page }) => {
       const scope = await openSandbox(page);
       await scope.button('Present').click();
@@ -206,7 +288,7 @@ test.describe('an embed at 720×450', () => {
     });
 });
 
-test('on a phone, the requests take one row, and the keyboard reaches the rest of their panel', async ({
+test('on a phone, the requests take one row, and their options are one press away', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
@@ -214,8 +296,9 @@ test('on a phone, the requests take one row, and the keyboard reaches the rest o
   await put(scope, 'a');
   const key = await page.getByRole('textbox', { name: 'Key' }).boundingBox();
   expect((await scope.button('Get').boundingBox()).y).toBeLessThan(key.y + key.height);
-  await scope.button('Request options').press('Shift+Tab');
-  await expect(scope.button('+ Client')).toBeInViewport({ ratio: 1 });
+  await scope.button('C1 Requests and clients').press('Enter');
+  for (const name of ['+ Client', 'Request options'])
+    await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
 });
 
 for (const width of [1280, 390])
@@ -241,7 +324,9 @@ test('on a phone, a hole looks empty beside the decision that it blocks', async 
   }).toPass({ intervals: [0] });
   await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
   await expect(scope.cell(/^S2, instance 1, decided/)).toBeInViewport({ ratio: 1 });
-  const fill = await scope.panel('Log').evaluate((one) => getComputedStyle(one).backgroundColor);
+  const fill = await page
+    .locator('.picture-card')
+    .evaluate((one) => getComputedStyle(one).backgroundColor);
   await expect(hole).toHaveCSS('background-color', fill);
 
   await scope.button('Go to end').click();
@@ -256,11 +341,13 @@ test('the sweep finds text that is hidden, clipped, covered or overlapped', asyn
     <p style="opacity: 0">transparent</p>
     <p style="clip-path: inset(50%)">for screen readers</p>
     <p style="overflow: hidden; width: 1em">long</p>
+    <p style="overflow: scroll hidden; height: 1.4em">under a scrollbar</p>
     <p style="position: relative">behind<b style="${place}; width: 9em; height: 2em; background: red"></b></p>
     <p style="position: relative">one<b style="${place}">other</b></p>`);
   expect(await findDrawnTexts(page, 'body')).toEqual([
     { text: 'whole', problem: null },
     { text: 'long', problem: 'clipped' },
+    { text: 'under a scrollbar', problem: 'clipped' },
     { text: 'behind', problem: 'covered' },
     { text: 'one', problem: 'overlapped' },
     { text: 'other', problem: 'overlapped' },

@@ -233,11 +233,11 @@ test('a panel is maximized and restored by its title, by key and by pointer', as
 test('a control that goes away when it is used passes the focus on', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox');
-  await scope.server('S3, up').press('Enter');
+  await scope.lane('S3').press('Enter');
   await scope.button('Undo').press('Enter');
   await expect(scope.button('More')).toBeFocused();
 
-  for (const name of ['S2, up', 'S3, up']) await scope.server(name).press('Enter');
+  for (const name of ['S2', 'S3']) await scope.lane(name).press('Enter');
   await scope.button('Put').press('Enter');
   await scope.narration.getByRole('button', { name: /^Restart/ }).press('Enter');
   await expect(scope.button('Next phase')).toBeFocused();

@@ -60,7 +60,9 @@ for (const colorScheme of ['light', 'dark'] as const)
     await page.goto('./#view=sandbox');
     for (const name of ['Play', 'Put']) await expectLegible(scope.button(name));
     const tab = scope.panel('State machines').getByRole('tab', { name: 'S2' });
+    await scope.button('Details').click();
     await expectSelectionToShow(tab, () => tab.click());
+    await scope.button('Details').click();
 
     await scope.button('Race two proposers').click();
     await expect(scope.button('Pause')).toBeVisible();

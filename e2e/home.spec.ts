@@ -49,9 +49,7 @@ test('the run goes along to the sandbox, which the Sandbox tab returns to after 
   await live.getByRole('button', { name: 'S2 in the timeline: crash it' }).click();
   await page.clock.resume();
   await page.getByRole('button', { name: 'Open the sandbox' }).click();
-  const crashed = page
-    .getByRole('region', { name: 'Cluster' })
-    .getByRole('button', { name: /^S2, (crashed|down)/ });
+  const crashed = page.getByRole('button', { name: 'S2 in the timeline: restart it' });
   await expect(page.getByRole('button', { name: 'Put', exact: true })).toBeVisible();
   await expect(crashed).toBeVisible();
 

@@ -16,15 +16,12 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
     await scope.button('Details').click();
     await expect(page.locator('.log-column[aria-selected="true"]')).toHaveCount(0);
     const names = scope.panel('Log').getByRole('rowheader', { name: /^S\d/ });
-    for (const [servers, slots] of [
-      [3, protocol === 'basic' ? 4 : 3],
-      [5, protocol === 'basic' ? 4 : 3],
-      [9, protocol === 'basic' ? 4 : 3],
-    ]) {
+    for (const servers of [3, 5, 9]) {
       await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
       await scope.button('Put').click();
       await expect(names).toHaveCount(servers);
-      await expect(page.locator('.log-column')).toHaveCount(slots);
+      // These are the slot in use, and two empty ones in which to propose.
+      await expect(page.locator('.log-column')).toHaveCount(3);
       await expect(page.locator('.log-heading')).toHaveText(
         protocol === 'basic' ? ['Done', 'Min', 'store'] : ['Applied', 'First kept', 'store'],
       );
@@ -33,3 +30,38 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       await expect(scope.cell(/^S1, key\/value store/)).toHaveClass('log-field');
     }
   });
+
+test('the arrow keys work after the log’s form has closed', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await scope.cell(/^S2, instance 1/).press('Enter');
+  await expect(scope.button('Propose')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(scope.cell(/^S2, instance 1/)).toBeFocused();
+  await page.keyboard.press('ArrowLeft');
+  await expect(scope.cell(/^S2, instance 0/)).toBeFocused();
+});
+
+test('the note on Min appears once a server holds it up', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const footer = page.locator('.log-footer');
+  await page.goto('./#view=sandbox');
+  await scope.button('Put').click();
+  await scope.toEnd();
+  await expect(footer).toHaveText('Min');
+  await scope.lane('S3').click();
+  await scope.button('Put').click();
+  await scope.toEnd();
+  await expect(footer).toContainText('S3 is holding up garbage collection');
+});
+
+test('in PMMC, a crashed replica’s cell offers no proposal', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const label = page.locator('.log-cell > .click-label');
+  await page.goto('./#view=sandbox&protocol=pmmc');
+  await scope.lane('S1').click();
+  await scope.cell(/^S2, slot 2/).hover();
+  await expect(label).toHaveText('propose…');
+  await scope.cell(/^S1, slot 2/).hover();
+  await expect(label).toHaveCount(0);
+});

@@ -56,6 +56,8 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
   test('dropped prepares never arrive, and a higher ballot gets the Put through', async ({
     page,
   }) => {
+    // This window has room for both the timeline and the cluster.
+    await page.setViewportSize({ width: 1280, height: 1000 });
     const user = await openSandbox(page);
     await user.button('Put').click();
     for (const server of ['S2', 'S3']) {
@@ -78,6 +80,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     page,
   }) => {
     const user = await openSandbox(page);
+    await user.pictureChoice('Cluster').click();
     await user.button('Put').click();
     await stepUntil(user, user.message('prepare 1.S1, S1 to S2, instance 0'));
     await user.server('S1, up').click();
@@ -98,8 +101,8 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     page,
   }) => {
     const user = await openSandbox(page);
-    await user.server('S3, up').click();
-    await user.playUntil(user.server('S3, crashed'));
+    await user.lane('S3').click();
+    await user.playUntil(user.lane('S3', 'restart'));
     await user.send('Put', 'a=x ok');
     await user.send('Get', 'get a → x');
     for (const server of ['S1', 'S2']) {
@@ -107,12 +110,12 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
       await expect(min(user, server, '0')).toBeVisible();
     }
 
-    await user.server('S3, crashed').click();
+    await user.lane('S3', 'restart').click();
     await user.playUntil(store(user, 'S3', 'a: x'));
     // Done values travel on Paxos messages, so it takes another request to spread them.
     await user.send('Append', 'a+=y ok');
     await user.playUntil(min(user, 'S1', '[12]'));
-    await expect(user.cell(/^S1, instances? 0\b.*, forgotten/)).toBeVisible();
+    await expect(user.cell(/^S1, instance [01], forgotten/).first()).toBeVisible();
     for (const server of SERVERS) await user.playUntil(store(user, server, 'a: xy'));
   });
 });
@@ -163,10 +166,9 @@ test('the README’s first minute works as written', async ({ page }) => {
   await page.mouse.click(name.x + name.width + 20, name.y + name.height / 2, { button: 'right' });
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await user.button('Propose').click();
-  await playUntilCaption(/pear won instance 0.*a=x was chosen in instance 1/);
-  await expect(
-    user.panel('Timeline').getByRole('img', { name: /accepted pear at 1\.S3, chosen/ }),
-  ).toHaveCount(2);
+  await playUntilCaption(/pear was chosen in instance 0.*a=x was then chosen in instance 1/);
+  await expect(user.pictureChoice('Ballots')).toBeChecked();
+  await expect(page.getByLabel('accept 1.S3, own pear, ★ chosen')).toHaveCount(1);
 
   await user
     .cell(/^S1, instance \d, untouched/)
@@ -179,9 +181,11 @@ test('the README’s first minute works as written', async ({ page }) => {
   await user.button('Fill with a no-op').click();
   await user.playUntil(user.cell(/^S3, instance 2, decided: no-op/));
 
+  await user.pictureChoice('Instances').click();
+  await expect(page.getByLabel(/^Instance 2: no-op/)).toHaveCount(1);
   const lane = await user.button('S2 in the timeline: crash it').boundingBox();
   await page.mouse.click(lane.x + lane.width + 20, lane.y + lane.height / 2);
-  await user.playUntil(user.server('S2, crashed'));
+  await user.playUntil(user.lane('S2', 'restart'));
   await user.button('Present').click();
   await expect(user.button('S2 in the timeline: restart it')).toBeVisible();
 });

@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Locator, Page, Route } from '@playwright/test';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -104,4 +104,108 @@ test('when code is missing on the server, the lesson stays and a reload resumes 
   await expect(slide).toBeVisible();
   await page.keyboard.press('v');
   await expect(scope.position).toBeVisible();
+});
+
+/**
+ * Each download first checks that the page can be reached, also one in the background.
+ * @returns a function that lets them through
+ */
+async function refuseDownloads(page: Page): Promise<() => Promise<void>> {
+  await page.route('/', (route) =>
+    route.request().isNavigationRequest() ? route.continue() : route.abort(),
+  );
+  return () => page.unrouteAll();
+}
+
+test('Details says so if it cannot be downloaded, and can be tried again', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const allowDownloads = await refuseDownloads(page);
+  await page.goto('./#view=sandbox');
+  await scope.button('Details').click();
+  await expect(downloadAlert(page)).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Timeline', exact: true })).toBeVisible();
+  await allowDownloads();
+  await scope.button('Details').click();
+  await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toBeVisible();
+});
+
+test.describe('Search', () => {
+  const FULL_CATALOGUE = '**/scenarios/index.json';
+
+  async function search(page: Page, text: string): Promise<void> {
+    await page.goto('./#view=sandbox');
+    await new Paxoscope(page).button('Search').click();
+    await page.getByRole('combobox', { name: 'Search' }).fill(text);
+  }
+
+  test('works without the summaries, and can try them again', async ({ page }) => {
+    await page.route(FULL_CATALOGUE, (route) => route.abort());
+    await search(page, 'bugs/small-quorum');
+    const summary = page
+      .getByRole('dialog')
+      .getByRole('option')
+      .first()
+      .locator('.library-summary');
+    await expect(page.getByText('The summaries could not be downloaded')).toBeVisible();
+    await expect(summary).toHaveText('');
+    await page.unrouteAll();
+    await new Paxoscope(page).button('Try again').click();
+    await expect(summary).toHaveText(/\w/);
+  });
+
+  test('keeps an Enter that is pressed before the summaries have arrived', async ({ page }) => {
+    const request = new Promise<Route>((resolve) => void page.route(FULL_CATALOGUE, resolve));
+    await search(page, 'bugs/small-quorum');
+    await page.keyboard.press('Enter');
+    await expect(page.getByText('Searching…')).toBeVisible();
+    await (await request).continue();
+    await expect(page).toHaveURL(/scenario=bugs\/small-quorum/);
+  });
+});
+
+test.describe('a lesson’s closed parts', () => {
+  const present = (page: Page) => page.getByRole('button', { name: 'Present', exact: true });
+
+  test('say so if they cannot be downloaded, and can be tried again', async ({ page }) => {
+    const allowDownloads = await refuseDownloads(page);
+    const slide = await openSecondSlide(page);
+    await new Paxoscope(page).button('Code').click();
+    await expect(downloadAlert(page)).toBeVisible();
+    await expect(slide).toBeVisible();
+    await allowDownloads();
+    await new Paxoscope(page).button('Code').click();
+    await expect(page.getByRole('dialog')).toBeVisible();
+  });
+
+  test('are fetched in the background, and then open without a connection', async ({
+    page,
+    context,
+  }) => {
+    const fetched = ['PresentMenu', 'PresentationHelp', 'SlideCodeDialog'].map(async (name) => {
+      const response = await page.waitForResponse(new RegExp(`/${name}-.*\\.js$`));
+      return response.url();
+    });
+    await openSecondSlide(page);
+    // An import ends only when the module's own imports have arrived too.
+    for (const url of await Promise.all(fetched))
+      await page.evaluate(`import(${JSON.stringify(url)}).then(() => {})`);
+    await context.setOffline(true);
+    for (const name of ['Code', 'Help']) {
+      await new Paxoscope(page).button(name).click();
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await page.keyboard.press('Escape');
+    }
+    await present(page).click();
+    await expect(page.getByRole('menu')).toBeVisible();
+  });
+
+  test('include the menu, which the keyboard opens at its first item', async ({ page }) => {
+    await openSecondSlide(page);
+    await expect(present(page)).toHaveAttribute('aria-haspopup', 'menu');
+    await present(page).focus();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('menuitemcheckbox', { name: 'Timeline' })).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(present(page)).toBeFocused();
+  });
 });

@@ -66,6 +66,16 @@ export class Paxoscope {
     return this.panel('Cluster').getByRole('button', { name });
   }
 
+  /** A server's name in the timeline, which offers to crash it or to restart it. */
+  lane(server: string, offer: 'crash' | 'restart' = 'crash'): Locator {
+    return this.button(`${server} in the timeline: ${offer} it`);
+  }
+
+  /** A choice of the timeline's switch. */
+  pictureChoice(name: string): Locator {
+    return this.page.getByRole('radio', { name, exact: true });
+  }
+
   /** A message in flight in the cluster diagram. */
   message(name: string): Locator {
     return this.panel('Cluster').getByRole('button', { name, exact: true });
@@ -116,7 +126,10 @@ export class Paxoscope {
   /** Scrolls the log to an instance by keyboard. */
   async showInstance(instance: number): Promise<void> {
     await this.firstInstances();
-    for (let i = 0; i <= instance; i++) await this.page.keyboard.press('ArrowRight');
+    // Instances are numbered from 0 and slots from 1.
+    const countsFromOne = await this.page.getByRole('grid', { name: /by slot$/ }).isVisible();
+    for (let i = countsFromOne ? 1 : 0; i <= instance; i++)
+      await this.page.keyboard.press('ArrowRight');
   }
 
   async toEnd(): Promise<void> {
@@ -169,7 +182,9 @@ export class Paxoscope {
   }
 
   private async drawn(): Promise<string> {
-    const parts = ['Cluster', 'Timeline', 'Log'].map((name) => {
+    // Without Details, the cluster is drawn only if it is chosen or has room of its own.
+    const hasCluster = (await this.panel('Cluster').count()) > 0;
+    const parts = [...(hasCluster ? ['Cluster'] : []), 'Timeline', 'Log'].map((name) => {
       return this.panel(name).evaluate((element) => {
         // Like `outerHTML`, but ignoring attribute order and the empty `style` that React leaves.
         const written = (node: Node): string => {

@@ -33,7 +33,7 @@ test('Continue takes the place of Start, and a linked run leads back', async ({ 
     .getByRole('button', { name: /^Lab test: / })
     .first()
     .click();
-  await expect(scope.panel('Cluster')).toBeVisible();
+  await expect(scope.panel('Timeline')).toBeVisible();
   await expect(scope.panel('Inspector')).toHaveCount(0);
   await scope.button('Back to lesson 4').click();
   await page

@@ -162,6 +162,7 @@ test('dragging the leader in the middle column cuts it off, and dragging it agai
   page,
 }) => {
   await page.goto('./#scenario=pmmc/roles&view=sandbox');
+  await new Paxoscope(page).pictureChoice('Cluster').click();
   const leader = page
     .getByRole('region', { name: 'Cluster' })
     .getByRole('button', { name: 'S2, up', exact: true });

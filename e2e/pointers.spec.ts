@@ -26,8 +26,10 @@ const findPoint = (user, name) =>
 const getFaults = (page) => page.locator('.run-marks [data-kind="fault"]');
 
 test('a click that closes a menu, or has Control down, does not act', async ({ page }) => {
+  // This window has room for both the timeline and the cluster.
+  await page.setViewportSize({ width: 1280, height: 1000 });
   const user = await finishPut(page);
-  const reply = await findPoint(user, /^reply/);
+  const request = await findPoint(user, /^request/);
   for (const open of [
     () => user.button('More').click(),
     () => user.cell(/^S1, key\/value store/).click(),
@@ -35,7 +37,7 @@ test('a click that closes a menu, or has Control down, does not act', async ({ p
   ]) {
     await open();
     await expect(page.locator('.menu')).toBeVisible();
-    await page.mouse.click(...reply);
+    await page.mouse.click(...request);
     await expect(page.locator('.menu')).toBeHidden();
   }
   await user.server('S2, up').click({ modifiers: ['Control'] });
@@ -69,7 +71,7 @@ for (const pointerType of ['touch', 'pen'])
 
       await user.button('More').tap();
       await expect(page.getByRole('menu')).toBeVisible();
-      await tap(/^reply/);
+      await tap(/^request/);
       await expect(page.getByRole('menu')).toBeHidden();
       await expect(label).toBeHidden();
 

@@ -105,7 +105,7 @@ test('a presented run survives a reload, blanks, and returns to the sandbox wher
 
   await page.keyboard.press('b');
   await talk.button('Blank screen: show the slide again').click();
-  await talk.button('Cluster').click();
+  await talk.pictureChoice('Cluster').click();
   await expect(talk.server('S3, up')).toBeVisible();
   await talk.button('Exit').click();
   await expect(talk.narration).toContainText('a=x is now chosen');

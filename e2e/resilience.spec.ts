@@ -60,7 +60,7 @@ test('a slow download says that it is loading, and never that it failed', async 
   await expect(hint).toBeVisible();
   await expect(page.getByText('Paxoscope has not started')).toBeHidden();
   await (await request).continue();
-  await expect(new Paxoscope(page).panel('Cluster')).toBeVisible();
+  await expect(new Paxoscope(page).panel('Timeline')).toBeVisible();
   await expect(hint).toHaveCount(0);
 });
 

@@ -22,7 +22,7 @@ for (const { input, viewport } of DEVICES)
       await user.enterSandbox();
       await speedUp(page);
       await user.send('Put', 'a=x ok');
-      await user.activate(user.server('S3, up'));
+      await user.activateLane('S3');
       await user.send('Get', 'get a → x');
       expect(user.activations).toBeLessThanOrEqual(5);
 
@@ -30,7 +30,7 @@ for (const { input, viewport } of DEVICES)
       await expect(user.cell(/^S1, instance 0, decided/)).toBeVisible();
       await user.expectAccessible();
 
-      await user.activate(user.server('S3, crashed'));
+      await user.activateLane('S3', 'restart');
       await user.playUntil(user.cell(/^S3, instance 1, decided/));
       // Done values travel on Paxos messages, so it takes another request to spread them.
       await user.send('Append', 'a+=y ok');
@@ -44,13 +44,10 @@ for (const { input, viewport } of DEVICES)
       const user = new Visitor(page, input);
       await user.enterSandbox();
       await user.activate(user.button('Put'));
-      await user.activate(user.button('Step'));
-      await user.activate(user.server('S1, up'));
-      await user.activate(user.button('Play'));
+      await user.playUntil(user.onTimeline(/^prepare .*S1 to S2/));
+      await user.activateLane('S1');
       expect(user.activations).toBeLessThanOrEqual(5);
 
-      // A phone has scrolled to the cluster, and a panel out of view is not drawn while the run plays.
-      await user.panel('Log').scrollIntoViewIfNeeded();
       await user.playUntil(user.cell(/^S2, instance 0, .*hole/));
       await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
       await user.playUntil(user.request('a=x ok'));
@@ -59,7 +56,7 @@ for (const { input, viewport } of DEVICES)
     });
   });
 
-const PLAIN_PANELS = ['Cluster', 'Timeline', 'Log', 'State machines', 'Key/value'];
+const PLAIN_PANELS = ['Timeline', 'Log', 'State machines', 'Key/value'];
 
 async function openSandbox(page: Page, options = ''): Promise<Visitor> {
   const user = new Visitor(page, 'mouse');
@@ -81,6 +78,8 @@ async function getFixedBoxes(scope: Paxoscope): Promise<unknown[]> {
     'Undo',
     'More',
     'Details',
+    'Previous phase',
+    'Next phase',
     'Step back',
     'Play',
     'Step',
@@ -124,9 +123,9 @@ test('a stuck Put says why without moving anything, and the remedy finishes it',
   const user = await openSandbox(page);
   const getBoxes = async () => [await getFixedBoxes(user), await user.panel('Log').boundingBox()];
   const before = await getBoxes();
-  await user.server('S2, up').click();
-  await user.playUntil(user.server('S2, crashed'));
-  await user.server('S3, up').click();
+  await user.lane('S2').click();
+  await user.playUntil(user.lane('S2', 'restart'));
+  await user.lane('S3').click();
   await user.button('Put').click();
   await user.playUntil(user.narration.getByText('No majority: only 1 of 3 servers is up.'));
   await user.button('Pause').click();
@@ -156,20 +155,61 @@ test('playback lingers on “chosen”, except with Details open', async ({ page
   }
 });
 
-test('the five panels are wholly visible and fill the window', async ({ page }) => {
+test('the picture fills the window, with the cluster below it where both have room', async ({
+  page,
+}) => {
   const scope = await openSandbox(page);
-  for (const [width, height] of [
-    [1280, 720],
-    [1920, 1080],
+  for (const [width, height, lowest] of [
+    [1280, 720, 'State machines'],
+    [1920, 1080, 'Cluster'],
   ] as const) {
     await page.setViewportSize({ width, height });
     for (const name of PLAIN_PANELS) await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
-    const last = await scope.panel('State machines').boundingBox();
+    await expect(scope.panel('Cluster')).toHaveCount(lowest === 'Cluster' ? 1 : 0);
+    await expect(scope.pictureChoice('Cluster')).toHaveCount(lowest === 'Cluster' ? 0 : 1);
+    for (const name of ['Network', 'Show', 'Start over'])
+      await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
+    const last = await scope.panel(lowest).boundingBox();
     const footer = await page.getByRole('contentinfo').boundingBox();
     if (!last || !footer) throw new Error('not drawn');
     expect(width - last.x - last.width).toBeLessThan(20);
     expect(footer.y - last.y - last.height).toBeLessThan(20);
   }
+});
+
+test('on a laptop the lanes are 65 px apart, and the strip gives way before they do', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const user = await openSandbox(page);
+  const states = user.panel('State machines').getByRole('listitem');
+  for (const [servers, stateCount] of [
+    [3, 9],
+    [4, 3],
+  ]) {
+    await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
+    await user.send('Put', 'ok');
+    const first = await user.lane('S1').boundingBox();
+    const second = await user.lane('S2').boundingBox();
+    expect(second.y - first.y).toBeGreaterThanOrEqual(65);
+    await expect(states).toHaveCount(stateCount);
+    await expect(user.panel('State machines')).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('the cluster takes the timeline’s place, and Start over can be undone', async ({ page }) => {
+  const user = await openSandbox(page);
+  await user.send('Put', 'a=x ok');
+  await user.pictureChoice('Cluster').click();
+  await user.playUntil(user.server('S3, up'));
+  await expect(user.panel('Timeline')).toHaveCount(0);
+  await expect(user.cell('S3, key/value store: a: x')).toBeInViewport({ ratio: 1 });
+  await user.expectAccessible();
+
+  await user.button('Start over').click();
+  await user.playUntil(user.cell('S3, key/value store: empty'));
+  await user.button('Undo').click();
+  await user.playUntil(user.request('a=x ok'));
 });
 
 test('Details keeps what was typed, and has the scenarios and the clock', async ({ page }) => {
@@ -206,21 +246,26 @@ test('the released options for panels still apply', async ({ page }) => {
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toBeVisible();
 });
 
-test('a second client joins the run in one click, and a branch is announced', async ({ page }) => {
+test('a second client joins the run, and a branch is announced', async ({ page }) => {
   const user = await openSandbox(page);
   await user.send('Put', 'ok');
   const end = await user.position.inputValue();
+  await user.button('C1 Requests and clients').click();
   await user.button('+ Client').click();
   const client = page.getByRole('combobox', { name: 'Client' });
   await user.playUntil(client);
+  await page.keyboard.press('Escape');
   await expect(user.position).toHaveValue(end);
   await client.selectOption('C2');
   await user.send('Get', '→ x');
-  await expect(user.request('→ x')).toContainText('C2');
+  await user.button('Requests and clients').click();
+  const requests = page.getByRole('list', { name: 'Requests' }).getByRole('button');
+  await expect(requests).toHaveText([/^C2: get a → x/, /^C1: a=x ok/]);
+  await page.keyboard.press('Escape');
 
   await user.position.fill('2');
-  await user.playUntil(page.getByText('Acting here starts a new branch'));
-  await user.server('S2, up').click();
+  await user.playUntil(page.locator('.playback-hint:visible', { hasText: 'starts a new branch' }));
+  await user.lane('S2').click();
   await user.playUntil(page.getByRole('button', { name: /^Branches 2, / }));
   await user.expectAccessible();
 });
@@ -257,7 +302,7 @@ test.describe('on a touch screen', () => {
 
   test('the hint says “Tap”, and the timeline and the log are in view', async ({ page }) => {
     const scope = await openSandbox(page);
-    await expect(page.getByText('Tap a message to drop it')).toBeVisible();
+    await expect(page.locator('.playback-hint:visible')).toHaveText(/^Tap twice to drop an arrow/);
     for (const shown of [scope.panel('Timeline'), scope.cell('S3, key/value store')])
       await expect(shown).toBeInViewport({ ratio: 1 });
   });

@@ -9,11 +9,12 @@ const PROTOCOLS = [
   ['PMMC', ['Replica', 'Leader', 'Scout', 'Commander', 'Acceptor']],
 ] as const;
 
-/** Opens the sandbox with the clock stopped, just after a Put was sent. */
-async function openWithPut(page: Page, protocol = 0): Promise<Paxoscope> {
+/** Opens the sandbox with the clock stopped, just after a Put was sent. Only Details has the whole panel. */
+async function openWithPut(page: Page, protocol = 0, view = 'bench'): Promise<Paxoscope> {
   const scope = new Paxoscope(page);
   await page.clock.install();
   await page.goto('./#view=sandbox');
+  if (view === 'bench') await scope.button('Details').click();
   if (protocol > 0)
     await page.getByRole('combobox', { name: 'Protocol' }).selectOption({ index: protocol });
   await expect(scope.button('Put')).toBeVisible();
@@ -108,7 +109,6 @@ test('the keyboard opens a role’s chart, steps in it and lists another state',
 
 test('the Inspector keeps the chosen tab while stepping and when maximized', async ({ page }) => {
   const scope = await openWithPut(page);
-  await scope.button('Details').click();
   const inspector = scope.panel('Inspector');
   const tab = inspector.getByRole('tab', { name: 'Proposer' });
   await tab.click();
@@ -140,6 +140,7 @@ test('nine tabs fit a phone, and the arrow keys pick a server', async ({ page })
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox');
   await page.getByRole('combobox', { name: 'Servers' }).selectOption('9');
+  await scope.button('Details').click();
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('.panel-list')).toBeVisible();
   const panel = scope.panel('State machines');
@@ -149,4 +150,37 @@ test('nine tabs fit a phone, and the arrow keys pick a server', async ({ page })
   await expect(panel.getByRole('tabpanel', { name: 'S9' })).toBeVisible();
   await panel.getByRole('checkbox', { name: 'Follow the proposer' }).check();
   await expect(panel.getByRole('tabpanel', { name: 'S1' })).toBeVisible();
+});
+
+test('without Details, the strip follows the server that acts until one is chosen', {
+  tag: '@fast',
+}, async ({ page }) => {
+  const scope = await openWithPut(page, 0, 'sandbox');
+  const strip = scope.panel('State machines');
+  const current = strip.locator('[aria-current]');
+  await scope.stepUntil(/^S2/);
+  await expect(scope.button('Machines of S2')).toBeVisible();
+  await scope.choose('Machines of S2', 'S1');
+  await scope.step();
+  await expect(current).toHaveText(['preparing', 'promised', 'unaware']);
+  await expectAxeToFindNothing(page, '.machine-strip');
+  await scope.choose('Machines of S1', 'Whichever server acts');
+  await expect(current).toHaveText(['idle', 'promised', 'unaware']);
+  await strip.getByRole('button', { name: 'Acceptor' }).click();
+  await expectWhollyVisible(codeDialog(page).getByRole('list', { name: /^Pseudo-code/ }));
+});
+
+test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
+  const scope = await openWithPut(page, 2, 'sandbox');
+  const strip = scope.panel('State machines');
+  const acted = new Set<string>();
+  while (!(await scope.narration.textContent()).includes('is answered')) {
+    const before = await scope.position.inputValue();
+    await scope.button('Next phase').click();
+    await expect(scope.position).not.toHaveValue(before);
+    await expect(strip.locator('.state-row')).toHaveCount(3);
+    const names = await strip.locator('[data-moved] .state-row-name').allTextContents();
+    for (const name of names) acted.add(name);
+  }
+  expect([...acted]).toEqual(expect.arrayContaining(['Replica', 'Commander', 'Acceptor']));
 });

@@ -69,6 +69,7 @@ test.describe('on a tablet', () => {
       await page.goto('./#view=sandbox');
       await scope.button('Put').click();
       await scope.button('Go to end').click();
+      if (panel === 'Cluster') await scope.pictureChoice('Cluster').click();
       const targets = scope
         .panel(panel)
         .getByRole(panel === 'Log' ? 'gridcell' : 'button', { name });

@@ -19,6 +19,7 @@ const SLIDES = [
 const CHAPTERS = ['The problem', 'One request', 'A second proposer', 'Holes', 'Forgetting'];
 const UNTAUGHT_WORDS = /retr(y|ies)|timed out|timer|\back\b|poll|heartbeat|slot|quorum|leader/i;
 const PHONE_WIDTH = 390;
+const TIMELINE_TEXTS = '.timeline-label, .column-text';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const caption = (page: Page) => page.locator('.presentation-caption');
@@ -57,6 +58,8 @@ interface Drawn {
   readonly chapter: number;
   /** The labels, notes and marks of the timeline. */
   readonly labels?: readonly RegExp[];
+  /** The accessible names of the timeline's columns. */
+  readonly columns?: readonly RegExp[];
   /** Each server's row of the log, from S1 on. */
   readonly rows?: readonly RegExp[];
   /** The machines' strip. A phone has it in place of the log. */
@@ -68,7 +71,9 @@ interface Drawn {
 
 const all = (row: RegExp): RegExp[] => [row, row, row];
 const ANY = /./;
-const CHOSEN_VOTE = /^(accepted|A) 1.S1 a=x ★/;
+const CHOSEN = /^accept 1.S1, own a=x, ★ chosen/;
+/** A phone shows only the value of a reported vote. */
+const REPORT = /^has a=x 1.S1$|^a=x$/;
 
 const DRAWN: readonly Drawn[] = [
   { chapter: 1, rows: all(/empty/) },
@@ -96,30 +101,36 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 2, labels: [/reply/], rows: all(/a=x ✓✓.*a: x/) },
   { chapter: 2, labels: [/accept 1.S1 a=x/] },
 
-  { chapter: 3, labels: [/^(promised|P) 1.S1/, CHOSEN_VOTE, /^accept$/] },
-  { chapter: 3, labels: [CHOSEN_VOTE, /crashed/] },
-  { chapter: 3, labels: [/own.* a=y/, /^(promised|P) 1.S3/, /prepare/] },
-  { chapter: 3, labels: [/rejects.* 1.S1.* 1.S3/] },
-  { chapter: 3, labels: [/reports a=x/] },
-  {
-    chapter: 3,
-    answer: /No, it must/,
-    labels: [/reports a=x/, /adopts a=x/, /^(accepted|A) 1.S3 a=x/],
-  },
-  { chapter: 3, labels: [/reports a=x/], majorities: ['S1 and S2', 'S2 and S3'] },
-  { chapter: 3, labels: [/^(accepted|A) 1.S3 a=x/, /decided/] },
+  { chapter: 3, columns: [/^prepare 1.S1, .*majority/, CHOSEN] },
+  { chapter: 3, columns: [CHOSEN, /^S1 crashed/] },
+  { chapter: 3, columns: [/^prepare 1.S3, wants a=y/] },
+  { chapter: 3, columns: [/^accept 1.S1, late/], labels: [/^(rejects|no)$/] },
+  { chapter: 3, columns: [/^prepare 1.S3, .*1 of 3/], labels: [REPORT] },
+  { chapter: 3, answer: /No, it must/, columns: [/^accept 1.S3, adopts a=x/], labels: [REPORT] },
+  { chapter: 3, columns: [CHOSEN], labels: [REPORT], majorities: ['S1 and S2', 'S2 and S3'] },
+  { chapter: 3, columns: [/^accept 1.S3, adopts a=x, ★/, /^decided a=x/] },
 
-  { chapter: 4, labels: [/prepare/, /crashed/], rows: all(/promised/) },
-  { chapter: 4, labels: [/decided a=y/], rows: [ANY, /hole.*a=y ✓ dec/, /hole.*a=y ✓ dec/] },
+  { chapter: 4, columns: [/^Instance 0, unfinished/, /^S1 crashed/], rows: all(/promised/) },
   {
     chapter: 4,
-    labels: [/prepare 1.S3/, /nothing accepted/],
+    columns: [/^Instance 1: a=y/],
+    labels: [/hole in 0/],
+    rows: [ANY, /hole.*a=y ✓ dec/, /hole.*a=y ✓ dec/],
+  },
+  {
+    chapter: 4,
+    columns: [/^Instance 0, in progress: phase 1, proposed by S3/],
     rows: [ANY, /hole.*a=y.*empty/, /hole.*a=y.*empty/],
   },
-  { chapter: 4, answer: /does nothing/, labels: [/accept 1.S3 no-op/], rows: [ANY, ANY, /no-op/] },
   {
     chapter: 4,
-    labels: [/decided no-op/],
+    answer: /does nothing/,
+    columns: [/^Instance 0, in progress: no-op/],
+    rows: [ANY, ANY, /no-op/],
+  },
+  {
+    chapter: 4,
+    columns: [/^Instance 0: no-op, .*decided at S2 and S3/],
     rows: [ANY, /no-op ✓✓.*a=y ✓✓.*a: y/, /no-op ✓✓.*a=y ✓✓.*a: y/],
   },
 
@@ -127,37 +138,38 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 5, labels: [/with Done 0/], rows: all(/forgotten.*a: x (Done )?0 (Min )?1/) },
   {
     chapter: 5,
-    labels: [/crashed/],
+    columns: [/^S3 crashed/],
     rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done )?–/],
   },
   {
     chapter: 5,
-    labels: [/restarted/, /decided a=x/, /decided a=y/],
+    columns: [/^S3 restarted/, /^S3 catches up on instances 0 and 1 from S1/],
     rows: all(/a=x ✓✓.*a=y ✓✓.*a: y (Done )?1 (Min )?0/),
   },
   {
     chapter: 5,
-    labels: [/with Done 1/],
+    columns: [/^Instance 2: b=z/],
     rows: all(/forgotten forgotten.*a: y (Done )?1 (Min )?2/),
   },
 ];
 
 async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<void> {
-  const { chapter, labels = [], rows = [], machines, majorities = [] } = drawn;
+  const { chapter, labels = [], columns = [], rows = [], machines, majorities = [] } = drawn;
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
     `${chapter} of 5 · ${CHAPTERS[chapter - 1]}`,
   );
-  for (const label of labels) await expectVisible(page.locator('.timeline-label'), label);
+  for (const label of labels) await expectVisible(page.locator(TIMELINE_TEXTS), label);
+  for (const name of columns) await expect(page.getByLabel(name).first()).toBeAttached();
   if (machines) await expectVisible(page.locator('.machine-strip-roles'), machines);
   const hasLog = !(isPhone && machines);
   for (const [i, text] of hasLog ? rows.entries() : []) {
     const header = page.getByRole('rowheader', { name: `S${i + 1}` });
     await expectVisible(region(page, 'Log').getByRole('row').filter({ has: header }), text);
   }
-  await expect(page.locator('.timeline-quorum')).toHaveText(
+  await expect(page.locator('.column-quorum')).toHaveText(
     majorities.map((servers) => `Quorum of ${servers}`),
   );
-  const texts = await readVisible(page.locator('.timeline-label, .log-sheet, .machine-strip'));
+  const texts = await readVisible(page.locator(`${TIMELINE_TEXTS}, .log-sheet, .machine-strip`));
   expect(texts.join(' ')).not.toMatch(UNTAUGHT_WORDS);
 }
 
@@ -227,25 +239,33 @@ for (const [width, height, tag] of [
     await expect(page.locator('.timeline-arrow')).toHaveCount(0);
   });
 
-  test(`the invited drop shows its outcome in three presses at ${width} px`, async ({ page }) => {
+  test(`the invited drop plays its outcome, and Next goes on at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openSlide(page, 'Try it');
     expect(SLIDES.filter(({ text }) => /click/i.test(text))).toHaveLength(1);
     await page.getByRole('button', { name: /^accept .*S1 to S2/ }).click();
     await expect(caption(page)).toContainText('What if the accept from S1 to S2 is lost?');
     await expectVisible(page.locator('.timeline-label'), /dropped/);
-    await next(page);
     await expect(caption(page)).toContainText('chosen in instance 0: S1 and S3 accepted it');
     await expectVisible(page.locator('.timeline-label'), /★ chosen/);
-    await next(page);
-    await next(page);
     await expect(caption(page)).toContainText('S1 and S3 were still a majority.');
-    await next(page);
-    await expect(caption(page)).toContainText('Try it');
     await next(page);
     await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);
   });
 }
+
+test('the invited crash plays its outcome, unless Back stops it', async ({ page }) => {
+  await openSlide(page, 'Try it');
+  const name = await new Paxoscope(page).lane('S2').boundingBox();
+  const crash = () => page.mouse.click(name.x + name.width + 20, name.y + name.height / 2);
+  await crash();
+  await expect(caption(page)).toContainText('What if S2 crashes?');
+  await page.keyboard.press('PageUp');
+  await expect(caption(page)).toContainText('Try it');
+  await expect(page.getByRole('button', { name: /^Pause/ })).toHaveCount(0);
+  await crash();
+  await expect(caption(page)).toContainText('still a majority');
+});
 
 test('the recap leads to lesson 1, and the tour is no progress in the course', async ({ page }) => {
   await openSlide(page, 'Min moves to 2');

@@ -59,7 +59,7 @@ test('a link entered in the same tab sets the view and the full-size panel', asy
 test('a reload keeps the sandbox’s run after Back from a lesson', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox');
-  await scope.server('S2, up').click();
+  await scope.lane('S2').click();
   await page.getByRole('link', { name: 'Course', exact: true }).click();
   await page.getByRole('link', { name: /^6\. Holes/ }).click();
   await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
@@ -69,5 +69,5 @@ test('a reload keeps the sandbox’s run after Back from a lesson', async ({ pag
   await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
   await scope.sessionKept();
   await page.reload();
-  await expect(scope.server('S2, crashed')).toBeVisible();
+  await expect(scope.lane('S2', 'restart')).toBeVisible();
 });

@@ -28,6 +28,13 @@ export class Visitor extends Paxoscope {
     throw new Error(`Tab does not reach ${control}`);
   }
 
+  /** Crashes or restarts a server. A finger's first tap only shows what the second will do. */
+  async activateLane(server: string, offer: 'crash' | 'restart' = 'crash'): Promise<void> {
+    const name = this.lane(server, offer);
+    await this.activate(name);
+    if (this.input === 'touch') await this.activate(name);
+  }
+
   /** Playback then advances only with `playUntil`. */
   async enterSandbox(): Promise<void> {
     await this.page.clock.install();

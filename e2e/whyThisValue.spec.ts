@@ -2,11 +2,11 @@ import { axe } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-// In a low window, the Inspector takes the log's place.
-for (const [width, height, focused] of [
-  [1280, 720, 'Log'],
-  [390, 844, 'Log'],
-  [844, 390, 'Inspector'],
+// Details replaces the picture with panels, so the focus goes to the answer.
+for (const [width, height] of [
+  [1280, 720],
+  [390, 844],
+  [844, 390],
 ] as const) {
   test(`at ${width}x${height}, Enter on a slot’s heading shows its votes`, async ({ page }) => {
     const scope = new Paxoscope(page);
@@ -17,7 +17,7 @@ for (const [width, height, focused] of [
     const inspector = scope.panel('Inspector');
     await expect(inspector.getByRole('columnheader', { name: 'S3' })).toBeInViewport();
     await expect(inspector.getByRole('list', { name: 'Ballots' })).toContainText('was free');
-    await expect(scope.panel(focused).locator(':focus')).toHaveCount(1);
+    await expect(inspector.locator(':focus')).toHaveCount(1);
     expect((await axe(page).include('.inspector').analyze()).violations).toEqual([]);
   });
 }
@@ -33,6 +33,7 @@ test('“Why this value?” does not pin the panels after a new request', async 
   await scope.button('Append').click();
   await scope.toEnd();
   await expect(scope.narration).toContainText('a+=y is answered');
+  await scope.pictureChoice('Cluster').click();
   for (const name of ['Cluster', 'State machines'])
     await expect(scope.panel(name)).toContainText('instance 1');
 });

@@ -66,8 +66,10 @@ async function animateHome() {
 async function sandbox() {
   const page = await open('view=sandbox');
   await page.getByRole('button', { name: 'Make a hole' }).click();
-  await page.mouse.move(0, 0);
   await page.clock.runFor(30_000);
+  await page.getByRole('radio', { name: 'Instances' }).click();
+  await page.mouse.move(0, 0);
+  await page.clock.runFor(3000);
   await page.screenshot({ path: join(docs, 'sandbox.png') });
   await page.close();
 }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { estimateEventCount } from '../src/scenario/estimateLength';
-import { buildCatalogue } from '../src/scenario/format/catalogue';
+import { buildCatalogue, withoutSearchTexts } from '../src/scenario/format/catalogue';
 import {
   buildPlaylistJsonSchema,
   buildScenarioJsonSchema,
@@ -22,7 +22,9 @@ const files = new Map(ids.map((id) => [id, readFileSync(join(folder, `${id}.json
 
 write(join(root, 'scenario.schema.json'), buildScenarioJsonSchema());
 write(join(root, 'order.schema.json'), buildPlaylistJsonSchema());
-write(join(folder, 'index.json'), { scenarios: buildCatalogue(files, estimateEventCount) });
+const scenarios = buildCatalogue(files, estimateEventCount);
+write(join(folder, 'index.json'), { scenarios });
+write(join(root, 'short-index.json'), { scenarios: withoutSearchTexts(scenarios) });
 write(fileURLToPath(new URL('lint/layers.json', import.meta.url)), LAYER_RULES);
 
 function write(path: string, content: object): void {

@@ -11,6 +11,14 @@ const SCREEN_MODULES = {
   presentation: '/screens/presentation/Presentation.tsx',
 };
 
+/** By the `view` of a link that has no picture. Their code is fetched while the page's script starts. */
+const VIEW_MODULES = {
+  stage: SCREEN_MODULES.presentation,
+  sandbox: '/screens/sandbox/Sandbox.tsx',
+  bench: '/screens/sandbox/Sandbox.tsx',
+  practice: '/screens/practice/Practice.tsx',
+};
+
 /**
  * Renders Home and the lessons' title slides, and adds the script that shows them while the page
  * downloads.
@@ -38,13 +46,18 @@ export function firstPictures() {
         const rendered = await rendering;
         /** @type {PicturedScreen[]} */
         const screens = Object.entries(SCREEN_MODULES).map(([name, module]) => ({
-          links: Object.keys(rendered[name]),
+          pictureUrls: Object.entries(rendered[name]).map(([link, picture]) => [
+            link,
+            emit('first-picture.json', JSON.stringify(picture)),
+          ]),
           ...listDownloads(bundle, module),
         }));
-        const pictures = Object.assign({}, ...Object.values(rendered));
-        const url = emit('first-pictures.json', JSON.stringify(pictures));
+        const viewScripts = Object.entries(VIEW_MODULES).map(([view, module]) => [
+          view,
+          listDownloads(bundle, module).scripts,
+        ]);
         const script = await bundleScript(root, 'showPicture.ts', 'iife', {
-          define: { SCREENS: JSON.stringify(screens), PICTURES_URL: JSON.stringify(url) },
+          define: { SCREENS: JSON.stringify(screens), VIEW_SCRIPTS: JSON.stringify(viewScripts) },
         });
         const page = /** @type {import('vite').Rolldown.OutputAsset} */ (bundle['index.html']);
         // It blocks the first paint, which must have the right theme.

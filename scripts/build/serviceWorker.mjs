@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createOfflineMarker } from '../../bin/offlineMarker.mjs';
 import { bundleInMemory } from './bundleInMemory.mjs';
@@ -7,6 +7,9 @@ import { LICENSES, listFiles } from './pageFiles.mjs';
 
 /** These hold many small text files, so the service worker downloads each as one archive. */
 const ARCHIVED_FOLDERS = ['scenarios', 'released', 'playlists', 'foreign'];
+
+/** So do the smaller scripts, stylesheets and first pictures. An update reuses only the larger ones. */
+const MAX_ARCHIVED_ASSET_BYTES = 16_000;
 
 /**
  * Adds the service worker to the built page, with the list of files to keep for offline use.
@@ -19,12 +22,24 @@ export function serviceWorker() {
     async writeBundle() {
       const { root, build: options } = this.environment.config;
       const folder = resolve(root, options.outDir);
-      const archives = Object.fromEntries(
-        ARCHIVED_FOLDERS.map((name) => [name, writeArchive(folder, name)]),
+      const isSmallAsset = (/** @type {string} */ file) =>
+        /^assets\/.*\.(js|css|json)$/.test(file) &&
+        statSync(join(folder, file)).size <= MAX_ARCHIVED_ASSET_BYTES;
+      const built = listFiles(folder);
+      const contents = {
+        ...Object.fromEntries(
+          ARCHIVED_FOLDERS.map((name) => [
+            name,
+            built.filter((file) => file.startsWith(`${name}/`)),
+          ]),
+        ),
+        'small-assets': built.filter(isSmallAsset),
+      };
+      const archives = Object.entries(contents).map(([name, urls]) =>
+        writeArchive(folder, name, urls),
       );
-      const files = listFiles(folder).filter(
-        (file) => !ARCHIVED_FOLDERS.some((name) => file.startsWith(`${name}/`)),
-      );
+      const archived = new Set(Object.values(contents).flat());
+      const files = listFiles(folder).filter((file) => !archived.has(file));
       const hash = createHash('sha256');
       for (const file of files) hash.update(file).update(readFileSync(join(folder, file)));
       const id = hash.digest('hex').slice(0, 16);
@@ -34,7 +49,9 @@ export function serviceWorker() {
       writeFileSync(page, readFileSync(page, 'utf8').replace('</head>', `  ${marker}\n  </head>`));
 
       const output = await bundleInMemory(root, {
-        define: { BUILD: JSON.stringify({ id, files, archives }) },
+        define: {
+          BUILD: JSON.stringify({ id, files, archives, archivedFolders: ARCHIVED_FOLDERS }),
+        },
         build: {
           license: { fileName: LICENSES },
           rolldownOptions: { input: 'src/app/serviceWorker.ts', output: { format: 'iife' } },
@@ -49,13 +66,13 @@ export function serviceWorker() {
 }
 
 /**
- * Writes the texts of a subfolder, by URL, into one file that is named after its content.
+ * Writes the texts of these files, by URL, into one file that is named after its content.
  * @param {string} folder
  * @param {string} name
+ * @param {string[]} urls
  * @returns {string} the archive's URL
  */
-function writeArchive(folder, name) {
-  const urls = listFiles(join(folder, name)).map((file) => `${name}/${file}`);
+function writeArchive(folder, name, urls) {
   const archive = JSON.stringify(
     Object.fromEntries(urls.map((url) => [url, readFileSync(join(folder, url), 'utf8')])),
   );

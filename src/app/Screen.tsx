@@ -1,9 +1,11 @@
 import { type ComponentType, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
+import { preloadPart } from '../page/hooks/useDownload';
 import { usePageSession, useSessionPart } from '../page/hooks/useSession';
 import type { PageView } from '../page/layout';
 import { DownloadError, loadCode } from '../page/loadCode';
+import { loadPanelLayout } from '../screens/sandbox/loadPanelLayout';
 import { useScreenArrival } from './useScreenArrival';
 
 // Each screen is a separate download. Everything that it needs to save a run is bundled with it.
@@ -37,7 +39,9 @@ const preloaded: Partial<Record<ScreenName, ComponentType>> = {};
 
 export function preloadView(view: PageView): void {
   const name = getScreenName(view);
-  const preload = LOADERS[name]();
+  // The sandbox tries again and reports it, if its panels fail here.
+  const panels = view === 'bench' && preloadPart(loadPanelLayout).catch(() => {});
+  const preload = Promise.all([LOADERS[name](), panels]).then(([screen]) => screen);
   preloads[name] = preload;
   preload.then(
     (screen) => Object.assign(preloaded, { [name]: screen }),

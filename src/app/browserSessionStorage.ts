@@ -1,9 +1,10 @@
 import { isJsonEqual } from '../lib/json';
 import { randomId } from '../page/browser';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
+import { UNKNOWN_RUN_ID } from '../page/saving/runIds';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
-import type { RunPosition } from '../page/url/place';
+import type { RunPosition, SavedRunDetails } from '../page/url/place';
 import { parseSavedPlaylist } from '../session/playlist/savedPlaylist';
 
 /**
@@ -18,8 +19,10 @@ const TAB_HASH_KEY = 'paxoscope.session.address';
 const MIGRATED = 'paxoscope.session.migrated';
 /** Appended to a run's key. The value is the end of the run's text, its slide and its caption. */
 const POSITION = '.position';
-/** Likewise, with the runs from before its what-ifs after the end of the text. */
+/** Likewise, with the undo history after the end of the text. */
 const EARLIER_RUNS = '.earlier';
+/** Likewise, with the run's id. */
+const RUN_ID = '.id';
 const STORAGES = [() => localStorage, () => sessionStorage];
 const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
 
@@ -42,6 +45,8 @@ function callWhenQuiet(): void {
   callback();
 }
 
+let isRefused = false;
+
 /** Saves sessions as link text. If storage is missing, full or blocked, nothing is saved. */
 export const browserSessionStorage: SavedSessionStorage = {
   load(isAsked) {
@@ -50,38 +55,24 @@ export const browserSessionStorage: SavedSessionStorage = {
     if (tabSession !== null && isSame && isReload()) return tabSession;
     return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
   },
-  save(text, position, earlierRuns) {
+  save(text, details) {
+    isRefused = false;
     for (const storage of STORAGES)
-      if (writeRun(storage, SESSION, text, position, earlierRuns))
-        write(storage, MIGRATED, endOf(text));
+      if (writeRun(storage, SESSION, text, details)) write(storage, MIGRATED, endOf(text));
     write(() => sessionStorage, TAB_HASH_KEY, location.hash);
   },
   loadSandbox: () => read(() => sessionStorage, SANDBOX) ?? read(() => localStorage, SANDBOX),
-  saveSandbox(text, position, earlierRuns) {
-    for (const storage of STORAGES) writeRun(storage, SANDBOX, text, position, earlierRuns);
+  saveSandbox(text, details) {
+    for (const storage of STORAGES) writeRun(storage, SANDBOX, text, details);
   },
-  loadPosition(text) {
-    for (const storage of STORAGES.toReversed())
-      for (const key of [SESSION, SANDBOX]) {
-        const [end, slide, caption] = read(storage, key + POSITION)?.split(' ') ?? [];
-        if (end !== endOf(text) || !Number.isInteger(Number(slide))) continue;
-        return {
-          slide: Number(slide),
-          caption:
-            caption === 'newRun' || caption === 'outcome' || caption === 'milestone'
-              ? caption
-              : 'event',
-        };
-      }
-    return null;
-  },
-  loadEarlierRuns(text) {
-    const prefix = `${endOf(text)} `;
-    const stored = STORAGES.toReversed().flatMap((storage) =>
-      [SESSION, SANDBOX].map((key) => read(storage, key + EARLIER_RUNS)),
-    );
-    return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
-  },
+  hasRefused: () => isRefused,
+  loadDetails: (text) => ({
+    position: parsePosition(readDetail(text, POSITION)),
+    memory: {
+      id: readDetail(text, RUN_ID) ?? UNKNOWN_RUN_ID,
+      earlierRuns: readDetail(text, EARLIER_RUNS),
+    },
+  }),
   fromEarlierRelease: () =>
     STORAGES.flatMap((storage) => {
       const text = read(storage, SESSION);
@@ -108,19 +99,37 @@ function writeRun(
   storage: () => Storage,
   key: string,
   text: string | null,
-  position?: RunPosition,
-  earlierRuns?: string | null,
+  details?: SavedRunDetails,
 ): boolean {
+  const writeDetail = (suffix: string, value?: string | null): boolean =>
+    write(storage, key + suffix, value ? `${endOf(text)} ${value}` : null);
   // If the storage is nearly full, the run itself matters most.
-  write(storage, key + EARLIER_RUNS, null);
-  write(
-    storage,
-    key + POSITION,
-    position ? `${endOf(text)} ${position.slide} ${position.caption}` : null,
+  writeDetail(EARLIER_RUNS, null);
+  if (!write(storage, key, text)) {
+    isRefused = true;
+    return false;
+  }
+  const { position, memory } = details ?? {};
+  writeDetail(POSITION, position && `${position.slide} ${position.caption}`);
+  writeDetail(RUN_ID, memory?.id);
+  writeDetail(EARLIER_RUNS, memory?.earlierRuns);
+  return true;
+}
+
+/** A detail counts only if it was stored with this very text. This tab's comes first. */
+function readDetail(text: string, suffix: string): string | null {
+  const prefix = `${endOf(text)} `;
+  const stored = STORAGES.toReversed().flatMap((storage) =>
+    [SESSION, SANDBOX].map((key) => read(storage, key + suffix)),
   );
-  const isSaved = write(storage, key, text);
-  if (isSaved && earlierRuns) write(storage, key + EARLIER_RUNS, `${endOf(text)} ${earlierRuns}`);
-  return isSaved;
+  return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
+}
+
+function parsePosition(text: string | null): RunPosition | null {
+  const [slide, caption] = text?.split(' ') ?? [];
+  if (!Number.isInteger(Number(slide))) return null;
+  const isKnown = caption === 'newRun' || caption === 'outcome' || caption === 'milestone';
+  return { slide: Number(slide), caption: isKnown ? caption : 'event' };
 }
 
 export const browserHistory: BrowserHistory = {

@@ -14,17 +14,22 @@ import { createPageSession } from './createPageSession';
 /**
  * Opens a paused page for a URL hash, with the bundled scenarios. Frames run only when the test
  * asks.
+ * @param now the clock that limits the work of one frame
  */
-export async function openTestPage(address: string, outside: Partial<PageOptions> = {}) {
+export async function openTestPage(
+  address: string,
+  outside: Partial<PageOptions> = {},
+  now = () => 0,
+) {
   const explorer = createFakeExplorer();
   let waiting: ((milliseconds: number) => void)[] = [];
   let frameTime = 0;
   const session: PageSession = await createPageSession({
-    frames: { request: (callback) => void waiting.push(callback), now: () => 0 },
+    frames: { request: (callback) => void waiting.push(callback), now },
     storage: { load: () => ({}), save: () => {} },
     link: parseUrlOptions(`#paused&${address}`),
     loadScenario: (id, digest) => loadBundledScenario(fetchShipped, id, digest),
-    loadCatalogue: () => loadCatalogue(fetchShipped),
+    loadCatalogue: (size) => loadCatalogue(fetchShipped, size),
     fetchPlaylist: (name) => fetchBundledPlaylist(fetchShipped, name),
     lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,

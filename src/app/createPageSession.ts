@@ -18,7 +18,8 @@ import { loadCode } from '../page/loadCode';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../page/safetyPanelStore';
 import { startAutosave } from '../page/saving/autosave';
-import { encodeEarlierRuns, restoreEarlierRuns } from '../page/saving/earlierRuns';
+import { encodeEarlierRuns } from '../page/saving/earlierRuns';
+import { getRunId } from '../page/saving/runIds';
 import { keepSandboxRuns } from '../page/saving/sandboxRuns';
 import type { CatalogueEntry } from '../page/scenarios/loadScenario';
 import { createScenarioOpener } from '../page/scenarios/scenarioOpener';
@@ -33,6 +34,7 @@ import {
   type PageStores,
   type Place,
   type RunPosition,
+  type SavedRunDetails,
   type StoredPlace,
 } from '../page/url/place';
 import { createRunLinks } from '../page/url/runLinks';
@@ -52,10 +54,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const first = findFirstPlace(options);
   options.prepare?.(first.view);
   let catalogue: readonly CatalogueEntry[] = [];
-  const catalogueLoad = options.loadCatalogue().then(
+  const catalogueLoad = options.loadCatalogue('short').then(
     (entries) => (catalogue = entries),
     () => [],
   );
+  let fullCatalogue: readonly CatalogueEntry[] | undefined;
   await rescueDrafts(lastSession, options.drafts);
 
   const originals = rememberingOriginals(options.loadScenario);
@@ -75,6 +78,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     page: stores,
     history: options.history,
     open,
+    openOwnRun,
     originalCluster: originals.findCluster,
   });
 
@@ -96,29 +100,46 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     });
   const opening = openingBy(openIn());
 
-  function open(place: Place, visit?: Enter): Promise<void> {
+  function open(place: Place, visit?: Enter): Promise<boolean> {
     const { fetchPlaylist, prepare = () => {} } = options;
     const sources = { loadScenario, fetchPlaylist, prepare, createOpener: openingBy, isBlank };
     return openPlace(stores, sources, place, visit);
   }
 
-  const goTo = (place: Place): Promise<void> => open(place, navigation.visit);
+  async function goTo(place: Place): Promise<void> {
+    await open(place, navigation.visit);
+  }
 
   /** After a reload, the user's run is only in storage. */
-  async function openLastSandbox(): Promise<void> {
+  function findSavedSandbox(view: PageView): StoredPlace | null {
     const run = lastSession.loadSandbox?.() ?? null;
-    if (run === null) return page.scenarios.openSandbox();
+    return run === null ? null : createPlace({ view, run, ...lastSession.loadDetails?.(run) });
+  }
+
+  async function openLastSandbox(): Promise<void> {
+    const place = findSavedSandbox('sandbox');
+    if (!place) return page.scenarios.openSandbox();
     const before = session.record.getCurrentRun().run;
-    await goTo(
-      createPlace({ view: 'sandbox', run, position: lastSession.loadPosition?.(run) ?? null }),
-    );
+    const opening = goTo(place);
+    await whenShown(session, opening);
     if (session.record.getCurrentRun().run === before) {
       const { problem } = session.store.getState();
       await page.scenarios.openSandbox();
       session.notices.report(problem);
-    } else restoreEarlierRuns(session, lastSession, run);
+    }
+    // The run that was open on the other screen is not the user's, so Undo must not lead to it.
     runs.forget();
+    await opening;
     saveAtAddress();
+  }
+
+  async function openOwnRun(id: string, view: PageView): Promise<boolean> {
+    const place: Place | null = runs.switchTo(id)
+      ? { kind: 'screen', view }
+      : findSavedSandbox(view);
+    if (!place || (place.kind === 'stored' && place.memory?.id !== id)) return false;
+    if (await open(place)) runs.adopt();
+    return true;
   }
 
   /** A reload restores a run only at the URL at which it was saved. */
@@ -152,6 +173,10 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       get catalogue() {
         return catalogue;
       },
+      async loadFullCatalogue() {
+        fullCatalogue ??= await options.loadCatalogue('full');
+        return fullCatalogue;
+      },
       load: loadScenario,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
       openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
@@ -164,7 +189,9 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
           }),
         ),
       openPlaylist: (playlist) => goTo(createPlace({ view: 'stage', playlist })),
-      follow: (link) => open({ ...link, kind: 'link' }),
+      async follow(link) {
+        await open({ ...link, kind: 'link' });
+      },
     },
     sharing: {
       share: links.share,
@@ -190,32 +217,47 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   };
 
   playlistStore.subscribe((deck) => playlistStorage?.save(deck && toSavedPlaylist(deck)));
-  const arrival = navigation.start(async () => {
-    await open(first.place);
+
+  function adoptFirstRun(): void {
+    const { scenario, problem } = session.store.getState();
+    const isPresentedRun = !playlistStore.getState() && isOwnRun(scenario);
+    if (first.restored && !problem && (isPresentedRun || !showsRun(first.view))) runs.adopt();
+    // The run that the page starts with is not the user's, so its replacement cannot be undone.
+    runs.forget();
+  }
+
+  function finishFirstPlace(): void {
     if (first.restored) adoptRestoredSession(stores, lastSession, first.restored);
     const { problem } = session.store.getState();
     if (problem && isBlank() && !playlistStore.getState() && showsRun(layout.getState().view))
       throw new Error(problem.reason);
     if (!playlistStore.getState()) playlistStorage?.save(null);
-    const isPresentedRun = !playlistStore.getState() && isOwnRun(session.store.getState().scenario);
-    if (first.restored && !problem && (isPresentedRun || !showsRun(first.view))) runs.adopt();
-    // The run that the page starts with is not the user's, so its replacement cannot be undone.
+    // A deck or a draft may have replaced the replayed run by its own.
     runs.forget();
+  }
+
+  const arrival = navigation.start(async () => {
+    const opening = open(first.place);
+    await whenShown(session, opening);
+    // The user can act from here on, although a long run is still being replayed.
+    adoptFirstRun();
+    const isStillThere = await opening;
+    if (isStillThere) finishFirstPlace();
     // Only now, because the slides that a replay passes must not move the reader's place.
     trackLessonProgress(session, playlistStore, layout);
   });
   // Render without waiting for a long run to be restored, so that its progress is visible.
-  const ready = options.isEmbedded ? arrival : Promise.race([arrival, whenBusy(session)]);
+  const ready = options.isEmbedded ? arrival : whenShown(session, arrival);
   await Promise.all([catalogueLoad, ready]);
   presentDraftOnViewChange(layout, session, draft);
   const autosaveStorage = {
     ...lastSession,
-    save(text: string | null, position?: RunPosition): void {
-      // A draft is saved as a script of its own, which the earlier runs would not fit.
+    save(text: string | null, position: RunPosition): void {
       const isOwnWork = runs.isOpen() || isOwnRun(session.store.getState().scenario);
-      const earlier = isOwnWork && !draft.getState() ? encodeEarlierRuns(session) : null;
-      lastSession.save(text, position, earlier);
-      if (runs.isOpen()) lastSession.saveSandbox?.(text, position, earlier);
+      // A draft is saved as a script of its own, which the earlier runs would not fit.
+      const details = getDetails(session, position, isOwnWork && !draft.getState());
+      lastSession.save(text, details);
+      if (runs.isOpen()) lastSession.saveSandbox?.(text, details);
     },
   };
   const keep = startAutosave(
@@ -230,6 +272,15 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   return page;
 }
 
+function getDetails(
+  { store, branches }: Session,
+  position: RunPosition | null,
+  keepsUndo: boolean,
+): SavedRunDetails {
+  const earlierRuns = keepsUndo ? encodeEarlierRuns(branches.getEarlierRuns()) : null;
+  return { position, memory: { id: getRunId(store.getState().scenario), earlierRuns } };
+}
+
 /** From now on the session belongs to this tab. */
 function adoptRestoredSession(
   { session, layout }: PageStores,
@@ -242,8 +293,7 @@ function adoptRestoredSession(
     notices.report({ ...problem, title: 'Your last session could not be fully restored' });
     return;
   }
-  if (run !== null) restoreEarlierRuns(session, lastSession, run);
-  lastSession.save(run, position ?? undefined, encodeEarlierRuns(session));
+  lastSession.save(run, getDetails(session, position, true));
   // A reload in the presentation needs no notice, since the lesson simply continues.
   if (layout.getState().view === 'bench')
     notices.showToast('Your last session was restored. To start over, open Share….');
@@ -328,13 +378,11 @@ function notifyOfInvalidPreferences(
   updatePreferences({});
 }
 
-/** Resolves when the session starts work that takes longer than a frame. */
-function whenBusy({ store }: Session): Promise<void> {
-  return new Promise((resolve) => {
-    const stop = store.subscribe(({ work }) => {
-      if (!work) return;
-      stop();
-      resolve();
-    });
+/** Resolves when a place has been opened, or earlier if its run takes many frames to replay. */
+function whenShown({ store }: Session, opening: Promise<unknown>): Promise<unknown> {
+  let unsubscribe = (): void => {};
+  const busy = new Promise((resolve) => {
+    unsubscribe = store.subscribe(({ work }) => work && resolve(null));
   });
+  return Promise.race([opening, busy]).finally(unsubscribe);
 }

@@ -31,7 +31,7 @@ export function findFirstPlace(options: PageOptions): FirstPlace {
     step: null,
     run,
     deck: playlistStorage?.load() ?? null,
-    position: lastSession.loadPosition?.(run) ?? null,
+    ...lastSession.loadDetails?.(run),
     // Someone who left off in the course returns to it, also in a new tab.
     presentsDeck: !link.view && !lastView,
   });

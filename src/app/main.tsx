@@ -70,7 +70,7 @@ async function main(root: HTMLElement): Promise<void> {
     isEmbedded,
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
-    loadCatalogue: () => loadCatalogue(fetchText),
+    loadCatalogue: (size) => loadCatalogue(fetchText, size),
     fetchPlaylist: (name) => fetchBundledPlaylist(fetchText, name),
   });
   await whenViewPreloaded();

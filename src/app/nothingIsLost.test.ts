@@ -1,16 +1,19 @@
 // @vitest-environment happy-dom
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import released from '../../fixtures/releases/0aefccf7/links.json';
 import { keyedHash, randomIntBetween } from '../lib/random';
 import { SANDBOX_CLICKS } from '../page/clicks/clickActions';
 import { getPageCommand } from '../page/commands/pageCommands';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
+import { TOUR_ID } from '../scenario/course/tour';
 import { getCaption } from '../session/narration/caption';
-import { SANDBOX_SPEED } from '../session/sandbox/newRun';
+import { openNewRun, SANDBOX_SPEED } from '../session/sandbox/newRun';
 import { openTestPage } from './createPageSession.testkit';
-import { openTab, reload } from './tab.testkit';
+import { openTab, reload, reloadAtOnce, reloadSlowly, reopenTab } from './tab.testkit';
 
 beforeEach(() => localStorage.clear());
+
+const FALSE_ALARM = /could not be fully|differs from/;
 
 /** The first election of PMMC is arranged by deliveries, which are not the user's. */
 const getActions = ({ session }) =>
@@ -48,9 +51,9 @@ async function useAtRandom(protocol, seed) {
   let undos = [];
   let redos = [];
 
-  function act(perform, eventIndex) {
+  function act(perform) {
     const actions = getActions(tab);
-    undos.push({ actions, isWhatIf: eventIndex < tab.state().length });
+    undos.push(actions);
     redos = [];
     perform();
     const missing = actions.length + 1 - getActions(tab).length;
@@ -60,9 +63,33 @@ async function useAtRandom(protocol, seed) {
   function restore(command, from, to) {
     const wanted = from.pop();
     if (!wanted) return;
-    to.push({ ...wanted, actions: getActions(tab) });
+    to.push(getActions(tab));
     press(command);
-    expect(getActions(tab)).toEqual(wanted.actions);
+    expect(getActions(tab)).toEqual(wanted);
+  }
+
+  /** @param returnToRun what the user does in the reloaded tab, which must lead to the same place */
+  async function reloadBy(reloadTab, returnToRun = async () => {}) {
+    const shown = tab.shown();
+    tab = await reloadTab(tab);
+    await returnToRun();
+    expect(tab.shown()).toEqual(shown);
+    expect(tab.state().problem?.title ?? '').not.toMatch(FALSE_ALARM);
+    await tab.whenSavedHere();
+    undos = undos.slice(-20);
+    redos = [];
+  }
+
+  /** Needs a saved run in the sandbox, where these ways lead back to. */
+  async function interruptReplay(interrupt, comeBack) {
+    if (isPresenting() || undos.length === 0) return;
+    await reloadBy(reloadSlowly, async () => {
+      expect(tab.state().player).toBe('loading');
+      await interrupt();
+      await tab.finishReplay();
+      expect(tab.state().problem).toBeNull();
+      await comeBack?.();
+    });
   }
 
   /** These must leave the user's actions as they are. */
@@ -80,16 +107,34 @@ async function useAtRandom(protocol, seed) {
       await tab.navigate(() => tab.history.go(-1));
       expect(tab.shown()).toMatchObject({ view: 'sandbox', eventIndex });
     },
-    async reload() {
-      const shown = tab.shown();
-      tab = await reload(tab);
-      expect(tab.shown()).toEqual(shown);
-      undos = undos.filter(({ isWhatIf }) => isWhatIf);
-      redos = [];
-    },
+    reload: () => reloadBy(reload),
+    reloadOnHome: () =>
+      reloadBy(
+        () => {
+          tab.session.screens.showHome('top');
+          return reload(tab);
+        },
+        () => tab.navigate(() => tab.history.go(-1)),
+      ),
+    undoDuringReplay: () => interruptReplay(() => press('undo')),
+    newRunDuringReplay: () =>
+      interruptReplay(
+        () => openNewRun(tab.session, { peers: 5 }),
+        () => press('undo'),
+      ),
+    lessonDuringReplay: () =>
+      interruptReplay(
+        () => tab.session.scenarios.openInView(TOUR_ID, 'stage'),
+        () => tab.session.screens.showSandbox(),
+      ),
+    addressDuringReplay: () =>
+      interruptReplay(
+        () => tab.navigate(() => tab.history.enter('#view=practice')),
+        () => tab.navigate(() => tab.history.go(-1)),
+      ),
   };
   const changes = {
-    request: () => act(() => put(tab, `v${draws}`), tab.state().eventIndex),
+    request: () => act(() => put(tab, `v${draws}`)),
     arrow() {
       const { trace, eventIndex } = tab.state();
       const arrived = trace.messages.filter(
@@ -97,16 +142,12 @@ async function useAtRandom(protocol, seed) {
       );
       const message = pick(arrived.slice(-30));
       if (message)
-        act(
-          () => SANDBOX_CLICKS.atPastMessage(tab.session.record, message).perform(tab.session),
-          0,
-        );
+        act(() => SANDBOX_CLICKS.atPastMessage(tab.session.record, message).perform(tab.session));
     },
     lane() {
       const at = pickEvent(tab.state().eventIndex);
-      act(
-        () => SANDBOX_CLICKS.atMoment(tab.session.record, pick([1, 2, 3]), at).perform(tab.session),
-        at,
+      act(() =>
+        SANDBOX_CLICKS.atMoment(tab.session.record, pick([1, 2, 3]), at).perform(tab.session),
       );
     },
     undo: () => restore('undo', undos, redos),
@@ -114,9 +155,11 @@ async function useAtRandom(protocol, seed) {
   };
 
   for (let i = 0; i < 25; i++) {
+    const before = tab.state().undoable;
     pick([changes.request, ...Object.values(changes)])();
     const actions = getActions(tab);
-    await pick([moves.end, ...Object.values(moves)])();
+    const atOnce = tab.state().undoable === before ? [] : [() => reloadBy(reloadAtOnce)];
+    await pick([moves.end, moves.end, ...atOnce, ...Object.values(moves)])();
     const { player, eventIndex, undoable } = tab.state();
     tab.frames(60);
     expect(getActions(tab)).toEqual(actions);
@@ -209,6 +252,140 @@ describe('a replay that takes many frames', () => {
     expect(state().eventIndex).toBe(event);
   });
 });
+
+/** A sandbox in which a request has been answered. */
+async function openUsedSandbox(hash = '#view=sandbox') {
+  const tab = await openTab(hash);
+  put(tab, 'x');
+  tab.session.playback.finish();
+  return tab;
+}
+
+describe('during the replay of a saved run', () => {
+  test('Undo is off', async () => {
+    const tab = await reloadSlowly(await openUsedSandbox());
+    expect(getPageCommand('undo').isEnabled(tab.state())).toBe(false);
+  });
+
+  test('the tour opens from Home at its first slide, and the run is kept', async () => {
+    let tab = await openUsedSandbox();
+    const shown = tab.shown();
+    tab.session.screens.showHome('top');
+    tab = await reloadSlowly(tab);
+    await tab.session.scenarios.openInView(TOUR_ID, 'stage');
+    await tab.finishReplay();
+    expect([tab.session.order.getState().at, tab.state().problem]).toEqual([0, null]);
+    await tab.session.screens.showSandbox();
+    expect([tab.shown(), tab.state().undoable]).toEqual([shown, 1]);
+  });
+
+  test('Back from a run that has replaced it finds it', async () => {
+    let tab = await openUsedSandbox();
+    const shown = tab.shown();
+    tab = await reloadSlowly(tab);
+    openNewRun(tab.session, { peers: 5 });
+    await tab.finishReplay();
+    await tab.rest();
+    await tab.navigate(() => tab.history.go(-1));
+    expect(tab.shown()).toEqual(shown);
+  });
+
+  test('a run that the Sandbox tab opens keeps its event when it is left and returned to', async () => {
+    let tab = await openUsedSandbox();
+    const shown = tab.shown();
+    await tab.rest();
+    await tab.session.scenarios.openInView(TOUR_ID, 'stage');
+    tab = await reloadSlowly(tab);
+    void tab.session.screens.showSandbox();
+    await vi.waitFor(() => expect(tab.shown().view).toBe('sandbox'));
+    expect(tab.state().player).toBe('loading');
+    tab.session.screens.showHome('top');
+    await tab.finishReplay();
+    await tab.navigate(() => tab.history.go(-1));
+    expect([tab.shown(), tab.state().hasReplacedRun]).toEqual([shown, false]);
+  });
+});
+
+describe('after a reload, Back', () => {
+  test.each(['#view=sandbox', '#view=sandbox&scenario=dslabs/d02-single-client'])(
+    'from a lesson finds the run of %s with its actions',
+    async (hash) => {
+      let tab = await openUsedSandbox(hash);
+      const shown = tab.shown();
+      await tab.rest();
+      await tab.session.scenarios.openInView(TOUR_ID, 'stage');
+      tab = await reload(tab);
+      await tab.navigate(() => tab.history.go(-1));
+      expect([tab.shown(), tab.state().undoable]).toEqual([shown, 1]);
+    },
+  );
+
+  test('says that a replaced run is gone, and does not show the saved one as that run', async () => {
+    let tab = await openUsedSandbox();
+    openNewRun(tab.session, { peers: 5 });
+    tab = await reload(tab);
+    await tab.navigate(() => tab.history.go(-1));
+    expect(tab.state().toast.text).toContain('did not survive');
+  });
+});
+
+describe('an undo history with gaps, as earlier releases saved it', () => {
+  const dropLast = (tab, kind) => {
+    const message = tab.state().trace.messages.find(({ message }) => message.kind === kind);
+    SANDBOX_CLICKS.atPastMessage(tab.session.record, message).perform(tab.session);
+  };
+
+  test.each([
+    ['requests follow a what-if', ['put', 'accept', 'put', 'put', 'put']],
+    ['a what-if has left a request behind', ['put', 'put', 'accept', 'put']],
+    ['a what-if has made a drop again', ['put', 'accept', 'prepare', 'put', 'put']],
+  ])('is undone action by action if %s', async (_, steps) => {
+    let tab = await openTab('#view=sandbox');
+    const wanted = [];
+    for (const [i, step] of steps.entries()) {
+      if (step !== 'put' || wanted.length > 0) wanted.unshift(getActions(tab));
+      if (step === 'put') put(tab, `v${i}`);
+      else dropLast(tab, step);
+      tab.session.playback.finish();
+    }
+    await tab.rest();
+    const [end, json] = sessionStorage.getItem('paxoscope.session.earlier').split(' ');
+    const withGaps = JSON.parse(json).beforeEachAction.filter((_, i) => steps[i] !== 'put');
+    tab = await reopenTab({
+      hash: tab.history.hash(),
+      historyState: tab.history.entry(),
+      localStorage: {},
+      sessionStorage: { 'paxoscope.session.earlier': `${end} ${JSON.stringify(withGaps)}` },
+    });
+    expect(tab.state().undoable).toBe(wanted.length);
+    for (const actions of wanted) {
+      tab.session.actions.undo();
+      expect(getActions(tab)).toEqual(actions);
+    }
+  });
+});
+
+test.each(['localStorage', 'sessionStorage'])(
+  'a %s that refuses the run gives one notice, and only once there is work to lose',
+  async (name) => {
+    const tab = await openTab('#view=sandbox');
+    const notices = new Set();
+    tab.session.store.subscribe(
+      ({ toast }) => /storage/.test(toast?.text) && notices.add(toast.id),
+    );
+    const refusal = vi.spyOn(window[name], 'setItem').mockImplementation(() => {
+      throw new Error('QuotaExceededError');
+    });
+    const counts = [];
+    for (const value of [null, 'x', 'y']) {
+      if (value) put(tab, value);
+      await tab.session.sharing.saveNow();
+      counts.push(notices.size);
+    }
+    refusal.mockRestore();
+    expect(counts).toEqual([0, 1, 1]);
+  },
+);
 
 test('a lesson becomes the ordinary sandbox once the user acts, also after a reload', async () => {
   let tab = await openTab('#view=stage&scenario=tour&slide=18');

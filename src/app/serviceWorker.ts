@@ -8,8 +8,10 @@ import { isLocalUrl } from '../page/url/pageUrl';
 declare const BUILD: {
   readonly id: string;
   readonly files: readonly string[];
-  /** For some folders, the one of `files` that holds all their texts by URL. */
-  readonly archives: Readonly<Record<string, string>>;
+  /** Those of `files` that hold the texts of many small files, by URL. */
+  readonly archives: readonly string[];
+  /** The folders that are archived whole. */
+  readonly archivedFolders: readonly string[];
 };
 
 /** The project is compiled with the DOM's types, which exclude those of workers. */
@@ -70,7 +72,7 @@ registerRoute(
     return isAbsent ? new Response(null, { status: 404 }) : fetch(request);
   },
 );
-// The code of an older build.
+// The archived assets, and the code of an older build.
 registerRoute(
   ({ url }) => url.href.startsWith(`${scope}assets/`),
   async ({ request }) => (await caches.match(request, { ignoreVary: true })) ?? fetch(request),
@@ -81,7 +83,7 @@ async function readBuildId(page: Response | undefined): Promise<string | undefin
 }
 
 const isArchived = ({ href }: URL): boolean =>
-  Object.keys(BUILD.archives).some((folder) => href.startsWith(`${scope}${folder}/`));
+  BUILD.archivedFolders.some((folder) => href.startsWith(`${scope}${folder}/`));
 
 /** Copies unchanged assets from the caches of earlier builds. Workbox downloads only the rest. */
 async function reuseAssets(): Promise<void> {
@@ -99,12 +101,18 @@ async function finishInstall(): Promise<void> {
   try {
     if ((await readBuildId(await precache.matchPrecache('index.html'))) !== BUILD.id)
       throw new Error('index.html belongs to another build.');
-    for (const url of Object.values(BUILD.archives)) await unpackArchive(url);
+    for (const url of BUILD.archives) await unpackArchive(url);
   } catch (error) {
     await caches.delete(CACHE_NAME);
     throw error;
   }
 }
+
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  json: 'application/json',
+  js: 'text/javascript; charset=utf-8',
+  css: 'text/css; charset=utf-8',
+};
 
 async function unpackArchive(archiveUrl: string): Promise<void> {
   const cache = await caches.open(CACHE_NAME);
@@ -112,7 +120,7 @@ async function unpackArchive(archiveUrl: string): Promise<void> {
   const texts: Record<string, string> = await archive?.json();
   await Promise.all(
     Object.entries(texts).map(([url, text]) => {
-      const type = url.endsWith('.json') ? 'application/json' : 'text/plain; charset=utf-8';
+      const type = CONTENT_TYPES[url.split('.').at(-1) ?? ''] ?? 'text/plain; charset=utf-8';
       return cache.put(url, new Response(text, { headers: { 'Content-Type': type } }));
     }),
   );

@@ -1,6 +1,7 @@
-import { vi } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import { browserLayoutStorage } from '../page/browser';
 import { fakeDrafts, fakeHistory } from '../page/browser.testkit';
+import type { PageOptions } from '../page/pageSession';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { parseUrlOptions } from '../page/url/urlHash';
 import { getFigureStep } from '../session/playlist/playlistPlayer';
@@ -10,6 +11,8 @@ import {
   browserSessionStorage,
 } from './browserSessionStorage';
 import { openTestPage } from './createPageSession.testkit';
+
+const SOON = { interval: 1, timeout: 10_000 };
 
 export type Tab = Awaited<ReturnType<typeof loadPage>>;
 
@@ -21,6 +24,23 @@ export function openTab(hash: string): Promise<Tab> {
 
 export async function reload(tab: Tab): Promise<Tab> {
   await tab.rest();
+  tab.close();
+  return loadPage(tab.history, 'reload');
+}
+
+/** Reloads a tab on a device so slow that its run is replayed until the test calls `finishReplay`. */
+export async function reloadSlowly(tab: Tab): Promise<Tab> {
+  await tab.rest();
+  tab.close();
+  return loadPage(tab.history, 'reload', true);
+}
+
+/** Reloads a tab before it has been idle, so only what was saved at once is kept. */
+export async function reloadAtOnce(tab: Tab): Promise<Tab> {
+  const link = await tab.session.sharing.share();
+  const getSaved = () => sessionStorage.getItem('paxoscope.session');
+  await vi.waitFor(() => expect(link).toMatchObject({ text: getSaved() }), SOON);
+  tab.close();
   return loadPage(tab.history, 'reload');
 }
 
@@ -44,19 +64,20 @@ export async function previewReload(tab: Tab): Promise<ReturnType<Tab['shown']>>
   const stored = [localStorage, sessionStorage].map((one) => [one, Object.entries(one)] as const);
   const history = fakeHistory('');
   history.replace(tab.history.hash(), tab.history.entry() ?? { key: '', reopen: null });
-  const shown = (await loadPage(history, 'reload')).shown();
+  const preview = await loadPage(history, 'reload');
+  preview.close();
   for (const [storage, entries] of stored) {
     storage.clear();
     for (const [key, value] of entries) storage.setItem(key, value);
   }
   showInAddressBar(tab.history.hash());
-  return shown;
+  return preview.shown();
 }
 
 const showInAddressBar = (hash: string): void =>
   window.history.replaceState(null, '', location.pathname + hash);
 
-async function loadPage(history: ReturnType<typeof fakeHistory>, type: string) {
+async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, startsSlow = false) {
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
   showInAddressBar(history.hash());
   let settle = (): void => {};
@@ -79,12 +100,26 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string) {
   };
   const drafts = fakeDrafts(localStorage, sessionStorage);
   let hasChanged = false;
-  const page = await openTestPage('', {
+  /** A page that is gone does not finish its saves, which would land in the next page's storage. */
+  let isOpen = true;
+  const close = (): void => {
+    isOpen = false;
+  };
+  onTestFinished(close);
+  let isSlow = startsSlow;
+  let time = 0;
+  function now(): number {
+    if (isSlow) time += 100;
+    return time;
+  }
+  const outside: Partial<PageOptions> = {
     link: parseUrlOptions(history.hash()),
     history: mirrored,
     drafts,
     lastSession: {
       ...browserSessionStorage,
+      save: (...run) => isOpen && browserSessionStorage.save(...run),
+      saveSandbox: (...run) => isOpen && browserSessionStorage.saveSandbox?.(...run),
       onIdle() {
         hasChanged = true;
       },
@@ -93,17 +128,30 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string) {
     playlistStorage: browserPlaylistStorage,
     layoutStorage: browserLayoutStorage,
     prefersReducedMotion: () => true,
-  });
+  };
+  const page = await openTestPage('', outside, now);
   const { session, state } = page;
   return {
     ...page,
     history,
+    close,
     /** Runs Back, Forward or a typed address, and waits until its place is shown. */
     navigate(go: () => void): Promise<void> {
       go();
       return new Promise((resolve) => {
         settle = resolve;
       });
+    },
+    /** Lets the replays end, with the steps that follow them. Those take a task, but no time. */
+    async finishReplay(): Promise<void> {
+      isSlow = false;
+      page.frames(1);
+      await new Promise(setImmediate);
+    },
+    /** Waits for the save that follows a change of address, if the tab has saved anything. */
+    async whenSavedHere(): Promise<void> {
+      const getAddress = () => sessionStorage.getItem('paxoscope.session.address');
+      await vi.waitFor(() => expect([history.hash(), null]).toContain(getAddress()), SOON);
     },
     /** Lets the delayed saves happen. */
     async rest(): Promise<void> {

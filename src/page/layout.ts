@@ -122,6 +122,16 @@ export function getShownPanels(
   return shown.length > 0 ? shown : [offered[0] ?? 'Cluster'];
 }
 
+/**
+ * Whether the sandbox is one picture with controls around it. Otherwise it consists of panels: with
+ * Details open, in an embed, and where a link, a slide or the user has chosen among them.
+ */
+export function showsOnePicture({ view, columns, full, hidden, embeddedIn }: PageLayout): boolean {
+  const isArranged = columns !== null || full !== null;
+  const hasBothDiagrams = !hidden.includes('Timeline') && !hidden.includes('Log');
+  return view === 'sandbox' && embeddedIn === null && !isArranged && hasBothDiagrams;
+}
+
 /** The panel to show when only one of these fits. */
 export function getFrontPanel(
   { front }: PageLayout,

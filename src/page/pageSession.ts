@@ -12,12 +12,12 @@ import type { CoursePlace } from './course/coursePlace';
 import type { DraftEnvironment, Drafts } from './drafts/drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
 import type { SafetyPanelStore } from './safetyPanelStore';
-import type { CatalogueEntry, ScenarioLoadResult } from './scenarios/loadScenario';
+import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
 import type { CheckProgress, ImportedContent } from './trace/traceState';
 import type { TraceChecker } from './trace/workerChecker';
 import type { BrowserHistory } from './url/navigation';
-import type { RunPosition } from './url/place';
+import type { SavedRunDetails } from './url/place';
 import type { UrlOptions } from './url/urlHash';
 
 export interface PageOptions extends SessionOptions {
@@ -26,7 +26,7 @@ export interface PageOptions extends SessionOptions {
   readonly link: UrlOptions;
   /** With a digest, loads that version if it is still available. */
   loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
-  loadCatalogue(): Promise<readonly CatalogueEntry[]>;
+  loadCatalogue(size: CatalogueSize): Promise<readonly CatalogueEntry[]>;
   /** Reads the file of a bundled playlist. */
   fetchPlaylist(name: string): Promise<string>;
   readonly lastSession: SavedSessionStorage;
@@ -42,21 +42,21 @@ export interface PageOptions extends SessionOptions {
   prepare?(view: PageView): void;
 }
 
-/** Stores the last session as link text. Unavailable or full storage is never an error. */
+/** Stores the last session as link text. It never throws, even if storage is blocked or full. */
 export interface SavedSessionStorage {
   /**
    * After a reload, returns this tab's session. Otherwise returns the latest one, unless the URL
    * asks for something else.
    */
   load(urlHasContent: boolean): string | null;
-  save(text: string | null, position?: RunPosition, earlierRuns?: string | null): void;
-  /** The position that was saved with this session or sandbox run. */
-  loadPosition?(text: string): RunPosition | null;
-  /** Likewise the runs from before its what-ifs. */
-  loadEarlierRuns?(text: string): string | null;
+  save(text: string | null, details?: SavedRunDetails): void;
+  /** What was saved with this session or sandbox run. */
+  loadDetails?(text: string): SavedRunDetails;
   /** The last run in the sandbox, which outlives the lessons that are opened after it. */
   loadSandbox?(): string | null;
-  saveSandbox?(text: string | null, position?: RunPosition, earlierRuns?: string | null): void;
+  saveSandbox?(text: string | null, details?: SavedRunDetails): void;
+  /** Whether the browser has refused the latest session or sandbox run. */
+  hasRefused?(): boolean;
   /** The saved sessions that were written before drafts had their own storage. */
   fromEarlierRelease?(): readonly string[];
   markMigrated?(): void;
@@ -108,8 +108,10 @@ export interface PageSession extends Session {
 }
 
 export interface ScenarioActions {
-  /** The bundled scenarios. */
+  /** The bundled scenarios, without the texts that only Search needs. */
   readonly catalogue: readonly CatalogueEntry[];
+  /** The same with those texts. It is downloaded once, or again after a failure. */
+  loadFullCatalogue(): Promise<readonly CatalogueEntry[]>;
   /** Loads a bundled scenario without opening it. */
   load(id: string): Promise<ScenarioLoadResult>;
   /** Opens a bundled scenario. */

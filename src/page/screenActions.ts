@@ -37,7 +37,7 @@ interface ScreenOptions extends Pick<ScreenActions, 'goTo' | 'wayBack'> {
   readonly runs: SandboxRuns;
   readonly visit: Navigation['visit'];
   /** Opens a place in the current history entry. */
-  open(place: Place): Promise<void>;
+  open(place: Place): Promise<unknown>;
   /** Opens the sandbox run of an earlier visit, or else a new one. */
   openSandbox(): Promise<void>;
 }

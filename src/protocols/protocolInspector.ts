@@ -1,5 +1,4 @@
 import type { Ballot } from '../paxos/ballot';
-import type { BugDescriptions } from '../paxos/bug';
 import type { DetailBlock } from '../paxos/detailBlocks';
 import type { ProtocolTypes, ServerContext } from '../paxos/presenter';
 import type { Value } from '../paxos/value';
@@ -18,8 +17,6 @@ export interface ProtocolInspector<T extends ProtocolTypes> {
   getMessageEvidence?(sent: SentMessage, history: MessageHistory<T>): MessageEvidence;
   formatValue(value: Value): string;
 
-  /** Covers the bugs of the protocol and of its key/value service. */
-  readonly bugDescriptions: BugDescriptions;
   /** The icon for each message kind that is not named after its category. */
   readonly iconByMessageKind?: Readonly<Record<string, MessageCategory>>;
   /** Labels of the optional improvements that a new run can enable, by id. */

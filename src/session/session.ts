@@ -12,6 +12,7 @@ import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlay
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
 import type { EventNarration } from './narration/narrator';
+import type { PictureName } from './pictures';
 import type { VirtualClock } from './playback/clock';
 import { createPlayback, type PlaybackControls } from './playback/playback';
 import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
@@ -40,8 +41,10 @@ export interface Session {
   open(scenario: Scenario, id: string | null): void;
   /**
    * Opens a scenario and replays a run in chunks, so that the page stays responsive.
-   * @returns why the replay ended early; null if it completed or something else was opened
-   * meanwhile
+   * Something else may be opened meanwhile, so a caller must check that the run is still the open
+   * one before it goes on.
+   * @param earlierRuns the run's saved undo history
+   * @returns why the replay ended early; null if it completed or the run was replaced
    */
   openRunPath(
     scenario: Scenario,
@@ -49,6 +52,7 @@ export interface Session {
     path: RunPath,
     eventIndex: number,
     selection: SelectionTarget | null,
+    earlierRuns?: readonly EarlierRun[],
   ): Promise<string | null>;
   /** The run is only the beginning of a stored one, so it must not be saved in that one's place. */
   isPartlyLoaded(): boolean;
@@ -58,6 +62,8 @@ export interface Session {
   keepRun(): () => void;
   select(target: SelectionTarget | null): void;
   hover(target: SelectionTarget | null): void;
+  /** The choice lasts until another run is opened. */
+  choosePicture(picture: PictureName | null): void;
   /** Shows this server as separate roles; null for none. */
   unfold(server: Address | null): void;
   openForm(form: OpenDialog | null): void;
@@ -73,10 +79,8 @@ export interface BranchActions {
   read(id: number): BranchReader | undefined;
   /** The index of the last event that two branches share. */
   sharedEventIndex(a: number, b: number): number;
-  /** The runs that the latest what-ifs have replaced, oldest first. */
+  /** The run before each of the latest actions, oldest first. */
   getEarlierRuns(): readonly EarlierRun[];
-  /** After a reload, lets Undo bring those runs back. */
-  setEarlierRuns(runs: readonly EarlierRun[]): void;
 }
 
 export interface CurrentBranchReader
@@ -100,6 +104,8 @@ export interface CurrentBranchReader
   getCaptionedBranch(): CaptionedBranch;
   /** The run and the current branch's path, as needed for sharing. */
   getCurrentRun(): { readonly run: Run; readonly path: RunPath };
+  /** The cursor's event index. During a replay, that is where the cursor will be afterwards. */
+  getCursor(): number;
 }
 
 export interface EventSearchActions {
@@ -167,6 +173,7 @@ export function createSession(
       isDeparture: (eventIndex) => branch().departures.includes(eventIndex),
       getCaptionedBranch: () => toCaptionedBranch(branch()),
       getCurrentRun: () => ({ run: branch().run, path: loader.getPath() }),
+      getCursor: loader.getCursor,
     },
     search: createSearchActions(core),
     notices: {
@@ -185,6 +192,7 @@ export function createSession(
     hover(hover) {
       if (!isSameTarget(hover, store.getState().hover)) store.setState({ hover });
     },
+    choosePicture: (picture) => store.setState({ picture }),
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),
     updatePreferences(change) {
@@ -213,12 +221,7 @@ function toCaptionedBranch(branch: Branch): CaptionedBranch {
   return { run, slides: captioned, questions, idAt };
 }
 
-function createBranchActions({
-  store,
-  branchManager,
-  moveCursor,
-  show,
-}: SessionCore): BranchActions {
+function createBranchActions({ branchManager, moveCursor, show }: SessionCore): BranchActions {
   return {
     show(id) {
       if (branchManager.canShow(id)) moveCursor(() => branchManager.show(id));
@@ -232,10 +235,6 @@ function createBranchActions({
       show();
     },
     getEarlierRuns: branchManager.getEarlierRuns,
-    setEarlierRuns(runs) {
-      branchManager.setEarlierRuns(runs);
-      store.setState(branchManager.getState(store.getState().preferences.words));
-    },
     read: branchManager.read,
     sharedEventIndex: branchManager.sharedEventIndex,
   };

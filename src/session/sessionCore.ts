@@ -10,9 +10,9 @@ import { type Branch, createBranch } from './branches/branch';
 import { createBranchManager } from './branches/branchManager';
 import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchController';
 import {
+  endsWithAction,
   getDefaultSteppingMode,
   getLessonPosition,
-  isLesson,
   type LessonPosition,
   type RequestedStop,
 } from './lesson/slides';
@@ -26,6 +26,7 @@ import { DEFAULT_PREFERENCES, type PreferenceStorage } from './preferences';
 import { getFocusedSlot } from './queries/focusedSlot';
 import { getPropertyStatement } from './queries/safety';
 import type { SelectionTarget } from './queries/selectionTarget';
+import { assignValueStyles } from './queries/valueBadges';
 import type { CaptionTopic, Problem, SessionState } from './state';
 
 export interface SessionOptions {
@@ -68,6 +69,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     speed: speedOf(scenario),
     selection: null,
     hover: null,
+    picture: null,
     unfolded: null,
     toast: null,
     problem: null,
@@ -136,10 +138,11 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     const { selection, snapshot, lesson, problem } = store.getState();
     const { remark } = branch.snapshot.cue;
     branchManager.noteMove();
-    // Once the user has acted, a lesson's script is over, and another script's captions are not shown.
+    assignValueStyles(store.getState().scenario, branch.trace.requests);
+    // Once the user has acted, a lesson or an experiment is over, and another script's captions are not shown.
     const isHidden =
       branch.departures.length > 0 &&
-      (isLesson(branch.run.scenario) ||
+      (endsWithAction(branch.run.scenario) ||
         (lesson.stepping === 'events' &&
           branch.run.scenario.script[remark?.step ?? -1]?.verb === 'say'));
     if (remark && remark !== snapshot.cue.remark && !isHidden)
@@ -224,6 +227,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
         breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
         selection: null,
         hover: null,
+        picture: null,
         form: null,
         problem: null,
         toast: null,

@@ -7,6 +7,7 @@ import type { EventSearchState } from './eventSearchController';
 import type { RunTrace } from './indexes/runTrace';
 import type { LessonPosition } from './lesson/slides';
 import type { EventNarration } from './narration/narrator';
+import type { PictureName } from './pictures';
 import type { WorkProgress } from './playback/chunkedWork';
 import type { Milestone } from './playback/milestones';
 import type { PlayerState } from './playback/playerMachine';
@@ -82,6 +83,8 @@ export interface SessionState {
   readonly speed: number;
   readonly selection: SelectionTarget | null;
   readonly hover: SelectionTarget | null;
+  /** The picture that the user chose for this run; null leaves the choice to the product. */
+  readonly picture: PictureName | null;
   /** The slot shown on the server cards. */
   readonly focus: number;
   /** The server to show as separate roles. `getExpandedServer` checks whether that is possible. */

@@ -1,5 +1,5 @@
 import type { Actor, ActorStep, Effect, Explanation } from './actor';
-import { type Address, CLERK_ADDRESS_BASE } from './address';
+import { type Address, CLERK_ADDRESS_BASE, formatAddress } from './address';
 import { ImpossibleEvent, type PostedMessage, type SimEvent, type StepOutcome } from './events';
 import { getPartitionCuts, withCut, withoutCut } from './links';
 import { duplicateMessage, type MessageTraits, pickTimerDeadline, sendMessage } from './network';
@@ -215,7 +215,7 @@ export function createKernel<S, M, C, K = never>(
   function deliver(draft: D, envelope: Envelope<M>): StepOutcome<M> {
     removeEnvelope(draft, envelope);
     const node = getNode(draft, envelope.to);
-    if (node.status === 'paused') impossible(`node ${node.address} is paused`);
+    if (node.status === 'paused') impossible(`${formatAddress(node.address)} is suspended`);
     if (node.status === 'crashed')
       return { ...EMPTY_OUTCOME, ended: { wire: envelope, how: 'crashed' } };
     const received = actorOf(draft, node).receive(node.state as S, envelope.from, envelope.message);
@@ -224,7 +224,7 @@ export function createKernel<S, M, C, K = never>(
 
   function fire(draft: D, address: Address, name: string): StepOutcome<M> {
     const index = draft.timers.findIndex((timer) => timer.node === address && timer.name === name);
-    if (index < 0) impossible(`node ${address} has no timer "${name}"`);
+    if (index < 0) impossible(`${formatAddress(address)} has no timer "${name}"`);
     const node = running(draft, address);
     draft.timers = removeAt(draft.timers, index);
     return apply(draft, node, actorOf(draft, node).timeout(node.state as S, name), 0);
@@ -238,14 +238,12 @@ export function createKernel<S, M, C, K = never>(
 
   function expectStatus(world: W, address: Address, status: N['status']): N {
     const node = getNode(world, address);
-    return node.status === status
-      ? node
-      : impossible(`node ${address} is ${node.status}, not ${status}`);
+    return node.status === status ? node : impossible(describeStatus(node));
   }
 
   /** Messages in flight are unaffected. Timers and all state not on disk are lost. */
   function crash(draft: D, node: N, storage?: CrashStorage): void {
-    if (node.status === 'crashed') impossible(`node ${node.address} is crashed already`);
+    if (node.status === 'crashed') impossible(`${formatAddress(node.address)} has crashed already`);
     const kept = storage ? storage === 'kept' : draft.storage === 'durable';
     const disk = kept ? actorOf(draft, node).durable(node.state as S) : null;
     draft.timers = removeWhere(draft.timers, (timer) => timer.node === node.address);
@@ -253,8 +251,7 @@ export function createKernel<S, M, C, K = never>(
   }
 
   function restart(draft: D, node: N, storage?: CrashStorage): StepOutcome<M> {
-    if (node.status !== 'crashed')
-      impossible(`node ${node.address} is ${node.status}, not crashed`);
+    if (node.status !== 'crashed') impossible(describeStatus(node));
     return boot(draft, storage === 'lost' ? { ...node, disk: null } : node);
   }
 
@@ -365,6 +362,17 @@ function firstOf<T>(queue: readonly T[], matches: (item: T) => boolean): T | und
 
 /** For events in which no handler ran. */
 const EMPTY_OUTCOME: StepOutcome<never> = { node: null, posted: [], ended: null, explanations: [] };
+
+const STATUS_PHRASES = {
+  up: 'is running',
+  paused: 'is suspended',
+  crashed: 'has crashed',
+} as const;
+
+/** The user reads why their action is impossible, so this has the names and the words of the screen. */
+function describeStatus({ address, status }: SimNode<unknown>): string {
+  return `${formatAddress(address)} ${STATUS_PHRASES[status]}`;
+}
 
 function impossible(reason: string): never {
   throw new ImpossibleEvent(reason);

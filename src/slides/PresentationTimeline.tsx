@@ -21,8 +21,8 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): Timeline
   const plan = useSlidePlan(source, options, isPhone);
   return useMemo(() => {
     const model = buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone);
-    // A plan is of use only to a picture of its own kind.
-    return plan && plan.contest?.slot === model.contest?.slot ? { ...model, plan } : model;
+    // Columns keep their places without a plan.
+    return plan && !plan.hasOnlyColumns && !model.hasOnlyColumns ? { ...model, plan } : model;
   }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan]);
 }
 

@@ -4,6 +4,7 @@ import { useDiagramsFade } from '../page/hooks/useTransition';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import type { SlideTransition } from '../session/lesson/slideTransition';
 import { measureLog } from '../ui/diagrams/log/layout';
+import { withRoomForColumns } from '../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../ui/diagrams/TimelineWithLog';
 import { PresentationCluster } from './PresentationCluster';
 import { PresentationLog } from './PresentationLog';
@@ -42,9 +43,10 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
   const slide = useSession(({ lesson }) => lesson.slide);
   const changesDiagrams = useCallback(
     ({ origin }: SlideTransition) => {
-      const [left, shown] = [origin, { slide }].map((stop) =>
-        resolveSlideOptions(scenario, stop).diagrams.join(),
-      );
+      const [left, shown] = [origin, { slide }].map((stop) => {
+        const { diagrams, picture } = resolveSlideOptions(scenario, stop);
+        return [...diagrams, picture].join();
+      });
       return left !== shown;
     },
     [scenario, slide],
@@ -88,14 +90,16 @@ function SlideLog(display: SlideDisplay): ReactNode {
 function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
   const timeline = useSlideTimeline(display);
   const fullLog = useSlideLog(display);
-  // Marks need the room that the log keeps for the slots of later slides.
+  // Ballots need the room that the log keeps for the slots of later slides.
   const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
-  const log = timeline.contest ? { ...fullLog, columnCount: usedColumns } : fullLog;
+  const log =
+    display.options.picture === 'ballots' ? { ...fullLog, columnCount: usedColumns } : fullLog;
+  const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog
       lanes={timeline.lanes.map(({ id }) => id)}
       serverCount={log.model.rows.length}
-      log={measureLog(log.model, log.columnCount)}
+      log={timeline.hasOnlyColumns ? withRoomForColumns(measures) : measures}
       renderTimeline={(rows) => <PresentationTimeline model={timeline} rows={rows} />}
       // Mounted anew once the card is measured, the log knows its width before it is painted.
       renderLog={(rows) => <PresentationLog key={rows.scale.step()} log={log} rows={rows} />}

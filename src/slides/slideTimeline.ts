@@ -5,14 +5,11 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from '../diagram-models/timeline/buildTimelineModel';
-import { buildContestTimeline } from '../diagram-models/timeline/contestTimeline';
 import type { Emphasis, NoteKind, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
 import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
 import { isRoutineMark } from '../paxos/presenter';
 import { isClerk } from '../protocol-api/clerkCalls';
-import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import { matchesMessage } from '../scenario/stepEvents';
-import { type Contest, findContest, findLatestContest } from '../session/explanation/contest';
 import type { TracedMessage } from '../session/indexes/runTrace';
 import { isRoutine } from '../session/indexes/traceSelections';
 import type { SlideOptions } from '../session/lesson/slideOptions';
@@ -21,14 +18,9 @@ import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import type { SessionState } from '../session/state';
-import type {
-  Label,
-  TimelineModel,
-  TimelineNote,
-  TimelineSpan,
-} from '../ui/diagrams/timeline/model';
-import { frameQuorums } from './frameQuorums';
+import type { TimelineModel, TimelineNote, TimelineSpan } from '../ui/diagrams/timeline/model';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
+import { buildSlideColumns } from './slideColumns';
 
 /** More than fit on a slide, even without labels. */
 const MAX_MESSAGES = 60;
@@ -48,8 +40,6 @@ const NOTES_BESIDE_LOG: readonly NoteKind[] = [
 
 /** What remains on a slide that hides its notes. */
 const ESSENTIAL_NOTES: readonly NoteKind[] = ['status', 'chosen'];
-
-const REJECTED: Label = [{ text: 'rejected', tone: 'fault' }];
 
 /** So many of the latest messages are in focus once the viewer has left the script. */
 const WHAT_IF_MESSAGES = 3;
@@ -93,6 +83,9 @@ export function buildSlideTimeline(
   leftAtEvent: number | null = null,
   isPhone = false,
 ): TimelineModel {
+  const columns = buildSlideColumns(source, options, highlight, leftAtEvent);
+  if (columns) return columns;
+
   const { trace, eventIndex, snapshot } = source;
   const sent = trace.messages.slice(
     Math.max(0, snapshot.world.sent - 10 * MAX_MESSAGES),
@@ -157,12 +150,6 @@ export function buildSlideTimeline(
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
   } satisfies TimelineOptions;
-  const contest = findSlideContest(slide, highlight);
-  if (contest) {
-    const marked = buildContestTimeline(source, contest, timeline);
-    const notes = marked.notes.flatMap((note) => selectContestNote(note, slide, isPhone));
-    return frameQuorums({ ...marked, notes }, highlight);
-  }
   const model = buildTimelineModel(source, timeline);
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }
@@ -170,40 +157,6 @@ export function buildSlideTimeline(
 function isDroppedByUser({ endEventIndex: end }: TracedMessage, slide: TimelineSlide): boolean {
   const isInWhatIf = end !== null && end >= slide.departure && end <= slide.eventIndex;
   return isInWhatIf && slide.records.eventAt(end)?.type === 'drop';
-}
-
-/** A slide has marks if it asks for them. A what-if also gets them once a rival ballot begins, as the sandbox does. */
-function findSlideContest(slide: TimelineSlide, highlight: SlideHighlight | null): Contest | null {
-  const { options, departure, scenario, snapshot } = slide;
-  if (options.showsMarks)
-    return findContest(
-      slide,
-      highlight?.seq ?? findLatestContest(slide)?.slot ?? getHighestSlot(snapshot),
-      1,
-    );
-  const isWhatIf = Number.isFinite(departure) && !scenario.challenge && !isBeforePaxos(scenario);
-  const contest = isWhatIf ? findLatestContest(slide) : null;
-  return contest?.ballots.some(({ startedAt }) => startedAt >= departure) ? contest : null;
-}
-
-/**
- * A growing timeline would fill up with the reasons of earlier steps. Of those it keeps only each
- * proposer's own value and one word for a rejection, and on a phone none.
- */
-function selectContestNote(
-  note: TimelineNote,
-  { options, focusStep }: TimelineSlide,
-  isPhone: boolean,
-): TimelineNote | [] {
-  const isReason = note.ballot !== undefined && !note.mark;
-  if (!isReason) return note;
-  if (!options.showsNotes) return [];
-  const isOutdated = options.isGrowing && note.at.step < focusStep;
-  if (!isOutdated) return note;
-  if (isPhone) return [];
-  if (note.isSaidOnce) return note;
-  const isRejection = note.lines[0]?.[0]?.tone === 'fault';
-  return isRejection ? { ...note, lines: [REJECTED], briefLines: [REJECTED] } : [];
 }
 
 /** With many lanes, a message to the next lane is labelled where "leader" would be. */

@@ -1,18 +1,31 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import type { ReactElement, ReactNode } from 'react';
+import { type FocusEvent, type ReactElement, type ReactNode, useRef } from 'react';
 import './menu.css';
+
+export type MenuOpener = 'pointer' | 'keyboard';
 
 interface MenuProps {
   /** The button that opens the menu. */
   readonly trigger: ReactElement;
   readonly side?: 'top' | 'bottom';
+  /** The menu starts open, because the user has opened it before its code was downloaded. */
+  readonly openedBy?: MenuOpener;
   readonly children: ReactNode;
 }
 
-export function Menu({ trigger, side = 'bottom', children }: MenuProps): ReactElement {
+export function Menu({ trigger, side = 'bottom', openedBy, children }: MenuProps): ReactElement {
+  const hasMissedKey = useRef(openedBy === 'keyboard');
+
+  /** Radix does this only for a key press that it has seen. */
+  function focusFirstItem({ currentTarget }: FocusEvent<HTMLElement>): void {
+    if (!hasMissedKey.current) return;
+    hasMissedKey.current = false;
+    currentTarget.querySelector<HTMLElement>('[role^="menuitem"]')?.focus();
+  }
+
   return (
-    <DropdownMenu.Root modal={false}>
+    <DropdownMenu.Root modal={false} defaultOpen={openedBy !== undefined}>
       <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
@@ -21,6 +34,7 @@ export function Menu({ trigger, side = 'bottom', children }: MenuProps): ReactEl
           align="end"
           sideOffset={4}
           collisionPadding={8}
+          onFocus={focusFirstItem}
         >
           {children}
         </DropdownMenu.Content>

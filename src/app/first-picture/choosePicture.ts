@@ -9,7 +9,7 @@ export interface StoredState {
   restoresSession(urlHasContent: boolean): boolean;
 }
 
-const readOptions = (hash: string): URLSearchParams => new URLSearchParams(repairHash(hash));
+export const readOptions = (hash: string): URLSearchParams => new URLSearchParams(repairHash(hash));
 
 /**
  * The link whose first picture fits this address, if the build has one for it. A picture shows a

@@ -51,7 +51,7 @@ async function renderPicture(link: string, fetchText: FetchText): Promise<FirstP
     link: parseUrlOptions(link),
     prepare: preloadView,
     loadScenario: (id) => loadBundledScenario(read, id),
-    loadCatalogue: () => loadCatalogue(read),
+    loadCatalogue: (size) => loadCatalogue(read, size),
     lastSession: { load: () => null, save() {}, onIdle() {} },
     storage: { load: () => ({}), save() {} },
     frames: { request() {}, now: () => 0 },

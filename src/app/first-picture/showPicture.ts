@@ -4,14 +4,19 @@ import { readProgressText } from '../../page/course/courseProgress';
 import { hasPlaylistToContinue } from '../../page/course/playlistProgress';
 import { getFileUrl } from '../../page/scenarios/bundledFiles';
 import { browserSessionStorage } from '../browserSessionStorage';
-import { getPictureLink, getStartTheme, HOME_LINK, type StoredState } from './choosePicture';
+import {
+  getPictureLink,
+  getStartTheme,
+  HOME_LINK,
+  readOptions,
+  type StoredState,
+} from './choosePicture';
 import { keepPlaceIn } from './takeOver';
 import type { FirstPicture, PicturedScreen } from './types';
 
 // scripts/build/firstPictures.mjs defines these.
 declare const SCREENS: readonly PicturedScreen[];
-/** This file holds the pictures by link. */
-declare const PICTURES_URL: string;
+declare const VIEW_SCRIPTS: readonly (readonly [view: string, scripts: readonly string[]])[];
 
 const DEFAULT_TITLE = document.title;
 
@@ -39,8 +44,11 @@ async function showPicture(): Promise<void> {
   document.title = DEFAULT_TITLE;
   applyTheme();
   const link = getPictureLink(location.hash, stored);
-  const screen = SCREENS.find(({ links }) => links.some((one) => one === link));
-  if (link === null || !screen) return;
+  const findUrl = ({ pictureUrls }: PicturedScreen): string | undefined =>
+    pictureUrls.find(([pictured]) => pictured === link)?.[1];
+  const screen = SCREENS.find(findUrl);
+  const pictureUrl = screen && findUrl(screen);
+  if (!screen || !pictureUrl) return preloadLinkedView();
 
   const host = Object.assign(document.createElement('div'), {
     className: 'first-picture',
@@ -48,12 +56,11 @@ async function showPicture(): Promise<void> {
   });
   const shadow = host.attachShadow({ mode: 'closed' });
   message.before(host);
-  const [pictures] = await Promise.all([
-    fetch(PICTURES_URL).then((file): Promise<Record<string, FirstPicture>> => file.json()),
+  const [picture] = await Promise.all([
+    fetch(pictureUrl).then((file): Promise<FirstPicture> => file.json()),
     ...screen.styles.map((href) => whenLoaded(addLink(shadow, { rel: 'stylesheet', href }))),
   ]);
-  const picture = pictures[link];
-  if (!picture || !host.isConnected) return;
+  if (!host.isConnected) return;
   const content = Object.assign(document.createElement('div'), { innerHTML: picture.html });
   for (const styled of content.querySelectorAll<HTMLElement>('[data-style]'))
     styled.style.cssText = styled.dataset.style ?? '';
@@ -69,6 +76,14 @@ async function showPicture(): Promise<void> {
   for (const href of screen.scripts) addLink(shadow, { rel: 'modulepreload', href });
   for (const path of picture.files)
     addLink(shadow, { rel: 'preload', as: 'fetch', href: getFileUrl(path) });
+}
+
+/** Otherwise the screen's code would be requested only once the page's script has run. */
+async function preloadLinkedView(): Promise<void> {
+  const view = readOptions(location.hash).get('view') ?? '';
+  await whenPageScriptArrived();
+  for (const href of new Map(VIEW_SCRIPTS).get(view) ?? [])
+    addLink(document.head, { rel: 'modulepreload', href });
 }
 
 function addLink(parent: Node, properties: Partial<HTMLLinkElement>): HTMLLinkElement {

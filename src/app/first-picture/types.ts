@@ -8,7 +8,8 @@ export interface FirstPicture {
 
 /** The downloads of a screen, and the links that have a picture of it. */
 export interface PicturedScreen {
-  readonly links: readonly string[];
+  /** Each link, and the file that holds its `FirstPicture`. */
+  readonly pictureUrls: readonly (readonly [link: string, url: string])[];
   readonly scripts: readonly string[];
   /** In the order in which they apply, from the page's own stylesheet on. */
   readonly styles: readonly string[];

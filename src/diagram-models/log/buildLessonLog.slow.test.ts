@@ -91,7 +91,7 @@ describe('garbage collection', () => {
     ]);
     expect(field('heard')[0]).toBe('3 2 2');
     expect(model.boundaryLabel?.text).toBe('Min = lowest Done heard + 1 = 3');
-    expect(notes).toContain('S1 keeps instance 3 until it hears Done 3 from S2 and S3.');
+    expect(notes).toContain('S2 and S3 reached Done 3, but S1 keeps instance 3 until it hears so.');
   });
 
   test('names the crashed server that holds it up', () => {

@@ -144,7 +144,7 @@ function describeGarbageCollection(
   const text =
     stuck.length > 0
       ? `${formatSubject(stuck)} holding up garbage collection: ${observer} has not heard ${awaited} from ${stuck.length === 1 ? 'it' : 'them'}.`
-      : `${observer} keeps ${labels.position} ${slot} until it hears ${awaited} from ${formatServers(blockers)}.`;
+      : `${formatServers(blockers)} reached ${awaited}, but ${observer} keeps ${labels.position} ${slot} until it hears so.`;
   return [{ kind: 'gc', slot, text, isEmphasized: isPointedAt(source, named, 'blocking') }];
 }
 

@@ -51,7 +51,7 @@ function* play(cluster: object, script: object[], events: number, waitsOf?: Set<
     const { state, record } = run.step(snapshot, event);
     snapshot = state;
     steps.push({ snapshot, event, record });
-    trace.append(eventIndex + 1, event, record, snapshot.world);
+    trace.append(eventIndex + 1, event, record, snapshot);
   }
 }
 

@@ -11,7 +11,6 @@ import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
-import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
 import type {
   TimelineArrow,
   TimelineMarker,
@@ -27,7 +26,7 @@ import { createArrow, shortenDrop } from './timelineArrows';
 import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
 import { describeNetworkChange, getSpans } from './timelineSpans';
 import { DEFAULT_STYLE, type Emphasis, type TimelineStyle } from './timelineStyle';
-import { findHoleWait, getWaits, type WaitFilter } from './timelineWaits';
+import { getWaits, type WaitFilter } from './timelineWaits';
 import { type EventWindow, findHiddenReplies, getVisibleEvents } from './visibleEvents';
 
 /** One branch of a run, up to a cursor. */
@@ -47,6 +46,8 @@ export interface TimelineOptions extends EventWindow {
   /** Notes and timers before this event are past. Without it, none is. */
   readonly focusStep?: number;
   readonly keptStep?: number | undefined;
+  /** Notes and timers are only about this slot. By default that is the filter's. */
+  readonly notedSlot?: number | null;
   readonly style?: Partial<TimelineStyle>;
   /** By default every message is strong. */
   getEmphasis?(message: TracedMessage): Emphasis;
@@ -85,8 +86,7 @@ export function buildTimelineModel(
   const timeline = selectContent(source, options);
   const { style, firstStep, focusStep, drawn, getEmphasis, isSampled } = timeline;
   const strong = drawn.filter((one) => getEmphasis(one) !== 'pale');
-  const hole = style.namesHoles ? findHoleWait(source, strong) : null;
-  const arrows = drawn.map((message) => buildArrow(timeline, message, strong, hole !== null));
+  const arrows = drawn.map((message) => buildArrow(timeline, message, strong));
   const lanes = getLanes(timeline, arrows);
   const hasLane = ({ lane }: { lane: Address }): boolean => lanes.some(({ id }) => id === lane);
   const waits = buildWaits(timeline, arrows).filter(hasLane);
@@ -96,12 +96,9 @@ export function buildTimelineModel(
   return {
     lanes,
     arrows: style.shortensDrops ? arrows.map((arrow) => shortenDrop(arrow, focusStep)) : arrows,
-    notes: notes.filter(
-      (note) =>
-        hasLane(note) && note.at.step !== hole?.to.step && (options.showsNote?.(note) ?? true),
-    ),
+    notes: notes.filter((note) => hasLane(note) && (options.showsNote?.(note) ?? true)),
     spans: buildSpans(timeline).filter(hasLane),
-    waits: hole ? [...waits.filter(({ to }) => to.step !== hole.to.step), hole] : waits,
+    waits,
     markers: buildMarkers(timeline, arrows),
     firstStep,
     keptStep: options.keptStep,
@@ -153,12 +150,10 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
   };
 }
 
-/** @param isSlotNamed a hole names the slot, so only accepts still need to */
 function buildArrow(
   timeline: Timeline,
   message: TracedMessage,
   strong: readonly TracedMessage[],
-  isSlotNamed: boolean,
 ): TimelineArrow {
   const { snapshot, style, pinned, getLane } = timeline;
   const isVerbose = style.labels === 'full if pinned' && pinned.has(message.id);
@@ -170,8 +165,7 @@ function buildArrow(
     message.id !== style.unabridged &&
     !style.doneCarriers.includes(message.id);
   const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
-  const [heading = [], ...rest] =
-    isShort && isSlotNamed && arrow.category !== 'accept' ? omitParts(label, 'slot') : label;
+  const [heading = [], ...rest] = label;
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
   const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
   const isNamedDrop = focus === 'evidence' && arrow.dropLabel === 'dropped';
@@ -203,15 +197,16 @@ function getLanes(
     .map((id) => ({
       id,
       name: id === SHARED_CLIENT_LANE ? 'Clients' : formatAddress(id),
+      ...(id >= SHARED_CLIENT_LANE && { isClient: true }),
       ...(id in style.laneRoles && { roles: style.laneRoles[id] ?? '' }),
     }));
 }
 
 function buildWaits(timeline: Timeline, arrows: readonly TimelineArrow[]): TimelineWait[] {
   const { firstStep, focusStep, style, options } = timeline;
-  const { lastStep, filter, showsWait } = options;
+  const { lastStep, filter, notedSlot = filter.slot, showsWait } = options;
   const isBrief = style.timers === 'brief';
-  const window = { firstStep, lastStep, slot: filter.slot, arrows, showsWait, isBrief };
+  const window = { firstStep, lastStep, slot: notedSlot, arrows, showsWait, isBrief };
   return getWaits(timeline, window).map((wait) => ({
     ...wait,
     isPast: wait.to.step < focusStep && style.timers !== 'all strong',
@@ -224,7 +219,7 @@ function buildNotes(
   waits: readonly TimelineWait[],
 ): TimelineNote[] {
   const { records, snapshot, options, style, focusStep, drawn, marks, pinned } = timeline;
-  const { lastStep, filter } = options;
+  const { lastStep, filter, notedSlot = filter.slot } = options;
   const quiet =
     style.notesEverything && options.focusStep !== undefined
       ? range(Math.max(focusStep, lastStep - MAX_DESCRIBED_STEPS / 2), lastStep + 1)
@@ -263,7 +258,8 @@ function buildNotes(
     steps: steps.length <= MAX_DESCRIBED_STEPS ? steps.filter(hasCause) : [],
     arrows: arrows.filter(({ id }) => !reduced.some((one) => one.id === id)),
     marks: marks.filter(
-      ({ kind, server, eventIndex: step }) =>
+      ({ kind, server, seq, eventIndex: step }) =>
+        (notedSlot === null || seq === null || seq === notedSlot) &&
         (kind === 'lead' || !expiries.has(step)) &&
         (kind !== 'stepDown' ||
           style.notesEverything ||
@@ -271,7 +267,7 @@ function buildNotes(
           hasStrongCause(step)) &&
         (kind !== 'missedHeartbeat' || style.notesMissedHeartbeats),
     ),
-    slot: filter.slot,
+    slot: notedSlot,
     focusStep,
   };
   return getNotes(source, timeline);

@@ -12,7 +12,7 @@ type Messages = readonly TracedMessage[];
 export const getAccepts = (messages: Messages): Messages =>
   messages.filter(({ message }) => getMessageCategory(message) === 'accept');
 
-/** The label of a message in focus. A round names its ballot and its value once. */
+/** The label of a message in focus. A round without a rival names its ballot and its value once. */
 export function getFocusLabel(
   { id, category, lines }: TimelineArrow,
   focus: Messages,
@@ -28,9 +28,8 @@ export function getFocusLabel(
   }
   // If one accept needs its ballot, its rivals need theirs for comparison.
   const compared = category === 'accept' ? accepts : [own];
-  const short = compared.every((one) => isBallotNamed(one, focus))
-    ? omitParts(lines, 'tag')
-    : lines;
+  const isEvident = !hasRivals(focus) && compared.every((one) => isBallotNamed(one, focus));
+  const short = isEvident ? omitParts(lines, 'tag') : lines;
   // That a promise reported nothing is the reason for a no-op, and for many violations.
   const isTelling =
     category === 'promise' &&
@@ -38,6 +37,14 @@ export function getFocusLabel(
     (violations.length > 0 ||
       accepts.some(({ message }) => describeMessage(message).values[0]?.value === NO_OP));
   return isTelling ? [...short, [{ text: 'no vote', kind: 'data' }]] : short;
+}
+
+/** Where several servers send prepares or accepts, only its ballot tells whose a message is. */
+function hasRivals(focus: Messages): boolean {
+  const requests = focus.filter(({ message }) =>
+    ['prepare', 'accept'].includes(getMessageCategory(message)),
+  );
+  return new Set(requests.map(({ from }) => from)).size > 1;
 }
 
 const isBallotNamed = ({ message, sentEventIndex }: TracedMessage, focus: Messages): boolean =>

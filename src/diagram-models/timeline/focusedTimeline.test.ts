@@ -5,6 +5,7 @@ import {
   getExperiments,
   playExperiment,
 } from '../../session/experiments/experiments';
+import { choosePicture } from '../../session/explanation/choosePicture';
 import { explainRun } from '../../session/explanation/explainRun';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import { createSandboxScenario, openNewRun } from '../../session/sandbox/newRun';
@@ -13,6 +14,7 @@ import { formatAddress } from '../../sim/address';
 import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
+import { buildBallotsTimeline, buildInstancesTimeline } from './columnTimeline';
 import { buildFocusedTimeline } from './focusedTimeline';
 
 const filter = { slot: null, showsRoutine: false, showsPolls: false };
@@ -134,8 +136,8 @@ describe('a Put', () => {
           "request dropped | request a=x | timed out | retry a=x | prepare | promise | ★ chosen by S1, S2 | accept a=x | accepted | decided | reply ok",
         ],
         [
-          "request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2 lost, accept S1>S3 lost, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, decided S1>S2, decided S1>S3, reply S1>C1",
-          "promised 1.S1 | S1’s own value a=x | request a=x | promised 1.S1 | promised 1.S1 | accepted 1.S1 a=x | no vote reported: S1’s own value | accept 1.S1→S2, S3 dropped | promised 2.S1 | promised 2.S1 | promised 2.S1 | accepted 2.S1 a=x ★ | S1 adopts a=x from 1.S1 (its own vote) | accepted 2.S1 a=x ★ | accepted 2.S1 a=x | decided | reply ok",
+          "request C1>S1, accept S1>S2 lost, accept S1>S3 lost, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, reply S1>C1",
+          "request a=x | accept dropped | accept dropped | accept 1.S1 a=x | timed out | prepare 2.S1 | promise | ★ chosen by S1, S2 | accept 2.S1 a=x | accepted | reply ok",
         ],
         [
           "request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, decided S1>S2, decided S1>S3, reply S1>C1 lost, request C1>S2, reply S2>C1",
@@ -197,9 +199,7 @@ describe('a Put', () => {
     for (const node of [3, 4, 5]) run.act({ type: 'crash', node });
     run.put();
     for (let i = 0; i < 600; i++) run.session.playback.step();
-    expect(run.strong()).toMatchInlineSnapshot(
-      `"request C1>S2, prepare S2>S1, promise S1>S2, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2"`,
-    );
+    expect(run.strong()).toMatchInlineSnapshot(`"prepare S2>S1, promise S1>S2"`);
   });
 });
 
@@ -225,12 +225,12 @@ test('without a slide, a race has its rejected round and a hole the round that f
   );
   expect(labels).toMatchInlineSnapshot(`
     [
-      "promised 1.S1 | S1’s own value pear | promised 1.S3 | own plum | promised 1.S1 | rejects 1.S1 < 1.S3 | promised 1.S3 | promised 1.S3 | no vote reported: S1’s own value | accepted 1.S3 plum ★ | no vote reported: S3’s own value | accepted 1.S3 plum ★ | accepted 1.S3 plum | decided",
-      "promised 1.S1 | S1’s own value a=x | request a=x | promised 1.S1 | S1 crashed | promised 1.S1 | timed out | retry a=x | instance 1: a=x ★ | promised 1.S2 | hole: S2’s own value no-op | promised 1.S2 | accepted 1.S2 no-op ★ | no vote reported: no-op | accepted 1.S2 no-op ★ | decided | reply ok",
-      "leader 1.S2 | leader 1.S3 | promised 1.S3 | promised 1.S2 | promised 1.S3 | accepted 1.S2 pear | no vote reported: client’s value | accepted 1.S3 plum ★ | no vote reported: client’s value | S1, S3 reject accept 1.S2: promised 1.S3 | accepted 1.S3 plum ★ | S2 rejects accept 1.S3: not promised yet | decided | promised 1.S3",
-      "leader 1.S2 | P 1.S2 | P 1.S2 | P 1.S2 | A 1.S2 plum ★ | no vote: client’s value | A 1.S2 plum ★ | A 1.S2 plum | decided | crashed | P 1.S3 | P 1.S3 | A 1.S3 plum | S3 adopts plum from 1.S2 | slot 1: no-op ★ | reports plum | A 1.S3 plum",
-      "leader 0.S3 | propose pear slot 2 | ★ chosen by S1, S3 | accept 0.S3 pear | accepted | decided",
-      "leader 0.S3 | crashed | propose plum | ★ plum chosen by S2, S3 | accept 0.S3 plum slot 2 | hole in slot 1 | ★ no-op chosen by S2, S3 | accept 0.S3 no-op slot 1",
+      "request a=x | request b=y | ★ b=y chosen by S2, S3 | accept 1.S3 b=y inst. 0 | reject 1.S1 promised 1.S3 | reply ok | ★ a=x chosen by S1, S2 | accept 1.S1 a=x inst. 1 | reply ok",
+      "crashed | timed out | retry a=x | ★ a=x chosen by S2, S3 | accept 1.S2 a=x inst. 1 | timed out | prepare inst. 0 | promise no vote | ★ no-op chosen by S2, S3 | accept 1.S2 no-op | reply ok",
+      "leader 1.S3 | request b=y | preempted | request a=x | ★ b=y chosen by S1, S3 | accept b=y slot 1 | ★ a=x chosen by S1, S3 | accept a=x slot 2 | reply ok | reply ok",
+      "request b=y | ★ b=y chosen by S1, S2 | crashed | timed out | prepare | leader 1.S3 | promise accepted 1.S2 b=y slot 2 | ★ no-op chosen by S1, S3 | accept no-op slot 1 b=y slot 2 | timed out | timed out | retry a=x | already applied | ★ a=x chosen by S1, S3 | reply ok | reply ok",
+      "leader 0.S3 | request b=y | propose b=y slot 1 | ★ b=y chosen by S1, S3 | accept b=y | reply ok | ★ a=x chosen by S1, S3 | accept a=x | reply ok",
+      "leader 0.S3 | request dropped | request a=x | propose dropped | propose dropped | request b=y | crashed | ★ b=y chosen by S2, S3 | timed out | ★ no-op chosen by S2, S3 | reply ok | timed out | retry a=x | ★ a=x chosen by S2, S3 | reply ok",
     ]
   `);
 });
@@ -248,8 +248,18 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
         resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
       ).toBeGreaterThan(0);
     expect(lesson.point).toContainEqual({ chosen: focus });
-    const value = { R: 'plum', M: 'no-op', B: 'd=4', C: 'b=2' }[title[0]];
+    const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: 'b=2' }[title[0]];
     expect(lesson.text).toContain(`**${value}**`);
+    const { picture, contestedSlot } = choosePicture(run.state());
+    if (picture !== 'messages') {
+      const isBallots = picture === 'ballots';
+      const drawn = isBallots
+        ? buildBallotsTimeline(run.source(), contestedSlot)
+        : buildInstancesTimeline(run.source());
+      expect(contestedSlot).toBe(isBallots ? focus : null);
+      expect(JSON.stringify(drawn.columns)).toContain(`"${value}"`);
+      return;
+    }
     expect(run.labels(options)).toMatch(new RegExp(`(accept|accepted|A) [^|]*${value}`));
     expect(run.labels(options)).toContain('★');
   });

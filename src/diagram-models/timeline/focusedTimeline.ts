@@ -1,17 +1,11 @@
-import { getMessageSlots } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
-import {
-  type Contest,
-  findContest,
-  findLatestContest,
-  findRequestBefore,
-} from '../../session/explanation/contest';
 import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
+import { findLaterSlot } from '../../session/explanation/openRound';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
-import { isHeartbeat } from '../../session/narration/messageTitles';
+import { getMessageSlot, isHeartbeat } from '../../session/narration/messageTitles';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import type { MilestonePart } from '../../session/playback/milestoneParts';
 import type { Milestone } from '../../session/playback/milestones';
@@ -19,15 +13,15 @@ import { isRunning } from '../../session/playback/visibleChanges';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { Address } from '../../sim/address';
-import type { TimelineModel } from '../../ui/diagrams/timeline/model';
+import type { Label, TimelineModel } from '../../ui/diagrams/timeline/model';
 import {
   buildTimelineModel,
   getAllLanes,
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
-import { buildContestTimeline } from './contestTimeline';
 import { getAccepts } from './focusLabels';
+import { buildRoundTimeline } from './roundTimeline';
 import type { NoteKind, TimelineStyle } from './timelineStyle';
 import { countMessages } from './visibleEvents';
 
@@ -48,8 +42,14 @@ export interface FocusedTimelineOptions {
   readonly isStepping?: boolean;
   /** What the caption tells is drawn and labelled, whether it matters in the end or not. */
   readonly milestone?: Milestone | undefined;
-  /** The slot whose promises and votes are marks if it has several ballots. By default it is the one that the run is about. */
-  readonly markedSlot?: number | 'none' | undefined;
+  /**
+   * Draws only one slot as arrows, and the run before it as columns. By default that is the slot
+   * which the run is about.
+   */
+  readonly closesRounds?: boolean | undefined;
+  readonly openSlot?: number | undefined;
+  /** The rounds are closed, but their columns are not drawn. */
+  readonly hidesColumns?: boolean | undefined;
 }
 
 /** A request that takes more messages than this loses its beginning. */
@@ -65,7 +65,6 @@ const STYLE: Partial<TimelineStyle> = {
   markers: 'first violation',
   labels: 'by round',
   timers: 'brief',
-  namesHoles: true,
   isBesideLog: true,
   notesEverything: false,
 };
@@ -82,7 +81,11 @@ export function buildFocusedTimeline(
     eventIndex: lastStep,
     snapshot: records.snapshotAt(lastStep) ?? snapshot,
   };
-  const explanation = explainRun(seen, filter.slot);
+  const whole = explainRun(seen, filter.slot);
+  const followsRun = options.closesRounds && filter.slot === null;
+  const openSlot = options.openSlot ?? (followsRun ? findLaterSlot(seen, whole.slot) : undefined);
+  const isOtherSlot = openSlot !== undefined && openSlot !== whole.slot;
+  const explanation = isOtherSlot ? explainRun(seen, openSlot) : whole;
   const scripted = applySlide(seen, explanation, options);
   const focus = scripted ?? explanation;
   const { actions, choices, evidence } = explanation;
@@ -158,38 +161,35 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   } satisfies TimelineOptions;
-  const contest =
-    findPannedContest(source, seen, options) ??
-    findMarkedContest(seen, options, scripted ? strong : []);
-  if (!contest) return buildTimelineModel(source, timeline);
-  return buildContestTimeline(source, contest, timeline);
+  if (!options.closesRounds) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
+  const pointedSlot =
+    scripted &&
+    getAccepts(strong)
+      .map(({ message }) => getMessageSlot(message))
+      .at(-1);
+  const model = buildRoundTimeline(source, timeline, {
+    slot: openSlot ?? pointedSlot ?? explanation.slot,
+    requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
+    exempt: scripted ? undefined : stepped?.id,
+    hidesColumns: options.hidesColumns ?? false,
+  });
+  return nameOwnVote(model, explanation);
 }
 
-/** Panning to the beginning of a contest keeps its marks, although there was only one ballot then. */
-function findPannedContest(
-  source: TimelineSource,
-  seen: TimelineSource,
-  options: FocusedTimelineOptions,
-): Contest | null {
-  const isPanned = seen.eventIndex < source.eventIndex;
-  const current = isPanned && !options.slide ? findMarkedContest(source, options, []) : null;
-  return current && findContest(seen, current.slot, 1);
-}
-
-/** A view that is zoomed, or is filled up with the past, is about messages rather than about one slot. */
-function findMarkedContest(
-  source: TimelineSource,
-  { filter, markedSlot, zoom = 1, minMessages = 0 }: FocusedTimelineOptions,
-  pointed: readonly TracedMessage[],
-): Contest | null {
-  const showsPast = minMessages > 0 && markedSlot === undefined;
-  if (markedSlot === 'none' || zoom !== 1 || showsPast) return null;
-  // A script's caption is about the messages that it points at, so the marks have to cover them.
-  const [accept] = getAccepts(pointed);
-  const slot = filter.slot ?? markedSlot ?? (accept && getMessageSlots(accept.message)?.[0]);
-  const contest = slot === undefined ? findLatestContest(source) : findContest(source, slot);
-  const start = contest ? findRequestBefore(source, contest.firstEvent) : 0;
-  return pointed.every(({ sentEventIndex }) => sentEventIndex >= start) ? contest : null;
+/** No promise shows why a proposer that adopts its own vote had to, so its accepts say it. */
+function nameOwnVote(model: TimelineModel, { adoption }: RunExplanation): TimelineModel {
+  if (!adoption || adoption.promise) return model;
+  const addReason = (line: Label): Label =>
+    line.flatMap(
+      (part): Label =>
+        part.kind === 'value' ? [{ text: 'own vote', kind: 'term' }, part] : [part],
+    );
+  const arrows = model.arrows.map((arrow) =>
+    adoption.accepts.some(({ id }) => id === arrow.id)
+      ? { ...arrow, lines: arrow.lines.map(addReason) }
+      : arrow,
+  );
+  return { ...model, arrows };
 }
 
 /** The messages that retell a whole run: each request, and each message that the user acted on. */

@@ -23,6 +23,15 @@ const FATES: Readonly<Record<TracedMessage['fate'], { name: string; drop?: strin
   crashed: { name: ', lost: the receiver was down', drop: 'receiver down' },
 };
 
+/** The accessible name of a message, with what has become of it. */
+export function getArrowName(
+  traced: TracedMessage,
+  { eventIndex, vocabulary }: TimelineSource,
+): string {
+  const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
+  return renderPhrase(getMessageAccessibleName(traced), vocabulary) + FATES[fate].name;
+}
+
 export function createArrow(
   traced: TracedMessage,
   context: TimelineSource & LabelContext,
@@ -32,7 +41,6 @@ export function createArrow(
   const { id, from, to, message, sentEventIndex, endEventIndex } = traced;
   const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
   const { category, slots } = describeMessage(message);
-  const name = renderPhrase(getMessageAccessibleName(traced), vocabulary) + FATES[fate].name;
   const fields = getPayloadFields(message, context.terms, slots?.[0] ?? 0);
   const sent = { step: sentEventIndex, time: microsToMs(traced.sentAt) };
   const due = microsToMs(Math.max(traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0));
@@ -73,7 +81,7 @@ export function createArrow(
     category,
     lines: isAboutPiggyback ? omitParts(lines, 'slot') : lines,
     ...(drop && { dropLabel: fate === 'crashed' ? `${formatAddress(to)} is down` : drop }),
-    name,
+    name: getArrowName(traced, context),
     tooltip: [
       renderPhrase(getMessageTitleWithRoute(traced), vocabulary) + FATES[fate].name,
       ...fields.map((field) => field.join(': ')),

@@ -37,8 +37,6 @@ export interface TimelineStyle {
 
   /** `brief` leaves out how long a timer ran. `all strong` keeps those of the past strong. */
   readonly timers: 'normal' | 'brief' | 'all strong';
-  /** Names the wait before a round that fills a hole. */
-  readonly namesHoles: boolean;
 
   /** Notes leave to the log what it shows. */
   readonly isBesideLog: boolean;
@@ -75,7 +73,6 @@ export const DEFAULT_STYLE: TimelineStyle = {
   doneCarriers: [],
   showsRequestIds: false,
   timers: 'normal',
-  namesHoles: false,
   isBesideLog: false,
   noteKinds: ['status', 'decision', 'proposal', 'chosen', 'slot', 'progress'],
   notesEverything: true,

@@ -1,12 +1,9 @@
-import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
+import { isMessageAboutSlot } from '../../cluster/messages';
 import { describeMessage, getPresenter } from '../../cluster/presenters';
-import { getServerDataAt, isHole } from '../../cluster/serverQueries';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { WaitKind } from '../../protocol-api/protocol';
-import { getRecentMarks } from '../../session/explanation/recentEvents';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import type { TracedWait, WaitEnding } from '../../session/indexes/waitTrace';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { type Micros, microsToMs } from '../../sim/time';
 import type { Moment, TimelineArrow, TimelineWait } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
@@ -139,30 +136,4 @@ function describeWait(kind: WaitKind, ending: WaitEnding | null, ms: number): st
   if (kind === 'check') return ending ? 'second miss' : 'timer running';
   if (kind === 'backoff') return `${ending ? 'backed' : 'backs'} off for ${ms} ms`;
   return ending ? `timed out: ${ms} ms` : `waits up to ${ms} ms`;
-}
-
-/** The time for which a server waited at a hole, if it then began a round that is in focus. */
-export function findHoleWait(
-  source: TimelineSource,
-  strong: readonly TracedMessage[],
-): TimelineWait | null {
-  const { records, snapshot, vocabulary } = source;
-  for (const { from, message, sentEventIndex, sentAt } of strong.toSorted((a, b) => a.id - b.id)) {
-    const [slot] = getMessageSlots(message) ?? [];
-    if (slot === undefined || records.eventAt(sentEventIndex)?.type !== 'fire') continue;
-    const data = getServerDataAt((records.snapshotAt(sentEventIndex - 1) ?? snapshot).world, from);
-    const opened = getRecentMarks(source).find(
-      ({ kind, server, seq }) => kind === 'decide' && server === from && seq !== null && seq > slot,
-    );
-    if (!data || !opened || opened.eventIndex >= sentEventIndex || !isHole(data, slot)) continue;
-    return {
-      lane: from,
-      from: { step: opened.eventIndex, time: microsToMs(opened.at) },
-      to: { step: sentEventIndex, time: microsToMs(sentAt) },
-      status: 'expired',
-      label: `hole in ${getProtocolLabels(snapshot.protocol, vocabulary).position} ${slot}`,
-      briefLabel: 'hole',
-    };
-  }
-  return null;
 }

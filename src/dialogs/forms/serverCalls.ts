@@ -51,12 +51,11 @@ export function callStart(
   const error = seq === null ? SEQ_REASON : validateValue(value);
   if (seq === null || error !== null) return error;
   const call = { type: 'call', node: server, request: { type: 'start', seq, value } } as const;
-  return session.actions.perform(
+  return propose(
+    session,
     call,
     `Proposed ${value} for instance ${seq} at ${formatAddress(server)}.`,
-  )
-    ? null
-    : cannotCallMessage(server);
+  );
 }
 
 /** Returns an error message, or null on success. */
@@ -75,9 +74,7 @@ export function callPropose(session: Session, server: Address, valueText: string
   const error = validateValue(value);
   if (error !== null) return error;
   const call = { type: 'call', node: server, request: { type: 'propose', value } } as const;
-  return session.actions.perform(call, `Proposed ${value} to ${formatAddress(server)}.`)
-    ? null
-    : cannotCallMessage(server);
+  return propose(session, call, `Proposed ${value} to ${formatAddress(server)}.`);
 }
 
 /** Proposes a reconfiguration command. Returns an error message, or null on success. */
@@ -90,9 +87,19 @@ export function callReconfigure(
   if (leaders.length === 0) return 'Choose at least one leader.';
   const value = encodeReconfiguration({ acceptors, leaders });
   const call = { type: 'call', node: server, request: { type: 'propose', value } } as const;
-  return session.actions.perform(call, `Proposed ${value} to ${formatAddress(server)}.`)
-    ? null
-    : cannotCallMessage(server);
+  return propose(session, call, `Proposed ${value} to ${formatAddress(server)}.`);
+}
+
+type ServerCall = Omit<Extract<ClusterEvent, { type: 'call' }>, 'at'>;
+
+/** A proposal that sends no message leaves the picture and the caption as they were, so its notice says why. */
+function propose(session: Session, call: ServerCall, description: string): string | null {
+  if (!session.actions.perform(call, description)) return cannotCallMessage(call.node);
+  const { eventIndex, narration, toast } = session.store.getState();
+  const hasSentNothing = session.record.recordAt(eventIndex)?.posted.length === 0;
+  if (hasSentNothing && narration && toast)
+    session.store.setState({ toast: { ...toast, text: narration.headline } });
+  return null;
 }
 
 function validateValue(value: string): string | null {

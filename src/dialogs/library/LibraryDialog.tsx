@@ -21,6 +21,7 @@ import { DraftList } from './DraftList';
 import { LibraryItem } from './LibraryItem';
 import { ResetProgressButton } from './ResetProgressButton';
 import { addRecentScenario, getRecentScenarioIds } from './recentScenarios';
+import { useFullCatalogue } from './useFullCatalogue';
 import './libraryDialog.css';
 
 const KEY_OFFSETS: Readonly<Record<string, number>> = {
@@ -32,16 +33,20 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = {
 
 /** The course and the library in one list. Typing searches it, arrow keys move and Enter opens. */
 export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; onClose(): void }) {
-  const { catalogue, openById, openInView, openPlaylist, openText } = useSessionPart('scenarios');
+  const { openById, openInView, openPlaylist, openText } = useSessionPart('scenarios');
+  const { catalogue, status, retry } = useFullCatalogue();
   const { showEditor } = useSessionPart('screens');
   const [text, setText] = useState('');
   const drafts = useSessionPart('drafts');
   const shownDrafts = filterDrafts(useStore(drafts.store).all, text);
   const [recent] = useState(getRecentScenarioIds);
-  const groups = useMemo(
-    () => (text.trim() ? searchCatalogue(catalogue, text) : getAllSections(catalogue, recent)),
-    [catalogue, text, recent],
-  );
+  // The best match may be in a summary, so the results and Enter wait for those.
+  const isWaiting = status === 'loading' && text.trim() !== '';
+  const [isEnterPending, setIsEnterPending] = useState(false);
+  const groups = useMemo(() => {
+    if (isWaiting) return [];
+    return text.trim() ? searchCatalogue(catalogue, text) : getAllSections(catalogue, recent);
+  }, [catalogue, text, recent, isWaiting]);
   const entries = useMemo(() => groups.flatMap((group) => group.entries), [groups]);
   const { scenarioId } = useSessionPart('store').getState();
   const [activeIndex, setActiveIndex] = useState(() => getFirstIndex(groups, from, scenarioId));
@@ -53,11 +58,19 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   const name = useId();
   const getListId = (groupIndex: number) => `${name}-list-${groupIndex}`;
   useCloseWhenOpened(onClose);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the summaries make the entries taller
   useEffect(() => {
     const block = from === 'library' ? 'start' : 'nearest';
     if (from !== 'all')
       list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block });
-  }, [from]);
+  }, [from, catalogue]);
+  useEffect(() => {
+    if (!isEnterPending || isWaiting) return;
+    setIsEnterPending(false);
+    const entry = entries[activeIndex];
+    if (entry) choose(entry);
+    else if (shownDrafts[0]) void drafts.open(shownDrafts[0].id);
+  });
 
   function choose({ id }: CatalogueEntry): void {
     if (findLesson(id) || id === TOUR_ID) void openInView(id, 'stage');
@@ -76,11 +89,9 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   }
 
   function onKeyDown(event: KeyboardEvent): void {
-    const entry = entries[activeIndex];
     const move = KEY_OFFSETS[event.key];
     if (move) moveTo(activeIndex + move);
-    else if (event.key === 'Enter' && entry) choose(entry);
-    else if (event.key === 'Enter' && shownDrafts[0]) void drafts.open(shownDrafts[0].id);
+    else if (event.key === 'Enter') setIsEnterPending(true);
     else return;
     event.preventDefault();
   }
@@ -134,7 +145,16 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
             field.current?.focus();
           }}
         />
-        {entries.length + shownDrafts.length === 0 && (
+        {status === 'failed' && (
+          <p>
+            The summaries could not be downloaded, so Search finds less.{' '}
+            <button type="button" className="button button-link" onClick={retry}>
+              Try again
+            </button>
+          </p>
+        )}
+        {isWaiting && <p>Searching…</p>}
+        {!isWaiting && entries.length + shownDrafts.length === 0 && (
           <p role="status">No lesson or scenario matches. Try fewer words.</p>
         )}
         {groups.map(({ title, playlist, entries: listed }, groupIndex) => (

@@ -1,5 +1,5 @@
 import type { MouseEvent, PointerEvent, ReactNode } from 'react';
-import { useContext, useRef, useState } from 'react';
+import { memo, useContext, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import { isSameTarget } from '../../session/queries/selectionTarget';
@@ -87,10 +87,20 @@ interface ServerClickActionProps extends Pick<ClickActionButtonProps, 'canSelect
 }
 
 /** Overlays a server's card, or its name in the log or timeline. */
-export function ServerClickAction({ server, place, canSelect }: ServerClickActionProps): ReactNode {
-  const snapshot = useSession((state) => state.snapshot);
-  const action = useContext(ClickActionsContext).atServer(snapshot, server);
+export const ServerClickAction = memo(function ServerClickAction({
+  server,
+  place,
+  canSelect,
+}: ServerClickActionProps): ReactNode {
+  const { atServer } = useContext(ClickActionsContext);
+  // Few steps change what a click does, so this follows only the label and finds the action when it is needed.
+  const label = useSession(({ snapshot }) => atServer(snapshot, server)?.label);
+  if (label === undefined) return null;
+  const action: ClickAction = {
+    label,
+    perform: (session) => atServer(session.store.getState().snapshot, server)?.perform(session),
+  };
   const target = { kind: 'server', server } as const;
   const name = `${formatAddress(server)}${place ? ` in the ${place}` : ''}`;
-  return action && <ClickActionButton {...{ target, name, action, canSelect }} />;
-}
+  return <ClickActionButton {...{ target, name, action, canSelect }} />;
+});

@@ -29,8 +29,14 @@ function* tryEverySlide(id) {
   for (let slide = 0; slide < state().lesson.slides; slide++) {
     telling.goToSlide(slide);
     if (session.exercise.getAttempt()) continue;
-    const digest = digestSnapshot(state().snapshot);
+    const getPlace = () => [state().lesson.slide, digestSnapshot(state().snapshot)];
+    // A short what-if is part of its slide, so it ends where Next would have led.
+    if (state().scenario.playback?.shortWhatIfs && slide < state().lesson.slides - 1)
+      telling.next();
+    const destination = getPlace();
+    telling.goToSlide(slide);
     for (const click of listClicks(lesson, slide)) {
+      telling.goToSlide(slide);
       click.perform(session);
       const name = `${id}, slide ${slide + 1}: ${telling.describeActions()}`;
       const captions = [];
@@ -38,17 +44,14 @@ function* tryEverySlide(id) {
         captions.push(telling.describeStop());
         telling.next();
       }
-      expect([state().lesson.slide, digestSnapshot(state().snapshot)], name).toEqual([
-        slide,
-        digest,
-      ]);
+      expect(getPlace(), name).toEqual(destination);
       expect(captions.at(-1), name).toMatch(/\w.*\.$/);
       yield { name, presses: captions.length, captions };
     }
   }
 }
 
-test('from every slide, a drop and a crash end with an outcome and return to the slide', () => {
+test('from every slide, a drop and a crash end with an outcome and return to the lesson', () => {
   const whatIfs = LESSON_IDS.flatMap((id) => [...tryEverySlide(id)]);
   expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
   const long = whatIfs.filter(({ presses }) => presses > 12);

@@ -21,7 +21,8 @@ export function useTimelineClicks(canSelect = false): TimelineClickProps {
   const { messages } = useSession((state) => state.trace);
 
   function findAction(target: TimelineTarget): ClickAction | null | undefined {
-    if (target.kind === 'lane')
+    if (target.kind === 'column' || target.kind === 'fold') return null;
+    if (target.kind !== 'arrow')
       return target.lane < CLERK_ADDRESS_BASE
         ? actions.atMoment?.(
             session.record,

@@ -28,7 +28,7 @@ function inPresentation() {
   const press = (key: string, more: object = {}) =>
     handlePresentationKey(
       fixture.session,
-      { ui: place, layout, openSpeakerWindow: () => {} },
+      { ui: place, layout, isOwnRun: false, openSpeakerWindow: () => {} },
       { key, ctrlKey: false, metaKey: false, altKey: false, ...more },
     );
   const hear = (...keys: string[]) =>

@@ -17,7 +17,7 @@ export interface PresentationUiState {
   readonly typedSlide: string | null;
   /** The open overlay: the slide overview, the printable handout or the slide's pseudo-code. */
   readonly sheet: 'overview' | 'hand-out' | 'pseudocode' | null;
-  /** The lecturer has switched a slide to the timeline, or their own run to the cluster. */
+  /** The lecturer has switched a slide to the timeline. */
   readonly isSwitched: boolean;
   /** The lecturer's own run has the state machines below it. */
   readonly showsMachines: boolean;
@@ -26,6 +26,8 @@ export interface PresentationUiState {
 export interface PresentationContext {
   readonly ui: StoreApi<PresentationUiState>;
   readonly layout: LayoutStore;
+  /** The lecturer presents a run of their own, and not slides. */
+  readonly isOwnRun: boolean;
   /**
    * Must be synchronous, because browsers only allow opening a window during a key press or click.
    */
@@ -126,7 +128,10 @@ const COMMANDS = [
     id: 'timeline',
     hint: 'Switch the slide to or from a timeline',
     keys: 'l',
-    perform: (_, { ui }) => ui.setState({ isSwitched: !ui.getState().isSwitched }),
+    perform({ store, choosePicture }, { ui, isOwnRun }) {
+      if (isOwnRun) choosePicture(store.getState().picture === 'cluster' ? null : 'cluster');
+      else ui.setState({ isSwitched: !ui.getState().isSwitched });
+    },
   },
   {
     id: 'pseudocode',

@@ -8,6 +8,9 @@ import { MaximizeButton } from './MaximizeButton';
 /** When several panels share one area, provides the tabs that replace the panel heading. */
 export const PanelTabsContext = createContext<ReactNode>(null);
 
+/** True inside a picture whose screen has the tools, so that its panels need no heading. */
+export const BarePanelsContext = createContext(false);
+
 interface PanelProps {
   readonly name: string;
   /** The heading, if it is not the name. */
@@ -30,18 +33,21 @@ export function Panel({
   children,
 }: PanelProps) {
   const tabs = useContext(PanelTabsContext);
+  const isBare = useContext(BarePanelsContext);
   const panel = fixed ? undefined : parsePanelName(name);
   return (
     <section className="panel" aria-label={name} data-region={name}>
-      <header className="panel-head">
-        <h2 className={tabs ? 'visually-hidden' : undefined}>
-          {tabs || !panel ? title : <MaximizeButton panel={panel} title={title} />}
-        </h2>
-        {tabs}
-        {tabs && panel && <MaximizeButton panel={panel} />}
-        {subtitle && <span className="panel-subtitle">{subtitle}</span>}
-        {tools}
-      </header>
+      {!isBare && (
+        <header className="panel-head">
+          <h2 className={tabs ? 'visually-hidden' : undefined}>
+            {tabs || !panel ? title : <MaximizeButton panel={panel} title={title} />}
+          </h2>
+          {tabs}
+          {tabs && panel && <MaximizeButton panel={panel} />}
+          {subtitle && <span className="panel-subtitle">{subtitle}</span>}
+          {tools}
+        </header>
+      )}
       <div className="panel-body">
         <ErrorBoundary name={name}>{children}</ErrorBoundary>
       </div>

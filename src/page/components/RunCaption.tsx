@@ -1,22 +1,23 @@
 import type { ReactElement } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { getSlotFacts } from '../../check/recordFacts';
-import { encodeOperation } from '../../paxos/kv';
+import { countRequests } from '../../session/explanation/openRound';
 import { useSession } from '../hooks/useSession';
 import { ValueText } from './ValueText';
 
-/** A caption names at most the values of the latest few calls. */
-const RECENT_CALLS = 5;
+/** A caption names at most the values of the latest few requests. */
+const RECENT_REQUESTS = 5;
 
 /** A sentence about the current run, in which the values that the user has sent are chips. */
 export function RunCaption({ text }: { readonly text: string }): ReactElement {
-  const calls = useSession(({ snapshot }) => snapshot.facts.calls);
+  const requests = useSession(
+    useShallow(({ trace, eventIndex }) => {
+      const count = countRequests(trace, eventIndex);
+      return trace.requests.slice(Math.max(0, count - RECENT_REQUESTS), count);
+    }),
+  );
   const proposed = useSession(
     ({ snapshot, focus }) => getSlotFacts(snapshot.facts, focus).proposed,
   );
-  return (
-    <ValueText
-      text={text}
-      values={[...calls.slice(-RECENT_CALLS).map(encodeOperation), ...proposed]}
-    />
-  );
+  return <ValueText text={text} values={[...requests.map(({ value }) => value), ...proposed]} />;
 }

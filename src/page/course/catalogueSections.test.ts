@@ -12,7 +12,7 @@ import {
   searchCatalogue,
 } from './catalogueSections';
 
-const { catalogue } = (await openTestPage('')).session.scenarios;
+const catalogue = await (await openTestPage('')).session.scenarios.loadFullCatalogue();
 const idsOf = (sections) => sections.flatMap(({ entries }) => entries.map(({ id }) => id));
 const search = (text: string) => idsOf(searchCatalogue(catalogue, text));
 const ALL_IDS = catalogue.map(({ id }) => id).sort();

@@ -65,7 +65,10 @@ export async function openDeck(
   enter: Enter,
 ): Promise<void> {
   const { session, order, layout } = page;
+  const { run } = session.record.getCurrentRun();
   const deck = 'slides' in wanted ? wanted : await loadDeck(page, sources, wanted, hasRun);
+  // The place's run is on the screen already, so the user may have gone elsewhere from it.
+  if (hasRun && session.record.getCurrentRun().run !== run) return;
   if ('problem' in deck) return session.notices.report(deck.problem);
   const at = Math.max(0, Math.min(deck.at, deck.slides.length - 1));
   const here = getRunSlideAt(deck.slides, at);

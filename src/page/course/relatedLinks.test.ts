@@ -4,7 +4,7 @@ import { COURSE_LESSONS } from '../../scenario/course/course';
 import { loadCatalogue } from '../scenarios/loadScenario';
 import { getRelatedLinkText } from './relatedLinks';
 
-const catalogue = await loadCatalogue((path) => readFile(`public/${path}`, 'utf8'));
+const catalogue = await loadCatalogue((path) => readFile(`public/${path}`, 'utf8'), 'short');
 const textOf = (id: string): string =>
   getRelatedLinkText(catalogue.find((entry) => entry.id === id));
 

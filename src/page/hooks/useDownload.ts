@@ -1,8 +1,23 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useReducer, useRef } from 'react';
 import { loadCode } from '../loadCode';
+import { useEmbeddedIn } from './useEmbeddedIn';
 import { usePageSession } from './useSession';
 
-const downloaded = new WeakMap<() => Promise<unknown>, unknown>();
+type Loader<Module = unknown> = () => Promise<Module>;
+
+/** By then the screen's own files have arrived, and the user has seldom opened anything yet. */
+const PREFETCH_DELAY_MS = 5000;
+
+const downloaded = new WeakMap<Loader, unknown>();
+
+/** Lets `useDownload` return the module in its first render. For start-up, when the page is known to be reachable. */
+export async function preloadPart(load: Loader): Promise<void> {
+  downloaded.set(load, await load());
+}
+
+async function download(load: Loader): Promise<void> {
+  if (!downloaded.has(load)) await loadCode(() => preloadPart(load));
+}
 
 /**
  * The module of a dynamic import, or undefined until it has arrived. `load` must be a constant, or
@@ -10,30 +25,39 @@ const downloaded = new WeakMap<() => Promise<unknown>, unknown>();
  * @param onFailure undoes what asked for the module, before the error is reported
  */
 export function useDownload<Module>(
-  load: (() => Promise<Module>) | null,
+  load: Loader<Module> | null,
   onFailure: () => unknown,
 ): Module | undefined {
   const { reportError } = usePageSession();
-  const [code, setCode] = useState((load ? downloaded.get(load) : undefined) as Module | undefined);
+  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
+  const code = (load ? downloaded.get(load) : undefined) as Module | undefined;
   const latestOnFailure = useRef(onFailure);
   latestOnFailure.current = onFailure;
   useEffect(() => {
     if (code || !load) return;
     let isWanted = true;
-    loadCode(load).then(
-      (module) => {
-        downloaded.set(load, module);
-        setCode(module);
-      },
-      async (error) => {
-        if (!isWanted) return;
-        await latestOnFailure.current();
-        reportError(error);
-      },
-    );
+    download(load).then(renderAgain, async (error) => {
+      if (!isWanted) return;
+      await latestOnFailure.current();
+      reportError(error);
+    });
     return () => {
       isWanted = false;
     };
   }, [code, load, reportError]);
-  return load ? code : undefined;
+  return code;
+}
+
+/**
+ * Downloads a closed part's module in the background, so that it opens at once and without a
+ * connection. A failure is reported only if the part is opened and fails again.
+ */
+export function usePrefetch(load: Loader): void {
+  // An embed downloads only what it shows.
+  const isEmbedded = useEmbeddedIn() !== null;
+  useEffect(() => {
+    if (isEmbedded) return;
+    const timer = setTimeout(() => download(load).catch(() => {}), PREFETCH_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [load, isEmbedded]);
 }

@@ -7,6 +7,8 @@ import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.j
 import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
 import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
 import laterItems from '../../../fixtures/releases/db9fe73e/items.json';
+import machineKeys from '../../../fixtures/releases/ed311fb5/commands/slide-keys-6.json';
+import undoHistory from '../../../fixtures/releases/ed311fb5/undo-history.json';
 import places from '../../../fixtures/releases/lesson-links.json';
 import { browserSessionStorage } from '../../app/browserSessionStorage';
 import { openTestPage } from '../../app/createPageSession.testkit';
@@ -251,6 +253,37 @@ test('the drawing keys of a slide keep their meaning', () => {
     { diagrams: ['votes'], chosenSlots: [] },
     { diagrams: ['timeline', 'log'], introducedParts: ['done', 'min'], showsPast: false },
   ]);
+});
+
+test('a slide may ask for marks, and for a server’s machines', () => {
+  const { scenario } = loadScenarioFromText(JSON.stringify(machineKeys));
+  expect([0, 1, 2, 3].map((slide) => resolveSlideOptions(scenario, { slide }))).toMatchObject([
+    { diagrams: ['timeline'], machines: 'S2' },
+    { machines: 'S1', point: [{ quorum: ['S1', 'S2'] }] },
+    { machines: null, showsNotes: false },
+    { diagrams: ['timeline', 'log'], machines: 'S3' },
+  ]);
+});
+
+test('a saved undo history brings back the same runs', async () => {
+  const { session, state } = await reopenTab(undoHistory);
+  expect([state().eventIndex, state().problem]).toEqual([undoHistory.event, null]);
+  for (const { event } of undoHistory.afterEachUndo) {
+    session.actions.undo();
+    expect([state().eventIndex, state().length]).toEqual([event, event]);
+  }
+  expect(state().undoable).toBe(0);
+});
+
+test('Back to a history entry without a run id finds the saved run', async () => {
+  const tab = await reopenTab({
+    ...undoHistory,
+    hash: '#view=home',
+    historyState: { key: 'home', reopen: '#view=home' },
+  });
+  tab.history.push(undoHistory.hash, undoHistory.historyState);
+  await tab.navigate(() => tab.history.go(0));
+  expect(tab.shown()).toMatchObject({ view: 'sandbox', eventIndex: undoHistory.event });
 });
 
 test('an embed shows the same slides', async () => {

@@ -4,12 +4,20 @@ import firstTour from '../../../fixtures/releases/0aefccf7/tour.json';
 import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
 import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
+import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { microsToMs } from '../../sim/time';
 
-const released = [...earlier, ...from53b30a10, ...from1e9776b0, ...fromD78ffbb9, ...from0aefccf7];
+const released = [
+  ...earlier,
+  ...from53b30a10,
+  ...from1e9776b0,
+  ...fromD78ffbb9,
+  ...from0aefccf7,
+  ...fromEd311fb5,
+];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
 const SESSIONS = released.flatMap(({ session, ...kept }) =>

@@ -4,10 +4,20 @@ import type { EncodedLink } from '../../scenario/sharing/link/codec';
 import type { Session } from '../../session/session';
 import type { SessionState } from '../../session/state';
 import type { SavedSessionStorage } from '../pageSession';
-import { getRunPosition } from '../url/place';
+import { getRunPosition, type RunPosition } from '../url/place';
+
+export interface AutosaveStorage
+  extends Pick<SavedSessionStorage, 'onIdle' | 'onPageHide' | 'hasRefused'> {
+  save(text: string | null, position: RunPosition): void;
+}
+
+const TOO_LARGE = 'This run is too large to be restored after a reload. Share… saves it as a file.';
+const REFUSED =
+  'This run cannot be saved, because the browser’s storage is full or blocked. Share… saves it as a file.';
 
 /**
- * Saves the session after it changes, at the latest when the page is left. Warns once if a run
+ * Saves each of the user's actions at once, because encoding is asynchronous and a closing page
+ * does not finish it. Other changes are saved when the page is idle or hidden. Warns once if a run
  * cannot be saved.
  * @param others further stores whose changes count
  * @returns a function that saves immediately
@@ -15,10 +25,11 @@ import { getRunPosition } from '../url/place';
 export function startAutosave(
   session: Session,
   share: () => Promise<EncodedLink>,
-  storage: SavedSessionStorage,
+  storage: AutosaveStorage,
   ...others: readonly Pick<StoreApi<unknown>, 'subscribe'>[]
 ): () => Promise<void> {
-  let isSaved = true;
+  /** The warning that has been given since the last successful save. */
+  let warning: string | null = null;
   let hasMoved = false;
   /** Lets a later save supersede an earlier one that is still encoding. */
   let latest = 0;
@@ -46,11 +57,15 @@ export function startAutosave(
     if (session.isPartlyLoaded()) return;
     tooLarge = encoded.ok ? null : { scenario, length };
     storage.save(encoded.ok ? encoded.text : null, position);
-    if (isSaved && !encoded.ok)
-      session.notices.showToast(
-        'This run is too large to be restored after a reload. Share… saves it as a file.',
-      );
-    isSaved = encoded.ok;
+    if (!encoded.ok) warn(TOO_LARGE);
+    else if (!storage.hasRefused?.()) warning = null;
+    // Someone who only reads or watches has no work to lose.
+    else if (session.store.getState().undoable > 0) warn(REFUSED);
+  }
+
+  function warn(text: string): void {
+    if (warning !== text) session.notices.showToast(text);
+    warning = text;
   }
 
   function scheduleSave(): void {
@@ -63,6 +78,8 @@ export function startAutosave(
     const moved = now.snapshot !== before.snapshot || now.scenario !== before.scenario;
     if (moved || now.selection !== before.selection) scheduleSave();
     else if (!isJsonEqual(getRunPosition(now), getRunPosition(before))) scheduleSave();
+    const hasActed = now.undoable > before.undoable || now.redoable > before.redoable;
+    if (hasActed) void save();
   });
   for (const other of others) other.subscribe(scheduleSave);
   storage.onPageHide?.(() => hasMoved && void save());

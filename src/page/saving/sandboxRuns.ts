@@ -1,6 +1,7 @@
 import type { Run } from '../../scenario/run';
 import type { Session } from '../../session/session';
 import type { LayoutStore, PageView } from '../layout';
+import { getRunId } from './runIds';
 
 /** How many replaced runs Undo can bring back. */
 const MAX_KEPT_RUNS = 10;
@@ -14,15 +15,22 @@ export interface SandboxRuns {
   isOpen(): boolean;
   /** Reopens the run that was replaced last. False if there is none. */
   restore(): boolean;
+  /** Makes the run with this id the open one, and keeps the other. False if it is not in memory. */
+  switchTo(id: string): boolean;
   /** Counts the open run as the user's, although they have not left the sandbox with it. */
   adopt(): void;
   /** Drops the replaced runs. */
   forget(): void;
 }
 
+interface KeptRun {
+  readonly id: string;
+  reopen(): void;
+}
+
 export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxRuns {
   const { store, record } = session;
-  let kept: readonly (() => void)[] = [];
+  let kept: readonly KeptRun[] = [];
   /** The user's run that was open when they last left the sandbox. */
   let left: Run | null = null;
 
@@ -40,6 +48,11 @@ export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxR
     store.setState({ hasReplacedRun: kept.length > 0 });
   }
 
+  const getOpenId = (): string => getRunId(store.getState().scenario);
+
+  const withOpenRun = (runs: readonly KeptRun[]): readonly KeptRun[] =>
+    isOpen() ? [...runs, { id: getOpenId(), reopen: session.keepRun() }] : runs;
+
   function adopt(): void {
     if (isOwnWork()) left = record.getCurrentRun().run;
   }
@@ -47,18 +60,28 @@ export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxR
   layout.subscribe(({ view }, before) => {
     if (isSandboxView(before.view) && !isSandboxView(view)) adopt();
   });
-  session.onReplace(() => isOpen() && setKept([...kept, session.keepRun()]));
+  session.onReplace(() => setKept(withOpenRun(kept)));
 
   return {
     isOpen,
     adopt,
     forget: (): void => setKept([]),
     restore(): boolean {
-      const reopen = kept.at(-1);
+      const last = kept.at(-1);
       const others = kept.slice(0, -1);
-      reopen?.();
+      last?.reopen();
       setKept(others);
-      return reopen !== undefined;
+      return last !== undefined;
+    },
+    switchTo(id: string): boolean {
+      if (id === getOpenId()) return true;
+      const wanted = kept.findLast((run) => run.id === id);
+      if (!wanted) return false;
+      const others = withOpenRun(kept.filter((run) => run !== wanted));
+      wanted.reopen();
+      setKept(others);
+      adopt();
+      return true;
     },
   };
 }

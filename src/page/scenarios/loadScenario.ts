@@ -62,8 +62,15 @@ async function loadCurrentVersion(fetchText: FetchText, id: string): Promise<Sce
 export const fetchBundledPlaylist = (fetchText: FetchText, name: string): Promise<string> =>
   fetchText(`playlists/${name}.json`);
 
-export async function loadCatalogue(fetchText: FetchText): Promise<readonly CatalogueEntry[]> {
-  const { scenarios } = JSON.parse(await fetchText('scenarios/index.json')) as {
+/** Only the full one has the summaries and terms that Search needs. */
+export type CatalogueSize = 'short' | 'full';
+
+export async function loadCatalogue(
+  fetchText: FetchText,
+  size: CatalogueSize,
+): Promise<readonly CatalogueEntry[]> {
+  const path = size === 'full' ? 'scenarios/index.json' : 'short-index.json';
+  const { scenarios } = JSON.parse(await fetchText(path)) as {
     scenarios: CatalogueEntry[];
   };
   return scenarios;

@@ -4,6 +4,8 @@ import { isOwnRun } from '../../session/lesson/slides';
 import { type SavedPlaylist, toSavedPlaylist } from '../../session/playlist/savedPlaylist';
 import { afterLeaving, type WayBack } from '../course/wayBack';
 import type { PageView } from '../layout';
+import { getRunId, UNKNOWN_RUN_ID } from '../saving/runIds';
+import { isSandboxView } from '../saving/sandboxRuns';
 import {
   type Bookmark,
   capturePlace,
@@ -21,8 +23,10 @@ import { parseUrlOptions, type UrlOptions } from './urlHash';
 import {
   createHash,
   getDisplayUrlOptions,
+  getPictureUrlOptions,
   getScenarioUrlOptions,
   hasContentOption,
+  setHashPicture,
   setHashView,
   showsRun,
   withoutSlide,
@@ -35,6 +39,14 @@ export interface HistoryEntry extends Bookmark {
   readonly wayBack?: Bookmark | null;
   /** The entries that Present and Exit add share this key. Back and Forward among them keep the run as it is. */
   readonly ownRun?: { readonly key: string; readonly view: PageView } | null;
+  /** The run that the user can work on here, which may be saved when the page is reloaded. */
+  readonly run?: EntryRun | null;
+}
+
+interface EntryRun {
+  /** See `getRunId`. */
+  readonly id: string;
+  readonly view: PageView;
 }
 
 export interface BrowserHistory {
@@ -51,7 +63,9 @@ export interface BrowserHistory {
 interface NavigationOptions {
   readonly page: PageStores;
   readonly history: BrowserHistory;
-  open(place: Place): Promise<void>;
+  open(place: Place): Promise<unknown>;
+  /** Shows the user's run with this id. False if it is neither in memory nor in storage. */
+  openOwnRun(id: string, view: PageView): Promise<boolean>;
   /** The cluster of a built-in scenario as shipped, if it has been loaded. */
   originalCluster(id: string): ClusterSettings | undefined;
 }
@@ -107,9 +121,10 @@ export function createNavigation(options: NavigationOptions): Navigation {
   }
 
   function address(view = layout.getState().view): string {
-    const { theme } = session.store.getState().preferences;
-    const display = getDisplayUrlOptions(history.hash(), layout.getState(), theme);
-    return createHash(view, [...contentOptions(), ...display]);
+    const { preferences, picture } = session.store.getState();
+    const display = getDisplayUrlOptions(history.hash(), layout.getState(), preferences.theme);
+    const drawing = showsRun(view) ? getPictureUrlOptions(picture) : [];
+    return createHash(view, [...contentOptions(), ...display, ...drawing]);
   }
 
   function bookmark(view = layout.getState().view): Bookmark {
@@ -134,11 +149,17 @@ export function createNavigation(options: NavigationOptions): Navigation {
     drafts.store.getState().openId === null &&
     isOwnRun(session.store.getState().scenario);
 
+  /** A deck or a draft is stored by itself, and a presented lesson returns without its what-ifs. */
+  const showsWork = (view: PageView): boolean =>
+    showsOwnRun(view) ||
+    (isSandboxView(view) && !order.getState() && drafts.store.getState().openId === null);
+
   const entry = (view = layout.getState().view): HistoryEntry => ({
     key,
     ...bookmark(view),
     wayBack: slideBookmark,
     ownRun: showsOwnRun(view) ? { key: runKey, view } : null,
+    run: showsWork(view) ? { id: getRunId(session.store.getState().scenario), view } : null,
   });
 
   function replace(hash: string): void {
@@ -174,7 +195,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
   }
 
   /** Arrivals run in turn, so that a slow one cannot overwrite a later one. */
-  function openLocation(open: () => Promise<void>): Promise<void> {
+  function openLocation(open: () => Promise<unknown>): Promise<void> {
     const target = key;
     const arrival = arrivals.then(async () => {
       if (key !== target) return;
@@ -195,6 +216,9 @@ export function createNavigation(options: NavigationOptions): Navigation {
 
   async function reopen(known: HistoryEntry | null): Promise<void> {
     const place = places.get(key) ?? getEntryPlace(parseUrlOptions(history.hash()), known);
+    // After a reload, the entry's address would open the run without the user's actions.
+    const run = known && !places.has(key) ? getEntryRun(known) : null;
+    if (run && (await options.openOwnRun(run.id, run.view))) return;
     if (place) await options.open(place);
     else
       session.notices.showToast('The file or run that was open here did not survive the reload.');
@@ -209,8 +233,8 @@ export function createNavigation(options: NavigationOptions): Navigation {
   history.onNavigate(() => {
     const known = history.entry();
     if (known?.key === key) return;
-    // Stops a long replay that the next arrival would have to wait for.
-    if (!isSettled) session.playback.cancel();
+    // The next arrival does not wait for a long replay. It replaces that run or lets it go on.
+    if (session.store.getState().player === 'loading') arrivals = Promise.resolve();
     const sameRun = isSettled && known?.ownRun?.key === runKey ? known.ownRun : null;
     leave();
     key = known?.key ?? history.newKey();
@@ -258,6 +282,10 @@ export function createNavigation(options: NavigationOptions): Navigation {
     replace(address());
     onArrive();
   });
+  session.store.subscribe(({ picture }, before) => {
+    // The address holds the picture, so that a reload keeps it.
+    if (picture !== before.picture) replace(setHashPicture(history.hash(), picture));
+  });
   drafts.store.subscribe(({ openId }, before) => {
     if (openId !== null || before.openId !== null) followDraft();
   });
@@ -292,6 +320,12 @@ export function createNavigation(options: NavigationOptions): Navigation {
       }
     },
   };
+}
+
+/** An earlier release's entry has no id. If it has no address either, the saved run is the best guess. */
+function getEntryRun({ run, ownRun, reopen }: HistoryEntry): EntryRun | null {
+  if (run) return run;
+  return ownRun && reopen === null ? { id: UNKNOWN_RUN_ID, view: ownRun.view } : null;
 }
 
 const withoutFile = ({ file: _, ...deck }: SavedPlaylist): Omit<SavedPlaylist, 'file'> => deck;

@@ -1,4 +1,5 @@
 import { isJsonEqual } from '../../lib/json';
+import type { Run } from '../../scenario/run';
 import { isOwnRun } from '../../session/lesson/slides';
 import { isScriptCaption } from '../../session/narration/caption';
 import type { Preferences } from '../../session/preferences';
@@ -41,13 +42,14 @@ type NamedPlace = LinkPlace | StoredPlace;
  * A place that needs no loading is shown before this returns.
  * @param visit adds a history entry. Without it the place already has one, so its screen is shown
  * even if its content is missing.
+ * @returns false if the page has stayed where it was, or has gone elsewhere meanwhile
  */
 export function openPlace(
   page: PageStores,
   sources: PlaceSources,
   place: Place,
   visit?: Enter,
-): Promise<void> {
+): Promise<boolean> {
   if (place.kind === 'live') return openLivePlace(page, sources, place, visit);
   if (place.kind === 'link' || place.kind === 'stored')
     return openNamedPlace(page, sources, place, visit);
@@ -55,7 +57,7 @@ export function openPlace(
     place.kind === 'screen' ? showScreen(page, place) : showScenario(page, place);
   if (visit) visit(show);
   else show();
-  return Promise.resolve();
+  return Promise.resolve(true);
 }
 
 function showScreen({ session, layout, imported }: PageStores, place: ScreenPlace): void {
@@ -85,7 +87,7 @@ function showScenario({ session, layout, imported }: PageStores, place: Scenario
 
 /**
  * Opens a place's deck, draft or run, and shows its screen with the first of them that loads.
- * Returns null if the page has stayed where it was.
+ * Returns null if the page has stayed where it was, or has gone elsewhere meanwhile.
  */
 async function openContent(
   page: PageStores,
@@ -93,13 +95,23 @@ async function openContent(
   place: NamedPlace,
   { visit, show, hasRun, openRun }: ContentSteps,
 ): Promise<{ readonly hasDeck: boolean } | null> {
+  const getRun = (): Run => page.session.record.getCurrentRun().run;
   let hasEntered = false;
+  /** The run that this place has opened. The user can replace it while it is being replayed. */
+  let openedRun: Run | null = null;
+  const isReplaced = (): boolean => openedRun !== null && openedRun !== getRun();
   const enter: Enter = (change) => {
-    if (hasEntered) return change();
+    const changeAndNoteRun = () => {
+      const before = getRun();
+      const result = change();
+      if (getRun() !== before) openedRun = getRun();
+      return result;
+    };
+    if (hasEntered) return changeAndNoteRun();
     hasEntered = true;
     const showAndChange = () => {
       show();
-      return change();
+      return changeAndNoteRun();
     };
     return visit ? visit(showAndChange) : showAndChange();
   };
@@ -108,10 +120,11 @@ async function openContent(
   else {
     // Otherwise a deck or a draft brings its own run.
     if (hasRun || !(deck || place.draft)) await openRun(enter);
+    if (isReplaced()) return null;
     if (!deck) await openLessonDraft(page, place.draft, hasRun, enter);
     else await openDeck(page, sources, deck, hasRun, enter);
   }
-  if (visit && !hasEntered) return null;
+  if (isReplaced() || (visit && !hasEntered)) return null;
   enter(() => {});
   return { hasDeck: deck !== null };
 }
@@ -129,7 +142,7 @@ async function openLivePlace(
   sources: PlaceSources,
   place: LivePlace,
   visit?: Enter,
-): Promise<void> {
+): Promise<boolean> {
   const { session, layout, imported, order } = page;
   const { view, practice, deck, draft, columns, full } = place;
   const opened = await openContent(page, sources, createPlace({ deck, draft }), {
@@ -143,10 +156,13 @@ async function openLivePlace(
     hasRun: true,
     openRun: (enter) => enter(() => returnToRun(page, place)),
   });
-  if (!opened || (session.store.getState().scenario !== place.scenario && draft === null)) return;
+  if (!opened) return false;
+  if (session.store.getState().scenario !== place.scenario && draft === null) return true;
   if (!opened.hasDeck) order.setState(null, true);
   restorePosition(page, place);
+  session.choosePicture(place.picture);
   layout.setState({ columns, full });
+  return true;
 }
 
 async function openNamedPlace(
@@ -154,7 +170,7 @@ async function openNamedPlace(
   sources: PlaceSources,
   place: NamedPlace,
   visit?: Enter,
-): Promise<void> {
+): Promise<boolean> {
   const { session, layout, imported, order } = page;
   const view = getView(page, place);
   const before = session.record.getCurrentRun().run;
@@ -176,7 +192,7 @@ async function openNamedPlace(
     hasRun: place.run !== null,
     openRun: (enter) => openRun(page, sources, place, view, enter),
   }).finally(stopWatching);
-  if (!opened) return;
+  if (!opened) return false;
   if (!order.getState() && sources.isBlank() && showsRun(view))
     await openDefault(page, sources, place);
 
@@ -190,8 +206,10 @@ async function openNamedPlace(
   }
   if (place.regions) layout.setState({ columns: place.regions });
   if (place.full) layout.setState({ full: place.full });
+  if (place.picture) session.choosePicture(place.picture);
   applyPreferences(session, place);
   if (isNewRun && place.kind === 'link') startLinkedRun(session, place, view);
+  return true;
 }
 
 const getPosition = (place: NamedPlace): RunPosition | null =>
@@ -215,7 +233,9 @@ async function openRun(
   const { run, scenario, seed } = place;
   const opener = sources.createOpener((...args) => enter(() => session.open(...args)));
   if (run) {
-    const problem = await openSessionLink(entering(session, enter), run, sources.loadScenario);
+    const memory = place.kind === 'stored' ? place.memory : undefined;
+    const entered = entering(session, enter);
+    const problem = await openSessionLink(entered, run, sources.loadScenario, memory);
     if (problem) session.notices.report(problem);
   } else if (scenario) await opener.openById(scenario, seed, place);
   else if (opensNewSandbox(place)) await opener.openSandbox(place);

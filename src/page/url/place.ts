@@ -34,13 +34,18 @@ export interface StoredPlace extends UrlOptions {
   readonly kind: 'stored';
   readonly deck: WantedDeck | ActivePlaylist | null;
   readonly position: RunPosition | null;
+  /** What only storage knows about `run`. */
+  readonly memory?: RunMemory | undefined;
   /** No screen was chosen, so a lesson or playlist is presented. */
   readonly presentsDeck?: boolean;
 }
 
 /** A place that this page has left. It holds the run's actions, not its snapshots. */
 export interface LivePlace
-  extends Pick<SessionState, 'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson'>,
+  extends Pick<
+      SessionState,
+      'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson' | 'picture'
+    >,
     Pick<PageLayout, 'view' | 'columns' | 'full' | 'practice'> {
   readonly kind: 'live';
   readonly draft: string | null;
@@ -73,6 +78,20 @@ export interface RunPosition {
   readonly caption: Extract<CaptionTopic, string> | 'milestone';
 }
 
+/** What a link leaves out of a run, because it matters only in the browser that made it. */
+export interface RunMemory {
+  /** See `getRunId`. */
+  readonly id: string;
+  /** The encoded undo history. */
+  readonly earlierRuns: string | null;
+}
+
+/** What is stored beside a saved run's link text. */
+export interface SavedRunDetails {
+  readonly position: RunPosition | null;
+  readonly memory: RunMemory;
+}
+
 export interface WantedDeck extends Omit<SavedPlaylist, 'file'> {
   /** Absent if it is the text of the place's draft. */
   readonly file?: string;
@@ -90,7 +109,7 @@ export const createPlace = (options: Partial<Omit<StoredPlace, 'kind'>>): Stored
 
 export function capturePlace({ session, layout, order, imported, drafts }: PageStores): LivePlace {
   const state = session.store.getState();
-  const { scenario, scenarioId, eventIndex, selection, lesson } = state;
+  const { scenario, scenarioId, selection, lesson, picture } = state;
   const { view, columns, full, practice } = layout.getState();
   return {
     kind: 'live',
@@ -103,9 +122,10 @@ export function capturePlace({ session, layout, order, imported, drafts }: PageS
     position: getRunPosition(state),
     scenario,
     scenarioId,
-    eventIndex,
+    eventIndex: session.record.getCursor(),
     selection,
     lesson,
+    picture,
     ...session.record.getCurrentRun(),
     imported: imported.getState(),
   };

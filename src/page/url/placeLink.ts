@@ -5,7 +5,7 @@ import { isRunSlide } from '../../session/playlist/playlistSlides';
 import { serializePlaylist } from '../course/playlists';
 import type { PageSession } from '../pageSession';
 import { MAX_HASH_LENGTH } from './urlHash';
-import { createHash } from './urlOptions';
+import { createHash, getPictureUrlOptions } from './urlOptions';
 
 export type PlaceLink = { readonly ok: true; readonly hash: string } | LinkError;
 
@@ -18,7 +18,7 @@ export async function encodePlaceLink(
   maxLength = MAX_HASH_LENGTH,
 ): Promise<PlaceLink> {
   const { view } = page.layout.getState();
-  const { lesson, selection, eventIndex } = page.store.getState();
+  const { lesson, selection, eventIndex, picture } = page.store.getState();
   const shown = view === 'stage' ? page.order.getState() : null;
   const { deck, offset } = shown?.excerptOf ?? { deck: shown, offset: 0 };
   const isAtSlide = lesson.isAtSlideStart && lesson.leftAtSlide === null;
@@ -32,6 +32,7 @@ export async function encodePlaceLink(
   if (!shown || !deck) {
     const sharesEvent = page.record.getSlideEventIndex(lesson.slide - 1) === eventIndex;
     if (isAtSlide && sharesEvent) options.push(`slide=${lesson.slide + 1}`);
+    options.push(...getPictureUrlOptions(picture));
     const linkView = view === 'stage' || view === 'bench' ? view : 'sandbox';
     return { ok: true, hash: createHash(linkView, options) };
   }

@@ -6,13 +6,17 @@ import type { RunLink } from '../../scenario/sharing/link/linkBody';
 import {
   encodeSharedRun,
   matchesSharedSnapshot,
+  type ResolvedLink,
   resolveLinkScenario,
 } from '../../scenario/sharing/link/sharedRun';
 import { MAX_RUN_EVENTS } from '../../scenario/sharing/replay';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { Session } from '../../session/session';
 import type { Problem } from '../../session/state';
+import { decodeEarlierRuns } from '../saving/earlierRuns';
+import { setRunId } from '../saving/runIds';
 import type { ScenarioLoadResult } from '../scenarios/loadScenario';
+import type { RunMemory } from './place';
 
 const whole = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000_000_000));
 
@@ -59,11 +63,12 @@ export function encodeSessionForAutosave(
   );
 }
 
-/** Resolves to null if the run was restored exactly. */
+/** Resolves to null if the run was restored exactly, or was replaced during its replay. */
 export async function openSessionLink(
   session: Session,
   text: string,
   loadScenario: (id: string, digest: string) => Promise<ScenarioLoadResult>,
+  memory?: RunMemory,
 ): Promise<Problem | null> {
   const decoded = await decodeRunLink(text, selectionTargetSchema);
   if (!decoded.ok) return toProblem(decoded);
@@ -73,19 +78,25 @@ export async function openSessionLink(
   if (loaded && 'problem' in loaded) return loaded.problem;
   const opened = resolveLinkScenario(link, loaded?.scenario ?? null);
   if (!opened.ok) return toProblem(opened);
-  const id = 'id' in link.source ? link.source.id : null;
-  return replayLink(session, link, opened.scenario, id, opened.changed);
+  return replayLink(session, link, opened, memory);
 }
 
 async function replayLink(
   session: Session,
   link: RunLink<SelectionTarget | null>,
-  scenario: Scenario,
-  id: string | null,
-  changed: boolean,
+  { scenario, changed }: ResolvedLink,
+  memory: RunMemory | undefined,
 ): Promise<Problem | null> {
-  const { path, cursor, selection } = link;
-  const stopped = await session.openRunPath(scenario, id, path, cursor, selection);
+  const { source, path, cursor, selection } = link;
+  const id = 'id' in source ? source.id : null;
+  const earlierRuns = memory?.earlierRuns ? decodeEarlierRuns(memory.earlierRuns, path) : [];
+  if (memory) setRunId(scenario, memory.id);
+  const replay = session.openRunPath(scenario, id, path, cursor, selection, earlierRuns ?? []);
+  const { run } = session.record.getCurrentRun();
+  const stopped = await replay;
+  if (session.record.getCurrentRun().run !== run) return null;
+  if (!earlierRuns)
+    session.notices.showToast('Your run is back, but its saved undo history is damaged.');
   if (stopped !== null)
     return { title: 'The run in this link could not be fully replayed', reason: stopped };
   if (matchesSharedSnapshot(link, session.store.getState().snapshot)) return null;

@@ -1,6 +1,7 @@
 import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { repairHash } from '../../scenario/sharing/link/repairHash';
+import { type PictureName, parsePictureName } from '../../session/pictures';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
 import {
   PAGE_VIEWS,
@@ -25,6 +26,8 @@ export interface UrlOptions {
   /** `regions=cluster;timeline,log` arranges the panels; `full=log` maximizes one. */
   readonly regions: readonly PanelColumn[] | null;
   readonly full: PanelName | null;
+  /** `picture=instances` chooses how the timeline draws the run. */
+  readonly picture: PictureName | null;
   /** `view=stage` opens the presentation, `view=sandbox` the sandbox, `view=bench` with Details. */
   readonly view: PageView | null;
   /** Disables autoplay. */
@@ -76,6 +79,7 @@ export function parseUrlOptions(hash: string): UrlOptions {
     preemption: findOption(PREEMPTION_OPTIONS, parameters.get('preemption')),
     regions: parsePanelColumns(parameters.get('regions') ?? ''),
     full: parsePanelName(parameters.get('full') ?? '') ?? null,
+    picture: parsePictureName(parameters.get('picture') ?? ''),
     view:
       PAGE_VIEWS.find((view) => view === parameters.get('view')) ??
       (['order', 'playlist', 'slide'].some((name) => parameters.has(name)) ? 'stage' : null),

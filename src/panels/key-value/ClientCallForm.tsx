@@ -4,7 +4,7 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { OperationKind } from '../../paxos/kv';
 import { formatAddress } from '../../sim/address';
 import { submitClerkCall, suggestRequestValue } from './clerkCalls';
-import type { RequestOptions } from './RequestOptionsMenu';
+import type { RequestOptions } from './useRequestOptions';
 import './keyValuePanel.css';
 
 const OPERATIONS: readonly { readonly op: OperationKind; readonly label: string }[] = [

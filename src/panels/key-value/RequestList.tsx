@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { type ReactElement, useMemo } from 'react';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { encodeOperation } from '../../paxos/kv/operation';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
@@ -12,13 +12,19 @@ import { useHighlightedCall } from './useHighlightedCall';
 
 const MAX_RECENT = 8;
 
+interface RequestListProps {
+  /** Lists only the first request, for a place with one line. */
+  readonly isBrief?: boolean;
+}
+
 /** The outstanding and the latest requests with their results, newest first. */
-export function RequestList() {
+export function RequestList({ isBrief = false }: RequestListProps): ReactElement {
   const { select, playback, store } = usePageSession();
   const hasDetails = useHasDetails();
   const scenario = useSession((state) => state.scenario);
   const snapshot = useSession((state) => state.snapshot);
-  const calls = useMemo(() => getListedCalls(snapshot), [snapshot]);
+  const listed = useMemo(() => getListedCalls(snapshot), [snapshot]);
+  const calls = isBrief ? listed.slice(0, 1) : listed;
   const highlighted = useHighlightedCall();
   const { clerks, nodes } = snapshot.world;
   const queued = clerks.reduce((sum, { state }) => sum + (state?.context.queue.size ?? 0), 0);
@@ -32,9 +38,14 @@ export function RequestList() {
     else playback.goToOutcome(request);
   }
 
+  function describeStatus(call: ClerkCall): string {
+    if (call.returnedAt !== null) return describeResult(call);
+    return isBrief ? 'waiting' : describeWait(call, nodes.length);
+  }
+
   return (
-    <ul className="key-value-requests" aria-label="Requests">
-      {queued > 0 && <li className="key-value-note">{queued} more queued</li>}
+    <ul className="key-value-requests" aria-label={isBrief ? 'Latest request' : 'Requests'}>
+      {queued > 0 && !isBrief && <li className="key-value-note">{queued} more queued</li>}
       {calls.length === 0 && <li className="key-value-note">No requests yet.</li>}
       {calls.map((call) => (
         <li key={`${call.clerk}.${call.id}`}>
@@ -49,15 +60,13 @@ export function RequestList() {
             onClick={() => show(call)}
           >
             <span translate="no">
-              {clerks.length > 1 && `${formatAddress(call.clerk)}: `}
+              {clerks.length > 1 && !isBrief && `${formatAddress(call.clerk)}: `}
               <ValueChip
                 {...getValueBadge(scenario, encodeOperation(call))}
                 text={formatClerkCall(call)}
               />
             </span>{' '}
-            <b>
-              {call.returnedAt === null ? describeWait(call, nodes.length) : describeResult(call)}
-            </b>
+            <b>{describeStatus(call)}</b>
           </button>
         </li>
       ))}

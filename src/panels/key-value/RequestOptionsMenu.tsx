@@ -5,19 +5,11 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { formatAddress } from '../../sim/address';
 import { Menu, MenuHeading, MenuItem } from '../../ui/Menu';
-import type { ClerkCallForm } from './clerkCalls';
-
-export type RequestOptions = Pick<ClerkCallForm, 'first' | 'only' | 'autoplay'>;
-
-export const DEFAULT_REQUEST_OPTIONS: RequestOptions = { first: null, only: false, autoplay: true };
-
-interface RequestOptionsMenuProps {
-  readonly options: RequestOptions;
-  onChange(options: RequestOptions): void;
-}
+import { type RequestOptions, useRequestOptions } from './useRequestOptions';
 
 /** Where requests go, whether they play by themselves, and sending many at once. */
-export function RequestOptionsMenu({ options, onChange }: RequestOptionsMenuProps): ReactElement {
+export function RequestOptionsMenu(): ReactElement {
+  const [options, onChange] = useRequestOptions();
   const openForm = useSessionPart('openForm');
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const { hasLeader } = useProtocolTraits();

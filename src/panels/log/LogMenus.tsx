@@ -33,10 +33,11 @@ export function findCellOffer(
 ): keyof typeof CELL_OFFER_LABELS | null {
   const { hole, state } = getLogCell(snapshot, server, slot);
   if (hole) return 'fill';
+  const { hasLeader, commandRole } = getProtocol(snapshot.protocol);
+  // The proposal is made at the row's server, unless only the leader takes commands.
+  if (commandRole !== 'leader' && !isUp(snapshot.world, server)) return null;
   // A leader fills its slots in order, so only a slot beyond the log can get a command.
-  if (getProtocol(snapshot.protocol).hasLeader)
-    return slot > getHighestSlot(snapshot) ? 'propose' : null;
-  if (!isUp(snapshot.world, server)) return null;
+  if (hasLeader) return slot > getHighestSlot(snapshot) ? 'propose' : null;
   if (state === 'untouched') return 'propose';
   // A server makes only one proposal at a time in an instance.
   const data = getServerState(snapshot.world, server);

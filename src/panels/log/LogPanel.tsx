@@ -1,31 +1,34 @@
 import { type ReactNode, useMemo } from 'react';
-import { flushSync } from 'react-dom';
 import { useShallow } from 'zustand/react/shallow';
-import { getPresenter } from '../../cluster/presenters';
 import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
 import type { FieldReader } from '../../diagram-models/log/logFields';
-import type { LogFieldId, LogHighlights } from '../../diagram-models/log/logSource';
+import type { LogHighlights } from '../../diagram-models/log/logSource';
 import { clamp } from '../../lib/geometry';
-import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import type { PageSession } from '../../page/pageSession';
+import type { PictureName } from '../../session/pictures';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
+import { getHighestMin, getLogProgress } from '../../session/queries/logMarkers';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogMeasures } from '../../ui/diagrams/log/layout';
-import { measureScrollingLog } from '../../ui/diagrams/log/layout';
-import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
+import { measureScrollingLog, measureYieldingLog } from '../../ui/diagrams/log/layout';
+import type { LogGridModel, LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
-import { restoreFocus } from '../../ui/focusTracking';
-import { MenuItem } from '../../ui/Menu';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
-import { getEmptyStoreNotes, getUnawaitedHoleNotes, getWindowNotes } from './panelNotes';
+import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
+import {
+  getEmptyStoreNotes,
+  getUnawaitedHoleNotes,
+  getWindowNotes,
+  isGarbageCollectionHeldUp,
+  withoutGarbageCollectionNotes,
+} from './panelNotes';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
 
@@ -36,21 +39,12 @@ interface LogPanelProps {
 
 /** The sandbox's log: each server's slots, markers and store. */
 export function LogPanel({ rows }: LogPanelProps) {
-  const session = usePageSession();
   const choice = useLogFields();
   const tools = (
     <>
-      <button
-        type="button"
-        className="button button-link log-why"
-        onClick={() =>
-          explainSlot(session, { kind: 'instance', seq: session.store.getState().focus })
-        }
-      >
-        Why this value?
-      </button>
+      <ExplainValueButton />
       <PanelMenu label="Show">
-        <FieldToggles {...choice} />
+        <LogFieldToggles />
       </PanelMenu>
     </>
   );
@@ -63,26 +57,6 @@ export function LogPanel({ rows }: LogPanelProps) {
   );
 }
 
-function FieldToggles({ fields, toggle }: LogFieldChoice): ReactNode {
-  const { leader, log } = getPresenter(useSession(({ snapshot }) => snapshot.protocol));
-  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const labels = useProtocolTerms();
-  const max = log.getMarkers(labels).find(({ of }) => of === 'lastHeard');
-  const renderToggle = (id: LogFieldId, label: string) => (
-    <MenuItem label={label} checked={fields.includes(id)} onSelect={() => toggle(id)} />
-  );
-  return (
-    <>
-      {renderToggle('heard', 'What each server has heard')}
-      {hasClients && renderToggle('duplicates', 'Each client’s last reply (duplicate table)')}
-      {max && renderToggle('max', `Each server’s highest ${labels.position} (${max.label})`)}
-      {leader &&
-        renderToggle('promise', `The ballot ${labels.promised} for all ${labels.position}s`)}
-      {log.getQueuedValues && renderToggle('window', 'Each replica’s window')}
-    </>
-  );
-}
-
 const getFieldOptions = ({ fields, toggled }: Pick<LogFieldChoice, 'fields' | 'toggled'>) => ({
   fields,
   requestedFields: fields.filter((id) => toggled[id]),
@@ -91,7 +65,7 @@ const getFieldOptions = ({ fields, toggled }: Pick<LogFieldChoice, 'fields' | 't
 });
 
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */
-export function useLogMeasures(maxUsedColumns: number): LogMeasures {
+export function useLogMeasures(maxUsedColumns: number, picture: PictureName): LogMeasures {
   const choice = useLogFields();
   const labels = useProtocolTerms();
   return useSession(
@@ -107,7 +81,21 @@ export function useLogMeasures(maxUsedColumns: number): LogMeasures {
       const usedColumns = getHighestSlot(snapshot) - labels.first + 1;
       // With Details open, even a single slot gets the room to spell out its state.
       const minColumns = choice.isDetailed ? 2 : 1;
-      return measureScrollingLog(shape, essential, clamp(usedColumns, minColumns, maxUsedColumns));
+      const usual = measureScrollingLog(
+        shape,
+        essential,
+        clamp(usedColumns, minColumns, maxUsedColumns),
+      );
+      if (picture === 'messages') return usual;
+      // The forgotten slots share one column.
+      const lowestMin = Math.min(
+        ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
+      );
+      const columns = usedColumns - Math.max(0, lowestMin - labels.first - 1);
+      // A contest for the only slot has nothing to do with Done and Min.
+      const isOnlyContest = picture === 'ballots' && usedColumns <= 1;
+      const fields = isOnlyContest ? essential.filter(({ id }) => id === 'store') : essential;
+      return measureYieldingLog(shape, usual, fields, clamp(columns, 1, maxUsedColumns + 1));
     }),
   );
 }
@@ -124,8 +112,13 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const revealColumn = useSession(({ selection, focus }) =>
     selection && selection.kind !== 'server' ? focus - labels.first : null,
   );
-  const model = useMemo(() => {
-    const built = buildLogModel({
+  const earlierMin = useSession(({ captionTopic }) => {
+    const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
+    const collection = parts.find(({ kind }) => kind === 'min');
+    return collection ? getHighestMin(collection.step.before) : Infinity;
+  });
+  const model = useMemo((): LogGridModel => {
+    const whole = buildLogModel({
       snapshot,
       scenario,
       labels,
@@ -133,9 +126,12 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsChosen,
       ...getFieldOptions({ fields, toggled }),
     });
+    const explainsMin = isDetailed || isGarbageCollectionHeldUp(snapshot);
+    const built = explainsMin ? whole : withoutGarbageCollectionNotes(whole);
     if (built.columnCount > 0)
       return {
         ...built,
+        justForgottenCount: Math.max(0, (built.forgottenCount ?? 0) + labels.first - earlierMin),
         notes: [
           ...getUnawaitedHoleNotes({ snapshot, scenario, labels }),
           ...built.notes,
@@ -151,19 +147,28 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
         ? 'No server has accepted anything yet.'
         : `Nothing has been proposed yet. ${hint}`;
     return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
-  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen]);
+  }, [
+    snapshot,
+    scenario,
+    labels,
+    fields,
+    toggled,
+    highlights,
+    showsChosen,
+    isDetailed,
+    earlierMin,
+  ]);
   const focusedSlot = useSession((state) => state.focus);
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
     const noted = model.notes.flatMap(({ slot }) =>
       slot === undefined ? [] : slot - labels.first,
     );
-    const boundary = model.forgottenCount ?? 0;
     // A selected slot is revealed only once, so that Newest can leave it.
     const focus = revealColumn === null ? focusedSlot - labels.first : newest;
     // The end of the log comes first with Details open, or if a reconfiguration takes effect there.
     const followsEnd = isDetailed || newest + labels.first > getHighestSlot(snapshot);
-    return [followsEnd ? newest : focus, focus, ...noted, newest, boundary, boundary - 1];
+    return [followsEnd ? newest : focus, focus, ...noted];
   }, [model, snapshot, labels, focusedSlot, revealColumn, isDetailed]);
   const actions = useMemo<LogGridActions>(
     () => ({
@@ -202,16 +207,6 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       actions={actions}
     />
   );
-}
-
-/** Opens "Why this value?". If that takes the log's place, it takes the focus too. */
-function explainSlot(session: PageSession, slot: SelectionTarget): void {
-  const heading = document.activeElement as HTMLElement | null;
-  flushSync(() => SELECT_COMMAND.perform(session, slot));
-  if (heading?.isConnected) return;
-  restoreFocus(document.querySelector('[data-region="Inspector"] .panel-size'), heading);
-  // A low window shows only the top of a panel.
-  document.querySelector('[data-region="Inspector"]')?.scrollIntoView({ block: 'nearest' });
 }
 
 function useLogHighlights(): LogHighlights {

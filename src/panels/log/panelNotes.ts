@@ -10,11 +10,11 @@ import { type HoleSource, MAX_LISTED, mindsHoles } from '../../diagram-models/lo
 import type { LogSource } from '../../diagram-models/log/logSource';
 import { formatList } from '../../paxos/ruleText';
 import type { Snapshot } from '../../scenario/run';
-import { getServerData } from '../../session/queries/logCells';
+import { getHighestSlot, getServerData } from '../../session/queries/logCells';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
-import type { LogNote } from '../../ui/diagrams/log/model';
+import type { LogGridModel, LogNote } from '../../ui/diagrams/log/model';
 
 // Notes that only the sandbox's log has.
 
@@ -35,6 +35,28 @@ export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
   if (running.some(({ state }) => isProposingInSlot(state, slot))) return [];
   const text = `Nobody is waiting for the hole in ${labels.position} ${slot}. Click it to fill it with a no-op.`;
   return [{ kind: 'hole', slot, text }];
+}
+
+/** A healthy cluster keeps its latest slot, and the one before it until the next round's messages arrive. */
+const USUAL_KEPT_SLOTS = 2;
+
+/** Whether garbage collection needs explaining: a server is not running, or slots are piling up. */
+export function isGarbageCollectionHeldUp(snapshot: Snapshot): boolean {
+  const { nodes } = snapshot.world;
+  const highest = getHighestSlot(snapshot);
+  const keepsMany = ({ address }: (typeof nodes)[number]): boolean =>
+    highest - getLogProgress(snapshot, address).firstKept >= USUAL_KEPT_SLOTS;
+  return nodes.some(({ status }) => status !== 'up') || nodes.some(keepsMany);
+}
+
+/** The log with only the name of its boundary, and no note on why it is there. */
+export function withoutGarbageCollectionNotes(model: LogGridModel): LogGridModel {
+  const { boundaryLabel, notes } = model;
+  return {
+    ...model,
+    boundaryLabel: boundaryLabel && { ...boundaryLabel, text: boundaryLabel.brief },
+    notes: notes.filter(({ kind }) => kind !== 'gc'),
+  };
 }
 
 /** For a panel, where a window may have no field and its queue out of view. */

@@ -1,20 +1,12 @@
-import { type CSSProperties, type ReactElement, useState } from 'react';
+import { type ReactElement, useState } from 'react';
 import { useDownload } from '../../page/hooks/useDownload';
-import { useSession } from '../../page/hooks/useSession';
-import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import type { StripSubject } from '../../session/queries/stripSubject';
 import { type Address, formatAddress } from '../../sim/address';
 import { memoByValue } from '../../ui/memoByValue';
-import { StateRow } from '../inspector/roles/StateRow';
-import { formatRole } from '../inspector/roles/statechartLabels';
-import { estimateRowWidth, trimToUsualPath } from './stripRow';
+import { StripRoles, StripSlot } from './StripRoles';
 import { useStripRoles } from './useStripRoles';
-import './machineStrip.css';
 
 const loadStatechartDialog = () => import('./StatechartDialog');
-
-/** More roles than this leave no room for a reason beside each name. */
-const MAX_ROOMY_ROLES = 3;
 
 /** An open statechart stays with its server while the strip goes on to another. */
 interface OpenChart {
@@ -30,38 +22,18 @@ export const MachineStrip = memoByValue(function MachineStrip({
 }): ReactElement {
   const { server, seq } = subject;
   const roles = useStripRoles(subject);
-  const { position } = useProtocolTerms();
-  const { hasLeader } = useProtocolTraits();
-  const hasSeveralSlots = useSession(({ snapshot }) => snapshot.facts.instances.size > 1);
-  const namesSlot = !hasLeader && hasSeveralSlots;
   const [openChart, setOpenChart] = useState<OpenChart | null>(null);
   const closeChart = (): void => setOpenChart(null);
   const code = useDownload(openChart && loadStatechartDialog, closeChart);
   return (
     <section className="machine-strip" aria-label="State machines">
-      <div className="machine-strip-roles" data-crowded={roles.length > MAX_ROOMY_ROLES}>
-        <p className="machine-strip-server">
-          <span>
-            <b>{formatAddress(server)}</b>
-            <span className="machine-strip-title">’s state machines</span>
-          </span>{' '}
-          {namesSlot && <span className="machine-strip-slot">{`${position} ${seq}`}</span>}
-        </p>
-        {roles.map((view) => {
-          const { role } = view.machine.chart;
-          const size = { '--width': estimateRowWidth(view) } as CSSProperties;
-          return (
-            <div key={role} className="machine-strip-role" style={size}>
-              <StateRow
-                view={trimToUsualPath(view)}
-                label={formatRole(role)}
-                reason={view.reason?.text ?? null}
-                onOpen={() => setOpenChart({ server, role })}
-              />
-            </div>
-          );
-        })}
-      </div>
+      <StripRoles roles={roles} onOpen={(role) => setOpenChart({ server, role })}>
+        <span>
+          <b>{formatAddress(server)}</b>
+          <span className="machine-strip-title">’s state machines</span>
+        </span>{' '}
+        <StripSlot seq={seq} />
+      </StripRoles>
       {openChart && code && (
         <code.StatechartDialog
           subject={{ ...subject, server: openChart.server }}

@@ -1,12 +1,13 @@
 import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
 import type { ServerSlot } from '../../session/queries/inspector';
 import { type Address, formatAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { memoByValue } from '../../ui/memoByValue';
 import { TabBar } from '../../ui/TabBar';
+import { usePickServer } from './pickedServer';
 
 interface ServerTabsProps {
   readonly prefix: string;
@@ -15,20 +16,13 @@ interface ServerTabsProps {
   readonly isPicked: boolean;
 }
 
-/** A tab selects its server, as the log does, so the other panels show the same one. */
 export const ServerTabs = memoByValue(function ServerTabs(props: ServerTabsProps): ReactElement {
   const { prefix, subject, isPicked } = props;
-  const { store, select } = usePageSession();
+  const pick = usePickServer();
   const servers = useSession(
     useShallow(({ snapshot }) => snapshot.world.nodes.map(({ address }) => address)),
   );
   const role = useProtocolTraits().hasLeader ? 'leader' : 'proposer';
-
-  function pick(server: number): void {
-    const kind = store.getState().selection?.kind;
-    const keepsSlot = kind === 'cell' || kind === 'instance';
-    select(keepsSlot ? { kind: 'cell', server, seq: subject.seq } : { kind: 'server', server });
-  }
 
   const tabs = servers.map((server) => ({
     id: String(server),
@@ -47,7 +41,7 @@ export const ServerTabs = memoByValue(function ServerTabs(props: ServerTabsProps
         <input
           type="checkbox"
           checked={!isPicked}
-          onChange={() => (isPicked ? select(null) : pick(subject.server))}
+          onChange={() => pick(isPicked ? null : subject.server)}
         />{' '}
         Follow <span>the {role}</span>
       </label>

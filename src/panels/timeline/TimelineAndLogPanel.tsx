@@ -2,31 +2,30 @@ import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
-import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
-import { findLatestContest } from '../../session/explanation/contest';
+import { useSession } from '../../page/hooks/useSession';
+import { isClerk } from '../../protocol-api/clerkCalls';
 import { SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
+import { useShownPicture } from './useShownPicture';
 import './timelineAndLogPanel.css';
 
 /** The sandbox's main picture. Its two regions take turns to render while the run moves fast. */
 export function TimelineAndLogPanel(): ReactElement {
-  const lanes = useSession(useShallow(getFocusedLanes));
+  const allLanes = useSession(useShallow(getFocusedLanes));
+  // Columns have no clients' lanes. The first client's room goes to their headings.
+  const picture = useShownPicture(false);
+  const hasArrows = picture === 'messages';
+  const lanes = hasArrows ? allLanes : allLanes.filter((lane, i) => i === 0 || !isClerk(lane));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
-  const records = useSessionPart('record');
-  const hasDetails = useHasDetails();
-  const isContest = useSession(
-    (state) => !hasDetails && findLatestContest({ ...state, records }) !== null,
-  );
-  const room = SANDBOX_ROOM[isContest ? 'contest' : 'request'];
   return (
     <div className="timeline-and-log">
       <TimelineWithLog
         lanes={lanes}
         serverCount={serverCount}
-        log={useLogMeasures(room.usedColumns)}
-        timelineWidth={room.timelineWidth}
+        log={useLogMeasures(SANDBOX_ROOM.usedColumns, picture)}
+        timelineWidth={hasArrows ? SANDBOX_ROOM.timelineWidth : SANDBOX_ROOM.columnsWidth}
         renderTimeline={(rows) => (
           <ThrottledRender pace="close">
             <TimelinePanel rows={rows} />

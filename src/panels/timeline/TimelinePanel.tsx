@@ -1,12 +1,15 @@
 import {
   type KeyboardEvent,
   type ReactElement,
+  type RefObject,
   type SyntheticEvent,
+  useEffect,
   useMemo,
   useRef,
   useState,
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
+import { clamp } from '../../lib/geometry';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
@@ -16,24 +19,31 @@ import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTimelineReveal } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
-import { findContest } from '../../session/explanation/contest';
+import type { PictureName } from '../../session/pictures';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
-import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
+import { getTargetKey, type TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import { Timeline } from '../../ui/diagrams/timeline/Timeline';
-import { findArrowId, findLane, findStep } from '../../ui/diagrams/timeline/useTimelinePointer';
+import {
+  findArrowId,
+  findLane,
+  findStep,
+  type TimelineAction,
+} from '../../ui/diagrams/timeline/useTimelinePointer';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { TimelineToolbar } from './TimelineToolbar';
 import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
-import { useFocusedTimeline } from './useFocusedTimeline';
+import { useColumnClicks } from './useColumnClicks';
+import { useShownPicture } from './useShownPicture';
+import { useTimelineModel } from './useTimelineModel';
 import { useTimelineSource } from './useTimelineSource';
 import { type TimelineView, useTimelineView } from './useTimelineView';
 import { PIXELS_PER_MESSAGE, useZoomGestures } from './useZoomGestures';
 import './timelinePanel.css';
 
 const HELP =
-  'Each server has a lane, each message is an arrow, and time runs to the right. Tab reaches the messages, and the up and down arrows move between them. ' +
+  'Each server has a lane, each message is an arrow or a mark in a column, and time runs to the right. Tab reaches the messages and columns, and the up and down arrows move between them. Enter on a column shows its messages. ' +
   'Enter drops a message or lets a dropped one arrive, and Shift+Enter selects it. On a server’s name, Enter crashes or restarts it, and the up and down arrows pick an earlier moment for that. ' +
   'Shift with left or right pans, plus and minus zoom, and 0 shows the whole run.';
 
@@ -71,17 +81,31 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
   const [menuSubject, setMenuSubject] = useState<TimelineMenuSubject | null>(null);
   const menu = useMemo(() => getTimelineMenu(session, menuSubject), [session, menuSubject]);
   const pointed = useRef<TimelineTarget | null>(null);
-  useZoomGestures(containerRef, view);
+  const picture = useShownPicture(false);
+  const columnCount = useRef(0);
+  const hasArrows = picture === 'messages';
+  useZoomGestures(containerRef, {
+    zoom: view.zoom,
+    zoomTo: hasArrows ? view.zoomTo : () => {},
+    pan,
+  });
+
+  /** Moves the view by a number of messages or columns; negative is back in time. */
+  function pan(count: number): void {
+    const limit = Math.max(0, columnCount.current - 1);
+    if (hasArrows) view.pan(count);
+    else view.update(({ pannedBy }) => ({ pannedBy: clamp(pannedBy - count, 0, limit) }));
+  }
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const { key, shiftKey } = event;
     const target = findSelectable(event.target);
-    if (shiftKey && key === 'ArrowLeft') view.pan(-MESSAGES_PER_KEY_PRESS);
-    else if (shiftKey && key === 'ArrowRight') view.pan(MESSAGES_PER_KEY_PRESS);
-    else if (key === '+' || key === '=') view.zoomBy(1);
-    else if (key === '-' || key === '_') view.zoomBy(-1);
-    else if (key === '0') view.update({ zoom: 0, lastStep: null });
+    if (shiftKey && key === 'ArrowLeft') pan(-MESSAGES_PER_KEY_PRESS);
+    else if (shiftKey && key === 'ArrowRight') pan(MESSAGES_PER_KEY_PRESS);
+    else if (hasArrows && (key === '+' || key === '=')) view.zoomBy(1);
+    else if (hasArrows && (key === '-' || key === '_')) view.zoomBy(-1);
+    else if (hasArrows && key === '0') view.update({ zoom: 0, lastStep: null });
     else if (!handleKeyOnTarget(session, target, event)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -90,13 +114,18 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
   /** Prepares the menu for what is under the pointer or has the focus. */
   function onMenu(event: SyntheticEvent): void {
     const [lane, step] = [findLane(event.target), findStep(event.target)];
-    const target = pointed.current;
+    const target = toMenuTarget(pointed.current);
     const subject: TimelineMenuSubject | null =
       target?.kind !== 'arrow' && isEventIndex(step)
         ? { kind: 'event', step }
         : (target ?? (lane === null ? null : { kind: 'server', server: lane }));
     if (subject && (event.type === 'contextmenu' || isTouch(event))) setMenuSubject(subject);
     else if (event.type === 'contextmenu' || isTouch(event)) event.preventDefault();
+  }
+
+  function openMenu(target: TimelineTarget): void {
+    pointed.current = target;
+    openMenuAt(containerRef.current, target);
   }
 
   function onPoint(target: TimelineTarget | null): void {
@@ -109,10 +138,32 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
       <div ref={containerRef} className="timeline-panel">
         {/* biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble up from the diagram */}
         <div onKeyDown={onKeyDown} onContextMenu={onMenu} onPointerDown={onMenu}>
-          <SessionTimeline view={view} rows={rows} width={width} onPoint={onPoint} />
+          <SessionTimeline
+            {...{ view, rows, picture, width, columnCount, onPoint }}
+            onPan={pan}
+            onOpenMenu={openMenu}
+          />
         </div>
       </div>
     </CommandContextMenu>
+  );
+}
+
+/** A proposer's own mark has the menu of that moment on its lane, and a column that of its last event. */
+function toMenuTarget(target: TimelineTarget | null): TimelineMenuSubject | null {
+  if (target?.kind === 'ownMark') return { ...target, kind: 'lane' };
+  if (target?.kind === 'column') return { kind: 'event', step: target.step };
+  return target?.kind === 'fold' ? null : target;
+}
+
+/** Opens the context menu at a target's element, as a right click there would. */
+function openMenuAt(container: Element | null, target: TimelineTarget): void {
+  const element = container?.querySelector(`[data-target="${getTargetKey(target)}"]`);
+  if (!element) return;
+  const { right, bottom } = element.getBoundingClientRect();
+  const position = { clientX: right, clientY: bottom };
+  element.dispatchEvent(
+    new MouseEvent('contextmenu', { bubbles: true, cancelable: true, ...position }),
   );
 }
 
@@ -125,21 +176,28 @@ function findSelectable(element: EventTarget): SelectionTarget | null {
 interface SessionTimelineProps extends InteractiveTimelineProps {
   /** In pixels. */
   readonly width: number;
+  readonly picture: PictureName;
+  /** Tells the gestures how far they can pan. */
+  readonly columnCount: RefObject<number>;
   onPoint(target: TimelineTarget | null): void;
+  onPan(count: number): void;
+  onOpenMenu(target: TimelineTarget): void;
 }
 
-function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): ReactElement {
+function SessionTimeline(props: SessionTimelineProps): ReactElement {
+  const { view, rows, picture, width, columnCount, onPoint, onPan, onOpenMenu } = props;
   const session = usePageSession();
   const clicks = useTimelineClicks(true);
   const reveal = useTimelineReveal();
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
   const { hover, selection } = useHighlights();
-  const { filter, zoom, spacing } = view;
-  const lastStep =
-    view.lastStep !== null && view.lastStep < source.eventIndex ? view.lastStep : undefined;
+  const { filter, zoom, spacing, openedRound, pannedBy } = view;
+  const wantedStep = view.lastStep ?? openedRound?.lastStep ?? source.eventIndex;
+  const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;
+  const openSlot = view.lastStep === null ? openedRound?.slot : undefined;
   // With Details open, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = hasDetails || zoom < 1;
+  const showsPast = hasDetails || zoom < 1 || view.showsAllSlots;
   const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const pinned = selection.messages;
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));
@@ -151,25 +209,29 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
   const column = useSession((state) =>
     state.selection?.kind === 'instance' ? state.selection.seq : null,
   );
-  const isContested = column !== null && findContest(source, column) !== null;
+  const isLesson = useSession(
+    ({ lesson }) => lesson.stepping === 'beats' && lesson.leftAtEvent === null,
+  );
+  const showsAllSlots =
+    hasDetails || view.showsAllSlots || isLesson || zoom !== 1 || spacing === 'time';
+  // A column that the user has opened is shown as one round, whatever else is asked for.
+  const closesRounds = !showsAllSlots || openSlot !== undefined;
   const options = useMemo(() => {
     const slide = point && at !== undefined ? { point, at } : null;
-    const isStepping = isPaused && lastStep === undefined;
-    // A click on a column's number shows that slot: its contest, or else only its messages.
-    const contested = isContested ? column : undefined;
-    const onlySlot = isContested || hasDetails ? null : column;
-    // Marks need room, which an axis that is to scale cannot give.
-    const markedSlot = spacing === 'time' ? ('none' as const) : contested;
+    const isPresent = lastStep === undefined;
+    // A click on a number of the log shows only that slot's messages.
+    const onlySlot = hasDetails ? null : column;
     return {
       filter: { ...filter, slot: filter.slot ?? onlySlot },
       lastStep,
       zoom,
-      minMessages,
+      minMessages: closesRounds ? 0 : minMessages,
       pinned,
       slide,
-      isStepping,
-      milestone,
-      markedSlot,
+      isStepping: isPaused && isPresent,
+      milestone: isPresent ? milestone : undefined,
+      closesRounds,
+      openSlot,
     };
   }, [
     filter,
@@ -181,16 +243,28 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
     at,
     isPaused,
     milestone,
-    spacing,
     column,
-    isContested,
     hasDetails,
+    closesRounds,
+    openSlot,
   ]);
-  const model = useFocusedTimeline(source, options);
+  const slot = openedRound?.slot ?? filter.slot ?? column;
+  const model = useTimelineModel(source, { picture, slot, pannedBy }, options);
+  useEffect(() => {
+    columnCount.current = model.columns?.columns.length ?? 0;
+  });
+  const getColumnAction = useColumnClicks(view, picture);
+  function getAction(target: TimelineTarget): TimelineAction | null {
+    if (target.kind === 'ownMark')
+      return { label: 'open its menu', perform: () => onOpenMenu(target) };
+    return getColumnAction(target) ?? clicks.getAction?.(target) ?? null;
+  }
   const emphasized = useMemo(
     () => new Set([...hover.messages, ...selection.messages, ...selection.causes]),
     [hover, selection],
   );
+
+  const isEmpty = model.arrows.length + model.notes.length === 0 && !model.columns?.columns.length;
 
   function onStepClick(step: number | null): void {
     const violation = getMainViolation(
@@ -212,6 +286,7 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
         emphasized={emphasized}
         rows={rows}
         {...clicks}
+        getAction={getAction}
         {...reveal}
         onPoint={onPoint}
         onArrowSelect={(id) => session.select({ kind: 'message', id })}
@@ -219,11 +294,9 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
         onStepDoubleClick={(step) =>
           hasDetails && session.playback.seek(Math.min(Math.floor(step), source.eventIndex))
         }
-        onLeaveView={view.pan}
+        onLeaveView={onPan}
       />
-      {model.arrows.length + model.notes.length === 0 && (
-        <p className="timeline-empty">No messages to show yet.</p>
-      )}
+      {isEmpty && <p className="timeline-empty">No messages to show yet.</p>}
     </>
   );
 }

@@ -12,7 +12,8 @@ import { getCommand } from '../../page/commands/command';
 import { renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { getProtocol } from '../../protocols/registry';
-import { getMessageFateAt } from '../../session/indexes/runTrace';
+import { findReply } from '../../session/explanation/contest';
+import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageTitleWithRoute } from '../../session/narration/messageTitles';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { Session } from '../../session/session';
@@ -22,7 +23,7 @@ import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 
 /** Besides an arrow or a moment on a lane: a note or marker, or a server's name. */
 export type TimelineMenuSubject =
-  | TimelineTarget
+  | Extract<TimelineTarget, { readonly kind: 'arrow' | 'lane' }>
   | { readonly kind: 'event'; readonly step: number }
   | { readonly kind: 'server'; readonly server: Address };
 
@@ -31,6 +32,8 @@ interface Menu {
   readonly actions: readonly Command<number>[];
   readonly target: number;
 }
+
+const WHAT_IF_HINT = 'The run goes on from there, on a new branch.';
 
 const createCommand = (
   label: string,
@@ -73,20 +76,35 @@ function offerProposal(
   ];
 }
 
+/** A mark in *Ballots* stands for a request and its reply, so the request's menu reaches both. */
+function offerAfterArrival(
+  { store, record }: Session,
+  request: TracedMessage,
+): readonly Command<number>[] {
+  const state = store.getState();
+  const reply = findReply({ ...state, records: record }, request);
+  if (!reply) return [];
+  const onReply =
+    getMessageFateAt(reply, state.eventIndex) === 'underWay'
+      ? SANDBOX_CLICKS.atMessage(state.snapshot, reply.id)
+      : SANDBOX_CLICKS.atPastMessage(record, reply);
+  const isReplyDropped = getMessageFateAt(reply, state.eventIndex) === 'dropped';
+  const crash = SANDBOX_CLICKS.atMoment(record, request.to, reply.sentEventIndex);
+  const choices: readonly (readonly [label: string, action: ClickAction | null])[] = [
+    [isReplyDropped ? 'Let its reply arrive' : 'Drop its reply', onReply],
+    [`Crash ${formatAddress(request.to)} just after it`, crash],
+  ];
+  return choices.flatMap(([label, action]) =>
+    action ? createCommand(label, WHAT_IF_HINT, action.perform) : [],
+  );
+}
+
 /** What a click there does, its alternatives, and the ways to look at it instead. */
 export function getTimelineMenu(session: Session, subject: TimelineMenuSubject | null): Menu {
   const { record, store } = session;
   const { trace, preferences, eventIndex } = store.getState();
   const offer = (action: ClickAction | null): readonly Command<number>[] =>
-    action
-      ? [
-          createCommand(
-            capitalize(action.label),
-            'The run goes on from there, on a new branch.',
-            action.perform,
-          ),
-        ]
-      : [];
+    action ? [createCommand(capitalize(action.label), WHAT_IF_HINT, action.perform)] : [];
   if (subject?.kind === 'server') {
     const { server } = subject;
     return {
@@ -126,6 +144,7 @@ export function getTimelineMenu(session: Session, subject: TimelineMenuSubject |
       ...MESSAGE_COMMANDS,
       ...offer(isDropped ? SANDBOX_CLICKS.atPastMessage(record, message) : null),
       ...getWhatIfCommands(session, 'message', id),
+      ...offerAfterArrival(session, message),
       goTo(sentEventIndex, 'Shows the run just after the message was sent.'),
       inspect({ kind: 'message', id }),
     ],

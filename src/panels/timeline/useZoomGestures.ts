@@ -12,7 +12,10 @@ const MAX_WHEEL_STEP = 0.5;
  * Dragging and sideways scrolling pan; a pinch, or the wheel with Ctrl, zooms around the pointer.
  * The wheel alone and a vertical swipe scroll the page.
  */
-export function useZoomGestures(ref: RefObject<HTMLElement | null>, view: TimelineView): void {
+export function useZoomGestures(
+  ref: RefObject<HTMLElement | null>,
+  view: Pick<TimelineView, 'zoom' | 'zoomTo' | 'pan'>,
+): void {
   const latest = useRef(view);
   useLayoutEffect(() => {
     latest.current = view;

@@ -12,8 +12,8 @@ export interface CatalogueEntry {
   readonly id: string;
   readonly title: string;
   readonly group: string;
-  /** A one-sentence summary; for a lab test, preceded by how it differs from the lab’s. */
-  readonly says: string;
+  /** A one-sentence summary; for a lab test, preceded by how it differs from the lab’s. For search. */
+  readonly says?: string;
   /** Length: the number of slides for a lesson, otherwise the approximate number of events. */
   readonly beats?: number;
   readonly events?: number;
@@ -102,6 +102,10 @@ export function buildCatalogue(
     };
   });
 }
+
+/** Every screen waits for the catalogue, and these texts are more than half of it. */
+export const withoutSearchTexts = (entries: readonly CatalogueEntry[]): CatalogueEntry[] =>
+  entries.map(({ says: _says, terms: _terms, ...entry }) => entry);
 
 function getSlideText({ script }: Scenario): string {
   return script

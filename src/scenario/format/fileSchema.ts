@@ -40,7 +40,7 @@ const playback = v.pipe(
       v.pipe(
         v.boolean('expected true or false'),
         v.description(
-          'Whether a what-if on a slide reaches its outcome within three steps; default: false.',
+          'Whether a what-if on a slide plays its outcome by itself, within three steps; default: false.',
         ),
       ),
     ),

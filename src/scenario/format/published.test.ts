@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { estimateEventCount } from '../estimateLength';
-import { buildCatalogue, type CatalogueEntry } from './catalogue';
+import { buildCatalogue, type CatalogueEntry, withoutSearchTexts } from './catalogue';
 import { decodeScenario } from './decode';
 import { buildPlaylistJsonSchema, buildScenarioJsonSchema } from './jsonSchema';
 
@@ -34,6 +34,12 @@ describe('generated files are up to date (otherwise run npm run schema)', () => 
 
   test('public/scenarios/index.json', () => {
     expect(entries).toEqual(catalogue);
+  });
+
+  test('public/short-index.json', () => {
+    expect(published('public/short-index.json')).toEqual({
+      scenarios: withoutSearchTexts(entries),
+    });
   });
 
   test.each(entries.filter(({ events = SHORT }) => events < SHORT))(

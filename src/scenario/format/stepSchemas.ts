@@ -113,7 +113,7 @@ const slideKeys = {
   draw: optional(
     described(
       drawNames,
-      'What to draw besides the messages, drops and expired timers since the previous slide. heartbeats: those that change nothing. timers: earlier and running ones. slots, piggyback, ids: on labels. chosen: ★ during a question. bug: its name, from here on. The others are parts of the log, drawn from here on.',
+      'What to draw besides the messages, drops and expired timers since the previous slide. heartbeats: those that change nothing. timers: earlier and running ones. slots, piggyback, ids: on labels. marks, instances: columns for the ballots of one slot or for the whole run, in place of arrows. chosen: ★ during a question. bug: its name, from here on. The others are parts of the log, drawn from here on.',
     ),
   ),
   hide: optional(

@@ -171,6 +171,7 @@ export const DRAW_NAMES = [
   'slots',
   'piggyback',
   'marks',
+  'instances',
   'ids',
   'chosen',
   'bug',
@@ -304,7 +305,7 @@ export interface ScenarioPlayback {
   readonly slideButtons?: boolean;
   /** Each slide's timeline shows the whole run so far, laid out from the last slide. */
   readonly growingTimeline?: boolean;
-  /** A what-if on a slide skips to its outcome at the third step. */
+  /** A what-if on a slide plays its outcome by itself, in three steps, and Next then goes on. */
   readonly shortWhatIfs?: boolean;
 }
 

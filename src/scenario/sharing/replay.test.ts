@@ -176,8 +176,8 @@ describe('a replay', () => {
   test.each<[reason: string, happening: UserAction, late?: number]>([
     ['message 99 is not in flight', { type: 'drop', wire: 99 }],
     ['message 4 is not held', { type: 'release', wire: 4 }],
-    ['node 2 has no timer "retry 7"', { type: 'fire', node: 2, timer: 'retry 7' }],
-    ['node 3 is up, not crashed', { type: 'restart', node: 3 }],
+    ['S2 has no timer "retry 7"', { type: 'fire', node: 2, timer: 'retry 7' }],
+    ['S3 is running', { type: 'restart', node: 3 }],
     ['there is no S4', { type: 'crash', node: 4 }],
     ['a run lasts at most 1000000000 ms', { type: 'heal' }, 1e12],
   ])('ends at an impossible event: %s', (reason, untimedEvent, late = 0) => {

@@ -27,7 +27,12 @@ export const ACTION_CHOICES: readonly DrawingChoice[] = [
 
 export const LABEL_CHOICES: readonly DrawingChoice[] = [
   { label: 'Slot or instance', draw: 'slots', isOn: (it) => it.namesSlots },
-  { label: 'Promises and votes on the lanes', draw: 'marks', isOn: (it) => it.showsMarks },
+  { label: 'Ballots as columns', draw: 'marks', isOn: (it) => it.picture === 'ballots' },
+  {
+    label: 'The whole run as columns',
+    draw: 'instances',
+    isOn: (it) => it.picture === 'instances',
+  },
   { label: 'Piggybacked progress', draw: 'piggyback', isOn: (it) => it.showsPiggyback },
   { label: 'Request ids, on all slides', draw: 'ids', isOn: (it) => it.showsRequestIds },
 ];

@@ -1,19 +1,27 @@
 import { type ReactElement, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
-import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
+import {
+  buildFocusedTimeline,
+  getFocusedLanes,
+} from '../../diagram-models/timeline/focusedTimeline';
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { useFocusedTimeline } from '../../panels/timeline/useFocusedTimeline';
+import { useColumnClicks } from '../../panels/timeline/useColumnClicks';
+import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
+import { useTimelineView } from '../../panels/timeline/useTimelineView';
+import { choosePicture } from '../../session/explanation/choosePicture';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
 import { measureScrollingLog } from '../../ui/diagrams/log/layout';
 import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
+import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import { Timeline } from '../../ui/diagrams/timeline/Timeline';
+import type { TimelineAction } from '../../ui/diagrams/timeline/useTimelinePointer';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import type { LiveRun } from './liveRun';
@@ -21,7 +29,10 @@ import type { LiveRun } from './liveRun';
 const TIMELINE_OPTIONS = {
   filter: { slot: null, showsRoutine: false, showsPolls: false },
   isBare: true,
+  closesRounds: true,
 };
+/** The first frame shows a single round, so that a visitor has one thing to take in. */
+const OPENING_OPTIONS = { ...TIMELINE_OPTIONS, hidesColumns: true };
 const TIMELINE_NAME = 'Space-time diagram of the latest request';
 
 const LOG_OPTIONS = {
@@ -72,7 +83,7 @@ export function LivePicture({ run }: LiveProps): ReactElement {
 
 /** The build cannot know the window's size, so it draws the first round twice and the stylesheet picks one. */
 function StillTimelines(): ReactElement[] {
-  const model = useFocusedTimeline(useTimelineSource(), TIMELINE_OPTIONS);
+  const model = buildFocusedTimeline(useTimelineSource(), OPENING_OPTIONS);
   return Object.entries(STILL_SIZES).map(([name, size]) => (
     <div key={name} className="live-still" data-size={name}>
       <Timeline model={model} density="compact" name={TIMELINE_NAME} unmeasuredSize={size} />
@@ -98,7 +109,7 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
       lanes={lanes}
       serverCount={serverCount}
       log={log}
-      timelineWidth={SANDBOX_ROOM.request.timelineWidth}
+      timelineWidth={SANDBOX_ROOM.timelineWidth}
       renderTimeline={(rows) => <LiveTimeline run={run} rows={rows} />}
       renderLog={(rows) => <LiveLog rows={rows} />}
     />
@@ -106,8 +117,22 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
 }
 
 function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
-  const model = useFocusedTimeline(useTimelineSource(), TIMELINE_OPTIONS);
+  const source = useTimelineSource();
+  const view = useTimelineView();
+  const isOpening = useSession(run.isOpening);
+  const openSlot = view.openedRound?.slot;
+  const lastStep = view.openedRound?.lastStep;
+  const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
+  const options = useMemo(
+    () => (isOpening ? OPENING_OPTIONS : { ...TIMELINE_OPTIONS, openSlot, lastStep }),
+    [isOpening, openSlot, lastStep],
+  );
+  const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
   const clicks = useTimelineClicks();
+  const getColumnAction = useColumnClicks(view, picture);
+  // Home has no switch that would lead back from another picture, so its folds take no clicks.
+  const getAction = (target: TimelineTarget): TimelineAction | null =>
+    (target.kind === 'column' ? getColumnAction(target) : clicks.getAction?.(target)) ?? null;
   return (
     // A finger that comes down on an arrow may only want to scroll.
     <section aria-label="Timeline" onPointerCancel={() => run.setPointing(false)}>
@@ -117,7 +142,8 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
         name={TIMELINE_NAME}
         rows={rows}
         {...clicks}
-        onPoint={(target) => run.setPointing(target?.kind === 'arrow')}
+        getAction={getAction}
+        onPoint={(target) => run.setPointing(target?.kind === 'arrow' || target?.kind === 'column')}
       />
     </section>
   );

@@ -51,7 +51,7 @@ test('in the first minute, a request is told plainly, then Min moves and a no-op
   const firstAnswer = texts.findIndex((text) => text.endsWith('a+=z is answered.'));
   expect(firstAnswer).toBeGreaterThan(4);
   expect(texts.findIndex((text) => text.includes('Min'))).toBeGreaterThan(firstAnswer);
-  expect(texts.join('\n')).toMatch(/Instance 3 is a hole.*A no-op filled the hole in instance 3/s);
+  expect(texts.join('\n')).toMatch(/Instance 3 is a hole.*Instance 3: a no-op filled the hole/s);
 });
 
 test('in the first minute, each caption’s slots and values are drawn below it', () => {

@@ -21,15 +21,14 @@ import { useSlideProgress } from './useSlideProgress';
 interface PresentationControlsProps {
   readonly presentation: PresentationContext;
   readonly options: SlideOptions;
-  /** A run of the user's own has no slides, and brings its own controls as children. */
-  readonly isOwnRun: boolean;
+  /** A run of the user's own has no slides, and brings its own controls. */
   readonly children: ReactNode;
 }
 
 /** Back, next, the title and progress, the presenter’s tools and play. */
 export function PresentationControls(props: PresentationControlsProps) {
-  const { presentation, options, isOwnRun, children } = props;
-  const { ui } = presentation;
+  const { presentation, options, children } = props;
+  const { ui, isOwnRun } = presentation;
   const { back, returnToLesson, toggleSlideshow } = useSessionPart('lessonPlayer');
   const isPlaying = useSession(({ player }) => player === 'slideshow');
   const typedSlide = useStore(ui, (state) => state.typedSlide);
@@ -76,7 +75,7 @@ export function PresentationControls(props: PresentationControlsProps) {
       {isOwnRun && children}
       {/* The tour's captions announce its runs and its click, and its chapter's name needs the room. */}
       {!isOwnRun && !isTour && <PresentationNote options={options} />}
-      <PresentationTools presentation={presentation} isOwnRun={isOwnRun} />
+      <PresentationTools presentation={presentation} />
       <button
         type="button"
         className="presentation-button presentation-play"

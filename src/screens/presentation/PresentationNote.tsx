@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
-import type { SlideDiagram, SlideOptions } from '../../session/lesson/slideOptions';
+import type { SlideOptions } from '../../session/lesson/slideOptions';
 import { NewRunMark } from '../../slides/SlideMarks';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 
@@ -18,17 +18,17 @@ export function PresentationNote({ options }: { readonly options: SlideOptions }
       </div>
       {hasRun && !isNewRun && !isExercise && options.diagrams.join() !== 'votes' && (
         <aside className="presentation-hint" aria-label="What if">
-          {isTouch ? 'Tap' : 'Click'} {getWhatIfHint(options.diagrams)}
+          {isTouch ? 'Tap' : 'Click'} {getWhatIfHint(options)}
         </aside>
       )}
     </div>
   );
 }
 
-function getWhatIfHint(diagrams: readonly SlideDiagram[]): string {
+function getWhatIfHint({ diagrams, picture }: SlideOptions): string {
   // A line breaks after the comma.
   if (diagrams.includes('cluster')) return 'a message to drop it, a\u00a0server to crash it';
-  return diagrams.includes('timeline')
-    ? 'an arrow to drop it, a\u00a0name to crash it'
-    : 'a server’s name to crash it';
+  if (!diagrams.includes('timeline') || picture === 'instances')
+    return 'a server’s name to crash it';
+  return `${picture === 'ballots' ? 'a mark' : 'an arrow'} to drop it, a\u00a0name to crash it`;
 }

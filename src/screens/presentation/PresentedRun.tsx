@@ -1,17 +1,18 @@
 import type { CSSProperties, ReactElement } from 'react';
-import { useStore } from 'zustand';
 import { ActiveForm } from '../../dialogs/forms/ActiveForm';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
 import { formatPresentationTooltip } from '../../page/commands/presentationCommands';
 import { HoldUpLine } from '../../page/components/HoldUpLine';
+import { BarePanelsContext } from '../../page/components/Panel';
 import { PositionSlider } from '../../page/components/PositionSlider';
 import { RichText } from '../../page/components/RichText';
 import { RunCaption } from '../../page/components/RunCaption';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
 import { ClientCallForm } from '../../panels/key-value/ClientCallForm';
-import { DEFAULT_REQUEST_OPTIONS } from '../../panels/key-value/RequestOptionsMenu';
+import { DEFAULT_REQUEST_OPTIONS } from '../../panels/key-value/useRequestOptions';
 import { LogPanel } from '../../panels/log/LogPanel';
+import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
 import { TimelineAndLogPanel } from '../../panels/timeline/TimelineAndLogPanel';
 import { TimelinePanel } from '../../panels/timeline/TimelinePanel';
 import { getCaption, isScriptCaption } from '../../session/narration/caption';
@@ -33,13 +34,13 @@ export function RunHeading(): ReactElement {
 
 interface RunBodyProps {
   readonly ui: PresentationContext['ui'];
-  readonly showsCluster: boolean;
   /** The screen is in portrait, so the timeline and the log are stacked. */
   readonly isTall: boolean;
 }
 
-export function RunBody({ ui, showsCluster, isTall }: RunBodyProps): ReactElement {
+export function RunBody({ ui, isTall }: RunBodyProps): ReactElement {
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const showsCluster = useSession(({ picture }) => picture === 'cluster');
   const form = useSession((state) => state.form);
   return (
     <main
@@ -48,13 +49,17 @@ export function RunBody({ ui, showsCluster, isTall }: RunBodyProps): ReactElemen
     >
       {showsCluster ? (
         <ClusterPanel />
-      ) : isTall ? (
-        <>
-          <TimelinePanel />
-          <LogPanel />
-        </>
       ) : (
-        <TimelineAndLogPanel />
+        <BarePanelsContext value={true}>
+          {isTall ? (
+            <>
+              <TimelinePanel />
+              <LogPanel />
+            </>
+          ) : (
+            <TimelineAndLogPanel />
+          )}
+        </BarePanelsContext>
       )}
       <PresentedMachines ui={ui} />
       {form && <ActiveForm form={form} />}
@@ -70,7 +75,6 @@ export function RunControls({
   const { undo } = useSessionPart('actions');
   const canUndo = useSession(({ undoable }) => undoable > 0);
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const showsCluster = useStore(presentation.ui, (state) => state.isSwitched);
   return (
     <>
       <div className="presented-run-slider">
@@ -84,15 +88,7 @@ export function RunControls({
         >
           Undo
         </button>
-        <button
-          type="button"
-          className="button button-plain"
-          aria-pressed={showsCluster}
-          title="Show the cluster, where you can partition the network (L)"
-          onClick={() => presentation.ui.setState({ isSwitched: !showsCluster })}
-        >
-          Cluster
-        </button>
+        <PictureSwitch offersCluster />
         <MachinesToggle ui={presentation.ui} />
       </div>
       {hasClients && <ClientCallForm options={DEFAULT_REQUEST_OPTIONS} />}

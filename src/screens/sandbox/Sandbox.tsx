@@ -1,7 +1,8 @@
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
+import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { usePageSession } from '../../page/hooks/useSession';
@@ -11,15 +12,17 @@ import { LessonEditor } from '../editor/LessonEditor';
 import { ActiveDialog } from './ActiveDialog';
 import { LessonCaption } from './caption/LessonCaption';
 import { NarrationBar } from './caption/NarrationBar';
-import { PanelLayout } from './layout/PanelLayout';
 import { PrintLayout } from './layout/PrintLayout';
+import { loadPanelLayout } from './loadPanelLayout';
+import { SandboxPicture } from './picture/SandboxPicture';
 import { PlaybackBar } from './playback/PlaybackBar';
 import { MoreMenu } from './toolbar/MoreMenu';
 import { RunSettings } from './toolbar/RunSettings';
 import { Toolbar } from './toolbar/Toolbar';
+import { useShowsOnePicture } from './useShowsOnePicture';
 import './sandbox.css';
 
-/** The sandbox screen: toolbar, caption, panels and playback bar. */
+/** The sandbox screen: toolbar, caption, picture or panels, and playback bar. */
 export function Sandbox(): ReactElement {
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
@@ -55,7 +58,7 @@ export function Sandbox(): ReactElement {
         </ErrorBoundary>
         <div className="sandbox-panels">
           <ErrorBoundary key={String(isEditing)} name="The layout">
-            {isEditing ? <LessonEditor menu={!isEmbedded && <MoreMenu />} /> : <PanelLayout />}
+            {isEditing ? <LessonEditor menu={!isEmbedded && <MoreMenu />} /> : <RunView />}
           </ErrorBoundary>
         </div>
         {isPrinted && <PrintLayout />}
@@ -72,4 +75,15 @@ export function Sandbox(): ReactElement {
       </ErrorBoundary>
     </>
   );
+}
+
+/** If the panels cannot be downloaded, Details closes again. */
+function RunView(): ReactNode {
+  const { layout } = usePageSession();
+  const showsOnePicture = useShowsOnePicture();
+  const panels = useDownload(showsOnePicture ? null : loadPanelLayout, () =>
+    layout.setState({ view: 'sandbox', columns: null, full: null }),
+  );
+  usePrefetch(loadPanelLayout);
+  return showsOnePicture ? <SandboxPicture /> : panels && <panels.PanelLayout />;
 }

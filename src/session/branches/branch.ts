@@ -7,7 +7,7 @@ import { createRunTraceBuilder, type RunTrace } from '../indexes/runTrace';
 import type { EventSequence } from '../lesson/lessonCalls';
 import { continueWithoutScript } from '../lesson/lessonCalls';
 import { getQuestions, type QuizQuestion } from '../lesson/questions';
-import { createSlideTracker, getSlides, isLesson, type Slide } from '../lesson/slides';
+import { createSlideTracker, endsWithAction, getSlides, type Slide } from '../lesson/slides';
 import { type EventSummary, summarizeEvent } from '../narration/eventSummary';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 import { isExternalEvent } from './externalEvents';
@@ -127,7 +127,7 @@ export function createBranch(run: Run): Branch {
   };
 
   const idAt = (at: number) => path[at] as SnapshotId;
-  let stopsWithAction = isLesson(run.scenario);
+  let stopsWithAction = endsWithAction(run.scenario);
   const hasLeftLesson = (at: number): boolean =>
     stopsWithAction && (departures[0] ?? Infinity) <= at;
   const getEventsAfter = (at: number): EventSequence =>
@@ -152,7 +152,7 @@ export function createBranch(run: Run): Branch {
       at,
       history.eventOf(id) as ClusterEvent,
       history.recordOf(id) as ClusterOutcome,
-      after.world,
+      after,
     );
     trace = log.snapshot();
     trackSlides(at, after);
@@ -162,7 +162,7 @@ export function createBranch(run: Run): Branch {
   function truncate(): void {
     if (eventIndex === path.length - 1) return;
     path = path.slice(0, eventIndex + 1);
-    log.cutBack(eventIndex);
+    log.cutBack(eventIndex, history.stateAt(path[eventIndex] as SnapshotId));
     slideLog.cutBack(eventIndex);
     questionLog.cutBack(eventIndex);
     while ((departures.at(-1) ?? 0) > eventIndex) departures.pop();
@@ -207,7 +207,7 @@ export function createBranch(run: Run): Branch {
         const all = createRunTraceBuilder(run);
         for (const [i, id] of ids.entries()) {
           const [event, record] = [history.eventOf(id), history.recordOf(id)];
-          if (event && record) all.append(i, event, record, history.stateAt(id).world);
+          if (event && record) all.append(i, event, record, history.stateAt(id));
         }
         return all.snapshot();
       },

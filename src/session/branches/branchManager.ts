@@ -35,8 +35,8 @@ interface UndoState {
   readonly tree: BranchTree;
   readonly eventIndex: number;
   readonly keptAhead: KeptAhead | null;
-  /** Set if the action that followed has replaced this branch by another. */
-  readonly replaced?: EarlierRun | undefined;
+  /** The current branch in a form that outlasts a reload. */
+  readonly storable: EarlierRun;
 }
 
 /** The last of the actions that a what-if has made again, until the cursor has reached it. */
@@ -45,7 +45,7 @@ interface KeptAhead {
   readonly id: SnapshotId | undefined;
 }
 
-/** A branch that a what-if has replaced, in a form that can be stored. */
+/** The run as it was before one of the user's actions. */
 export interface EarlierRun {
   readonly path: RunPath;
   readonly cursor: number;
@@ -86,11 +86,13 @@ export function createBranchManager(branch: () => Branch) {
       tree: withCurrentPath(tree, branch().path()),
       eventIndex: branch().eventIndex,
       keptAhead,
+      storable: { path: branch().runPath(), cursor: branch().eventIndex },
     };
   }
 
   /** Keeps branch names given since then. */
-  function restoreState({ tree: wanted, eventIndex, keptAhead: kept }: UndoState): void {
+  function restoreState(state: Omit<UndoState, 'storable'>): void {
+    const { tree: wanted, eventIndex, keptAhead: kept } = state;
     keptAhead = kept;
     tree = copyBranchNames(wanted, tree);
     branch().restore((findBranchEntry(tree, tree.current) as BranchEntry).path, eventIndex);
@@ -117,17 +119,15 @@ export function createBranchManager(branch: () => Branch) {
       : eventIndex;
   }
 
-  const captureRun = (): EarlierRun => ({ path: branch().runPath(), cursor: branch().eventIndex });
-
   /** Replays the latest stored run as a branch, and puts it on the undo stack. */
   function loadStoredRun(): void {
-    const replaced = storedRuns.at(-1);
-    if (!replaced) return;
+    const storable = storedRuns.at(-1);
+    if (!storable) return;
     storedRuns = storedRuns.slice(0, -1);
     const current = captureState();
     branch().restore(branch().path().slice(0, 1), 0);
     runGeneratorToEnd(
-      replayRunPath(branch().run, replaced.path, (_, event) => {
+      replayRunPath(branch().run, storable.path, (_, event) => {
         branch().apply(event);
         return branch().snapshot;
       }),
@@ -135,9 +135,9 @@ export function createBranchManager(branch: () => Branch) {
     undoStack = [
       {
         tree: createBranchTree(branch().path()),
-        eventIndex: replaced.cursor,
+        eventIndex: storable.cursor,
         keptAhead: null,
-        replaced,
+        storable,
       },
     ];
     restoreState(current);
@@ -147,13 +147,16 @@ export function createBranchManager(branch: () => Branch) {
     id === tree.current ? branch().path() : (findBranchEntry(tree, id)?.path ?? []);
 
   return {
-    /** Resets after the run or its history was replaced. */
-    begin(): void {
+    /**
+     * Resets after the run or its history was replaced.
+     * @param earlierRuns what Undo brings back, oldest first
+     */
+    begin(earlierRuns: readonly EarlierRun[] = []): void {
       tree = createBranchTree(branch().path());
       undoStack = [];
       redoStack = [];
       keptAhead = null;
-      storedRuns = [];
+      storedRuns = earlierRuns;
     },
     /** @returns a function that brings back the branches and the undo history as they are now */
     save(): () => void {
@@ -169,7 +172,7 @@ export function createBranchManager(branch: () => Branch) {
      */
     act(whatIf: WhatIf, description: PhraseOrString, name?: PhraseOrString): LeftBehind | string {
       const forks = whatIf.eventIndex < branch().length;
-      const before = forks ? { ...captureState(), replaced: captureRun() } : captureState();
+      const before = captureState();
       let left: LeftBehind = { impossible: [], later: [] };
       try {
         if (forks) left = applyWhatIf(branch(), whatIf, findLastAction());
@@ -226,7 +229,7 @@ export function createBranchManager(branch: () => Branch) {
       if (undoStack.length === 0) loadStoredRun();
       const last = undoStack[undoStack.length - 1];
       if (!last) return false;
-      redoStack = [...redoStack, { ...captureState(), replaced: last.replaced }];
+      redoStack = [...redoStack, captureState()];
       undoStack = undoStack.slice(0, -1);
       restoreState(last);
       return true;
@@ -234,7 +237,7 @@ export function createBranchManager(branch: () => Branch) {
     redo(): boolean {
       const last = redoStack[redoStack.length - 1];
       if (!last) return false;
-      undoStack = [...undoStack, { ...captureState(), replaced: last.replaced && captureRun() }];
+      undoStack = [...undoStack, captureState()];
       redoStack = redoStack.slice(0, -1);
       restoreState(last);
       return true;
@@ -250,12 +253,11 @@ export function createBranchManager(branch: () => Branch) {
         keptAhead,
       });
     },
-    getEarlierRuns: (): readonly EarlierRun[] =>
-      [...storedRuns, ...undoStack.flatMap(({ replaced }) => replaced ?? [])]
-        .filter(({ path }) => path.length <= MAX_EARLIER_RUN_EVENTS)
-        .slice(-MAX_EARLIER_RUNS),
-    setEarlierRuns(runs: readonly EarlierRun[]): void {
-      storedRuns = runs;
+    getEarlierRuns(): readonly EarlierRun[] {
+      const all = [...storedRuns, ...undoStack.map(({ storable }) => storable)];
+      // Undo must never jump over an action, so the history ends at a run that is too long.
+      const lastTooLong = all.findLastIndex(({ path }) => path.length > MAX_EARLIER_RUN_EVENTS);
+      return all.slice(lastTooLong + 1).slice(-MAX_EARLIER_RUNS);
     },
     canShow: (id: number) => id !== tree.current && findBranchEntry(tree, id) !== undefined,
     rename(id: number, name: string): void {

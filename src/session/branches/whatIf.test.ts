@@ -171,6 +171,20 @@ test('a fault that the user has gone back before is reported as left behind', ()
   expect(run.getFaults()).toEqual(['crash']);
 });
 
+test('a drop is made again although its message waits for a suspended server', () => {
+  const run = finishPut({});
+  run.clickArrow(run.find('accept 1 3'));
+  run.rest();
+  const { sentEventIndex } = run.find('accept 1 3', 'dropped');
+  run.session.actions.perform({ type: 'pause', node: 3 }, '', sentEventIndex);
+  run.rest();
+  expect(run.getFaults()).toEqual(['pause', 'drop']);
+  run.clickArrow(run.find('prepare 1 3'));
+  expect(run.state().toast.text).not.toContain('no longer');
+  run.rest();
+  expect(run.getFaults()).toEqual(['drop', 'pause', 'drop']);
+});
+
 test('an action that changes nothing is not recorded', () => {
   const run = finishPut({});
   const groups = [[1], [2, 3]];

@@ -6,7 +6,7 @@ import type { Address } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { ImpossibleEvent } from '../../sim/events';
 import { getManualEventTime } from '../../sim/manualEventTime';
-import { isHeld } from '../../sim/world';
+import { type Envelope, findServer, isHeld } from '../../sim/world';
 import type { Action } from '../explanation/recentEvents';
 import type { RunTrace, TracedMessage } from '../indexes/runTrace';
 import { getPendingLessonCalls } from '../lesson/lessonCalls';
@@ -216,10 +216,15 @@ function getDueEvent(
       getRank(trace, other, firstId) === rank
     );
   };
-  if ('wire' in event && interceptsMessage)
-    return next?.type === 'deliver' && isSame(next.wire)
-      ? { ...event, wire: next.wire, at: world.now }
-      : null;
+  if ('wire' in event && interceptsMessage) {
+    // A message for a suspended server is due without ever being the next event.
+    const isOverdue = ({ to, at }: Envelope<unknown>): boolean =>
+      findServer(world, to)?.status === 'paused' && at <= (next?.at ?? Infinity);
+    const isDue = (envelope: Envelope<unknown>): boolean =>
+      (next?.type === 'deliver' && next.wire === envelope.id) || isOverdue(envelope);
+    const target = world.wires.find((envelope) => isDue(envelope) && isSame(envelope.id));
+    return target ? { ...event, wire: target.id, at: world.now } : null;
+  }
   const isEarly =
     next &&
     (next.at < event.at || (next.at === event.at && preceding.includes(getEventKey(trace, next))));

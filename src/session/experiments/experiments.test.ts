@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { getFirstRetainedVote } from '../../cluster/serverQueries';
+import { getFirstRetainedVote, getNodeKvState } from '../../cluster/serverQueries';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getBugLessonId } from '../../scenario/bugLesson';
 import { decodeScenario, type Scenario } from '../../scenario/format';
@@ -43,7 +43,6 @@ test.each(getExperiments('multi'))('$title keeps the setting to exchange logs', 
   const scenario = createExperimentScenario(experiment, {
     protocol: 'multi',
     peers: 3,
-    clerks: 1,
     sync: 'logs',
   });
   expect(scenario.cluster.sync).toBe('logs');
@@ -55,7 +54,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
   const create = (title: string, peers = 3): Scenario => {
     const experiment = experiments.find((one) => one.title === title);
     if (!experiment) throw new Error(`No experiment "${title}"`);
-    return createExperimentScenario(experiment, { protocol, peers, clerks: 1 });
+    return createExperimentScenario(experiment, { protocol, peers });
   };
 
   describe.each(experiments.map(({ title }) => title))('%s', (title) => {
@@ -72,6 +71,41 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     test('its captions are true with more servers', { tags: ['slow'] }, () => {
       for (const peers of [5, 6, 7, 8, 9]) expectTrueCaptions(peers);
     });
+
+    test('every request of its own is answered, and a store has every key', () => {
+      const { state, playOn } = start(create(title));
+      playOn();
+      const { facts, world } = state().snapshot;
+      const keys = facts.calls.map(({ key }) => key).sort();
+      const stores = world.nodes.map((node) =>
+        getNodeKvState(node)
+          ?.database.map(([key]) => key)
+          .sort(),
+      );
+      expect(keys.length).toBeGreaterThan(0);
+      expect(facts.calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
+      expect(stores).toContainEqual(keys);
+    });
+
+    test.each([1, 2, 3])(
+      'after a crash of S%i it is an ordinary run',
+      { tags: ['slow'] },
+      (node) => {
+        for (const frame of [2, 100]) {
+          const { session, state, frames, playOn } = start(create(title));
+          frames(frame);
+          if (state().snapshot.world.nodes[node - 1]?.status !== 'up') continue;
+          session.actions.perform({ type: 'crash', node }, '');
+          const notices: string[] = [];
+          const captions = playOn(() => notices.push(state().toast?.text ?? ''));
+          const talk = [...captions, ...notices].filter((text) =>
+            /script|Time advances/.test(text),
+          );
+          expect(talk, `at frame ${frame}`).toEqual([]);
+          expect(state().playing, `at frame ${frame}`).toBe(false);
+        }
+      },
+    );
 
     test('it shows every caption for over a second, ends on the last, and Put still works', () => {
       const scenario = create(title);

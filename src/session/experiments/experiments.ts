@@ -7,7 +7,7 @@ import {
   withBlockableGarbageCollection,
   writeBlockedGarbageCollection,
 } from './blockedGarbageCollection';
-import { writeHole } from './hole';
+import { withClientsForHole, writeHole } from './hole';
 import { writeLeaderCrash } from './leaderCrash';
 import { writeRace } from './race';
 import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder';
@@ -23,8 +23,13 @@ export interface Experiment {
 }
 
 const EXPERIMENTS: readonly Experiment[] = [
-  { title: 'Race two proposers', panel: 'Timeline', write: writeRace },
-  { title: 'Make a hole', panel: 'Log', write: writeHole },
+  {
+    title: 'Race two proposers',
+    panel: 'Timeline',
+    adjustCluster: (cluster) => ({ ...cluster, clerks: 2 }),
+    write: writeRace,
+  },
+  { title: 'Make a hole', panel: 'Log', adjustCluster: withClientsForHole, write: writeHole },
   {
     title: 'Block garbage collection',
     panel: 'Log',
@@ -44,18 +49,12 @@ export function getExperiments(protocol: ProtocolName): readonly Experiment[] {
 /** All other settings are the sandbox's, because the scripts rely on its timing. */
 export function createExperimentScenario(
   { title, adjustCluster = (cluster) => cluster, write }: Experiment,
-  {
-    protocol,
-    peers,
-    clerks,
-    sync,
-  }: Pick<ClusterSettings, 'protocol' | 'peers' | 'clerks' | 'sync'>,
+  { protocol, peers, sync }: Pick<ClusterSettings, 'protocol' | 'peers' | 'sync'>,
 ): Scenario {
   const empty = createNewRun(createSandboxScenario(), {
     protocol,
     sync,
     peers: Math.max(MIN_SERVERS, peers),
-    clerks: Math.max(1, clerks),
   });
   const builder = createScriptBuilder(adjustCluster(empty.cluster));
   write(builder);
@@ -66,12 +65,12 @@ export function createExperimentScenario(
   return { ...rest, title, cluster, script, origin, playback };
 }
 
-/** Opens a scenario at its first caption and plays it event by event. */
+/** Opens a scenario as an experiment, and plays it event by event from its first caption. */
 export function playExperiment(session: Session, scenario: Scenario, onPlaying?: () => void): void {
   const { step: _step, ...playback } = scenario.playback ?? {
     speed: session.store.getState().speed,
   };
-  session.open({ ...scenario, playback }, null);
+  session.open({ ...scenario, playback: { ...playback, slideButtons: false } }, null);
   session.lesson.goToSlide(0, () => {
     session.playback.autoplay();
     onPlaying?.();

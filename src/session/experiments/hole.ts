@@ -1,9 +1,13 @@
 import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
-import type { Condition, PeerName } from '../../scenario/format';
+import type { ClusterSettings, Condition, PeerName } from '../../scenario/format';
 import type { MessageKindName } from '../../scenario/format/messageKinds';
 import { decidingRound, sent } from './points';
-import type { ScriptBuilder } from './scriptBuilder';
+import { beginningWith, encodeFirstPut, type ScriptBuilder } from './scriptBuilder';
+
+/** Without a leader, the client's own retry is the later proposal. */
+export const withClientsForHole = (cluster: ClusterSettings): ClusterSettings =>
+  getProtocol(cluster.protocol).hasLeader ? { ...cluster, clerks: 2 } : cluster;
 
 /** A proposal is lost with its server, a later one is decided, and a no-op fills the gap. */
 export function writeHole(script: ScriptBuilder): void {
@@ -15,6 +19,8 @@ const HOLES: Record<ProtocolTraits['commandRole'], (script: ScriptBuilder) => vo
   leader: crashLeader,
   replica: crashReplica,
 };
+
+const LATER_PUT = encodeFirstPut('C2', 'b', 'y');
 
 const holdsNoOp = (slot: number): Condition => ({ chosen: { slot, allowed: [null] } });
 
@@ -52,26 +58,28 @@ function crashProposer(script: ScriptBuilder): void {
 function crashLeader(script: ScriptBuilder): void {
   const leader = script.electLeader();
   const others = script.servers.filter((server) => server !== leader);
-  script.add('propose', { peer: leader, value: 'pear' });
+  script.startPut('C1', 'a', 'x', beginningWith(script, leader));
   dropBroadcast(script, 'p2a', leader);
-  script.add('propose', { peer: leader, value: 'plum' });
+  script.startPut('C2', 'b', 'y', beginningWith(script, leader));
   script.say(
-    `The leader ${leader} proposes **pear** for slot 1, but those messages are lost. It proposes **plum** for slot 2.`,
-    { asked: { peer: leader, seq: 2, allowed: ['plum'] } },
+    `The leader ${leader} proposes **a=x** for slot 1, but those messages are lost. It proposes **b=y** for slot 2.`,
+    { asked: { peer: leader, seq: 2, allowed: [LATER_PUT] } },
   );
   script.point(...[1, 2].map((seq) => sent({ kind: 'p2a', seq })));
   script.waitFor({ hole: { peer: leader, slot: 1 } });
-  script.say(`Slot 1 is a **hole**: ${leader} cannot apply **plum** before it.`, {
-    chosen: { slot: 2, allowed: ['plum'] },
+  script.say(`Slot 1 is a **hole**: ${leader} cannot apply **b=y** before it.`, {
+    chosen: { slot: 2, allowed: [LATER_PUT] },
   });
   script.add('kill', { peer: leader });
   script.add('run', { ms: 1 });
   script.say(`${leader} crashes. The others will elect a leader, which has to finish slot 1.`);
   const next = script.waitForLeader();
   script.waitFor(...haveApplied(others, 2));
+  script.waitForAnswers();
   script.say(
-    `Nobody reported a value for slot 1, so the new leader ${next} filled the hole with a **no-op**. Then **plum** was applied.`,
+    `Nobody reported a value for slot 1, so the new leader ${next} filled the hole with a **no-op**. Then **b=y** was applied, and C1’s retry of **a=x**.`,
     holdsNoOp(1),
+    { kv: { peer: next, key: 'a', allowed: ['x'] } },
     { leader: next },
   );
   script.point(
@@ -85,23 +93,27 @@ function crashReplica(script: ScriptBuilder): void {
   const replica = script.servers.find((server) => server !== leader) as PeerName;
   const others = script.servers.filter((server) => server !== replica);
   script.add('run', { ms: 30 });
-  script.add('propose', { peer: replica, value: 'pear' });
+  // The leader's replica would propose a=x for slot 1 too, so only C1's retry may reach it.
+  script.startPut('C1', 'a', 'x', [replica, leader]);
+  script.add('drop', { kind: 'request', from: 'C1', to: leader, nth: 1 });
   dropBroadcast(script, 'propose', replica);
-  script.add('propose', { peer: replica, value: 'plum' });
+  script.startPut('C2', 'b', 'y', [replica]);
   script.add('kill', { peer: replica });
   script.say(
-    `The replica ${replica} proposes **pear** for slot 1, but those messages are lost. It proposes **plum** for slot 2 and crashes.`,
+    `The replica ${replica} proposes **a=x** for slot 1, but those messages are lost. It proposes **b=y** for slot 2 and crashes.`,
   );
   script.point(...[1, 2].map((seq) => sent({ kind: 'propose', to: leader, seq })));
   script.waitFor({ hole: { peer: leader, slot: 1 } });
   script.say(
-    'Slot 1 is a **hole**: nobody can apply **plum** before it. After a wait, a replica proposes a no-op there.',
-    { chosen: { slot: 2, allowed: ['plum'] } },
+    'Slot 1 is a **hole**: nobody can apply **b=y** before it. After a wait, a replica proposes a no-op there.',
+    { chosen: { slot: 2, allowed: [LATER_PUT] } },
   );
   script.waitFor(...haveApplied(others, 2));
+  script.waitForAnswers();
   script.say(
-    `The leader ${leader} had no proposal for slot 1, so a **no-op** filled the hole. Then **plum** was applied.`,
+    `The leader ${leader} had no proposal for slot 1, so a **no-op** filled the hole. Then **b=y** was applied, and C1’s retry of **a=x**.`,
     holdsNoOp(1),
+    { kv: { peer: leader, key: 'a', allowed: ['x'] } },
     { leader },
   );
   script.point(

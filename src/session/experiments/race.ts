@@ -6,9 +6,12 @@ import type { Condition, PeerName } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
 import { getActiveLeaders } from '../queries/leaderView';
 import { decidingRound, sent } from './points';
-import type { ScriptBuilder } from './scriptBuilder';
+import { beginningWith, encodeFirstPut, type ScriptBuilder } from './scriptBuilder';
 
-/** Two servers propose different values for one slot. */
+const LOSER = encodeFirstPut('C1', 'a', 'x');
+const WINNER = encodeFirstPut('C2', 'b', 'y');
+
+/** Two servers propose different clients' Puts for one slot. */
 export function writeRace(script: ScriptBuilder): void {
   RACES[getProtocol(script.cluster.protocol).commandRole](script);
 }
@@ -36,25 +39,25 @@ function raceProposers(script: ScriptBuilder): void {
     script.add('run', { ms: 9 });
     for (const to of others) script.add('deliver', { kind, from: rival, to, nth: 1 });
   }
-  script.add('start', { peer: 'S1', seq: 0, value: 'pear' });
-  script.say('S1 proposes **pear** for instance 0, with ballot 1.S1.');
+  script.startPut('C1', 'a', 'x', script.servers);
+  script.say('S1 proposes **a=x** for instance 0, with ballot 1.S1.');
   script.add('run', { ms: 7 });
-  script.add('start', { peer: rival, seq: 0, value: 'plum' });
-  script.say(
-    `${rival} proposes **plum** for the same instance, with the higher ballot ${ballot}.`,
-    { promised: { peer: rival, seq: 0, ballot } },
-  );
+  script.startPut('C2', 'b', 'y', beginningWith(script, rival));
+  script.say(`${rival} proposes **b=y** for the same instance, with the higher ballot ${ballot}.`, {
+    promised: { peer: rival, seq: 0, ballot },
+  });
   reachOthersFirst('prepare');
-  script.waitFor({ asked: { peer: rival, seq: 0, allowed: ['plum'] } });
+  script.waitFor({ asked: { peer: rival, seq: 0, allowed: [WINNER] } });
   script.say(
-    `A majority has promised ${ballot} and reported no accepted value, so ${rival} asks them to accept **plum**.`,
+    `A majority has promised ${ballot} and reported no accepted value, so ${rival} asks them to accept **b=y**.`,
   );
   reachOthersFirst('accept');
-  script.waitFor(isKnownToAll(script, 0));
+  script.waitFor(...script.servers.map((peer) => ({ kv: { peer, key: 'a', allowed: ['x'] } })));
+  script.waitForAnswers();
   script.say(
-    `**plum** won; **pear** lost because a majority promised the higher ballot ${ballot} before they could accept it.`,
-    isChosen(0, 'plum'),
-    { not: isChosen(0, 'pear') },
+    `**b=y** won; **a=x** lost because a majority promised the higher ballot ${ballot} before they could accept it. It got instance 1 instead.`,
+    isChosen(0, WINNER),
+    isChosen(1, LOSER),
   );
   script.point(
     ...others.flatMap((to) => [
@@ -79,12 +82,12 @@ function raceLeaders(script: ScriptBuilder): void {
   const leaders = getActiveLeaders(script.simulate()).map(formatAddress);
   const rival = leaders.find((server) => server !== old) as PeerName;
   script.add('heal', {});
-  script.add('propose', { peer: old, value: 'pear' });
-  script.add('propose', { peer: rival, value: 'plum' });
+  script.startPut('C1', 'a', 'x', beginningWith(script, old));
+  script.startPut('C2', 'b', 'y', beginningWith(script, rival));
   script.say(
-    `${rival} is elected, and the network heals. Both believe they lead: ${old} proposes **pear** for slot 1, and ${rival} **plum**.`,
-    { asked: { peer: old, seq: 1, allowed: ['pear'] } },
-    { asked: { peer: rival, seq: 1, allowed: ['plum'] } },
+    `${rival} is elected, and the network heals. Both believe they lead: ${old} proposes **a=x** for slot 1, and ${rival} **b=y**.`,
+    { asked: { peer: old, seq: 1, allowed: [LOSER] } },
+    { asked: { peer: rival, seq: 1, allowed: [WINNER] } },
   );
   // The rejection comes back first, so that the two rounds do not overlap in the timeline.
   const witness = others.find((server) => server !== rival) as PeerName;
@@ -93,11 +96,12 @@ function raceLeaders(script: ScriptBuilder): void {
   script.add('run', { ms: 4 });
   script.add('deliver', { kind: 'p2b', from: witness, to: old, nth: 1 });
   script.waitFor(isKnownToAll(script, 1), { leader: rival });
+  script.waitForAnswers();
   const ballot = formatBallot(getSlotFacts(script.simulate().facts, 1).chosen[0]?.ballot ?? null);
   script.say(
-    `**plum** won; **pear** lost because a majority had promised ${rival}’s higher ballot ${ballot}. ${old} has stepped down.`,
-    isChosen(1, 'plum'),
-    { not: isChosen(1, 'pear') },
+    `**b=y** won; **a=x** lost because a majority had promised ${rival}’s higher ballot ${ballot}. ${old} has stepped down, and **a=x** got slot 2.`,
+    isChosen(1, WINNER),
+    isChosen(2, LOSER),
     { leader: rival },
   );
   script.point(
@@ -113,26 +117,27 @@ function raceReplicas(script: ScriptBuilder): void {
   const leader = script.electLeader();
   const [early, late] = script.servers.filter((server) => server !== leader) as [string, string];
   script.add('run', { ms: 30 });
-  script.add('propose', { peer: early, value: 'plum' });
+  script.startPut('C2', 'b', 'y', [early]);
   script.say(
-    `The replica ${early} proposes **plum** for slot 1 to the leaders. ${leader} is the active one.`,
+    `The replica ${early} proposes **b=y** for slot 1 to the leaders. ${leader} is the active one.`,
     {
       leader,
     },
   );
   script.add('run', { ms: 5 });
-  script.add('propose', { peer: late, value: 'pear' });
-  script.say(`${late} does not know that, and proposes **pear** for the same slot.`);
+  script.startPut('C1', 'a', 'x', [late]);
+  script.say(`${late} does not know that, and proposes **a=x** for the same slot.`);
   script.waitFor({ status: { peer: late, seq: 1, is: 'decided' } });
   script.say(
-    `${late} learns that **plum** is decided in slot 1, so it proposes **pear** again, for slot 2.`,
-    isChosen(1, 'plum'),
+    `${late} learns that **b=y** is decided in slot 1, so it proposes **a=x** again, for slot 2.`,
+    isChosen(1, WINNER),
   );
   script.waitFor(isKnownToAll(script, 2));
+  script.waitForAnswers();
   script.say(
-    `**plum** won slot 1; **pear** lost because it reached the leader ${leader} later. It got slot 2 instead.`,
-    isChosen(1, 'plum'),
-    isChosen(2, 'pear'),
+    `**b=y** won slot 1; **a=x** lost because it reached the leader ${leader} later. It got slot 2 instead.`,
+    isChosen(1, WINNER),
+    isChosen(2, LOSER),
   );
   script.point(
     ...[early, late].map((from) => sent({ kind: 'propose', from, to: leader, seq: 1 })),

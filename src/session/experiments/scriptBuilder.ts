@@ -1,7 +1,9 @@
 import { getPromises } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
+import { encodeOperation } from '../../paxos/kv';
 import { getProtocol } from '../../protocols/registry';
 import type {
+  ClerkName,
   ClusterSettings,
   Condition,
   PeerName,
@@ -11,7 +13,7 @@ import type {
 } from '../../scenario/format';
 import type { ScriptVerb, StepArgs } from '../../scenario/format/types';
 import { createRun, type Snapshot } from '../../scenario/run';
-import { formatAddress } from '../../sim/address';
+import { type Address, formatAddress, parseAddress } from '../../sim/address';
 
 /** How long a script waits for a condition, in virtual milliseconds. */
 const WAIT_LIMIT_MS = 2000;
@@ -34,6 +36,10 @@ export interface ScriptBuilder {
   waitFor(...all: readonly Condition[]): void;
   /** C1 puts a value, and the script waits for the reply. */
   put(key: string, value: string): void;
+  /** A client sends a Put, which reaches the first of these servers at once. The script does not wait. */
+  startPut(clerk: ClerkName, key: string, value: string, to: readonly PeerName[]): void;
+  /** Waits until no client is waiting for an answer. */
+  waitForAnswers(): void;
   /** Runs the first election, and returns the only server that then leads. */
   electLeader(): PeerName;
   /** Waits until all running servers have promised the ballot that wins the coming election. */
@@ -75,6 +81,14 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
       add('say', { ...caption.arg, point });
     },
     put: (key, value) => add('call', { clerk: 'C1', op: 'put', key, value, wait: WAIT_LIMIT_MS }),
+    startPut(clerk, key, value, to) {
+      add('call', { clerk, op: 'put', key, value, to });
+      add('deliver', { kind: 'request', from: clerk, to: to[0] as PeerName, nth: 1 });
+    },
+    waitForAnswers() {
+      const clerks = Array.from({ length: cluster.clerks }, (_, i) => `C${i + 1}`);
+      waitFor(...clerks.map((clerk) => ({ waiting: { clerk, value: false } })));
+    },
     electLeader() {
       const { commandRole, phaseMessageKinds } = getProtocol(cluster.protocol);
       // All of PMMC's leaders begin phase 1 at once. The highest ballot gets there first.
@@ -104,3 +118,13 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
     },
   };
 }
+
+/** The value in the log of a client's first request, if that is this Put. */
+export const encodeFirstPut = (clerk: ClerkName, key: string, value: string): string =>
+  encodeOperation({ clerk: parseAddress(clerk) as Address, id: 1, op: 'put', key, value });
+
+/** All servers, beginning with this one. */
+export const beginningWith = ({ servers }: ScriptBuilder, first: PeerName): readonly PeerName[] => [
+  first,
+  ...servers.filter((server) => server !== first),
+];

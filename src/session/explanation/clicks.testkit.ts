@@ -1,5 +1,9 @@
 import { describeMessage } from '../../cluster/presenters';
 import { getLogShape } from '../../diagram-models/log/buildLogModel';
+import {
+  buildBallotsTimeline,
+  buildInstancesTimeline,
+} from '../../diagram-models/timeline/columnTimeline';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { measureScrollingLog } from '../../ui/diagrams/log/layout';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
@@ -9,13 +13,14 @@ import { getProtocolLabels } from '../narration/protocolLabels';
 import { findStopToPlay } from '../playback/rest';
 import { getHighestSlot } from '../queries/logCells';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
+import { choosePicture } from './choosePicture';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 /** The joined timeline and log in a window of 1280×720. `e2e/picture.spec.ts` checks the width. */
-const PICTURE = { width: 1234, height: 263, em: 14 };
+const PICTURE = { width: 1232, height: 263, em: 14 };
 
 export function layOut(model, { snapshot, scenario }, picture = PICTURE) {
-  const room = SANDBOX_ROOM[model.contest ? 'contest' : 'request'];
+  const room = SANDBOX_ROOM;
   const usedColumns = getHighestSlot(snapshot) - getProtocolLabels(snapshot.protocol).first + 1;
   const shape = getLogShape({
     snapshot,
@@ -38,10 +43,21 @@ export function layOut(model, { snapshot, scenario }, picture = PICTURE) {
     width: measurePlot(box, model.lanes, 'compact', rows.fontSize).plotWidth,
     height: picture.height / rows.fontSize,
     laneScale: rows.scale,
+    nameWidth: measurePlot(box, model.lanes, 'compact', rows.fontSize).nameWidth,
     zoom: 1,
     maxStretch: 4,
     spacing: 'even',
   });
+}
+
+export function buildPicture(source, picture) {
+  if (picture === 'instances') return buildInstancesTimeline(source);
+  if (picture === 'ballots')
+    return buildBallotsTimeline(
+      source,
+      choosePicture(source).contestedSlot ?? getHighestSlot(source.snapshot),
+    );
+  return buildFocusedTimeline(source, { filter: FILTER, closesRounds: true });
 }
 
 /** A new run in the sandbox that is stepped by hand, and plays quickly when it is left to rest. */
@@ -87,7 +103,9 @@ export function openRun(options) {
       }
       return stops;
     },
-    layout: () => layOut(buildFocusedTimeline(source(), { filter: FILTER }), state()),
+    /** Of the picture that the product chooses. */
+    layout: (picture = choosePicture(state()).picture) =>
+      layOut(buildPicture(source(), picture), state()),
   };
 }
 

@@ -4,20 +4,19 @@ import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import { isSameVote, type Vote } from '../../paxos/vote';
+import type { Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import type { Address } from '../../sim/address';
 import { createAppendOnlyIndex, getItemsAt } from '../indexes/appendOnlyIndex';
 import { getMessageFateAt, type TracedMessage, type TraceMark } from '../indexes/runTrace';
+import { listMessagesSentAt } from '../indexes/traceSelections';
 import { getHighestSlot } from '../queries/logCells';
 import { type BallotProposal, getSlotVotes } from '../queries/slotVotes';
-import { type AcceptorChange, listAcceptorChanges } from './acceptorChanges';
 import { explainRun } from './explainRun';
 import { isRepair, type RunSource } from './recentEvents';
 
-/** How the ballots of one slot competed. The marks on the lanes and the caption both read this. */
+/** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
 export interface Contest {
   readonly slot: number;
   /** The first and the last event at which a prepare or an accept for the slot was sent or arrived. */
@@ -25,7 +24,6 @@ export interface Contest {
   readonly lastEvent: number;
   /** In the order in which they began. */
   readonly ballots: readonly ContestBallot[];
-  readonly changes: readonly AcceptorChange[];
   /** The first choice of each value. Only a bug makes that more than one. */
   readonly choices: readonly ChosenValue[];
 }
@@ -41,25 +39,15 @@ export interface ContestBallot {
   readonly proposal: ContestProposal | null;
   /** The event at which its proposer learned the decision and so left out phase 2; otherwise null. */
   readonly abandonedAt: number | null;
-  /** The first of its messages that an acceptor refused. */
-  readonly rejection: Rejection | null;
-  /** All acceptors that refused the same phase because of the same promise. */
-  readonly rejectedBy: readonly Address[];
+  /** The event at which its proposer began its next ballot; otherwise null. */
+  readonly supersededAt: number | null;
 }
 
-export interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
+interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
   readonly eventIndex: number;
   /** The highest vote that phase 1 found, and the highest one for another value. */
   readonly highest: Vote | null;
   readonly beaten: Vote | null;
-  /** The promise that reported the highest vote; undefined if only the proposer itself had cast it. */
-  readonly report: TracedMessage | undefined;
-}
-
-export interface Rejection {
-  readonly request: TracedMessage;
-  readonly reply: TracedMessage;
-  readonly promised: Ballot;
 }
 
 /** Bounds the work for a duel that never ends. */
@@ -101,7 +89,7 @@ export function listDecisions(
   return all.filter((mark) => mark.eventIndex <= eventIndex);
 }
 
-/** A snapshot has only one past. */
+/** The result depends only on a snapshot's past, so it can be cached by snapshot. */
 const LATEST_CONTESTS = new WeakMap<Snapshot, Contest | null>();
 
 /**
@@ -154,7 +142,7 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
     (a, b) => a.id - b.id,
   );
   const ballots = [...group(requests, getBallotName).values()].map((sent) =>
-    explainBallot(source, slot, sent),
+    explainBallot(source, slot, sent, requests),
   );
   // A leader goes on resending its prepare to a server that is down, which is no part of the contest.
   const lastEvent =
@@ -173,13 +161,12 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
     firstEvent: start,
     lastEvent,
     ballots,
-    changes: listAcceptorChanges(records, slot, start, eventIndex),
     choices: chosen.filter((one) => chosen.find(({ value }) => value === one.value) === one),
   };
 }
 
 /** The event of the request or proposal that came shortly before this event, or else this event. */
-export function findRequestBefore({ trace }: RunSource, eventIndex: number): number {
+function findRequestBefore({ trace }: RunSource, eventIndex: number): number {
   const request = trace.requests.findLast((one) => one.eventIndex <= eventIndex);
   return request && eventIndex - request.eventIndex <= MAX_EVENTS_SINCE_REQUEST
     ? request.eventIndex
@@ -189,32 +176,25 @@ export function findRequestBefore({ trace }: RunSource, eventIndex: number): num
 const hasArrived = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
   getMessageFateAt(message, eventIndex) === 'received';
 
-/** @param requests the ballot's prepares and accepts */
+/**
+ * @param requests the ballot's prepares and accepts
+ * @param all those of every ballot
+ */
 function explainBallot(
   source: RunSource,
   slot: number,
   requests: readonly TracedMessage[],
+  all: readonly TracedMessage[],
 ): ContestBallot {
   const first = requests[0] as TracedMessage;
   const ballot = getMessageBallot(first.message) as Ballot;
-  const messages = [...requests];
-  const rejections: Rejection[] = [];
-  for (const request of requests) {
-    const reply = findReply(source, request);
-    if (!reply) continue;
-    messages.push(reply);
-    const promised = describeMessage(reply.message).higherBallot;
-    if (promised && getMessageCategory(reply.message) === 'reject')
-      rejections.push({ request, reply, promised });
-  }
-  messages.sort((a, b) => a.id - b.id);
-  const [rejection = null] = rejections;
-  const alike = rejections.filter(
-    ({ request, promised }) =>
-      request.message.kind === rejection?.request.message.kind &&
-      isSameBallot(promised, rejection.promised),
-  );
+  const replies = requests.flatMap((request) => findReply(source, request) ?? []);
+  const messages = [...requests, ...replies].sort((a, b) => a.id - b.id);
   const proposal = explainProposal(source, slot, ballot, messages);
+  const successor = all.find(
+    (one) =>
+      one.from === first.from && one.id > first.id && getBallotName(one) !== getBallotName(first),
+  );
   return {
     ballot,
     startedAt: first.sentEventIndex,
@@ -222,8 +202,7 @@ function explainBallot(
     messages,
     proposal,
     abandonedAt: proposal ? null : findAbandonment(source, slot, first),
-    rejection,
-    rejectedBy: [...new Set(alike.map(({ reply }) => reply.from))],
+    supersededAt: successor?.sentEventIndex ?? null,
   };
 }
 
@@ -239,17 +218,14 @@ function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage
   return wasLatest ? decision.eventIndex : null;
 }
 
-function findReply(source: RunSource, request: TracedMessage): TracedMessage | undefined {
+/** The promise, vote or rejection that a prepare or an accept got, if it has arrived. */
+export function findReply(source: RunSource, request: TracedMessage): TracedMessage | undefined {
   if (!hasArrived(source, request)) return undefined;
-  const { messages } = source.trace;
-  const arrival = request.endEventIndex as number;
-  return messages
-    .slice(bySend.left(messages, arrival), bySend.right(messages, arrival))
-    .find(
-      ({ to, message }) =>
-        to === request.from &&
-        ['promise', 'accepted', 'reject'].includes(getMessageCategory(message)),
-    );
+  return listMessagesSentAt(source.trace, request.endEventIndex as number).find(
+    ({ to, message }) =>
+      to === request.from &&
+      ['promise', 'accepted', 'reject'].includes(getMessageCategory(message)),
+  );
 }
 
 /** By a ballot's first prepare. Reading an old event may replay it, so that is done once. */
@@ -292,28 +268,11 @@ function explainProposal(
   const [beaten = null] = counted
     .flatMap(({ vote }) => (vote && vote.value !== highest?.value ? vote : []))
     .sort((a, b) => compareBallots(b.ballot, a.ballot));
-  const reporters = counted
-    .filter(({ vote }) => vote && highest && isSameVote(vote, highest))
-    .map(({ acceptor }) => acceptor);
-  // Of several such promises, the captions name the last.
-  const report = messages.findLast(
-    ({ from, fate, message }) =>
-      reporters.includes(from) && fate === 'received' && getMessageCategory(message) === 'promise',
-  );
   return {
     value: proposal.value,
     basis: proposal.basis,
     eventIndex: accept.sentEventIndex,
     highest,
     beaten,
-    report,
   };
-}
-
-/** The event of the vote that first chose a value. */
-export function findChoiceEvent({ changes, choices: [choice] }: Contest): number | undefined {
-  return changes.findLast(
-    ({ acceptor, ballot, value }) =>
-      value !== null && choice?.acceptors.includes(acceptor) && isSameBallot(ballot, choice.ballot),
-  )?.eventIndex;
 }

@@ -25,9 +25,10 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   expect(run.rest()).toBe(true);
   const caption = run.caption();
   const { snapshot, trace } = run.state();
-  const { labels, model } = run.layout();
+  const { labels, model, columns } = run.layout();
+  const inView = columns?.columns.map(({ column }) => column) ?? [];
   const texts = labels.map(({ request }) => getText(request.rows));
-  const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${texts.join(' | ')}]`;
+  const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${[...inView.map(({ name }) => name), ...texts].join(' | ')}]`;
 
   const name = formatAddress(event.node ?? trace.messages[event.wire - 1].from);
   expect(caption, about).toMatch(
@@ -60,30 +61,37 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
     event.wire
       ? kind === 'drop' && arrow.id === event.wire
       : note?.isCrash && note.at.step === clickedAt;
-  expect(labels.some(isClick), about).toBe(true);
+  const isClickInColumn = ({ firstStep, marks }) =>
+    marks.some(({ kind, message }) =>
+      event.wire
+        ? kind === 'lost' && message.id === event.wire
+        : kind === 'fault' && firstStep === clickedAt,
+    );
+  expect(labels.some(isClick) || inView.some(isClickInColumn), about).toBe(true);
+
+  // The picture says that a=x was chosen, and by whom.
   const choices = [0, 1, 2].flatMap((slot) => getSlotFacts(snapshot.facts, slot).chosen);
   const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
   const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
-  const starred = labels.flatMap(({ request: { note } }) =>
-    note?.mark?.isChosen ? note.lane : [],
+  const starred = inView.find(({ footer = [] }) => getText([footer]) === '★ chosen');
+  const decided = inView.find(({ name }) =>
+    /^Instance \d: a=x, proposed by .* decided at/.test(name),
   );
-  if (model.contest) {
-    const [choice] = getSlotFacts(snapshot.facts, model.contest.slot).chosen;
-    expect(starred.sort(), about).toEqual(choice.acceptors.toSorted());
-    expect(texts.join('|'), about).toContain('a=x ★');
-  } else
-    expect(texts.join('|'), about).toMatch(
-      new RegExp(`★ (a=x )?chosen (in inst. 0 )?by ${voters}`),
-    );
+  if (starred)
+    expect(
+      starred.marks.flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
+      about,
+    ).toEqual(expect.arrayContaining(first.acceptors));
+  else if (!decided)
+    expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen by ${voters}`));
+
   const adopting = ['proposer.adoptHighest', 'leader.adopt', 'leader.respect'];
-  if (
-    observed.steps.some(({ explanations }) =>
-      explanations.some(({ rule }) => adopting.includes(rule)),
-    )
-  )
-    expect(texts.join('|'), about).toMatch(
-      model.contest ? /adopts a=x from/ : /(promise [^|]*|own vote )a=x/,
-    );
+  const hasAdopted = observed.steps.some(({ explanations }) =>
+    explanations.some(({ rule }) => adopting.includes(rule)),
+  );
+  if (hasAdopted && model.hasOnlyColumns)
+    expect(inView.map(({ name }) => name).join('|'), about).toContain('adopts a=x');
+  else if (hasAdopted) expect(texts.join('|'), about).toMatch(/(promise [^|]*|own vote )a=x/);
 }
 
 describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protocol, peers])))(

@@ -10,7 +10,9 @@ import { getLeaders } from '../narration/requestOutlook';
 import { summarizeViolation } from '../narration/violationSummaries';
 import { getForecast } from '../playback/forecast';
 import { FILTER, layOut, openRun } from './clicks.testkit';
+import { findRoundEnd } from './openRound';
 
+const getColumnNames = (run) => run.layout().columns.columns.map(({ column }) => column.name);
 const getLabels = (run) => run.layout().labels.map(({ request }) => getText(request.rows));
 const getWires = (run, kind) =>
   run.state().snapshot.world.wires.filter(({ message }) => message.kind === kind);
@@ -48,9 +50,11 @@ describe('the subject', () => {
     run.act({ type: 'restart', node: 3 });
     run.rest();
     expect(run.caption()).toBe('S3 restarted. S3 caught up on the missed decisions.');
-    expect(getLabels(run)).toEqual(
-      expect.arrayContaining(['restarted', 'decided a=1 inst. 0', 'decided a=2 inst. 1']),
-    );
+    expect(getLabels(run)).toContain('decided a=1');
+    expect(getColumnNames(run).slice(-2)).toEqual([
+      'S3 restarted',
+      'S3 catches up on instance 1 from S1',
+    ]);
     const last = run.state().trace.marks.findLast(({ kind }) => kind === 'decide');
     expect([last.server, last.seq]).toEqual([3, run.state().focus]);
   });
@@ -84,7 +88,7 @@ describe('the subject', () => {
       [2],
     ]);
     expect(run.caption()).toBe(
-      'S2 rejected S1’s prepare. S2’s majority reported no vote, so it proposed a=y. a=y won instance 0 at 1.S2. a=x was chosen in instance 1.',
+      'a=y was chosen in instance 0, in ballot 1.S2. a=x lost: its accept was rejected, because 1.S2 is higher. a=x was then chosen in instance 1.',
     );
   });
 
@@ -94,14 +98,12 @@ describe('the subject', () => {
     dropNext(run, 'accept', ({ to }) => to === 3);
     run.act({ type: 'crash', node: 1 });
     run.rest();
-    expect(run.caption()).toContain('S2 had itself accepted a=x, so it had to propose it again.');
-    expect(getLabels(run)).toEqual(
-      expect.arrayContaining([
-        expect.stringMatching(/adopts a=x from 1\.S1/),
-        expect.stringMatching(/dropped$/),
-        'S1 crashed',
-      ]),
-    );
+    expect(run.caption()).toContain('Instance 0: a=x, not the no-op, applied once.');
+    expect(getLabels(run)).toContainEqual(expect.stringMatching(/own vote a=x/));
+    expect(getColumnNames(run).slice(0, 2)).toEqual([
+      expect.stringMatching(/^Instance 0, chosen: a=x, .* accepted by S1 and S2$/),
+      'S1 crashed',
+    ]);
   });
 });
 
@@ -133,9 +135,11 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     const source = run.source();
     const forecast = getForecast(run.session.record, source, true);
     expect(forecast).not.toBeNull();
-    const model = buildFocusedTimeline(source, { filter: FILTER });
-    const markedSlot = model.contest?.slot ?? 'none';
-    const plan = buildFocusedTimeline({ ...source, ...forecast }, { filter: FILTER, markedSlot });
+    const options = { filter: FILTER, closesRounds: true };
+    const model = buildFocusedTimeline(source, options);
+    const eventIndex = findRoundEnd(forecast, model.openSlot, source.eventIndex);
+    const snapshot = forecast.records.snapshotAt(eventIndex);
+    const plan = buildFocusedTimeline({ ...source, ...forecast, eventIndex, snapshot }, options);
     return layOut({ ...model, plan }, source);
   }
 
@@ -152,12 +156,12 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
         );
       }
       const places = new Map();
-      let hasMarks = false;
+      let openSlot = null;
       function check() {
         const { arrows, model } = layOutWithPlan(run);
-        // The picture changes once, when a second ballot begins.
-        if (model.contest && !hasMarks) places.clear();
-        hasMarks ||= model.contest !== undefined;
+        // The picture changes only when a round closes.
+        if (openSlot !== null && model.openSlot !== openSlot) places.clear();
+        openSlot = model.openSlot;
         const { eventIndex, length, snapshot } = run.state();
         expect(length).toBe(eventIndex);
         for (const { arrow, x1, x2 } of arrows) {
@@ -171,7 +175,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
         if (shown !== run.state().eventIndex) check();
         shown = run.state().eventIndex;
       });
-      expect(places.size).toBeGreaterThan(7);
+      expect(places.size).toBeGreaterThan(5);
     },
   );
 
@@ -184,7 +188,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     const after = layOutWithPlan(run);
     const { id } = before.arrows.findLast(({ arrow }) => arrow.status === 'delivered').arrow;
     const getTip = ({ arrows }) => arrows.find(({ arrow }) => arrow.id === id).x2;
-    expect(getTip(after)).toBeLessThan(getTip(before));
+    expect(Math.abs(getTip(after) - getTip(before))).toBeGreaterThan(1);
     expect(getTip(blendLayouts(before, after, 0))).toBeCloseTo(getTip(before));
     expect(getTip(blendLayouts(before, after, 0.5))).toBeCloseTo(
       (getTip(before) + getTip(after)) / 2,

@@ -49,7 +49,7 @@ export interface RunExplanation {
 /** A longer catch-up is shown by its end. */
 const MAX_CATCH_UP_MESSAGES = 4;
 
-/** A snapshot has only one past. */
+/** The result depends only on a snapshot's past, so it can be cached by snapshot. */
 const EXPLANATIONS = new WeakMap<Snapshot, RunExplanation>();
 
 /**

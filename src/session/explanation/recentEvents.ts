@@ -69,7 +69,7 @@ function isHousekeeping(traced: TracedMessage): boolean {
 const getLimit = ({ snapshot }: RunSource): number =>
   MESSAGES_PER_SERVER * snapshot.world.nodes.length;
 
-export const getRecentMarks = (source: RunSource): readonly TraceMark[] =>
+const getRecentMarks = (source: RunSource): readonly TraceMark[] =>
   selectMarks(source.trace.marks).latest(source.eventIndex, getLimit(source));
 
 /** @param slot keeps only the messages of this slot */

@@ -12,11 +12,12 @@ import type {
   ClusterWorld,
 } from '../../protocol-api/world';
 import { getProtocolOf } from '../../protocols/registry';
-import type { Run } from '../../scenario/run';
+import type { Run, Snapshot } from '../../scenario/run';
 import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { type DeliveryResult, getSentEnvelopes, type LossReason } from '../../sim/events';
 import type { Micros } from '../../sim/time';
+import { createFirstSlotEvent, findSlotEvents, type SlotEvent } from './slotTrace';
 import { createWaitTracer, type TracedWait } from './waitTrace';
 
 /**
@@ -86,6 +87,7 @@ export interface RunTrace {
   /** The indexes of all faults and repairs that the user or a script made. */
   readonly actions: readonly number[];
   readonly requests: readonly TracedRequest[];
+  readonly slotEvents: readonly SlotEvent[];
 }
 
 export const NETWORK_EVENTS: ReadonlySet<string> = new Set([
@@ -115,8 +117,8 @@ export function getMessageFateAt(
  * @param base is copied up to an event and continued from there
  */
 export function createRunTraceBuilder(
-  run: Pick<Run, 'initial' | 'getInitialMessages'>,
-  base?: { readonly trace: RunTrace; readonly eventIndex: number },
+  run: Pick<Run, 'initial' | 'scenario' | 'getInitialMessages'>,
+  base?: { readonly trace: RunTrace; readonly eventIndex: number; readonly snapshot: Snapshot },
 ) {
   const { nodes, broken } = run.initial.world;
   let messages: TracedMessage[] = run.getInitialMessages().map(traceInitialMessage);
@@ -125,17 +127,20 @@ export function createRunTraceBuilder(
   let networkChanges: number[] = [];
   let actions: number[] = [];
   let requests: TracedRequest[] = [];
+  let slotEvents: SlotEvent[] = [createFirstSlotEvent(run.initial)];
+  /** The snapshot after the last event of the trace. */
+  let tip = run.initial;
   let version = 0;
   const timers = createWaitTracer(run.initial.world);
-  if (base) truncate(base.eventIndex, base.trace);
+  if (base) truncate(base.eventIndex, base.snapshot, base.trace);
 
   function append(
     eventIndex: number,
     event: ClusterEvent,
     outcome: ClusterOutcome,
-    after: ClusterWorld,
+    after: Snapshot,
   ): void {
-    timers.append(eventIndex, event, outcome, after);
+    timers.append(eventIndex, event, outcome, after.world);
     const sent = getSentEnvelopes(outcome);
     for (const { wire: envelope, fate } of outcome.posted) {
       const message = tracedAs(envelope, eventIndex, fate, fate === 'underWay' ? null : event.at);
@@ -144,12 +149,19 @@ export function createRunTraceBuilder(
     const { ended } = outcome;
     const old = ended && messages[ended.wire.id - 1];
     if (old) messages[old.id - 1] = endedAs(old, ended.how, event.at, eventIndex);
-    marks.push(...marksOf(eventIndex, event, outcome).filter(isNewMark));
+    const newMarks = marksOf(eventIndex, event, outcome);
+    marks.push(...newMarks.filter(isNewMark));
     if (event.type === 'rules') rules.push({ eventIndex, at: event.at, broken: event.broken });
-    if (NETWORK_EVENTS.has(event.type)) networkChanges.push(eventIndex);
+    const changesNetwork = NETWORK_EVENTS.has(event.type);
+    if (changesNetwork) networkChanges.push(eventIndex);
     if (!OTHER_EVENTS.includes(event.type)) actions.push(eventIndex);
     const request = findRequest(eventIndex, event, outcome);
     if (request) requests.push(request);
+    const kinds = newMarks.map(({ kind }) => kind);
+    const step = { eventIndex, event, outcome, before: tip, after, marks: kinds, changesNetwork };
+    const standing = (slotEvents.at(-1) as SlotEvent).after;
+    slotEvents.push(...findSlotEvents(step, standing, run.scenario.cluster));
+    tip = after;
     version++;
   }
 
@@ -160,7 +172,9 @@ export function createRunTraceBuilder(
     return last?.kind !== 'lead' || !last.ballot || !isSameBallot(last.ballot, ballot);
   }
 
-  function truncate(eventIndex: number, from: RunTrace = snapshot()): void {
+  function truncate(eventIndex: number, newTip: Snapshot, from: RunTrace = snapshot()): void {
+    tip = newTip;
+    slotEvents = from.slotEvents.filter((one) => one.eventIndex <= eventIndex);
     messages = from.messages
       .filter(({ sentEventIndex }) => sentEventIndex <= eventIndex)
       .map((message) => reopen(message, eventIndex));
@@ -182,6 +196,7 @@ export function createRunTraceBuilder(
     networkChanges,
     actions,
     requests,
+    slotEvents,
   });
   return { append, cutBack: truncate, snapshot };
 }

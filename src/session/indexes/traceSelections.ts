@@ -89,3 +89,10 @@ export function getMessageEndedAt(
   const isEnd = event?.type === 'deliver' || event?.type === 'drop';
   return isEnd ? trace.messages[event.wire - 1] : undefined;
 }
+
+/** The messages that an event sent. */
+export function listMessagesSentAt({ messages }: RunTrace, step: number): readonly TracedMessage[] {
+  const countSentBy = (last: number): number =>
+    binarySearchFirst(messages.length, (i) => (messages[i]?.sentEventIndex ?? 0) > last);
+  return messages.slice(countSentBy(step - 1), countSentBy(step));
+}

@@ -13,6 +13,8 @@ export interface LessonSituation {
   readonly isOwnRun: boolean;
   /** The what-if shows its outcome. */
   readonly hasWhatIfEnded: boolean;
+  /** A what-if is part of the slide, so Next goes on from its outcome to what follows the slide. */
+  readonly hasShortWhatIfs: boolean;
   readonly playlist: PlaylistSituation | null;
   /** `ahead`: the script continues after its last slide, up to the start of the exercise. */
   readonly exercise: ExerciseSituation | 'ahead' | null;
@@ -57,6 +59,7 @@ export type LessonMove =
         | 'stepOwnRun'
         | 'stepOwnRunBack'
         | 'returnToLesson'
+        | 'continueLesson'
         | 'startExercise'
         | 'undoAttempt'
         | 'showSolution'
@@ -115,8 +118,10 @@ function getNextMove(situation: LessonSituation): LessonMove {
     return { type: 'showFigureStep', step: playlist.figure.step + 1 };
   if (playlist && !playlist.showsRun) return leaveRun;
   // A stray click starts a what-if, which must not be a dead end for a clicker.
-  if (lesson.leftAtSlide !== null)
-    return { type: situation.hasWhatIfEnded ? 'returnToLesson' : 'stepWhatIf' };
+  if (lesson.leftAtSlide !== null) {
+    if (!situation.hasWhatIfEnded) return { type: 'stepWhatIf' };
+    return { type: situation.hasShortWhatIfs ? 'continueLesson' : 'returnToLesson' };
+  }
   const isLastOfRun = lesson.slides > 0 && lesson.slide === lesson.slides - 1;
   if (playlist && !isLastOfRun && !playlist.continuesRun.next) return leaveRun;
   if (questionAhead) return { type: 'playTo', stop: questionAhead };

@@ -40,7 +40,7 @@ export interface LessonPlayer
   goToSlide(slide: number): void;
   /** True after the last slide, its questions and its exercise. */
   isOver(): boolean;
-  /** Whether a what-if shows its outcome, so that Next returns to the slide. */
+  /** Whether a what-if shows its outcome, so that Next leaves it. */
   hasWhatIfEnded(): boolean;
   /** The slideshow stays on each slide long enough to read it. */
   toggleSlideshow(): void;
@@ -78,7 +78,8 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   const { playlist, ...cursor } = createPlaylistCursor(store, options.open, goToRunSlide);
   const isOver = (): boolean => isLessonOver(getSituation());
   const next = (): void => run('next');
-  const startSlideshow = createSlideshow(core, { transition, isOver, next });
+  const isWhatIfUnfinished = (): boolean => isInWhatIf() && !whatIf.hasEnded();
+  const slideshow = createSlideshow(core, { transition, isOver, isWhatIfUnfinished, next });
   let hostDeck: HostDeck | null = null;
 
   const showsOwnRun = (): boolean =>
@@ -86,6 +87,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   const isInWhatIf = (): boolean =>
     store.getState().lesson.leftAtSlide !== null && !showsOwnRun() && !exercise.getAttempt();
   const hasWhatIfEnded = (): boolean => isInWhatIf() && whatIf.hasEnded();
+  const hasShortWhatIfs = (): boolean => store.getState().scenario.playback?.shortWhatIfs ?? false;
 
   function getSituation(): LessonSituation {
     const state = store.getState();
@@ -96,6 +98,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       questionBehind: findQuestionBehind(state),
       isOwnRun: showsOwnRun(),
       hasWhatIfEnded: hasWhatIfEnded(),
+      hasShortWhatIfs: hasShortWhatIfs(),
       playlist: getPlaylistSituation(playlist.getState(), state),
       exercise: getExerciseSituation(state, playlist.getState(), exercise),
       hostDeck: hostDeck && { hasSlides: hostDeck.hasSlides() },
@@ -138,6 +141,8 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
         if (whatIf.hasEnded()) core.pause();
         return motion.start(eventIndex, origin);
       case 'stepWhatIfBack':
+        // A what-if that plays by itself would go forward again.
+        core.pause();
         return whatIf.previousPhase();
       case 'stepOwnRun':
         return nextPhase();
@@ -145,6 +150,10 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
         return options.playback.previousPhase();
       case 'returnToLesson':
         return whatIf.returnToLesson();
+      case 'continueLesson':
+        whatIf.returnToLesson();
+        // A question that the what-if interrupted is still to be answered.
+        return store.getState().lesson.question ? undefined : next();
       case 'startExercise':
         return exercise.startOver();
       case 'leaveExercise':
@@ -224,7 +233,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       const attempt = getSituation().exercise;
       // The slideshow would otherwise continue the attempt.
       if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();
-      startSlideshow();
+      slideshow.start();
     },
     selectAnswer(option) {
       const { question } = store.getState().lesson;
@@ -233,7 +242,11 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     joinHostDeck(deck) {
       hostDeck = deck;
     },
-    perform: whatIf.perform,
+    perform(...action) {
+      const isPerformed = whatIf.perform(...action);
+      if (isPerformed && hasShortWhatIfs()) slideshow.playWhatIf();
+      return isPerformed;
+    },
     describeActions: whatIf.describeActions,
     describeStop: whatIf.describeStop,
   };

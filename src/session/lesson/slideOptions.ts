@@ -9,6 +9,7 @@ import type {
   ScriptHighlightTarget,
 } from '../../scenario/format';
 import { LOG_PART_NAMES, type LogPartName } from '../../scenario/format/types';
+import type { TimelinePicture } from '../pictures';
 import { getQuestions, type QuizQuestion } from './questions';
 import { getRunOutline, type RunOutline } from './runOutline';
 import { getSlides, type Slide } from './slides';
@@ -44,8 +45,8 @@ export interface SlideOptions {
   readonly namesSlots: boolean;
   /** A message's label has what rides along on it: Done, or how far the log is decided or applied. */
   readonly showsPiggyback: boolean;
-  /** The timeline has the promises and votes of the slide's slot as marks on its lanes. */
-  readonly showsMarks: boolean;
+  /** How the timeline draws the run. *Ballots* is about the slot that the slide points at. */
+  readonly picture: TimelinePicture;
   readonly showsRequestIds: boolean;
   /** The slots whose chosen value is marked. */
   readonly chosenSlots: 'all' | readonly number[];
@@ -109,7 +110,7 @@ export function resolveSlideOptions(
     ),
     namesSlots: draws('slots'),
     showsPiggyback: draws('piggyback'),
-    showsMarks: draws('marks'),
+    picture: draws('instances') ? 'instances' : draws('marks') ? 'ballots' : 'messages',
     showsRequestIds:
       logParts.includes('duplicates') || stops.some((one) => one.draw?.includes('ids')),
     chosenSlots: hidesChosen ? (pointedChosen ?? []) : 'all',

@@ -57,9 +57,17 @@ export function getSlides({ script }: Scenario): readonly Slide[] {
 }
 
 /** Whether there is no lesson to return to: the run began empty, or as an experiment. */
-export function isOwnRun({ script, challenge, playback }: Scenario): boolean {
-  return !challenge && (script.length === 0 || playback?.slideButtons === false);
+export function isOwnRun(scenario: Scenario): boolean {
+  return isExperiment(scenario) || (!scenario.challenge && scenario.script.length === 0);
 }
+
+/** An experiment has a script with captions, but the user sees only a run that plays by itself. */
+export const isExperiment = ({ challenge, playback }: Scenario): boolean =>
+  !challenge && playback?.slideButtons === false;
+
+/** Whether the user's first action ends the script, after which the run goes on by itself. */
+export const endsWithAction = (scenario: Scenario): boolean =>
+  isLesson(scenario) || isExperiment(scenario);
 
 /** Whether the scenario is told by slides. An exercise's script only sets the scene. */
 export const isLesson = (scenario: Scenario): boolean =>

@@ -8,7 +8,6 @@ import {
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
-import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -46,7 +45,6 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
   const met = request && (actions[0]?.eventIndex ?? 0) <= end ? request : undefined;
   const changes = [
     describeAdoption(source),
-    met && describeNoOp(source, met),
     describeTakeover(source),
     met && describeRetry(source, met),
     met && describeRepeat(met),
@@ -81,12 +79,6 @@ function describeAdoption({ adoption, choices }: OutcomeSource): Change {
       ? phrase`${formatAddress(promise.from)}’s promise reported ${value}, so ${proposer} had to propose it${again}`
       : phrase`${proposer} had itself accepted ${value}, so it had to propose it${again}`,
   };
-}
-
-function describeNoOp({ snapshot, adoption }: OutcomeSource, { filling }: RequestRoute): Change {
-  if (filling?.value !== NO_OP || adoption?.slot === filling.slot) return undefined;
-  const slot = `${getProtocolLabels(snapshot.protocol).position} ${filling.slot}`;
-  return { at: filling.eventIndex, text: `A no-op filled the hole in ${slot}` };
 }
 
 function describeTakeover({ marks, snapshot, records, actions, firstStep }: OutcomeSource): Change {

@@ -8,7 +8,7 @@ import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import type { LeftBehind } from '../branches/whatIf';
 import type { RunExplanation } from '../explanation/explainRun';
-import type { Action } from '../explanation/recentEvents';
+import { type Action, isRepair } from '../explanation/recentEvents';
 import type { BranchRecords } from '../indexes/branchRecords';
 import type { TracedMessage } from '../indexes/runTrace';
 import { formatServerList } from './describeEnvironment';
@@ -98,7 +98,8 @@ export function summarizeActions(actions: readonly Action[]): string {
     if (kinds.at(-1)?.[0] !== verb) kinds.push([verb, []]);
     kinds.at(-1)?.[1].push(action);
   }
-  if (kinds.length > MAX_CLAUSES) return 'there were several faults and repairs';
+  if (kinds.length > MAX_CLAUSES)
+    return `there were several faults${actions.some(isRepair) ? ' and repairs' : ''}`;
   const clauses: { readonly subject: string; readonly verbs: string[] }[] = [];
   for (const [verb, same] of kinds) {
     const subjects = getSubjects(same);

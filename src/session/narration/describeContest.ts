@@ -1,25 +1,17 @@
-import { range } from 'd3-array';
-import { getMessageCategory } from '../../cluster/messages';
+import { greatest, range } from 'd3-array';
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import { phrase } from '../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
-import { NO_OP } from '../../paxos/value';
+import { NO_OP, type Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { formatAddress } from '../../sim/address';
-import {
-  type Contest,
-  type ContestBallot,
-  type ContestProposal,
-  findChoiceEvent,
-  findLatestContest,
-  listDecisions,
-} from '../explanation/contest';
+import { type Contest, type ContestBallot, findLatestContest } from '../explanation/contest';
+import { type BallotPhase, isCountedPromise, listPhases } from '../explanation/phases';
 import type { RunSource } from '../explanation/recentEvents';
 import type { Milestone } from '../playback/milestones';
 import { getHighestSlot } from '../queries/logCells';
 import type { Consequence, OutcomeSource } from './consequences';
-import { formatServerList } from './describeEnvironment';
 import { describeAnswer } from './describeState';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -31,54 +23,98 @@ export function hasRivalValues({ ballots }: Contest): boolean {
   return values.size > 1;
 }
 
-/** Who won a slot and why, the most important first. Empty until a value is chosen. */
+/** What was chosen in which ballot, and one reason for each value that lost. Empty until a value is chosen. */
 export function describeContest(contest: Contest, source: OutcomeSource): readonly Consequence[] {
   const [choice] = contest.choices;
   if (!choice) return [];
-  const { position } = getProtocolLabels(source.snapshot.protocol);
-  const result = {
-    at: findChoiceEvent(contest) ?? contest.lastEvent,
-    text: `${formatValue(choice.value)} won ${position} ${contest.slot} at ${formatBallot(choice.ballot)}`,
-    isRequired: true,
-  };
+  const { position, first } = getProtocolLabels(source.snapshot.protocol);
+  const place = getHighestSlot(source.snapshot) > first ? ` in ${position} ${contest.slot},` : '';
+  const result = phrase`${formatValue(choice.value)} was chosen${place} in ballot ${formatBallot(choice.ballot)}`;
+  const phases = listPhases(source, contest);
+  const losers = listLosers(contest);
+  const reasons = losers.map(
+    (value) => phrase`${formatValue(value)} lost: ${describeLoss(value, contest, phases, choice)}`,
+  );
+  const sentences = [result, ...reasons, ...describeLaterChoices(contest.slot, losers, source)];
   return [
-    result,
-    describeDecidingProposal(contest, choice),
-    ...describeLaterChoices(contest, source),
+    ...sentences.map((text) => ({ at: contest.lastEvent, text, isRequired: true })),
     ...describeWaitingClients(source),
-    describePreemption(contest, choice),
-    describeAbandonment(contest, choice),
-  ].filter((one) => one !== null);
+  ];
 }
 
-/** The ballot that chose, if a vote bound it. Otherwise the last one that had to give up its own value says more. */
-function describeDecidingProposal({ ballots }: Contest, choice: ChosenValue): Consequence | null {
-  const gaveUp = ({ ownValue, proposal }: ContestBallot): boolean =>
-    proposal?.value === choice.value && ownValue !== null && ownValue !== choice.value;
-  const chooser = ballots.find(({ ballot }) => isSameBallot(ballot, choice.ballot));
-  const wasBound = chooser !== undefined && (gaveUp(chooser) || Boolean(chooser.proposal?.beaten));
-  const told = wasBound ? chooser : (ballots.findLast(gaveUp) ?? chooser);
-  if (!told?.proposal) return null;
-  return {
-    at: told.proposal.eventIndex - 0.5,
-    text: describeReason(told, told.proposal),
-    isRequired: true,
-  };
+function listLosers({ ballots, choices }: Contest): readonly Value[] {
+  const values = ballots.flatMap(({ ownValue, proposal }) =>
+    [ownValue ?? [], proposal?.value ?? []].flat(),
+  );
+  const isLoser = (value: Value): boolean =>
+    value !== NO_OP && !choices.some((one) => one.value === value);
+  return [...new Set(values)].filter(isLoser);
 }
 
-function describeReason(
-  { ballot, ownValue }: ContestBallot,
-  { basis, value, highest, beaten }: ContestProposal,
-): string {
-  const proposer = formatAddress(ballot.server);
-  const proposed = formatValue(value);
-  if (basis === 'againstRule') return `${proposer} proposed ${proposed} against the rule`;
-  if (!highest) return `${proposer}’s majority reported no vote, so it proposed ${proposed}`;
-  if (beaten)
-    return `${describeHigherVote(highest, beaten)}, so ${proposer} had to propose ${proposed}`;
-  const instead =
-    ownValue === null || ownValue === value ? '' : ` instead of ${formatValue(ownValue)}`;
-  return `${proposer} had to adopt ${proposed} from ${formatBallot(highest.ballot)}${instead}`;
+/** Goes by the ballot that came furthest with the value. */
+function describeLoss(
+  value: Value,
+  { ballots }: Contest,
+  phases: readonly BallotPhase[],
+  choice: ChosenValue,
+): PhraseOrString {
+  const proposing = ballots.findLast(({ proposal }) => proposal?.value === value);
+  if (!proposing)
+    return describeUnproposed(
+      ballots.filter(({ ownValue }) => ownValue === value),
+      phases,
+    );
+  const phase1 = phases.find(
+    ({ kind, ballot }) => kind === 'prepare' && isSameBallot(ballot.ballot, choice.ballot),
+  );
+  const { highest, basis } = phase1?.ballot.proposal ?? {};
+  const chooser = formatAddress(choice.ballot.server);
+  if (basis === 'againstRule')
+    return `${chooser} proposed ${formatValue(choice.value)} against the rule`;
+  const reports = (phase1?.responses ?? [])
+    .filter(isCountedPromise)
+    .flatMap(({ vote }) => vote ?? []);
+  const reported = reports.find((vote) => vote.value === value);
+  if (reported && highest) return describeHigherVote(highest, reported);
+  const accept = phases.find(({ kind, ballot }) => kind === 'accept' && ballot === proposing);
+  const hasVotes = accept?.responses.some(({ result }) => result === 'accepted');
+  // A vote would have been adopted if the winner had heard of it, whatever was rejected afterwards.
+  const rejection = hasVotes && phase1 ? null : describeRejection(accept);
+  return rejection ?? `${chooser}’s majority reported no vote for it`;
+}
+
+/** @param ballots those whose proposer wanted the value, and never sent an accept for it */
+function describeUnproposed(
+  ballots: readonly ContestBallot[],
+  phases: readonly BallotPhase[],
+): PhraseOrString {
+  const last = ballots.findLast(({ proposal }) => proposal) ?? (ballots.at(-1) as ContestBallot);
+  const proposer = formatAddress(last.ballot.server);
+  const { proposal } = last;
+  if (proposal?.highest && proposal.basis === 'forced')
+    return `${proposer} had to adopt ${formatValue(proposal.value)} from ${formatBallot(proposal.highest.ballot)}`;
+  if (proposal) return `${proposer} proposed ${formatValue(proposal.value)} against the rule`;
+  const prepare = phases.find(({ kind, ballot }) => kind === 'prepare' && ballot === last);
+  const hasMajority =
+    prepare !== undefined &&
+    prepare.responses.filter(({ result }) => result === 'promised').length >= prepare.majority;
+  const rejection = hasMajority ? null : describeRejection(prepare);
+  if (rejection) return rejection;
+  return last.abandonedAt === null
+    ? `${proposer} did not finish phase 1`
+    : `${proposer} learned the decision before phase 2`;
+}
+
+/** Null if no acceptor had promised a higher ballot. */
+function describeRejection(phase: BallotPhase | undefined): string | null {
+  if (!phase) return null;
+  const higher = phase.responses.flatMap(({ higherBallot }) =>
+    higherBallot && compareBallots(higherBallot, phase.ballot.ballot) > 0 ? higherBallot : [],
+  );
+  const highest = greatest(higher, compareBallots);
+  return highest
+    ? `its ${phase.kind} was rejected, because ${formatBallot(highest)} is higher`
+    : null;
 }
 
 /** The caption for the start of a phase 2 whose proposer has heard of votes for different values; otherwise null. */
@@ -98,52 +134,7 @@ export function describeHighestVote(
 const describeHigherVote = (highest: Vote, beaten: Vote): string =>
   `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
 
-function describePreemption({ ballots }: Contest, choice: ChosenValue): Consequence | null {
-  // Under a leader, an accept is also rejected if it overtakes its prepare, which preempts nobody.
-  const rejected = ballots
-    .flatMap(({ rejection, ...rest }) => (rejection ? { ...rest, ...rejection } : []))
-    .filter(({ ballot, promised }) => compareBallots(ballot, promised) <= 0);
-  for (const first of rejected) {
-    const proposer = first.ballot.server;
-    const rival = first.promised.server;
-    const isMutual =
-      rival !== proposer &&
-      rejected.some(
-        ({ ballot, promised }) => ballot.server === rival && promised.server === proposer,
-      );
-    if (isMutual)
-      return {
-        at: first.reply.sentEventIndex,
-        text: `${formatServerList([proposer, rival].sort())} preempted each other`,
-      };
-  }
-  const loser = rejected.findLast(
-    ({ proposal, ownValue }) => (proposal?.value ?? ownValue ?? choice.value) !== choice.value,
-  );
-  if (!loser) return null;
-  const { request, reply, proposal } = loser;
-  const isAccept = proposal !== null && getMessageCategory(request.message) === 'accept';
-  const refused = isAccept ? `late accept for ${formatValue(proposal.value)}` : 'prepare';
-  return {
-    at: reply.sentEventIndex,
-    text: `${formatAddress(reply.from)} rejected ${formatAddress(request.from)}’s ${refused}`,
-  };
-}
-
-/** A rival that came too late has neither adopted a value nor had to be rejected. */
-function describeAbandonment({ ballots }: Contest, choice: ChosenValue): Consequence | null {
-  for (const { ballot, ownValue, abandonedAt } of ballots.toReversed()) {
-    if (abandonedAt === null || ownValue === null || ownValue === choice.value) continue;
-    const proposer = formatAddress(ballot.server);
-    return {
-      at: abandonedAt,
-      text: `${proposer} learned the decision before it could propose ${formatValue(ownValue)}`,
-    };
-  }
-  return null;
-}
-
-function describeWaitingClients({ requests }: OutcomeSource): readonly Consequence[] {
+export function describeWaitingClients({ requests }: OutcomeSource): readonly Consequence[] {
   return requests
     .filter(({ attempts, endedAt }) => attempts.length > 0 && !Number.isFinite(endedAt))
     .map((request) => ({ at: request.endedAt, text: describeAnswer(request), isRequired: true }));
@@ -151,21 +142,18 @@ function describeWaitingClients({ requests }: OutcomeSource): readonly Consequen
 
 /** A client's request that has lost the slot gets a later one. */
 function describeLaterChoices(
-  { slot, ballots, choices }: Contest,
-  source: OutcomeSource,
-): readonly Consequence[] {
-  const { snapshot } = source;
+  slot: number,
+  losers: readonly Value[],
+  { snapshot }: OutcomeSource,
+): readonly PhraseOrString[] {
   const { position } = getProtocolLabels(snapshot.protocol);
-  const losers = new Set(ballots.flatMap(({ ownValue, proposal }) => [ownValue, proposal?.value]));
-  losers.delete(NO_OP);
-  for (const { value } of choices) losers.delete(value);
-  return range(slot + 1, getHighestSlot(snapshot) + 1).flatMap((later): Consequence | [] => {
-    const [chosen] = getSlotFacts(snapshot.facts, later).chosen;
-    if (!chosen || !losers.delete(chosen.value)) return [];
-    return {
-      at: listDecisions(source, later)[0]?.eventIndex ?? source.eventIndex,
-      text: phrase`${formatValue(chosen.value)} was chosen in ${position} ${later}`,
-      isRequired: true,
-    };
+  const laterSlots = range(slot + 1, getHighestSlot(snapshot) + 1);
+  return losers.flatMap((value) => {
+    const later = laterSlots.find(
+      (one) => getSlotFacts(snapshot.facts, one).chosen[0]?.value === value,
+    );
+    return later === undefined
+      ? []
+      : phrase`${formatValue(value)} was then chosen in ${position} ${later}`;
   });
 }

@@ -15,7 +15,7 @@ import { formatAddress } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
 import type { BranchStep } from '../branches/branch';
 import { getAdoptedBallot } from '../explanation/valueRoute';
-import type { MilestonePart } from '../playback/milestoneParts';
+import { isRejectedAccept, type MilestonePart } from '../playback/milestoneParts';
 import type { Milestone } from '../playback/milestones';
 import { getLogCell } from '../queries/logCells';
 import { formatServerList } from './describeEnvironment';
@@ -158,6 +158,13 @@ function getWording(part: MilestonePart): Wording | null {
     const hole = `${capitalize(place)} is a hole`;
     return [phrase`${hole}: a later ${labels.position} is decided, and it is not.`, `${hole}.`];
   }
+  const stateBefore = getServerState(step.before.world, outcome.node ?? 0);
+  const fillsHole = stateBefore !== null && slot >= 0 && isHole(stateBefore, slot);
+  if (kind === 'catchUp' && decision && fillsHole)
+    return [
+      phrase`${server} catches up: it learns that ${formatValue(decision.value)} is decided in ${place}, which fills its hole.`,
+      `${server} catches up.`,
+    ];
   if (kind === 'catchUp' && decision)
     return [
       phrase`${server} catches up: it learns that ${formatValue(decision.value)} is decided in ${place}.`,
@@ -176,6 +183,10 @@ function getWording(part: MilestonePart): Wording | null {
     ];
   }
   if (hasBug || isResend) return null;
+  if (kind === 'rejected' && outcome.ended && isRejectedAccept(step)) {
+    const { ballot } = describeMessage(outcome.ended.wire.message);
+    return [describeStep(part), `${server} rejects accept ${formatBallot(ballot)}.`];
+  }
   if (kind === 'chosen' && choice) {
     const isChosen = phrase`${formatValue(choice.value)} is now chosen in ${place}`;
     const voters =
@@ -184,7 +195,7 @@ function getWording(part: MilestonePart): Wording | null {
     return [phrase`${isChosen}: ${voters} accepted it.${unseen}`, phrase`${isChosen}.`];
   }
   if (kind === 'decided' && decision) {
-    const isDecided = phrase`${formatValue(decision.value)} is decided in ${place}`;
+    const isDecided = phrase`${formatValue(decision.value)} is decided in ${place}${fillsHole ? ', which fills the hole' : ''}`;
     return [
       phrase`${server} has heard that a majority accepted, so ${isDecided}.`,
       phrase`${isDecided}.`,

@@ -6,7 +6,8 @@ import { capitalize } from '../../paxos/protocolLabels';
 import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import type { Snapshot } from '../../scenario/run';
-import { findLatestContest } from '../explanation/contest';
+import { choosePicture } from '../explanation/choosePicture';
+import { findContest, findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
 import type { Action } from '../explanation/recentEvents';
 import { hasPart } from '../playback/milestones';
@@ -22,7 +23,8 @@ import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { type Consequence, findConsequences, type OutcomeSource } from './consequences';
 import { describeActions, summarizeActions } from './describeActions';
-import { describeContest, hasRivalValues } from './describeContest';
+import { describeContest, describeWaitingClients, hasRivalValues } from './describeContest';
+import { describeFilledHole, describeSlots } from './describeSlots';
 import { describeAnswer, findRemarks } from './describeState';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -86,6 +88,23 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
   const hasFaults = describeActions(source, records, snapshot) !== null;
   // A contest takes many faults to set up. They are drawn, and a partial list would mislead.
   if (rivalry.length > 0) return joinConsequences(rivalry);
+  const slots = describeSlots(source);
+  if (slots.length > 0) {
+    const results = [
+      ...slots,
+      ...describeWaitingClients(source),
+      ...remarks.filter(({ isRequired }) => isRequired),
+    ];
+    const filled = describeFilledHole(source);
+    // The one reason comes first. It is left out if the results leave no room for it.
+    const faults = describeActions(
+      { ...source, request: request && { ...request, choice: null } },
+      records,
+      snapshot,
+    );
+    if (filled) return joinConsequences([...results, filled]);
+    return joinConsequences(results, faults === null ? [] : [{ at: -1, text: faults }]);
+  }
   if (hasFaults) {
     const consequences = [...findConsequences(source), ...remarks];
     const full = joinConsequences(consequences, describeFaults(source, consequences));
@@ -110,8 +129,11 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
 
 /** Who won and why, if rival values have competed for a slot and the user has not moved on since. */
 export function findRivalry(source: OutcomeSource): readonly Consequence[] {
-  const contest = findLatestContest(source);
-  if (!contest || !hasRivalValues(contest)) return [];
+  const { picture, contestedSlot } = choosePicture(source);
+  // The caption is about the slot that the picture shows.
+  const contest =
+    contestedSlot === null ? findLatestContest(source) : findContest(source, contestedSlot);
+  if (!contest || !hasRivalValues(contest) || picture === 'instances') return [];
   const endedAt = Math.max(contest.lastEvent, ...source.requests.map((one) => one.endedAt));
   const hasMovedOn = (source.actions[0]?.eventIndex ?? 0) > endedAt;
   return hasMovedOn ? [] : describeContest(contest, source);

@@ -51,7 +51,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.actions.perform({ type: 'crash', node }, '');
     const captions = playOut();
     expect(captions.map(({ text }) => text).join()).toMatch(
-      /crashes.*has no reply.*S\d crashed( before a=x was chosen)?\. .*C1 (retried|got).*\.$/,
+      /crashes.*has no reply.*S\d crashed( before a=x was chosen)?\. .*(C1 (retried|got)|applied once).*\.$/,
     );
     expect(getShortest(captions)).toBe(1500);
     session.actions.perform({ type: 'restart', node }, '');

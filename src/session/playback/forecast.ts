@@ -99,7 +99,7 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
   steps.length = length;
   const trace = createRunTraceBuilder(run, start);
   for (const { eventIndex, event, outcome, after } of steps)
-    trace.append(eventIndex, event, outcome, after.world);
+    trace.append(eventIndex, event, outcome, after);
   const getStep = (eventIndex: number): BranchStep | undefined =>
     steps[eventIndex - start.eventIndex - 1];
   const forecast = {

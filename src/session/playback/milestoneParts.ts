@@ -1,4 +1,4 @@
-import { getMessageSlots } from '../../cluster/messages';
+import { getMessageCategory, getMessageSlots } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import { getTouchedSlots, isHole } from '../../cluster/serverQueries';
 import { isSameBallot } from '../../paxos/ballot';
@@ -89,6 +89,12 @@ function findSends({ outcome, before, after }: BranchStep): Omit<MilestonePart, 
   const { conflictRules } = getPresenter(after.protocol).events;
   return rules.some((rule) => conflictRules.includes(rule)) ? [{ kind: 'rejected' }] : [];
 }
+
+/** Whether an acceptor has refused an accept in this step. */
+export const isRejectedAccept = ({ outcome }: BranchStep): boolean =>
+  outcome.ended !== null &&
+  getMessageCategory(outcome.ended.wire.message) === 'accept' &&
+  outcome.posted.some(({ wire }) => getMessageCategory(wire.message) === 'reject');
 
 const isAwaited = ({ to, message }: Envelope<ClusterMessage>, { clerks }: ClusterWorld): boolean =>
   message.kind === 'reply' &&

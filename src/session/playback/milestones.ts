@@ -6,6 +6,7 @@ import { isAction } from '../branches/externalEvents';
 import type { PastAction } from '../explanation/recentEvents';
 import {
   findParts,
+  isRejectedAccept,
   MILESTONE_KINDS,
   type MilestoneKind,
   type MilestonePart,
@@ -136,6 +137,8 @@ function getRepeatKey({ kind, step, slot, sent }: MilestonePart): string {
   if (kind !== 'catchUp') key.push(slot);
   // The timer tells the first retry from the first attempt, so that both are shown.
   if (kind !== 'reply' && step.event.type === 'fire') key.push(step.event.timer);
+  // The rejection of an accept ends a ballot, so it is news even after that of a prepare.
+  if (kind === 'rejected') key.push(isRejectedAccept(step));
   if (sent?.message.kind === 'request') key.push(sent.from, sent.message.operation.id);
   if (sent?.message.kind === 'reply') key.push(sent.to, sent.message.id);
   return key.join();

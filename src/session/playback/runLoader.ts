@@ -11,22 +11,32 @@ export interface RunLoader extends Pick<Session, 'isPartlyLoaded' | 'keepRun'> {
   readonly open: Session['openRunPath'];
   /** The current branch. During a replay, that includes the events still to come. */
   getPath(): RunPath;
+  getCursor(): number;
+}
+
+interface UnfinishedRun {
+  readonly path: RunPath;
+  readonly eventIndex: number;
+  reopen(): void;
 }
 
 export function createRunLoader(core: SessionCore): RunLoader {
   const { store, player } = core;
-  const unfinished = new WeakMap<Branch, { readonly path: RunPath; reopen(): void }>();
+  const unfinished = new WeakMap<Branch, UnfinishedRun>();
 
   /** A user who acts on the part that was replayed makes it a run of their own. */
   const isPartlyLoaded = (): boolean =>
     unfinished.has(core.branch()) && store.getState().undoable === 0;
 
+  const getLoadingRun = (): UnfinishedRun | undefined =>
+    store.getState().player === 'loading' ? unfinished.get(core.branch()) : undefined;
+
   function open(...stored: StoredRun): Promise<string | null> {
-    const [scenario, id, path, eventIndex, selection] = stored;
+    const [scenario, id, path, eventIndex, selection, earlierRuns] = stored;
     core.pause();
     core.begin(scenario, id);
     const branch = core.branch();
-    unfinished.set(branch, { path, reopen: () => void open(...stored) });
+    unfinished.set(branch, { path, eventIndex, reopen: () => void open(...stored) });
     player.send({ type: 'LOAD' });
     const replay = replayRunPath(branch.run, path, (_, event) => {
       branch.apply(event);
@@ -41,7 +51,7 @@ export function createRunLoader(core: SessionCore): RunLoader {
         : `you stopped it at event ${branch.eventIndex} of ${path.length}`;
       if (problem === null) unfinished.delete(branch);
       if (ending) branch.seek(eventIndex);
-      core.branchManager.begin();
+      core.branchManager.begin(problem === null ? earlierRuns : []);
       player.send({ type: 'ARRIVE' }, { selection });
       core.publishMove();
       return problem;
@@ -69,9 +79,7 @@ export function createRunLoader(core: SessionCore): RunLoader {
       const whole = unfinished.get(core.branch());
       return whole && isPartlyLoaded() ? whole.reopen : core.keepRun();
     },
-    getPath() {
-      const whole = unfinished.get(core.branch());
-      return whole && store.getState().player === 'loading' ? whole.path : core.branch().runPath();
-    },
+    getPath: () => getLoadingRun()?.path ?? core.branch().runPath(),
+    getCursor: () => getLoadingRun()?.eventIndex ?? store.getState().eventIndex,
   };
 }

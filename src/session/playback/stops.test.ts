@@ -100,9 +100,11 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
         go(run);
         expect(run.state().playing).toBe(false);
         const isAnswered = run.state().snapshot.facts.calls[0].returnedAt !== null;
-        const hasReply = run.layout().arrows.some(({ arrow }) => arrow.category === 'reply');
+        const hasReply = run
+          .layout('messages')
+          .arrows.some(({ arrow }) => arrow.category === 'reply');
         expect(hasReply, run.caption()).toBe(isAnswered);
-        expect(run.caption()).toMatch(/C1/);
+        expect(run.caption()).toMatch(isAnswered ? /C1|a=x.*, applied/ : /C1/);
         return run.caption();
       });
       expect(new Set(ends)).toEqual(new Set([ends[0]]));
@@ -185,7 +187,7 @@ describe('the outcome', () => {
     run.act({ type: 'drop', wire: id });
     run.rest();
     expect([run.caption(), run.state().focus]).toEqual([
-      expect.stringContaining('S2 and S3 were still a majority in slot 1'),
+      'S3’s accept to S1 was dropped. Slot 1: a=x, applied. Slot 2: get a, applied.',
       1,
     ]);
   });
@@ -203,7 +205,7 @@ describe('the outcome', () => {
     for (const from of [2, 3]) cut(run, from, 1);
     run.call(0, 'get');
     run.rest();
-    expect(run.caption()).toMatch(/C1 retried.* S1 is still trying\.$/);
+    expect(run.caption()).toMatch(/get a, applied once\. S1 is still trying\.$/);
   });
 
   test('counts cut links, and promises no progress in a stalled cluster', () => {
@@ -246,7 +248,7 @@ test('five ordinary demos take at most 65 presses in all', () => {
   begin();
   goUntil('is now chosen');
   press(() => crash(run, 1));
-  goUntil('had to propose it again');
+  goUntil('not the no-op');
 
   run = openRun({});
   press(start(1, 'pear'), 2);

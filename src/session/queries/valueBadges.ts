@@ -1,4 +1,3 @@
-import { EMPTY_DIGEST, updateDigest } from '../../lib/digest';
 import { encodeOperation, NO_OP } from '../../paxos/kv';
 import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Value } from '../../paxos/value';
@@ -48,17 +47,51 @@ function getOwnBadges(scenario: Scenario): ReadonlyMap<string, ValueBadge> {
   return badges;
 }
 
-/** Values that the scenario does not propose share the styles that it leaves free. */
+/** The styles of the values that the user has requested, by label. */
+interface RequestedStyles {
+  readonly requests: readonly { readonly value: Value }[];
+  readonly styles: Map<string, number>;
+  /** How many of the requests have been looked at. */
+  count: number;
+}
+
+const stylesByScenario = new WeakMap<Scenario, RequestedStyles>();
+
+/**
+ * Gives the values of a run's current branch their styles in order of appearance, after the
+ * scenario's own, so that neighbours differ. The session calls this whenever the branch has changed.
+ * @param requests may only grow; another branch has another array
+ */
+export function assignValueStyles(scenario: Scenario, requests: RequestedStyles['requests']): void {
+  const known = stylesByScenario.get(scenario);
+  const assigned =
+    known?.requests === requests
+      ? known
+      : { requests, styles: new Map<string, number>(), count: 0 };
+  stylesByScenario.set(scenario, assigned);
+  for (const { value } of requests.slice(assigned.count)) {
+    const text = formatValueLabel(value);
+    const isNew =
+      !isProtocolCommand(value) && !getOwnBadges(scenario).has(text) && !assigned.styles.has(text);
+    if (isNew) assigned.styles.set(text, getNextStyle(scenario));
+  }
+  assigned.count = requests.length;
+}
+
+function getNextStyle(scenario: Scenario): number {
+  const own = [...getOwnBadges(scenario).values()].filter(({ styleIndex }) => styleIndex !== null);
+  const requested = stylesByScenario.get(scenario)?.styles.size ?? 0;
+  return (own.length + requested) % BADGE_STYLE_COUNT;
+}
+
+/** A value that has not been requested yet gets the style that the next request will. */
 export function getValueBadge(scenario: Scenario, value: Value): ValueBadge {
   const text = formatValueLabel(value);
   if (isProtocolCommand(value)) return { text, styleIndex: null };
-  const badges = getOwnBadges(scenario);
-  const own = badges.get(text);
+  const own = getOwnBadges(scenario).get(text);
   if (own) return own;
-  const taken = [...badges.values()].filter(({ styleIndex }) => styleIndex !== null).length;
-  const firstFree = taken < BADGE_STYLE_COUNT ? taken : 0;
-  const hash = Math.abs(updateDigest(EMPTY_DIGEST, text).low);
-  return { text, styleIndex: firstFree + (hash % (BADGE_STYLE_COUNT - firstFree)) };
+  const styleIndex = stylesByScenario.get(scenario)?.styles.get(text) ?? getNextStyle(scenario);
+  return { text, styleIndex };
 }
 
 /** The labels of the values that a step proposes, apart from the protocol's own commands. */

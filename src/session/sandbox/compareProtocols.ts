@@ -138,9 +138,9 @@ export function startVariantRun(
     const before = world;
     const { world: after, outcome } = kernel.step(before, event);
     eventIndex++;
-    log.append(eventIndex, event, outcome, after);
     facts = recordFacts(facts, { before, event, outcome, after });
     world = after;
+    log.append(eventIndex, event, outcome, { ...initial, world, facts });
   }
 
   function attempt(action: ClusterEvent): void {

@@ -12,7 +12,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
   function makeHole() {
     const experiment = getExperiments(protocol).find(({ title }) => title === 'Make a hole');
     if (!experiment) throw new Error('No such experiment');
-    const scenario = createExperimentScenario(experiment, { protocol, peers: 3, clerks: 1 });
+    const scenario = createExperimentScenario(experiment, { protocol, peers: 3 });
     const end = scenario.script.findIndex(
       ({ verb, arg }) => verb === 'until' && JSON.stringify(arg).includes('hole'),
     );

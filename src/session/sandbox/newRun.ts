@@ -7,6 +7,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { applyClusterDefaults, type RawCluster } from '../../scenario/format/clusterSchema';
 import { formatAddress } from '../../sim/address';
+import { isExperiment } from '../lesson/slides';
 import type { Session } from '../session';
 
 export const SERVER_COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -86,13 +87,14 @@ export function createSandboxScenario(): Scenario {
 }
 
 /** The settings that a new run inherits. A script's cluster serves that script, so less of it carries over. */
-export function getNewRunOptions({ cluster, script }: Scenario): Required<NewRunOptions> {
+export function getNewRunOptions(scenario: Scenario): Required<NewRunOptions> {
+  const { cluster, script } = scenario;
   const { protocol, peers, clerks, preemption, sync, improvements, roles } = cluster;
   if (script.length > 0)
     return {
       protocol,
       peers,
-      clerks: Math.max(1, clerks),
+      clerks: isExperiment(scenario) ? 1 : Math.max(1, clerks),
       preemption,
       sync,
       improvements: [],

@@ -18,13 +18,10 @@ export interface SharedRows {
 const MIN_TIMELINE_WIDTH = 17.5;
 const GOOD_TIMELINE_WIDTH = 37;
 /**
- * How the sandbox divides its width, in em and in the log's columns. A request may need two rounds.
- * A contest needs more, and is about only one slot.
+ * How the sandbox divides its width, in em and in the log's columns. The timeline has room for a
+ * round beside a few columns. Beside columns alone, the log gives way until they have `columnsWidth`.
  */
-export const SANDBOX_ROOM = {
-  request: { timelineWidth: 50, usedColumns: 3 },
-  contest: { timelineWidth: 70, usedColumns: 2 },
-} as const;
+export const SANDBOX_ROOM = { timelineWidth: 68, columnsWidth: 56, usedColumns: 3 } as const;
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const MAX_ROW_HEIGHT = 7.5;
@@ -34,6 +31,16 @@ const MIN_FOOTER_HEIGHT = 1.1;
 
 /** A lower row has no room for a chip in its cell, or for a label between two lanes. */
 const MIN_ROW_HEIGHT = 1.6;
+
+/** Two rows of a column's heading above the servers' bands, and its footer and the key below them. */
+const COLUMN_TEXT_HEIGHT = 2.8;
+
+/** A log with a low head or footer would leave the columns beside it no room for their text. */
+export const withRoomForColumns = (log: LogMeasures): LogMeasures => ({
+  ...log,
+  headHeight: Math.max(log.headHeight, COLUMN_TEXT_HEIGHT),
+  footerHeight: Math.max(log.footerHeight, COLUMN_TEXT_HEIGHT),
+});
 
 /** The height in em that the rows need, with the log's head and footer. */
 export const getMinRowsHeight = (

@@ -24,6 +24,7 @@ const EVENT_LABELS: Readonly<Record<string, string>> = {
   PING_DUE: 'ping timer',
   REPORT_DUE: 'report timer',
   HEARTBEAT_DUE: 'heartbeat timer',
+  POLL: 'log check',
   CLEAR: 'garbage collection',
   HEARD: 'new instance',
   PRE_VOTE: 'pre-vote',

@@ -1,6 +1,6 @@
 import { SAFETY_PROPERTIES } from '../../../check/properties/all';
 import { propertyHasName } from '../../../check/properties/lookup';
-import { getInspector } from '../../../cluster/inspectors';
+import { BUG_DESCRIPTIONS } from '../../../cluster/bugDescriptions';
 import type { CatalogueEntry } from '../../../page/scenarios/loadScenario';
 import type { BugDescription } from '../../../paxos/bug';
 import { translateVocabulary } from '../../../paxos/translateVocabulary';
@@ -53,7 +53,7 @@ function createListing(
   const lesson = getBugLessonId(protocol, rule.id);
   return {
     ...rule,
-    ...(getInspector(protocol).bugDescriptions[rule.id] as BugDescription),
+    ...(BUG_DESCRIPTIONS[protocol][rule.id] as BugDescription),
     number: rule.alsoKnownAs.find((name) => name.startsWith('BL-')) ?? '',
     violatedDescription: rule.breaks && describeProperty(rule.breaks),
     lesson: catalogue.some(({ id }) => id === lesson) ? lesson : null,

@@ -1,14 +1,11 @@
 import { pluralize } from '../../../paxos/ruleText';
 import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { ProtocolInspector } from '../../protocolInspector';
-import { BASIC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
-import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import type { BasicTypes } from '../presenter/types';
 import { inspectServer } from './inspectServer';
 import { getMessageEvidence } from './messageEvidence';
 
 export const basicInspector: ProtocolInspector<BasicTypes> = {
-  bugDescriptions: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
   inspectServer,
   getMessageEvidence,
   formatValue: formatShortEntry,

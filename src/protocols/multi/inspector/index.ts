@@ -3,14 +3,11 @@ import { formatShortEntry } from '../../../paxos/valueLabels';
 import { formatAddress } from '../../../sim/address';
 import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
 import type { ProtocolInspector } from '../../protocolInspector';
-import { MULTI_BUG_DESCRIPTIONS } from '../bugs/descriptions';
-import { MULTI_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import type { MultiTypes } from '../presenter/types';
 import { inspectServer } from './inspectServer';
 import { getMessageEvidence } from './messageEvidence';
 
 export const multiInspector: ProtocolInspector<MultiTypes> = {
-  bugDescriptions: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
   inspectServer,
   getMessageEvidence,
   formatValue: formatShortEntry,

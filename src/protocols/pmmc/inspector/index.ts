@@ -3,13 +3,11 @@ import { formatShortEntry } from '../../../paxos/valueLabels';
 import { formatAddress } from '../../../sim/address';
 import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
 import type { ProtocolInspector } from '../../protocolInspector';
-import { PMMC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
 import type { PmmcTypes } from '../presenter/types';
 import type { PmmcImprovement } from '../settings';
 import { inspectServer } from './inspectServer';
 
 export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
-  bugDescriptions: PMMC_BUG_DESCRIPTIONS,
   inspectServer,
   formatValue: formatShortEntry,
   iconByMessageKind: LEADER_MESSAGE_ICONS,

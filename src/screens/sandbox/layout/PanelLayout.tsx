@@ -14,6 +14,8 @@ import { TabbedPanels } from './TabbedPanels';
 import { useScreenShape } from './useScreenShape';
 import './panelLayout.css';
 
+export { ALL_PANELS } from './allPanels';
+
 /** The sandbox's panels, arranged to fit the window. */
 export function PanelLayout(): ReactElement {
   const hasClerks = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);

@@ -1,7 +1,10 @@
+import type { ComponentType } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../../page/components/ErrorBoundary';
+import { useDownload } from '../../../page/hooks/useDownload';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { getShownPanels, type PanelName } from '../../../page/layout';
+import { loadPanelLayout } from '../loadPanelLayout';
 import { PANEL_COMPONENTS } from './panelComponents';
 import './printLayout.css';
 
@@ -12,6 +15,10 @@ const PRINTABLE_PANELS: readonly PanelName[] = ['Cluster', 'Timeline', 'Log', 'K
 export function PrintLayout() {
   const hasClerks = useSession((state) => state.snapshot.world.clerks.length > 0);
   const layout = useStore(useSessionPart('layout'));
+  // A maximized panel is on the screen, so its code has been downloaded.
+  const code = useDownload(layout.full && loadPanelLayout, () => {});
+  const components: Partial<Record<PanelName, ComponentType>> =
+    code?.ALL_PANELS ?? PANEL_COMPONENTS;
   const visiblePanels = getShownPanels(layout, hasClerks);
   const printed = layout.full
     ? [layout.full]
@@ -19,10 +26,10 @@ export function PrintLayout() {
   return (
     <div className="paper">
       {printed.map((name) => {
-        const View = PANEL_COMPONENTS[name];
+        const View = components[name];
         return (
           <ErrorBoundary key={name} name={name}>
-            <View />
+            {View && <View />}
           </ErrorBoundary>
         );
       })}

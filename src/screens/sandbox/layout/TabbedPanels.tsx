@@ -6,7 +6,7 @@ import { useSessionPart } from '../../../page/hooks/useSession';
 import { getFrontPanel, type PanelGroup, type PanelName, showPanel } from '../../../page/layout';
 import { SafetyTabLabel } from '../../../panels/safety/SafetyTabLabel';
 import { getTabPanelProps, TabBar } from '../../../ui/TabBar';
-import { PANEL_COMPONENTS } from './panelComponents';
+import { ALL_PANELS } from './allPanels';
 
 /** One panel, or several behind tabs. The Safety tab always shows its status light. */
 export function TabbedPanels({ panels }: { readonly panels: PanelGroup }): ReactElement | null {
@@ -14,7 +14,7 @@ export function TabbedPanels({ panels }: { readonly panels: PanelGroup }): React
   const open = useStore(layout, (state) => getFrontPanel(state, panels));
   const prefix = useId();
   if (!open) return null;
-  const View = PANEL_COMPONENTS[open];
+  const View = ALL_PANELS[open];
   const view = (
     <ErrorBoundary key={open} name={open}>
       <View />

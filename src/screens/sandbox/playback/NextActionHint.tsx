@@ -5,19 +5,25 @@ import { useMediaQuery } from '../../../ui/useMediaQuery';
 
 /** Suggests what to try next in the sandbox. */
 export function NextActionHint(): ReactElement {
-  const verb = useMediaQuery('(pointer: coarse)') ? 'Tap' : 'Click';
-  return <p className="playback-hint">{useSession((state) => getHint(state, verb))}</p>;
+  const isTouch = useMediaQuery('(pointer: coarse)');
+  return <p className="playback-hint">{useSession((state) => getHint(state, isTouch))}</p>;
 }
 
 function getHint(
-  { snapshot: { world }, player, eventIndex, length }: SessionState,
-  verb: string,
+  { snapshot: { world }, player, eventIndex, length, picture }: SessionState,
+  isTouch: boolean,
 ): string {
+  const verb = isTouch ? 'Tap' : 'Click';
   if (eventIndex < length && player !== 'autoplaying')
     return 'Acting here starts a new branch and keeps this one';
   if (world.nodes.some(({ status }) => status === 'crashed'))
     return `${verb} a crashed server to restart it`;
-  if (player === 'resting' && world.clerks.length > 0)
-    return `${verb} an arrow to drop it, or a lane to crash its server there`;
-  return `${verb} a message to drop it, a server to crash it`;
+  if (picture === 'cluster') return `${verb} a message to drop it, a server to crash it`;
+  if (picture === 'instances')
+    return `${verb} a column to see its messages, or a lane to crash its server`;
+  if (picture === 'ballots')
+    return `${verb} a mark to drop its message, or a lane to crash its server`;
+  // A finger cannot point, so on the timeline its first tap only shows what a second would do.
+  if (isTouch) return 'Tap twice to drop an arrow or crash a server';
+  return 'Click an arrow to drop it, or a lane to crash its server';
 }

@@ -1,10 +1,18 @@
-import { ChevronFirst, ChevronLast, Rewind, StepBack, StepForward } from 'lucide-react';
+import { ArrowLeft, ArrowRight, ChevronFirst, ChevronLast, StepBack } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
 import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
 import { CountersBar } from '../../../dialogs/compare/CountersBar';
 import { PositionSlider } from '../../../page/components/PositionSlider';
-import { useHasDetails, usePageSession, useSession } from '../../../page/hooks/useSession';
+import {
+  useHasDetails,
+  usePageSession,
+  useSession,
+  useSessionPart,
+} from '../../../page/hooks/useSession';
+import { showsOnePicture } from '../../../page/layout';
+import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
 import { findNextStop } from '../../../session/playback/stops';
 import { NextActionHint } from './NextActionHint';
@@ -15,29 +23,21 @@ import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
 import './playbackBar.css';
 
-/** The controls never move. The status line has a hint or, with Details, the counters and the clock. */
+/**
+ * The controls never move. Beside them are the requests or, where those have a panel, a hint.
+ * With Details open, the counters and the clock are there instead.
+ */
 export function PlaybackBar(): ReactElement {
   const playing = useSession((state) => state.playing);
   const hasDetails = useHasDetails();
+  const hasRequests = useHasRequestBar();
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
-      <div className="playback-buttons">
-        <PlaybackButton command="previous-phase" icon={<Rewind />} />
-        <PlaybackButton command="step-back" icon={<StepBack />} />
-        <PlaybackButton command={playing ? 'pause' : 'play'} text={playing ? 'Pause' : 'Play'} />
-        <PlaybackButton command="step" icon={<StepForward />} />
-        <NextPhaseButton />
-        <SpeedSelect />
-      </div>
-      <div className="playback-scrubber">
-        <div className="playback-position-row">
-          <SlideControls />
-          <PlaybackButton command="start" icon={<ChevronFirst />} />
-          <PositionSlider />
-          <PlaybackButton command="end" icon={<ChevronLast />} />
-        </div>
+      <div className="playback-info">
+        {hasRequests && <RequestBar />}
+        {hasDetails && <CountersBar />}
         <div className="playback-status">
-          {hasDetails ? <CountersBar /> : <NextActionHint />}
+          {!hasDetails && <NextActionHint />}
           <BranchesPopover />
           {hasDetails && (
             <>
@@ -47,8 +47,31 @@ export function PlaybackBar(): ReactElement {
           )}
         </div>
       </div>
+      <div className="playback-buttons">
+        <PlaybackButton command="previous-phase" text="Previous" icon={<ArrowLeft />} />
+        <NextPhaseButton />
+        <PlaybackButton command={playing ? 'pause' : 'play'} text={playing ? 'Pause' : 'Play'} />
+        <PlaybackButton command="step-back" text="Step back" icon={<StepBack />} />
+        <PlaybackButton command="step" text="Step" />
+      </div>
+      <div className="playback-position-row">
+        <SlideControls />
+        <PlaybackButton command="start" icon={<ChevronFirst />} />
+        <PositionSlider />
+        <PlaybackButton command="end" icon={<ChevronLast />} />
+      </div>
+      <SpeedSelect />
     </div>
   );
+}
+
+function useHasRequestBar(): boolean {
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const isOffered = useStore(
+    useSessionPart('layout'),
+    (layout) => showsOnePicture(layout) && !layout.hidden.includes('Key/value'),
+  );
+  return hasClients && isOffered;
 }
 
 /** A press while it is disabled says why, as the clicker's key does. */
@@ -65,5 +88,13 @@ function NextPhaseButton(): ReactElement {
     [end, record, store],
   );
   const obstacle = isOver ? NOTHING_WILL_CHANGE : undefined;
-  return <PlaybackButton command="next-phase" text="Next phase" primary obstacle={obstacle} />;
+  return (
+    <PlaybackButton
+      command="next-phase"
+      text="Next phase"
+      icon={<ArrowRight />}
+      primary
+      obstacle={obstacle}
+    />
+  );
 }

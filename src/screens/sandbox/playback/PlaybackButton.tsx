@@ -4,7 +4,7 @@ import { useCommand } from '../../../page/hooks/useCommand';
 
 interface PlaybackButtonProps {
   readonly command: PageCommandId;
-  /** A button has an icon or a text. */
+  /** A button has an icon, a text or both. Where it has both, a narrow bar leaves one out. */
   readonly icon?: ReactNode;
   readonly text?: string;
   readonly primary?: boolean;
@@ -27,14 +27,16 @@ export function PlaybackButton({
   return (
     <button
       type="button"
-      className={`button${icon ? ' button-plain playback-icon' : ''}${primary ? ' button-primary' : ''}`}
+      className={`button${text ? '' : ' button-plain playback-icon'}${primary ? ' button-primary' : ''}`}
+      data-command={command}
       aria-label={label}
       aria-disabled={!isPossible || obstacle !== undefined}
       aria-pressed={pressed}
       title={obstacle ?? title}
       onClick={() => isPossible && perform()}
     >
-      {icon ?? text}
+      {icon}
+      {text && <span>{text}</span>}
     </button>
   );
 }

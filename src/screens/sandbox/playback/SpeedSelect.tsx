@@ -1,12 +1,19 @@
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { BREAKPOINTS } from '../../../ui/breakpoints';
+import { useMediaQuery } from '../../../ui/useMediaQuery';
 
 /** Virtual seconds per real second. */
 const SPEEDS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 20] as const;
 
-const formatSpeed = (speed: number) =>
-  speed < 1 ? `1/${Math.round(1 / speed)} speed` : `${speed}× speed`;
+/** A phone has no room for the word. */
+function formatSpeed(speed: number, isBrief: boolean): string {
+  const factor = speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}×`;
+  if (!isBrief) return `${factor} speed`;
+  return speed < 1 ? `${factor}×` : factor;
+}
 
 export function SpeedSelect() {
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const { setSpeed } = useSessionPart('playback');
   const speed = useSession((state) => state.speed);
   const speeds = SPEEDS.some((known) => known === speed)
@@ -14,7 +21,7 @@ export function SpeedSelect() {
     : [...SPEEDS, speed].sort((a, b) => a - b);
   return (
     <select
-      className="select"
+      className="select playback-speed"
       aria-label="Speed"
       title="How fast virtual time passes: 1/10 speed shows 100 ms of the cluster's time in a second"
       value={speed}
@@ -22,7 +29,7 @@ export function SpeedSelect() {
     >
       {speeds.map((value) => (
         <option key={value} value={value}>
-          {formatSpeed(value)}
+          {formatSpeed(value, isPhone)}
         </option>
       ))}
     </select>

@@ -4,15 +4,18 @@ import { CommandButton } from '../../../page/components/CommandButton';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../../page/hooks/useSession';
 import { FullPageLink } from '../../presentation/embed/FullPageLink';
+import { useShowsOnePicture } from '../useShowsOnePicture';
 import { DetailsToggle } from './DetailsToggle';
 import { ClusterPickers } from './experiments/ClusterPickers';
 import { Experiments } from './experiments/Experiments';
 import { MoreMenu } from './MoreMenu';
 import { SafetyStatus } from './SafetyStatus';
+import { StartOverButton } from './StartOverButton';
 
 /** What to run, whether it is safe, and the commands for the whole run. An embed cannot open anything else. */
 export function Toolbar(): ReactElement {
   const isEmbedded = useEmbeddedIn() !== null;
+  const hasOnePicture = useShowsOnePicture();
   const layout = useSessionPart('layout');
   // Only a phone folds anything. A link to 'bench' starts unfolded, because browser scripts expect the selectors.
   const [isFolded, setFolded] = useState(() => {
@@ -42,7 +45,7 @@ export function Toolbar(): ReactElement {
         </>
       )}
       <div className="sandbox-commands">
-        <SafetyStatus />
+        {hasOnePicture ? <StartOverButton /> : <SafetyStatus />}
         {!isEmbedded && (
           <button
             ref={toggle}

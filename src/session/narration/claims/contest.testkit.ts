@@ -1,6 +1,8 @@
 import { getMessageBallot } from '../../../cluster/messages';
+import { getServerDataAt } from '../../../cluster/serverQueries';
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { formatValue } from '../../../paxos/ruleText';
+import { getProtocolOf } from '../../../protocols/registry';
 import { getAdoptedBallot } from '../../explanation/valueRoute';
 
 // What must be true of a run, as `observeRun` sees it, for a sentence about competing ballots.
@@ -35,21 +37,91 @@ const hasOwnValue = (run, server, own) =>
       explanations.some(({ because }) => because.own && formatValue(because.own) === own),
   );
 
-const wasPreempted = (run, loser, winner) =>
-  run.messages.some(
-    (one) =>
-      one.category === 'reject' &&
-      one.to === Number(loser) &&
-      one.higherBallot.server === Number(winner) &&
-      compareBallots(getMessageBallot(one.message), one.higherBallot) < 0,
+const isLoser = (run, value) =>
+  run.slots.some(
+    ({ chosen, proposed }) =>
+      chosen.length > 0 && !has(chosen, value) && proposed.map(formatValue).includes(value),
   );
+
+const listRequests = (run, server, category) =>
+  run.messages.filter((one) => one.from === Number(server) && one.category === category);
+
+const wasNeverProposed = (run, value) =>
+  run.slots.some(
+    ({ asked, chosen, proposed }) =>
+      chosen.length > 0 && proposed.map(formatValue).includes(value) && !has(asked, value),
+  );
+
+function beats(run, value, origin, loser, lower) {
+  return run.slots.some(({ ballots }) => {
+    const high = ballots.find((vote) => isVote(vote, value, origin));
+    const low = ballots.find((vote) => isVote(vote, loser, lower));
+    return high && low && compareBallots(high.ballot, low.ballot) > 0;
+  });
+}
+
+/** A message of a ballot for the value was refused because of this higher ballot, by another server or by its sender. */
+function wasRejected(run, value, phase, higher) {
+  const isForValue = (one) =>
+    phase === 'accept' ? has(one.values, value) : hasOwnValue(run, one.from, value);
+  return run.messages
+    .filter((one) => one.category === phase && isForValue(one))
+    .some((request) => {
+      const refusal = run.messages.find(
+        (one) => one.category === 'reject' && one.sentEventIndex === request.endEventIndex,
+      );
+      const sender = getServerDataAt(
+        run.record.snapshotAt(request.sentEventIndex).world,
+        request.from,
+      );
+      const ownPromises = getProtocolOf(sender)
+        .getPromises(sender)
+        .map(([, ballot]) => ballot);
+      return [refusal?.higherBallot, ...ownPromises].some(
+        (ballot) =>
+          ballot &&
+          formatBallot(ballot) === higher &&
+          compareBallots(ballot, getMessageBallot(request.message)) > 0,
+      );
+    });
+}
+
+/** The first promises to reach the proposer of the choosing ballot, which are those that it counted, report no vote for the value. */
+function wasNotReported(run, value, server) {
+  return run.slots.some(({ slot, chosen: [choice], asked }) => {
+    if (choice?.ballot.server !== Number(server) || !has(asked, value)) return false;
+    const isOfBallot = (one) => one.ballot && compareBallots(one.ballot, choice.ballot) === 0;
+    const accept = listRequests(run, server, 'accept').find(
+      (one) => isOfBallot(one) && one.slots[0] === slot,
+    );
+    const counted = run.messages
+      .filter(
+        (one) =>
+          one.category === 'promise' && isOfBallot(one) && (!one.slots || one.slots[0] === slot),
+      )
+      .filter(
+        ({ fate, endEventIndex }) => fate === 'received' && endEventIndex <= accept.sentEventIndex,
+      )
+      .sort((a, b) => a.endEventIndex - b.endEventIndex)
+      .slice(0, Math.floor(run.world.nodes.length / 2));
+    return !counted.some(({ reports }) =>
+      has(
+        reports.filter((vote) => vote.slot === slot),
+        value,
+      ),
+    );
+  });
+}
 
 export const CONTEST_CLAIMS = [
   [
-    /^(.+) won \w+ (\d+) at (\S+)$/,
-    (run, value, slot, ballot) => isVote(run.slots[slot].chosen[0], value, ballot),
+    /^(.+) was chosen(?: in \w+ (\d+),)? in ballot (\S+)$/,
+    (run, value, slot, ballot) => {
+      const { chosen } = slot ? run.slots[slot] : run.slots.find((one) => one.chosen.length > 0);
+      return isVote(chosen[0], value, ballot);
+    },
   ],
-  [/^(.+) was chosen in \w+ (\d+)$/, (run, value, slot) => has(run.slots[slot].chosen, value)],
+  [/^(.+) was then chosen in \w+ (\d+)$/, (run, value, slot) => has(run.slots[slot].chosen, value)],
   [
     /^(\S+) is (not )?chosen$/,
     (run, value, not) => run.slots.some(({ chosen }) => has(chosen, value)) === !not,
@@ -62,55 +134,36 @@ export const CONTEST_CLAIMS = [
       ),
   ],
   [
-    /^S(\d)’s majority reported no vote, so it proposed (.+)$/,
-    (run, server, value) => listOrigins(run, server, value).includes(null),
-  ],
-  [
-    /^S(\d) had to adopt (.+) from (\S+)(?: instead of (.+))?$/,
-    (run, server, value, origin, own) =>
-      listOrigins(run, server, value).includes(origin) && (!own || hasOwnValue(run, server, own)),
-  ],
-  [
-    /^(.+) at (\S+) beats (.+) at (\S+), so S(\d) (?:had to|must) propose \1$/,
+    /^(.+) at (\S+) beats (.+) at (\S+), so S(\d) must propose \1$/,
     (run, value, origin, loser, lower, server) =>
-      listOrigins(run, server, value).includes(origin) &&
-      run.slots.some(({ ballots }) => {
-        const high = ballots.find((vote) => isVote(vote, value, origin));
-        const low = ballots.find((vote) => isVote(vote, loser, lower));
-        return high && low && compareBallots(high.ballot, low.ballot) > 0;
-      }),
+      listOrigins(run, server, value).includes(origin) && beats(run, value, origin, loser, lower),
   ],
   [
-    /^S(\d) learned the decision before it could propose (.+)$/,
-    (run, server, own) =>
+    /^(.+) lost: (.+) at (\S+) beats \1 at (\S+)$/,
+    (run, loser, value, origin, lower) =>
+      isLoser(run, loser) && beats(run, value, origin, loser, lower),
+  ],
+  [
+    /^(.+) lost: S(\d) had to adopt (.+) from (\S+)$/,
+    (run, own, server, value, origin) =>
+      isLoser(run, own) &&
       hasOwnValue(run, server, own) &&
-      run.slots.some(
-        ({ chosen, proposed }) =>
-          chosen.length > 0 && !has(chosen, own) && proposed.map(formatValue).includes(own),
-      ) &&
-      run.trace.marks.some(
-        (mark) =>
-          mark.kind === 'decide' &&
-          mark.server === Number(server) &&
-          mark.eventIndex <= run.steps.length,
-      ),
+      listOrigins(run, server, value).includes(origin),
+  ],
+  [/^(.+) lost: S(\d)’s majority reported no vote for it$/, wasNotReported],
+  [
+    /^(.+) lost: its (prepare|accept) was rejected, because (\S+) is higher$/,
+    (run, value, phase, higher) => isLoser(run, value) && wasRejected(run, value, phase, higher),
   ],
   [
-    /^S(\d) and S(\d) preempted each other$/,
-    (run, a, b) => wasPreempted(run, a, b) && wasPreempted(run, b, a),
+    /^(.+) lost: S(\d) did not finish phase 1$/,
+    (run, own, server) => hasOwnValue(run, server, own) && wasNeverProposed(run, own),
   ],
   [
-    /^S(\d) rejected S(\d)’s (?:prepare|late accept for (.+))$/,
-    (run, acceptor, proposer, value) =>
-      run.messages.some(
-        (one) =>
-          one.from === Number(proposer) &&
-          one.to === Number(acceptor) &&
-          (value ? has(one.values, value) : one.category === 'prepare') &&
-          run.messages.some(
-            ({ category, sentEventIndex }) =>
-              category === 'reject' && sentEventIndex === one.endEventIndex,
-          ),
-      ),
+    /^(.+) lost: S(\d) learned the decision before phase 2$/,
+    (run, own, server) =>
+      hasOwnValue(run, server, own) &&
+      wasNeverProposed(run, own) &&
+      run.slots.some(({ learned }) => learned.some((one) => one.server === Number(server))),
   ],
 ];

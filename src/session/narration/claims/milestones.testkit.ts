@@ -90,6 +90,26 @@ const CLAUSES = [
   ],
   [/^S(\d) .*replies/, (run, server) => findSent(run, server, 'reply')],
   [/^\w+ (\d+) is a hole/, hadHole],
+  [
+    /decided in \w+ (\d+), which fills (?:the|its) hole/,
+    (run, slot) =>
+      run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
+  ],
+  [
+    /^S(\d) rejects accept (\d\S+)$/,
+    (run, server, ballot) =>
+      run.messages.some(
+        (one) =>
+          one.category === 'accept' &&
+          formatBallot(one.ballot) === ballot &&
+          run.sent.some(
+            ({ from, category, sentEventIndex }) =>
+              from === Number(server) &&
+              category === 'reject' &&
+              sentEventIndex === one.endEventIndex,
+          ),
+      ),
+  ],
   [/^S(\d) has a hole in \w+ (\d+)/, (run, server, slot) => hadHole(run, slot, server)],
   [
     /^S(\d) garbage-collects up to slot (\d+)/,

@@ -6,6 +6,7 @@ import { formatValue } from '../../../paxos/ruleText';
 import { getLogProgress } from '../../queries/logMarkers';
 import { getLeaders } from '../requestOutlook';
 import { CONTEST_CLAIMS } from './contest.testkit';
+import { SLOT_CLAIMS } from './slots.testkit';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
 // read the whole record of the run, and nothing of the explanation.
@@ -25,7 +26,7 @@ export function observeRun({ session: { record }, state }, getUndisturbedAt) {
   const messages = trace.messages
     .filter(({ sentEventIndex }) => sentEventIndex <= eventIndex)
     .map((one) => ({ ...one, ...describeMessage(one.message) }));
-  const slots = range(60).map((slot) => ({ slot, ...getSlotFacts(snapshot.facts, slot) }));
+  const slots = range(90).map((slot) => ({ slot, ...getSlotFacts(snapshot.facts, slot) }));
   const actions = steps.filter(
     ({ event }) => !['deliver', 'fire', 'call', 'wait', 'weather'].includes(event.type),
   );
@@ -243,7 +244,13 @@ const ACTIONS = [
     /(?:was|were) (held|released)/,
     (run, verb) => run.actions.some(({ event }) => event.type === VERB_TYPES[verb]),
   ],
-  [/There were several faults and repairs/, (run) => run.actions.length > 3],
+  [
+    /There were several faults( and repairs)?/,
+    (run, repairs) =>
+      run.actions.length > 3 &&
+      (!repairs ||
+        run.actions.some(({ event }) => /restart|resume|heal|mend|hear|release/.test(event.type))),
+  ],
 ];
 
 const CONSEQUENCES = [
@@ -272,12 +279,6 @@ const CONSEQUENCES = [
             formatValue(vote.value) === value,
         ),
       ),
-  ],
-  [
-    /^A no-op filled the hole in \w+ (\d+)$/,
-    (run, slot) =>
-      run.slots[slot].chosen[0].value === 'no-op' &&
-      run.slots[Number(slot) + 1].proposed.length > 0,
   ],
   [
     /^(S\d) (?:took over|won a new election)$/,
@@ -477,7 +478,7 @@ const NO_DELAY = ', so the answer was not delayed';
 /** The sentences of a resting caption that are false, or that no claim covers. */
 export function findFalseSentences(caption, run) {
   const sentences = caption.slice(0, -1).split('. ');
-  const claims = [...CONSEQUENCES, ...CONTEST_CLAIMS];
+  const claims = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS];
   const holds =
     (sentence) =>
     ([pattern, check]) =>

@@ -14,7 +14,7 @@ import { LogFooter } from './LogFooter';
 import { renderHead } from './LogHead';
 import { type LogOverlays, type PlacedField, type RowContext, renderServerRow } from './LogRows';
 import { EMPTY_COLUMNS, type LogLayout, layoutLogGrid, layoutSharedLog } from './layout';
-import { getFirstColumn } from './mergeForgotten';
+import { getFirstColumn, getKeptColumns } from './mergeForgotten';
 import type { LogDensity, LogGridModel, LogTarget } from './model';
 import { createSlotScale, type SlotScale } from './slotScale';
 import { useColumnWindow } from './useColumnWindow';
@@ -69,38 +69,42 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         prefersSlots: props.prefersSlots,
       });
 
-  // One empty column after the last shows where the log continues, if it can be spared.
   const narrowCount = layout.emptyWidth === undefined ? 0 : EMPTY_COLUMNS;
-  const hasSpareColumn =
-    model.isOpenEnded && actions && narrowCount === 0 && layout.visibleColumns > 3;
-  const used = model.columnCount + (hasSpareColumn ? 1 : 0);
-  const total = model.isOpenEnded ? Math.max(used, layout.visibleColumns) : used;
+  const boundary = model.forgottenCount ?? 0;
+  // The column that stands for all forgotten slots. A slide decides for itself what is in view.
+  const merged = density === 'compact' ? Math.max(0, boundary - 1) : 0;
+  // An empty column after the last can always be reached, if need be by scrolling.
+  const hasSpareColumn = model.isOpenEnded && actions && narrowCount === 0;
+  const filled = narrowCount === 0 ? merged + layout.visibleColumns : layout.visibleColumns;
+  const end = model.isOpenEnded ? Math.max(model.columnCount, filled) : model.columnCount;
+  const total = Math.max(end, model.columnCount + (hasSpareColumn ? 1 : 0));
   const visible = Math.min(total, layout.visibleColumns);
+  const kept =
+    density === 'compact'
+      ? getKeptColumns(model, props.keptColumns ?? [])
+      : (props.keptColumns ?? []);
   const view = useColumnWindow({
     total,
+    end,
     visible,
     focus: props.focusColumn ?? null,
-    kept: props.keptColumns ?? [],
+    kept,
     reveal: props.revealColumn ?? null,
   });
   const { start } = view;
   const narrowShown = start + visible === total ? narrowCount : 0;
   const slotCount = total + narrowCount;
   // The boundary of a long log takes the first place, unless that is needed or the user has scrolled.
-  const boundary = model.forgottenCount ?? 0;
   const showsBoundary =
-    rows &&
-    actions &&
-    visible > 2 &&
-    boundary < start &&
-    view.isFollowing &&
-    !props.keptColumns?.includes(start);
+    rows && actions && visible > 2 && boundary < start && view.isFollowing && !kept.includes(start);
   const first = showsBoundary
-    ? { ...model.getColumn(boundary), precedesGap: true }
-    : getFirstColumn(model, start);
-  const columns = Array.from({ length: visible + narrowShown }, (_, i) =>
-    i === 0 ? first : model.getColumn(start + i),
-  );
+    ? { ...model.getColumn(boundary), hiddenAfter: start - boundary }
+    : { ...getFirstColumn(model, start), hiddenBefore: Math.max(0, start - boundary) };
+  const hiddenAtEnd = Math.max(0, model.columnCount - Math.max(boundary, start + visible));
+  const columns = Array.from({ length: visible + narrowShown }, (_, i) => {
+    const column = i === 0 ? first : model.getColumn(start + i);
+    return i === visible - 1 && hiddenAtEnd > 0 ? { ...column, hiddenAfter: hiddenAtEnd } : column;
+  });
   const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
   const fieldCount = layout.fields.length;
   const chosenRow = model.chosenHeading ? 1 : null;

@@ -40,11 +40,12 @@ function renderHeadings(context: RowContext): ReactNode {
           {...named(column.accessibleName, column.isSelected)}
           {...getCellProps(0, start + i + 1, 'columnheader')}
         >
-          {i === 0 && !model.hasWordHeadings && (
+          {renderHiddenCount(column.hiddenBefore, 'before')}
+          {i === 0 && !model.hasWordHeadings && !column.hiddenBefore && !column.hiddenAfter && (
             <span className="log-term">{`${model.slotTerm}${column.heading ? 's' : ''} `}</span>
           )}
           {column.heading ?? column.slot}
-          {column.precedesGap && <span className="log-gap">⋯</span>}
+          {renderHiddenCount(column.hiddenAfter, 'after')}
         </div>
       ))}
       {fields.map(({ field, isShown, getProps }) => (
@@ -61,6 +62,16 @@ function renderHeadings(context: RowContext): ReactNode {
         </div>
       ))}
     </div>
+  );
+}
+
+/** Says at the edge of a column how many slots in use are out of view there. */
+function renderHiddenCount(count: number | undefined, side: 'before' | 'after'): ReactNode {
+  if (!count) return null;
+  return (
+    <span className="log-hidden-count" data-side={side} title={`${count} more in use, out of view`}>
+      {`+${count}`}
+    </span>
   );
 }
 

@@ -32,7 +32,10 @@ export function fitCell(
     else wordings.push({ detail: '', status: isHole ? 'hole' : status });
     if (cell.briefStatus && kind !== 'promised')
       wordings.push({ detail: '', status: cell.briefStatus });
-  } else if (cellWidth < STATUS_WIDTH && (kind === 'applied' || kind === 'decided'))
+  } else if (cellWidth < STATUS_WIDTH && kind === 'accepted')
+    // A compact cell has no room for a ballot beside its value.
+    wordings.splice(0, wordings.length, { detail: '', status: isHole ? 'hole' : status });
+  else if (cellWidth < STATUS_WIDTH && kind !== 'promised')
     wordings.push({ detail, status: cell.briefStatus ?? status });
   const fits = (one: (typeof wordings)[number]): boolean => {
     const first =

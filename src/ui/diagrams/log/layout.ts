@@ -99,6 +99,8 @@ const MAX_NAME_WIDTH = 15;
 const NAME_SIZE = 1.15;
 /** Covers the rounding of a width to whole pixels. */
 const SLACK = 0.2;
+/** Where scrollbars take room, a log that scrolls has one below its notes. */
+const SCROLLBAR_HEIGHT = 0.55;
 /** Most notes fit on a line of this width. */
 const NOTE_WIDTH = 34;
 
@@ -151,6 +153,9 @@ export function measureLog(model: LogShape, columnCount: number): LogMeasures {
 const getNarrowCellWidth = (model: LogShape): number =>
   getCellWidths(model, false, VALUE_MARGIN)[1];
 
+const getCompactCellWidth = (model: LogShape): number =>
+  Math.max(BRIEF_WIDTH, getValueWidth(model) + VALUE_MARGIN);
+
 /**
  * For a log that scrolls: a few narrow slots with the essential fields, or more slots with all.
  * @param usedColumns how many slots have something to show
@@ -162,11 +167,29 @@ export function measureScrollingLog(
 ): LogMeasures {
   const getWidth = (columns: number, fields: readonly LogField[]): number =>
     columns * (getNarrowCellWidth(model) + GAP) - GAP + getFieldsWidth(fields) + SLACK;
+  const measures = measureLog(model, 0);
   return {
-    ...measureLog(model, 0),
+    ...measures,
+    footerHeight: measures.footerHeight + SCROLLBAR_HEIGHT,
     minWidth: getWidth(clamp(usedColumns, 1, MIN_COLUMNS), essential) + MIN_EMPTY_ROOM,
     width: getWidth(PANEL_COLUMNS + 1, model.fields),
   };
+}
+
+/**
+ * Beside columns, a log that scrolls gives way further: down to its slots in use as compact cells,
+ * without empty columns.
+ * @param usual what it takes if the columns have room enough
+ */
+export function measureYieldingLog(
+  model: LogShape,
+  usual: LogMeasures,
+  fields: readonly LogField[],
+  columns: number,
+): LogMeasures {
+  const cellWidth = columns > 1 ? getCompactCellWidth(model) : getNarrowCellWidth(model);
+  const least = columns * (cellWidth + GAP) - GAP + getFieldsWidth(fields) + SLACK;
+  return { ...usual, minWidth: Math.min(least, usual.minWidth), width: usual.minWidth };
 }
 
 /** Leaves out the least important fields for as long as the others crowd the slots. */
@@ -220,29 +243,38 @@ function fitSlideColumns(model: LogGridModel, width: number, maxColumns: number)
   return { visibleColumns, cellWidth: room / visibleColumns - GAP, fields: model.fields };
 }
 
-/** A log that scrolls shows as many slots as fit. Its empty columns give way first, and its fields last. */
+/** The slots in use, and one column for all that are forgotten. */
+const countNeededColumns = ({ columnCount, forgottenCount = 0 }: LogGridModel): number =>
+  Math.max(1, columnCount - Math.max(0, forgottenCount - 1));
+
+/**
+ * A log that scrolls shows as many slots as fit. Its empty columns give way first, then its cells
+ * become compact, and its essential fields go last.
+ */
 function fitScrollingColumns(model: LogGridModel, width: number): Columns {
   const narrow = getNarrowCellWidth(model);
-  const used = Math.max(1, model.columnCount);
+  const compact = getCompactCellWidth(model);
+  const needed = countNeededColumns(model);
   const getRoom = (fields: readonly LogField[]): number => width + GAP - getFieldsWidth(fields);
-  const count = (room: number): number => Math.floor(room / (narrow + GAP) + 0.01);
+  const count = (room: number, cell = narrow): number => Math.floor(room / (cell + GAP) + 0.01);
   const kept = omitFields(model.fields, (some) => {
-    const wanted = some.length <= ESSENTIAL_FIELDS ? 1 : Math.min(used, MIN_COLUMNS);
-    return count(getRoom(some) - MIN_EMPTY_ROOM) < wanted;
+    const isEssential = some.length <= ESSENTIAL_FIELDS;
+    return isEssential
+      ? count(getRoom(some)) < 1
+      : count(getRoom(some)) < Math.min(needed, MIN_COLUMNS);
   });
-  const hasFullEmptyColumns = count(getRoom(kept)) >= used + EMPTY_COLUMNS;
-  const emptyRoom = hasFullEmptyColumns ? 0 : MIN_EMPTY_ROOM;
-  const visibleColumns = clamp(
-    count(getRoom(kept) - emptyRoom),
-    1,
-    hasFullEmptyColumns ? Infinity : used,
-  );
+  const room = getRoom(kept);
+  const wanted = clamp(count(room), needed, needed + (model.justForgottenCount ?? 0));
+  const hasFullEmptyColumns = count(room) >= wanted + EMPTY_COLUMNS;
+  const hasNarrowEmptyColumns = !hasFullEmptyColumns && count(room - MIN_EMPTY_ROOM) >= wanted;
+  const emptyRoom = hasNarrowEmptyColumns ? MIN_EMPTY_ROOM : 0;
+  const visibleColumns = hasFullEmptyColumns ? count(room) : clamp(count(room, compact), 1, wanted);
   const fields = widenFields(
     kept,
-    getRoom(kept) - emptyRoom - visibleColumns * (narrow + GAP + CELL_COMFORT),
+    room - emptyRoom - visibleColumns * (narrow + GAP + CELL_COMFORT),
   );
   const widest = (getRoom(fields) - emptyRoom) / visibleColumns - GAP;
-  if (hasFullEmptyColumns) return { visibleColumns, cellWidth: widest, fields };
+  if (!hasNarrowEmptyColumns) return { visibleColumns, cellWidth: widest, fields };
   const cellWidth = Math.min(widest, getCellWidths(model)[0] + CELL_STRETCH);
   const emptyWidth = (getRoom(fields) - visibleColumns * (cellWidth + GAP)) / EMPTY_COLUMNS - GAP;
   return { visibleColumns, cellWidth, emptyWidth, fields };

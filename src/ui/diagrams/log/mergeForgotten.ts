@@ -13,3 +13,15 @@ export function getFirstColumn(model: LogGridModel, start: number): LogColumn {
     ...(chosen && { chosen: { accessibleName: chosen.accessibleName, values: [] } }),
   };
 }
+
+/**
+ * The columns to have in view, the most important first. A forgotten slot comes after every slot in
+ * use, so that it never takes the place of one.
+ */
+export function getKeptColumns(model: LogGridModel, wanted: readonly number[]): readonly number[] {
+  const { columnCount, forgottenCount = 0, justForgottenCount = 0 } = model;
+  const inUse = [...wanted, columnCount - 1, forgottenCount].filter(
+    (column) => column >= forgottenCount && column < columnCount,
+  );
+  return [...inUse, forgottenCount - 1, forgottenCount - 1 - justForgottenCount];
+}

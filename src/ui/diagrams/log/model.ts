@@ -18,6 +18,8 @@ export interface LogGridModel {
   getColumn(index: number): LogColumn;
   /** How many of the first columns every server has forgotten. */
   readonly forgottenCount?: number;
+  /** So many of those have been forgotten just now, and keep their own columns if there is room. */
+  readonly justForgottenCount?: number;
   /** The room in em for a cell's value, and for what a row says below its name. */
   readonly valueWidth: number;
   /** The script's values are single letters, so a phone may make the cells narrow. */
@@ -104,8 +106,9 @@ export interface LogColumn {
   readonly slot: number;
   /** In place of the slot's number. */
   readonly heading?: string;
-  /** The slots between this column and the next are out of view. */
-  readonly precedesGap?: boolean;
+  /** How many slots in use are out of view just before this column, and just after it. */
+  readonly hiddenBefore?: number;
+  readonly hiddenAfter?: number;
   readonly accessibleName: string;
   /** The acceptors that vote in this slot, such as "S3, S4, S5", or "?" if not known yet. */
   readonly members?: string | undefined;

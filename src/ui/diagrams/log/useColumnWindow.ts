@@ -8,6 +8,8 @@ const PIXELS_PER_COLUMN = 80;
 
 interface ColumnWindowOptions {
   readonly total: number;
+  /** The window follows this end of the log. Any further columns can only be scrolled to. */
+  readonly end: number;
   readonly visible: number;
   /** Kept in view until the user scrolls. */
   readonly focus: number | null;
@@ -21,12 +23,13 @@ interface ColumnWindowOptions {
  * Maps a native scrollbar to a window of whole columns. The window follows the end of the log until
  * the user scrolls away.
  */
-export function useColumnWindow({ total, visible, focus, kept, reveal }: ColumnWindowOptions) {
+export function useColumnWindow(options: ColumnWindowOptions) {
+  const { total, end, visible, focus, kept, reveal } = options;
   const scroller = useRef<HTMLDivElement>(null);
   const [scrolledStart, setScrolledStart] = useState<number | null>(null);
   const hidden = Math.max(0, total - visible);
   const defaultStart = Math.min(
-    getDefaultStart(total, visible, focus),
+    getDefaultStart(end, visible, focus),
     getStartShowing(kept, visible),
   );
   const start = Math.min(hidden, scrolledStart ?? defaultStart);

@@ -64,6 +64,8 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
       const size = { rows: rowCount, columns: 1 + slotCount + fieldCount, page: visible };
       const to = moveInGrid(event, { row, column }, size);
       if (!to) return false;
+      // React reports no focus that a closing form gives back, but a key proves that the grid has it.
+      hasFocus.current = true;
       if (event.key === 'Home' || event.key === 'End' || isSlot(to.column))
         showSlot(clamp(to.column - 1, 0, slotCount - 1));
       setActive(to);

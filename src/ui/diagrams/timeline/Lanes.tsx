@@ -1,6 +1,7 @@
 import { getTextWidth } from '../textWidth';
 import { BASELINE, type ToPixels } from './LabelText';
 import type { TimelineLayout } from './layout';
+import { getArrowTone, type TimelineLane } from './model';
 import { getCrossPoints } from './paths';
 
 interface LanesProps {
@@ -18,10 +19,13 @@ const MIN_PAST_WAIT_WIDTH = 2;
 const WAIT_HEIGHT = 0.6;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
+/** A stub goes this share of the way to the next lane, and is steeper than any arrow. */
+const STUB_SHARE = 0.42;
+const STUB_WIDTH = 0.15;
 
-/** Everything behind the messages: lanes, spans, waits, markers and the axis. */
+/** Everything behind the messages: lanes, spans, stubs, waits, markers and the axis. */
 export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesProps) {
-  const { model, lanes, ticks, xOf } = layout;
+  const { model, lanes, ticks, columns, left, gutter, title, xOf } = layout;
   const line = (lane: number, from: number, to: number) =>
     `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
   const labelledNotes = new Set(layout.labels.map(({ request }) => request.note));
@@ -30,28 +34,71 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
   );
   const axisY = px(lanes.bottom + 0.6 + BASELINE);
   const hasTicks = ticks.length > 0;
-  const caption = [hasTicks || model.contest ? '' : 'time →', model.footnote]
+  const caption = [hasTicks || model.hasOnlyColumns ? '' : 'time →', model.footnote]
     .filter(Boolean)
     .join(' · ');
+  const hasOpenRound = columns !== null && !model.hasOnlyColumns;
+  const getLaneStart = ({ isClient }: TimelineLane): number =>
+    isClient && hasOpenRound ? left : 0;
+  const spans = [
+    ...(columns?.stretches ?? []).map((stretch) => ({ ...stretch, isEarlier: true })),
+    ...model.spans.map(({ lane, kind, from, to }) => ({
+      lane,
+      kind,
+      x1: xOf(from.step),
+      x2: to ? xOf(to.step) : width,
+      isEarlier: from.step <= revealAfter && !to,
+    })),
+  ];
+  const isCaptionAtEnd = hasTicks || hasOpenRound;
   const axisEnd = width - getTextWidth(caption) - 1;
   return (
     <>
+      {hasOpenRound && (
+        <rect
+          className="timeline-round"
+          x={px(left - gutter)}
+          width={px(width - left + gutter)}
+          height={px(lanes.bottom)}
+          rx={px(0.5)}
+        />
+      )}
+      {title && (
+        <text
+          className="timeline-title"
+          x={px(title.x + 0.2)}
+          y={px(title.height / 2 + BASELINE + 0.05)}
+        >
+          {model.title}
+        </text>
+      )}
       <path
         className="timeline-lane"
-        d={model.lanes.map(({ id }) => line(id, 0, width)).join('')}
+        d={model.lanes.map((lane) => line(lane.id, getLaneStart(lane), width)).join('')}
       />
-      {model.spans.map(({ lane, kind, from, to }) => {
-        const d = line(lane, xOf(from.step), to ? xOf(to.step) : width);
+      {spans.map(({ lane, kind, x1, x2, isEarlier }) => (
+        <g
+          key={`${lane} ${kind} ${x1}`}
+          className="timeline-span"
+          data-kind={kind}
+          data-earlier={isEarlier || undefined}
+        >
+          <path d={line(lane, x1, x2)} />
+          {(kind === 'crashed' || kind === 'paused') && <path d={line(lane, x1, x2)} />}
+        </g>
+      ))}
+      {model.stubs?.map((stub) => {
+        const x = xOf(stub.sent.step);
+        const y = lanes.yOf(stub.from);
+        const length = Math.sign(lanes.yOf(stub.to) - y) * STUB_SHARE * lanes.gap;
         return (
-          <g
-            key={`${lane} ${kind} ${from.step}`}
-            className="timeline-span"
-            data-kind={kind}
-            data-earlier={(from.step <= revealAfter && !to) || undefined}
-          >
-            <path d={d} />
-            {(kind === 'crashed' || kind === 'paused') && <path d={d} />}
-          </g>
+          <path
+            key={stub.id}
+            className="timeline-stub"
+            data-tone={getArrowTone(stub)}
+            {...{ role: 'img', 'aria-label': stub.name }}
+            d={`M${px(x)} ${px(y)}l${px(STUB_WIDTH)} ${px(length)}`}
+          />
         );
       })}
       {waits?.map((wait, i) => (
@@ -73,14 +120,16 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
       <path
         className="timeline-break"
         d={waits
-          ?.map(({ lane, from }) => (from.step < model.firstStep ? line(lane, 0.3, 2.3) : ''))
+          ?.map(({ lane, from }) =>
+            from.step < model.firstStep ? line(lane, left + 0.3, left + 2.3) : '',
+          )
           .join('')}
       />
-      {model.lanes.map(({ id, name, roles }) => (
+      {model.lanes.map(({ id, name, roles, isClient }) => (
         <text
           key={id}
           className="timeline-name"
-          x={px(0.2 - nameWidth)}
+          x={px(isClient && hasOpenRound ? left - gutter + 0.4 : 0.2 - nameWidth)}
           y={px(lanes.yOf(id) + 0.42)}
         >
           {name}
@@ -104,7 +153,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
         const key = `note ${i}`;
         // In a diagram with a focus, a dot without its label would only puzzle.
         const isUnlabelled = model.focusStep !== undefined && !labelledNotes.has(note);
-        if (span || note.mark || (isUnlabelled && !isCrash)) return null;
+        if (span || (isUnlabelled && !isCrash)) return null;
         return isCrash ? (
           <polyline
             key={key}
@@ -132,7 +181,11 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
               {text}
             </text>
           ))}
-        <text x={hasTicks ? px(width) : 0} y={axisY} textAnchor={hasTicks ? 'end' : 'start'}>
+        <text
+          x={isCaptionAtEnd ? px(hasOpenRound ? width - 1 : width) : 0}
+          y={axisY}
+          textAnchor={isCaptionAtEnd ? 'end' : 'start'}
+        >
           {caption}
         </text>
       </g>

@@ -1,22 +1,21 @@
 import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
+import { Columns, type GetTargetProps } from '../columns/Columns';
 import type { SharedRows } from '../rowScale';
+import { getTargetKey, listTargets, type TimelineTarget } from './findTarget';
 import { END_MARGIN, measurePlot } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
-import { LaneMarkBox, NoteStem } from './LaneMarkBox';
 import { Lanes } from './Lanes';
 import { layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, getText, type TimelineArrow, type TimelineModel } from './model';
 import { getArrowPoints } from './paths';
-import { QuorumFrames } from './QuorumFrames';
 import { type RevealProgress, type RevealStop, useReveal } from './useReveal';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
-import { findArrowId, useTimelinePointer } from './useTimelinePointer';
+import { findTargetKey, useTimelinePointer } from './useTimelinePointer';
 import '../../badges.css';
 import './timeline.css';
-import './contest.css';
 
 export interface TimelineClickProps extends TimelinePointerProps {
   /** Controls that are laid over a lane's name. */
@@ -56,13 +55,13 @@ const MAX_STRETCH = 4;
 /** One for the hovered message and one for the selected. More would cover the diagram. */
 const MAX_EXTRA_LABELS = 2;
 
-/** A sequence diagram that fills its container: a lane per server, an arrow per message. */
+/** A sequence diagram that fills its container: a lane per server, with arrows, columns or both. */
 export const Timeline = memo(function Timeline(props: TimelineProps) {
   const { model, density, spacing = 'even', zoom = 1, timeRange, emphasized } = props;
   const [containerRef, measured] = useElementSize<HTMLDivElement>();
   const [probeRef, probe] = useElementSize<HTMLSpanElement>();
   const svgRef = useRef<SVGSVGElement>(null);
-  const [focusedId, setFocusedId] = useState<number | null>(null);
+  const [focusedKey, setFocusedKey] = useState<string | null>(null);
   const isMeasured = measured.width > 0 && measured.height > 0 && probe.width > 0;
   const box = isMeasured
     ? { ...measured, em: probe.width / PROBE_WIDTH_EM }
@@ -85,8 +84,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         zoom,
         timeRange,
         laneScale,
+        nameWidth,
       }),
-    [model, plotWidth, height, fontSize, spacing, zoom, timeRange, laneScale],
+    [model, plotWidth, nameWidth, height, fontSize, spacing, zoom, timeRange, laneScale],
   );
   const layout = useSlidingLayout(target, model.plan);
   const px = createToPixels(fontSize);
@@ -101,19 +101,33 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     svgRef,
   );
 
-  const clickableIds = layout.model.arrows
-    .map(({ id }) => id)
-    .filter((id) => props.onArrowSelect || props.getAction?.({ kind: 'arrow', id }));
-  const isArrowClickable = ({ id }: TimelineArrow): boolean => clickableIds.includes(id);
+  const clickable = listTargets(layout).filter(
+    (one) => (one.kind === 'arrow' && props.onArrowSelect) || props.getAction?.(one),
+  );
+  const clickableKeys = clickable.map(getTargetKey);
+  const getArrowKey = ({ id }: TimelineArrow): string => getTargetKey({ kind: 'arrow', id });
+  const isArrowClickable = (arrow: TimelineArrow): boolean =>
+    clickableKeys.includes(getArrowKey(arrow));
   const pointer = useTimelinePointer(props, {
     layout,
     svg: svgRef,
     fontSize,
     nameWidth,
     plotWidth,
-    clickableIds,
+    clickable,
   });
-  const tabStopId = clickableIds.find((id) => id === focusedId) ?? clickableIds.at(-1);
+  const tabStop = clickableKeys.find((key) => key === focusedKey) ?? clickableKeys.at(-1);
+  const getTargetProps: GetTargetProps = (one: TimelineTarget | null, name, description) => {
+    const key = one && getTargetKey(one);
+    const isClickable = key !== null && clickableKeys.includes(key);
+    return {
+      'aria-label': name,
+      'aria-description': description || undefined,
+      'data-target': key ?? undefined,
+      'data-arrow': one?.kind === 'arrow' ? one.id : undefined,
+      ...(isClickable ? { role: 'button', tabIndex: key === tabStop ? 0 : -1 } : { role: 'img' }),
+    };
+  };
   const labelledIds = new Set(
     labels.flatMap(({ request }) => (request.kind === 'arrow' ? request.arrow?.id : [])),
   );
@@ -123,15 +137,15 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       .slice(0, MAX_EXTRA_LABELS),
   );
   /** An arrow is represented by its label if it has one, which is easier to hit than its line. */
-  const getRole = (arrow: TimelineArrow) => ({
-    'aria-label': arrow.name,
-    'aria-description': [getText(arrow.lines), arrow.tooltip].filter(Boolean).join('. '),
-    ...(isArrowClickable(arrow)
-      ? { role: 'button', tabIndex: arrow.id === tabStopId ? 0 : -1 }
-      : { role: 'img' }),
-  });
+  const getRole = (arrow: TimelineArrow) =>
+    getTargetProps(
+      { kind: 'arrow', id: arrow.id },
+      arrow.name,
+      [getText(arrow.lines), arrow.tooltip].filter(Boolean).join('. '),
+    );
   const getArrowProps = (arrow: TimelineArrow) => ({
     'data-arrow': arrow.id,
+    'data-target': getArrowKey(arrow),
     'data-status': arrow.status,
     'data-emphasized': emphasized?.has(arrow.id) || arrow.focus === 'pointed' || undefined,
     'data-clickable': isArrowClickable(arrow) || undefined,
@@ -145,7 +159,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       ref={containerRef}
       className="timeline"
       data-density={density}
-      data-contest={model.contest ? true : undefined}
+      data-open-round={(layout.columns && !model.hasOnlyColumns) || undefined}
       translate="no"
       {...pointer.containerProps}
     >
@@ -162,7 +176,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         aria-description={props.description}
         tabIndex={props.description ? 0 : undefined}
         {...pointer.svgProps}
-        onFocus={({ target }) => setFocusedId(findArrowId(target) ?? focusedId)}
+        onFocus={({ target }) => setFocusedKey(findTargetKey(target) ?? focusedKey)}
       >
         <g transform={`translate(${px(nameWidth)})`} {...reveal?.groupProps}>
           <Lanes
@@ -172,7 +186,15 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             revealAfter={revealAfter}
             px={px}
           />
-          <QuorumFrames layout={layout} fontSize={fontSize} />
+          {layout.columns && (
+            <Columns
+              layout={layout.columns}
+              lanes={layout.lanes}
+              fontSize={fontSize}
+              getTargetProps={getTargetProps}
+              getEntryProps={({ column, x1 }) => reveal?.getColumnProps(column.firstStep, x1)}
+            />
+          )}
           {/* What was in flight stays dotted until the sweep has filled it in. */}
           {reveal?.trails.map((placed) => (
             <polyline
@@ -208,7 +230,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             );
           })}
           {labels.map((label, i) => {
-            const { kind, tone, step, arrow, rows, note } = label.request;
+            const { kind, tone, step, arrow, rows } = label.request;
             return (
               <g
                 key={labelKeys[i]}
@@ -218,24 +240,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 {...reveal?.getLabelProps(label)}
                 data-kind={kind}
                 data-tone={tone}
-                {...(arrow ? getArrowProps(arrow) : kind !== 'mark' && { 'data-step': step })}
-                {...(note?.mark && { role: 'img', 'aria-label': note.mark.name })}
+                {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}
                 {...(arrow && kind === 'arrow' && getRole(arrow))}
               >
                 {arrow?.tooltip && <title>{arrow.tooltip}</title>}
-                {kind === 'mark' ? (
-                  <LaneMarkBox label={label} fontSize={fontSize} />
-                ) : (
-                  <LabelText
-                    rows={rows}
-                    align={label.box.align ?? 0.5}
-                    height={label.box.height}
-                    fontSize={fontSize}
-                  />
-                )}
-                {model.contest && kind === 'note' && (
-                  <NoteStem label={label} layout={layout} fontSize={fontSize} />
-                )}
+                <LabelText rows={rows} align={label.box.align ?? 0.5} fontSize={fontSize} />
               </g>
             );
           })}

@@ -1,30 +1,41 @@
 import { least } from 'd3-array';
 import type { Point } from '../../../lib/geometry';
 import { boxesOverlap, clamp } from '../../../lib/geometry';
+import {
+  findColumnTarget,
+  getColumnTargetPoint,
+  listColumnTargets,
+} from '../columns/findColumnTarget';
 import type { Segment } from './geometry';
 import { getLoopHeight } from './geometry';
 import type { TimelineLayout } from './layout';
 
-/** A message, or the moment just after a step on a lane. */
+/**
+ * A message, the moment just after a step on a lane, a slot's column, a fold of columns, or the
+ * mark of what a proposer did without a message.
+ */
 export type TimelineTarget =
   | { readonly kind: 'arrow'; readonly id: number }
-  | { readonly kind: 'lane'; readonly lane: number; readonly step: number };
+  | { readonly kind: 'lane'; readonly lane: number; readonly step: number }
+  | { readonly kind: 'ownMark'; readonly lane: number; readonly step: number }
+  | { readonly kind: 'column'; readonly slot: number; readonly step: number }
+  | { readonly kind: 'fold'; readonly direction: -1 | 1; readonly pannedBy: number };
 
 /** A place in the plot, and how close to an arrow or a lane it has to be. All in em. */
 export interface Pointer extends Point {
   readonly reach: number;
 }
 
-/** A mark stands for its moment, and a label for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
+/** A column comes first, and a label stands for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
 export function findTarget(
-  { labels, arrows, lanes, model, findStepAt }: TimelineLayout,
+  { labels, arrows, lanes, model, columns, findStepAt }: TimelineLayout,
   pointer: Pointer,
   isClickable: (id: number) => boolean,
 ): TimelineTarget | null {
   const { x, y, reach } = pointer;
+  const inColumn = columns && findColumnTarget(columns, pointer);
+  if (inColumn) return inColumn;
   const label = labels.findLast(({ box }) => boxesOverlap(box, { x, y, width: 0, height: 0 }));
-  const note = label?.request.note;
-  if (note?.mark) return { kind: 'lane', lane: note.lane, step: note.at.step };
   const named = label?.request.arrow?.id;
   // The note of an earlier loss may lie across a message in flight, which is the likelier aim.
   const isOnMessageInFlight =
@@ -55,13 +66,20 @@ function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): num
 
 /** Where a target that the keyboard has reached gets its label. */
 export function getTargetPoint(
-  { arrows, lanes, model, getEdgeAfter }: TimelineLayout,
+  { arrows, lanes, columns, getEdgeAfter }: TimelineLayout,
   target: TimelineTarget,
 ): Point | null {
-  if (target.kind === 'lane') {
-    const x = target.step < model.firstStep ? 0 : getEdgeAfter(target.step);
-    return { x, y: lanes.yOf(target.lane) };
-  }
-  const placed = arrows.find(({ arrow }) => arrow.id === target.id);
-  return placed ? { x: (placed.x1 + placed.x2) / 2, y: (placed.y1 + placed.y2) / 2 } : null;
+  if (target.kind === 'lane') return { x: getEdgeAfter(target.step), y: lanes.yOf(target.lane) };
+  const placed = arrows.find(({ arrow }) => target.kind === 'arrow' && arrow.id === target.id);
+  if (placed) return { x: (placed.x1 + placed.x2) / 2, y: (placed.y1 + placed.y2) / 2 };
+  return columns && getColumnTargetPoint(columns, target);
+}
+
+/** Tells targets apart. The element of a target that takes the focus has it as `data-target`. */
+export const getTargetKey = (target: TimelineTarget): string => Object.values(target).join(' ');
+
+/** The targets that the keyboard goes through: the columns with their marks, and then the arrows. */
+export function listTargets({ columns, model }: TimelineLayout): readonly TimelineTarget[] {
+  const arrows = model.arrows.map(({ id }): TimelineTarget => ({ kind: 'arrow', id }));
+  return [...(columns ? listColumnTargets(columns) : []), ...arrows];
 }

@@ -1,4 +1,18 @@
+/*
+ * Makes the arrows fit a given width. `packSteps.ts` says how wide they are with certain labels, and
+ * this file gives up one thing after another until the focus fits:
+ *
+ *   1. inline labels      accept 1.S1 a=x
+ *   2. stacked labels     the same in two rows
+ *   3. brief labels       accept a=x
+ *   4. fewer labels
+ *   5. arrows closer together, and then the beginning of the focus
+ *
+ * The past gets the width that is left.
+ */
+
 import { binarySearchFirst } from '../../../lib/binarySearch';
+import { clamp } from '../../../lib/geometry';
 import type { LaneLayout } from './geometry';
 import type { StepScale } from './labelCandidates';
 import {
@@ -18,6 +32,8 @@ export interface Room {
   readonly width: number;
   readonly zoom: number;
   readonly maxStretch: number;
+  /** The width that columns would like to have on the left. They get what the labels do not need. */
+  readonly wantedLeft: number;
 }
 
 export interface Fit {
@@ -26,7 +42,9 @@ export interface Fit {
   readonly requests: readonly LabelRequest[];
   /** Positions that are known to be free. */
   readonly reserved: readonly PlacedLabel[];
+  /** Begins at 0, although the arrows are drawn `left` further to the right. */
   readonly xOf: StepScale;
+  readonly left: number;
   readonly detail: Detail;
 }
 
@@ -50,6 +68,9 @@ interface Choice {
 
 /** Labels are stacked rather than leave the past less than this share of the width. */
 const PAST_SHARE = 0.3;
+const COLUMNS_SHARE = 0.45;
+/** Arrows that stand as close together as their labels allow are hard to follow. */
+const MIN_STRETCH_BESIDE_COLUMNS = 1.1;
 /** The latest labels stay, even if the beginning of the focus then has to go. */
 const MIN_LABELS = 3;
 /** More room for a label is of no use to what is already this much too wide. */
@@ -90,10 +111,14 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     ...arrows.flatMap(({ focus, sent }) => (focus === 'past' ? [] : sent.step)),
   );
   const focusStart = Math.max(start, whole.firstStep);
+  const pastWidth =
+    start > whole.firstStep
+      ? PAST_SHARE * room
+      : Math.min(options.wantedLeft, COLUMNS_SHARE * room);
   const { detail, focus }: Choice =
     focusStep === undefined
       ? { detail: { form: 'inline' } }
-      : findDetail((one, limit) => pack(focusStart, one, limit), room, start > whole.firstStep);
+      : findDetail((one, limit) => pack(focusStart, one, limit), room, pastWidth);
   const packFrom = (step: number): Attempt => (step === focusStart && focus) || pack(step, detail);
 
   const steps = getMoments(whole).flatMap(({ step }) =>
@@ -117,8 +142,10 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   }
 
   const { model, requests, xs, labels, end, overhang } = fit;
+  const unneeded = options.width - MIN_STRETCH_BESIDE_COLUMNS * end - overhang;
+  const left = clamp(unneeded, 0, options.wantedLeft);
   const factor = Math.min(
-    Math.max(1, options.width - overhang) / end,
+    Math.max(1, options.width - left - overhang) / end,
     options.maxStretch * options.zoom,
   );
   const xOf: StepScale = (step) => factor * (xs.get(step) ?? 0);
@@ -132,6 +159,7 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     model,
     requests: [...requests, ...spare],
     xOf,
+    left,
     detail,
     reserved: factor >= 1 ? labels : [],
   };
@@ -141,11 +169,11 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
 function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
   room: number,
-  hasPast: boolean,
+  pastWidth: number,
 ): Choice {
   let all: readonly LabelRequest[] = [];
   for (const form of LABEL_FORMS) {
-    const limit = room * (form === 'inline' && hasPast ? 1 - PAST_SHARE : 1);
+    const limit = form === 'inline' ? room - pastWidth : room;
     const focus = pack({ form }, limit);
     if (focus.width <= limit) return { detail: { form }, focus };
     all = focus.requests;

@@ -1,3 +1,12 @@
+/*
+ * Keeps arrows still while a run plays. Fitting each frame by itself would move all arrows whenever
+ * one is added. So the plan, which is the picture that the run will grow into, is fitted once, and
+ * each frame takes its positions from it:
+ *
+ *   plan     request   prepare   promise   accept   accepted
+ *   frame    request   prepare   promise
+ */
+
 import { scaleLinear } from 'd3-scale';
 import { type Fit, fitToLabels, type Room } from './fitToLabels';
 import type { LaneLayout } from './geometry';
@@ -23,7 +32,9 @@ export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): 
     [0, ...steps.map(plan.xOf)],
   ).clamp(true);
   const getEnd = (start: number, planned: number | undefined): number =>
-    planned === undefined ? Math.min(room.width, scale(start) + UNPLANNED_WIDTH) : scale(planned);
+    planned === undefined
+      ? Math.min(room.width - plan.left, scale(start) + UNPLANNED_WIDTH)
+      : scale(planned);
   const ends = new Map<number, number>();
   for (const { id, sent, end, status } of model.arrows) {
     const planned = plan.model.arrows.find((one) => one.id === id)?.end.step;
@@ -50,7 +61,7 @@ export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): 
 }
 
 function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
-  const key = [room.width, room.zoom, lanes.bottom].join();
+  const key = [room.width, room.zoom, room.wantedLeft, lanes.gap, lanes.bottom].join();
   const known = FITS.get(plan);
   const fit = known?.key === key ? known.fit : fitToLabels(plan, lanes, room);
   FITS.set(plan, { key, fit });

@@ -21,7 +21,7 @@ const MAX_LANE_GAP = 10;
 /** Room for a note above the first lane and below the last. */
 export const LANE_MARGIN = 1.75;
 /** Room for a message's label below the last lane, where it covers no arrow. */
-const MIN_BOTTOM_MARGIN = 1.5;
+export const MIN_BOTTOM_MARGIN = 1.5;
 
 export const getPartWidth = ({ text, kind }: LabelPart): number =>
   getTextWidth(text) + (kind === 'value' ? 2 * BADGE_PADDING : 0);
@@ -78,16 +78,23 @@ export function measurePlot(
   };
 }
 
+/** Room above the first lane and below the last, in addition to what a note needs. */
+interface LaneInsets {
+  readonly top: number;
+  readonly bottom: number;
+}
+
 /** Lanes that fill the height, for a timeline that shares them with no other diagram. */
-function createLaneScale(
+export function createLaneScale(
   lanes: readonly TimelineLane[],
-  height: number,
-  top = 0,
+  fullHeight: number,
+  insets: LaneInsets = { top: 0, bottom: 0 },
 ): ScaleBand<number> {
+  const height = fullHeight - AXIS_HEIGHT - insets.top - insets.bottom;
   const gaps = Math.max(1, lanes.length - 1);
   const margin = Math.min(LANE_MARGIN, Math.max(MIN_BOTTOM_MARGIN, height / lanes.length / 2));
   const gap = Math.max(0.5, Math.min(MAX_LANE_GAP, (height - LANE_MARGIN - margin) / gaps));
-  const middle = top + (height + LANE_MARGIN - margin) / 2;
+  const middle = insets.top + (height + LANE_MARGIN - margin) / 2;
   const half = (gap * lanes.length) / 2;
   return scaleBand(
     lanes.map(({ id }) => id),
@@ -95,18 +102,10 @@ function createLaneScale(
   );
 }
 
-/** A note beyond an outer lane has to clear the marks on it, which takes this much more room. */
-const MARK_MARGIN = 0.4;
-
-export const createMarkedLaneScale = (
-  lanes: readonly TimelineLane[],
-  height: number,
-): ScaleBand<number> => createLaneScale(lanes, height - AXIS_HEIGHT - 2 * MARK_MARGIN, MARK_MARGIN);
-
 export function layoutLanes(
   lanes: readonly TimelineLane[],
   height: number,
-  scale: ScaleBand<number> = createLaneScale(lanes, height - AXIS_HEIGHT),
+  scale: ScaleBand<number> = createLaneScale(lanes, height),
 ): LaneLayout {
   const yOf = (lane: number): number => (scale(lane) ?? 0) + scale.bandwidth() / 2;
   return {

@@ -16,8 +16,6 @@ export interface LabelBox extends Box {
   readonly align?: number;
   /** It is at an end of its arrow, instead of beside it. */
   readonly isAtEnd?: boolean;
-  /** What it costs that it is far from what it describes. Covering an arrow costs 1. */
-  readonly penalty?: number;
 }
 
 /** The possible positions of a label, best first. */
@@ -49,12 +47,7 @@ export function hasRoomForTwoRows({ lane }: TimelineNote, lanes: LaneLayout): bo
 }
 
 /** The tops of a label above and below a lane, the outer side first. */
-export function getSides(
-  lane: number,
-  height: number,
-  offset: number,
-  lanes: LaneLayout,
-): number[] {
+function getSides(lane: number, height: number, offset: number, lanes: LaneLayout): number[] {
   const y = lanes.yOf(lane);
   const sides = [y - offset - height, y + offset];
   return y === lanes.ys.at(-1) && lanes.ys.length > 1 ? sides.reverse() : sides;
@@ -127,19 +120,14 @@ const NARROW_GAP = 3;
 /**
  * Candidates touch the arrow on its left or right, between two lanes. A label with little room may
  * also stand beyond the sender's lane, and one that is pointed at beyond either lane.
- * @param insets how far from their lanes the arrow's ends are
  */
 export function getArrowCandidates(
   arrow: TimelineArrow,
   rows: readonly Label[],
   lanes: LaneLayout,
-  insets = { start: 0, end: 0 },
 ): Candidates {
   const { width, height } = getSize(rows);
-  const segment = getArrowSegment(arrow, 0, 0, lanes);
-  const direction = Math.sign(segment.y2 - segment.y1);
-  const y1 = segment.y1 + direction * insets.start;
-  const y2 = segment.y2 - direction * insets.end;
+  const { y1, y2 } = getArrowSegment(arrow, 0, 0, lanes);
   if (y1 === y2)
     return (xOf) => {
       const [x1, x2] = [xOf(arrow.sent.step), xOf(arrow.end.step)];

@@ -27,7 +27,7 @@ import {
 /** A piece of text that needs a place in the diagram. */
 export interface LabelRequest {
   readonly key: string;
-  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker' | 'mark';
+  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker';
   /** The last step that its position depends on. */
   readonly step: number;
   readonly rows: readonly Label[];
@@ -85,9 +85,7 @@ export function getLabelRequests(
   }
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
-    ...(model.waits ?? []).flatMap((wait) =>
-      wait.isPast ? [] : getWaitRequest(wait, lanes, form),
-    ),
+    ...(model.waits ?? []).flatMap((wait) => (wait.isPast ? [] : getWaitRequest(wait, lanes))),
     ...arrows.map(labelArrow),
     ...notes.map((note) => getNoteRequest(note, shorten(note), lanes)),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
@@ -134,10 +132,9 @@ const MARKER_TONES: Readonly<Record<TimelineMarker['kind'], Tone>> = {
   bug: 'fault',
   rule: 'warning',
   violation: 'fault',
-  fold: 'strong',
 };
 
-export function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelRequest {
+function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelRequest {
   const { kind, at, label, detail } = marker;
   const rows = (detail ? [label, detail] : [label]).map((text) => [{ text }]);
   return {
@@ -181,13 +178,9 @@ const WAIT_TONES: Readonly<Record<TimelineWait['status'], Tone>> = {
   expired: 'fault',
 };
 
-export function getWaitRequest(
-  wait: TimelineWait,
-  lanes: LaneLayout,
-  form: LabelForm,
-): LabelRequest {
-  const { lane, from, to, status, label, briefLabel = label } = wait;
-  const rows = [[{ text: form === 'brief' ? briefLabel : label }]];
+function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
+  const { lane, from, to, status, label } = wait;
+  const rows = [[{ text: label }]];
   return {
     key: `wait ${lane} ${from.step} ${to.step}`,
     kind: 'wait',

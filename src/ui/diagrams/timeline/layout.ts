@@ -1,11 +1,42 @@
+/*
+ * Turns a timeline's model into positions, all in em. It divides the width between the columns and
+ * the arrows, and then places the arrows' labels:
+ *
+ *   names | columns                  | gutter | arrows
+ *   S1    | [0] [1] [crashed]        | C1     | request, prepare, promise, …
+ *         | columns/layoutColumns.ts |        | fitToPlan.ts, fitToLabels.ts, placement.ts
+ *
+ * Ballots and Instances have no arrows, so their columns get the whole width.
+ */
+
 import { bisectLeft } from 'd3-array';
 import { type ScaleBand, scaleLinear } from 'd3-scale';
+import { type Box, clamp } from '../../../lib/geometry';
+import { abbreviateColumns } from '../columns/abbreviateColumns';
+import { createColumnLaneScale } from '../columns/columnLanes';
+import { findColumnStepAt } from '../columns/findColumnTarget';
+import {
+  type ColumnsLayout,
+  FOOTER_ROOM,
+  HEADING_ROOM,
+  layoutColumns,
+  measureColumns,
+  NARROW_PLOT,
+} from '../columns/layoutColumns';
 import { getTextWidth } from '../textWidth';
-import { fitContest } from './fitContest';
+import type { Fit } from './fitToLabels';
 import { fitToPlan } from './fitToPlan';
-import { createMarkedLaneScale, type LaneLayout, layoutLanes } from './geometry';
+import {
+  createLaneScale,
+  END_MARGIN,
+  LANE_MARGIN,
+  type LaneLayout,
+  LINE_HEIGHT,
+  layoutLanes,
+  MIN_BOTTOM_MARGIN,
+} from './geometry';
 import type { StepScale } from './labelCandidates';
-import { getArrowRequest, getLabelRequests } from './labelRequests';
+import { getArrowRequest, getLabelRequests, type LabelRequest } from './labelRequests';
 import type { TimelineModel } from './model';
 import {
   findPosition,
@@ -30,6 +61,8 @@ export interface LayoutOptions {
   readonly maxStretch: number;
   /** Puts the lanes where another diagram has its rows. */
   readonly laneScale?: ScaleBand<number> | undefined;
+  /** The room left of the plot, where the lanes have their names. */
+  readonly nameWidth?: number;
   /** Fixes the axis of `time` spacing. */
   readonly timeRange?: readonly [from: number, to: number] | undefined;
 }
@@ -41,6 +74,14 @@ export interface TimelineLayout {
   readonly arrows: readonly PlacedArrow[];
   readonly labels: readonly PlacedLabel[];
   readonly ticks: readonly Tick[];
+  /** Null if the model has none, or if the arrows leave no room for them. */
+  readonly columns: ColumnsLayout | null;
+  /** Where the arrows begin. */
+  readonly left: number;
+  /** The room between the columns and the arrows. */
+  readonly gutter: number;
+  /** The title's place. */
+  readonly title: Box | null;
   readonly xOf: StepScale;
   /** Where the steps up to this one end. */
   getEdgeAfter(step: number): number;
@@ -59,78 +100,181 @@ interface Tick {
 const MAX_LABELLED_STEPS = 250;
 const DOT_ROOM = 0.5;
 
+/** Between the columns and the arrows, where the clients' lanes have their names. */
+const CLIENT_NAME_WIDTH = 2.3;
+const MIN_GUTTER = 0.8;
+/** A round that has only begun keeps this much room to grow into. */
+const MIN_ROUND_WIDTH = 21;
+/** Enough for the decision with which a server catches up. */
+const MIN_ARROWS_WIDTH = 9;
+
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const whole = options.spacing === 'even' ? moveCursorToFootnote(given) : given;
-  const scale =
-    options.laneScale ?? (whole.contest && createMarkedLaneScale(whole.lanes, options.height));
+  const worded = abbreviateIfNarrow(given, options.width);
+  const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
+  const scale = options.laneScale ?? createOwnLaneScale(whole, options);
   const lanes = layoutLanes(whole.lanes, options.height, scale);
-  const marked = whole.contest && fitContest(whole, lanes, options.width);
-  const { model, arrows, labels, xOf } = marked ?? fitMessages(whole, lanes, options);
-  const area = getLabelArea({ model, arrows, xOf }, lanes, options);
+  const { fit, columns } = divideWidth(whole, lanes, options);
+  const { model, left } = fit;
+  const gutter = columns ? getGutter(model) : 0;
+  const title = placeTitle(model, left);
+
+  // The labels are placed as if the arrows began at 0, and then moved along with them.
+  const unmoved = model.arrows.map((arrow) => placeArrow(arrow, fit.xOf, lanes));
+  const area = {
+    arrows: unmoved,
+    markerXs: model.markers.map(({ at }) => fit.xOf(at.step)),
+    blocked: title ? [{ ...title, x: title.x - left }] : [],
+    width: options.width - left + 0.01,
+    height: lanes.bottom,
+    avoidsNeighbours: true,
+    hasFocus: model.focusStep !== undefined,
+  };
+  const labels = placeLabels(fit.requests, fit.reserved, fit.xOf, area);
+  const move = (label: PlacedLabel): PlacedLabel => ({
+    ...label,
+    box: { ...label.box, x: label.box.x + left },
+  });
+  const xOf: StepScale = (step) => left + fit.xOf(step);
   const moments = getMoments(model);
   return {
     model,
     lanes,
-    arrows,
-    labels,
+    arrows: unmoved.map((placed) => ({ ...placed, x1: placed.x1 + left, x2: placed.x2 + left })),
+    labels: labels.map(move),
     ticks: options.spacing === 'time' ? getTimeTicks(model, options) : getStepTicks(model, xOf),
+    columns,
+    left,
+    gutter,
+    title,
     xOf,
     getEdgeAfter(step) {
       const last = moments.findLast((moment) => moment.step <= step);
-      return last ? xOf(last.step) + DOT_ROOM : 0;
+      if (last) return xOf(last.step) + DOT_ROOM;
+      return columns?.columns.findLast(({ column }) => column.firstStep <= step)?.x2 ?? 0;
     },
     placeExtraLabels(ids) {
       const all = [...labels];
       for (const arrow of model.arrows.filter(({ id }) => ids.includes(id))) {
         const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
-        const position = findPosition(request, xOf, { ...area, labels: all });
+        const position = findPosition(request, fit.xOf, { ...area, labels: all });
         if (position) all.push(position);
       }
-      return all.slice(labels.length);
+      return all.slice(labels.length).map(move);
     },
-    findStepAt: (x) => moments.findLast(({ step }) => xOf(step) <= x)?.step ?? null,
+    findStepAt(x) {
+      if (!columns || x >= left)
+        return moments.findLast(({ step }) => xOf(step) <= x)?.step ?? null;
+      // Right of everything that has happened is the present.
+      const isPresent =
+        model.hasOnlyColumns && x > (columns.columns.at(-1)?.x ?? 0) && !model.columns?.pannedBy;
+      return isPresent ? model.currentStep : findColumnStepAt(columns, x);
+    },
   };
 }
 
-/** Lays out a timeline whose story is told by the labels of its messages. */
-function fitMessages(
+function abbreviateIfNarrow(model: TimelineModel, width: number): TimelineModel {
+  const { columns, hasOnlyColumns } = model;
+  const isCramped =
+    columns && hasOnlyColumns && width < NARROW_PLOT && measureColumns(columns) > width;
+  return isCramped ? { ...model, columns: abbreviateColumns(columns) } : model;
+}
+
+/** Columns beside arrows need room for their footers, and for their headings unless a client's lane gives it. */
+function createOwnLaneScale(
+  { columns, lanes, hasOnlyColumns }: TimelineModel,
+  { width, height }: LayoutOptions,
+): ScaleBand<number> {
+  if (hasOnlyColumns)
+    return createColumnLaneScale(
+      lanes.map(({ id }) => id),
+      height,
+      columns,
+    );
+  if (!columns || width < NARROW_PLOT) return createLaneScale(lanes, height);
+  const top = lanes.some(({ isClient }) => isClient) ? 0 : HEADING_ROOM - LANE_MARGIN;
+  return createLaneScale(lanes, height, { top, bottom: FOOTER_ROOM - MIN_BOTTOM_MARGIN });
+}
+
+const getGutter = ({ lanes }: TimelineModel): number =>
+  lanes.some(({ isClient }) => isClient) ? CLIENT_NAME_WIDTH : MIN_GUTTER;
+
+type ArrowsFit = Omit<Fit, 'detail'>;
+
+/** The arrows take what their labels need, and the columns get the rest. */
+function divideWidth(
   whole: TimelineModel,
   lanes: LaneLayout,
   options: LayoutOptions,
-): Pick<TimelineLayout, 'model' | 'arrows' | 'labels' | 'xOf'> {
+): { readonly fit: ArrowsFit; readonly columns: ColumnsLayout | null } {
+  const { width, height, nameWidth = 0 } = options;
+  const servers = whole.lanes.flatMap(({ id, isClient }) => (isClient ? [] : id));
+  const isWholePlot = whole.hasOnlyColumns ?? false;
+  const placeColumns = (room: number, stretchEnd: number): ColumnsLayout | null =>
+    whole.columns
+      ? layoutColumns(whole.columns, lanes, {
+          width: room,
+          stretchEnd,
+          plotWidth: width,
+          isWholePlot,
+          height,
+          nameWidth,
+          servers,
+        })
+      : null;
+  if (isWholePlot) {
+    const fit = { model: whole, requests: [], reserved: [], xOf: () => 0, left: width };
+    return { fit, columns: placeColumns(width, width + END_MARGIN) };
+  }
+
   const isPacked =
     options.spacing === 'even' &&
     options.zoom > 0 &&
     getMoments(whole).length <= MAX_LABELLED_STEPS;
-  const fitSteps = isPacked ? fitToPlan : fitLinearly;
-  const { model, requests, reserved, xOf } = fitSteps(whole, lanes, options);
-  const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
-  const labels = placeLabels(
-    requests,
-    reserved,
-    xOf,
-    getLabelArea({ model, arrows, xOf }, lanes, options),
-  );
-  return { model, arrows, labels, xOf };
+  if (!isPacked) return { fit: fitLinearly(whole, lanes, options), columns: null };
+  const gutter = getGutter(whole);
+  // The plan knows the columns that are still to come, so the arrows need not move for them.
+  const wanted = (whole.plan ?? whole).columns;
+  // On a phone the arrows need the whole width, and the columns' rows would take their height.
+  if (wanted?.columns.length && (options.laneScale || width >= NARROW_PLOT)) {
+    const hasRound = (whole.plan ?? whole).arrows.some(({ category }) =>
+      ['request', 'prepare', 'accept'].includes(category),
+    );
+    const wantedLeft = clamp(
+      width - (hasRound ? MIN_ROUND_WIDTH : MIN_ARROWS_WIDTH),
+      0,
+      measureColumns(wanted) + gutter + MIN_GUTTER,
+    );
+    const fit = fitToPlan(whole, lanes, { ...options, wantedLeft });
+    const columns = placeColumns(fit.left - gutter, fit.left);
+    if (columns) return { fit: omitRepeatedSpanNames(fit, columns), columns };
+  }
+  return { fit: fitToPlan(whole, lanes, { ...options, wantedLeft: 0 }), columns: null };
 }
 
-function getLabelArea(
-  { model, arrows, xOf }: Pick<TimelineLayout, 'model' | 'arrows' | 'xOf'>,
-  lanes: LaneLayout,
-  options: LayoutOptions,
-): Parameters<typeof placeLabels>[3] {
+/** A crash or a hole that a column in view has named needs no second name among the arrows. */
+function omitRepeatedSpanNames(fit: ArrowsFit, { stretches, folds }: ColumnsLayout): ArrowsFit {
+  const firstInView = folds.at(-1)?.x2 ?? 0;
+  function isRepeated({ note }: LabelRequest): boolean {
+    const span = note?.span;
+    if (!span || span.kind === 'leading' || span.from.step >= fit.model.firstStep) return false;
+    return stretches.some(
+      ({ lane, kind, x1, to }) =>
+        lane === span.lane && kind === span.kind && to === null && x1 > firstInView,
+    );
+  }
   return {
-    arrows,
-    markerXs: model.markers.map(({ at }) => xOf(at.step)),
-    width: options.width + 0.01,
-    height: lanes.bottom,
-    avoidsNeighbours: true,
-    hasFocus: model.focusStep !== undefined,
+    ...fit,
+    requests: fit.requests.filter((request) => !isRepeated(request)),
+    reserved: fit.reserved.filter(({ request }) => !isRepeated(request)),
   };
 }
 
+function placeTitle({ title }: TimelineModel, x: number): Box | null {
+  return title ? { x, y: 0, width: getTextWidth(title) + 1, height: LINE_HEIGHT } : null;
+}
+
 /** Shows the whole model, and only those labels that find room. */
-function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions) {
+function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions): ArrowsFit {
   const model = cutBefore(whole, whole.firstStep);
   const moments = getMoments(model);
   const steps = moments.map(({ step }) => step);
@@ -144,7 +288,7 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
   const requests = getLabelRequests({ ...model, slotNaming: undefined }, lanes, 'inline').filter(
     ({ arrow }) => !arrow || arrow.focus === 'evidence' || steps.length <= MAX_LABELLED_STEPS,
   );
-  return { model, requests, xOf, reserved: [] };
+  return { model, requests, xOf, reserved: [], left: 0 };
 }
 
 function moveCursorToFootnote(model: TimelineModel): TimelineModel {

@@ -1,4 +1,5 @@
 import type { MessageCategory, MessageLabelPart } from '../../../paxos/viewModels';
+import type { ColumnsModel } from '../columns/model';
 
 /** A sequence diagram as plain data. Items are listed in the order in which they begin. */
 export interface TimelineModel {
@@ -12,7 +13,7 @@ export interface TimelineModel {
   readonly firstStep: number;
   /** If not everything fits, the oldest steps are cut off, but never this one. */
   readonly currentStep: number;
-  /** Nor is this one, or any after it. */
+  /** This step and all after it are never cut off either. */
   readonly keptStep?: number | undefined;
   /**
    * The steps from this one on are in focus: they give up labels rather than be cut off. Earlier
@@ -32,29 +33,18 @@ export interface TimelineModel {
   readonly plan?: TimelineModel;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
-  /** With this, one slot's promises and votes are marks on the lanes, and only arrows with a `label` are labelled. */
-  readonly contest?: TimelineContest;
-  /** Each frames some of a contest's marks. */
-  readonly quorums?: readonly TimelineQuorum[];
+  /** The run before the arrows. The columns take the room on the left that the arrows can spare. */
+  readonly columns?: ColumnsModel | undefined;
+  /** There are no arrows, so the columns take the whole width. */
+  readonly hasOnlyColumns?: boolean;
+  /** The slot that all arrows are about, and the title that names it. */
+  readonly openSlot?: number | null;
+  readonly title?: string | undefined;
+  readonly stubs?: readonly TimelineStub[];
 }
 
-export interface TimelineContest {
-  readonly slot: number;
-  /** Such as "instance 0". Empty if slots need no mention. */
-  readonly slotName: string;
-  /** The parts of the key, from the most important on. `letters` is needed only if marks are abbreviated. */
-  readonly key: { readonly letters: string; readonly symbols: readonly string[] };
-  /** The ballots that may be left out if there is no room for all, in that order. */
-  readonly foldable: readonly string[];
-}
-
-export interface TimelineQuorum {
-  readonly label: string;
-  /** What its servers have done, which gives it the colour of their marks. */
-  readonly state: LaneMark['state'];
-  /** The steps of its marks. */
-  readonly steps: readonly number[];
-}
+/** A message to a server that was already down. It takes no room, and stops short of the next lane. */
+export type TimelineStub = Pick<TimelineArrow, 'id' | 'from' | 'to' | 'sent' | 'category' | 'name'>;
 
 export interface Moment {
   /** Orders the events. It may be fractional. */
@@ -70,6 +60,8 @@ export interface TimelineLane {
   readonly name: string;
   /** Follows the name, where servers have different roles. */
   readonly roles?: string;
+  /** A client has no marks, so its lane begins where the columns end. */
+  readonly isClient?: boolean;
 }
 
 export type Tone =
@@ -104,11 +96,6 @@ export interface TimelineArrow {
   readonly category: MessageCategory;
   /** Its lines, which share a row if there is room. */
   readonly lines: readonly Label[];
-  /** In a contest: the ballot with which it is folded away, and what it says beyond the marks. */
-  readonly ballot?: string | undefined;
-  readonly label?: Label | undefined;
-  /** The label of an action, with the message, its sender and its receivers. */
-  readonly fullLabel?: Label | undefined;
   /** Why it was dropped. */
   readonly dropLabel?: string;
   /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
@@ -127,33 +114,16 @@ export interface TimelineNote {
   readonly at: Moment;
   readonly lines: readonly Label[];
   readonly isCrash?: boolean;
-  /** Makes it a box on the lane itself. */
-  readonly mark?: LaneMark;
-  /** In a contest: the ballot with which it is folded away, and its lines for a crowded picture. */
-  readonly ballot?: string;
-  readonly briefLines?: readonly Label[];
-  /** It is left out if its lane has said the same before. */
-  readonly isSaidOnce?: boolean;
-  /** It names the pale round of another slot, and goes when that does. */
-  readonly namesOtherSlot?: boolean;
   /** The span that it names. It then has no dot. */
   readonly span?: TimelineSpan;
   /** Which labels go first if there is no room for all. */
   readonly importance?: Importance;
 }
 
-export interface LaneMark {
-  readonly state: 'promised' | 'accepted';
-  /** It is one of the votes that first chose the value. */
-  readonly isChosen: boolean;
-  /** The accessible name. */
-  readonly name: string;
-}
-
 /** A period in the life of a server or client. `to` is null while it lasts. */
 export interface TimelineSpan {
   readonly lane: number;
-  readonly kind: 'crashed' | 'paused' | 'leading' | 'cut-off' | 'calling';
+  readonly kind: 'crashed' | 'paused' | 'leading' | 'cut-off' | 'calling' | 'hole';
   readonly from: Moment;
   readonly to: Moment | null;
   /** Shown if the span began before the visible part. */
@@ -169,8 +139,6 @@ export interface TimelineWait {
   /** A past wait is pale and has no label. */
   readonly isPast?: boolean;
   readonly label: string;
-  /** For a crowded picture. */
-  readonly briefLabel?: string;
   /** Replaces the label if the bar begins before the visible part. */
   readonly endLabel?: string;
   /** Its length, if the label states it. A longer wait then gets a longer bar. */
@@ -179,7 +147,7 @@ export interface TimelineWait {
 
 /** A line across all lanes. */
 export interface TimelineMarker {
-  readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation' | 'fold';
+  readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation';
   readonly at: Moment;
   readonly label: string;
   readonly importance?: Importance;
@@ -200,7 +168,7 @@ const CATEGORY_TONES: Partial<Record<MessageCategory, Tone>> = {
   reply: 'strong',
 };
 
-export const getArrowTone = ({ category }: TimelineArrow): Tone =>
+export const getArrowTone = ({ category }: Pick<TimelineArrow, 'category'>): Tone =>
   CATEGORY_TONES[category] ?? 'plain';
 
 /** The same as `flat`, which is too slow for the layout. */

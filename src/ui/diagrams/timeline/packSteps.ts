@@ -1,3 +1,16 @@
+/*
+ * Gives each step of the run a position on the horizontal axis. Even spacing would leave some labels
+ * no room and waste it elsewhere. So the steps are taken from left to right, and each moves right
+ * only until the labels that are due there find a place:
+ *
+ *   step                        due                its distance from the step before
+ *   S1 sends prepare            nothing            the least gap
+ *   the first prepare arrives   "prepare 1.S1"     enough for that label
+ *   the second one arrives      nothing            the least gap
+ *
+ * The result may be wider than the picture. `fitToLabels.ts` then tries again with less text.
+ */
+
 import { getLabelWidth, type LaneLayout, type Segment, segmentCrossesBox } from './geometry';
 import { isInlineNote, type StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';

@@ -1,3 +1,16 @@
+/*
+ * Chooses a position for each label once the arrows stand. A label has a list of candidate boxes. A
+ * box that overlaps another label is ruled out, and of the others the cheapest wins:
+ *
+ *   candidate for "accept"         cost
+ *   on another strong arrow        1
+ *   on a pale arrow                0.3
+ *   near another strong arrow      up to 0.1
+ *   clear of everything            0
+ *
+ * A label whose cheapest box costs too much for its importance is left out.
+ */
+
 import { type Box, boxesOverlap } from '../../../lib/geometry';
 import {
   getArrowSegment,
@@ -27,7 +40,7 @@ export interface Obstacles {
   readonly labels: readonly PlacedLabel[];
   readonly arrows: readonly PlacedArrow[];
   /** Further places that no label may cover. */
-  readonly crosses?: readonly Box[];
+  readonly blocked?: readonly Box[];
   /** Where the vertical lines of markers are. */
   readonly markerXs?: readonly number[];
   /** Also keeps a label away from what it could be taken to belong to. Worth it only for final positions. */
@@ -80,10 +93,9 @@ export function findPosition(
     if (box.x < 0 || box.x + box.width > obstacles.width) continue;
     if (box.y < 0 || box.y + box.height > obstacles.height) continue;
     if (overlapsAny(box, labels)) continue;
-    if (obstacles.crosses?.some((cross) => boxesOverlap(box, cross))) continue;
+    if (obstacles.blocked?.some((other) => boxesOverlap(box, other))) continue;
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
-    cost += box.penalty ?? 0;
     for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;

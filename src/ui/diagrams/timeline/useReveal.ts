@@ -35,6 +35,8 @@ export interface Reveal {
   readonly trails: readonly PlacedArrow[];
   getArrowProps(placed: PlacedArrow): MarkProps;
   getLabelProps(label: PlacedLabel): MarkProps;
+  /** @param x where the column begins, in em */
+  getColumnProps(firstStep: number, x: number): MarkProps;
 }
 
 /** An arrow that is nearer than this to its old place, in em, has not moved. */
@@ -78,6 +80,13 @@ export function useReveal(
   ];
   // The edge does not stand still for steps of which nothing is drawn.
   const sweep = places.filter(([, position], i) => position !== places[i - 1]?.[1]);
+  function fadeInAt(x: number): MarkProps {
+    const at = px(Math.max(edge, x));
+    return {
+      'data-extent': `${at} ${at + LABEL_FADE}`,
+      style: { '--reveal-at': at } as CSSProperties,
+    };
+  }
   return {
     groupProps: {
       'data-revealing': hasMoved ? 'moved' : 'still',
@@ -104,12 +113,9 @@ export function useReveal(
         const style = old && { '--shift': px(old.box.x - box.x), '--drop': px(old.box.y - box.y) };
         return { 'data-extent': '0 0', 'data-kept': old && true, style: style as CSSProperties };
       }
-      const at = px(Math.max(edge, layout.xOf(start)));
-      return {
-        'data-extent': `${at} ${at + LABEL_FADE}`,
-        style: { '--reveal-at': at } as CSSProperties,
-      };
+      return fadeInAt(layout.xOf(start));
     },
+    getColumnProps: (firstStep, x) => (firstStep <= after ? { 'data-extent': '0 0' } : fadeInAt(x)),
   };
 }
 

@@ -67,7 +67,7 @@ export function blendLayouts(
     arrows: to.arrows.map((placed) => ({ ...placed, x1: move(placed.x1), x2: move(placed.x2) })),
     labels: to.labels.map((label) => {
       const { x, width } = label.box;
-      // A wide mark that starts where a narrow event was would cover its lane's name.
+      // A wide label that starts where a narrow event was would cover its lane's name.
       const left = Math.max(Math.min(0, x), move(x + width / 2) - width / 2);
       return { ...label, box: { ...label.box, x: left } };
     }),

@@ -13,8 +13,9 @@ import { isJsonEqual } from '../../../lib/json';
 import { isTouch } from '../../isTouch';
 import { usePressOutside } from '../../usePressOutside';
 import { useWindowKeys } from '../../useWindowKeys';
+import { getTextWidth } from '../textWidth';
 import type { Pointer, TimelineTarget } from './findTarget';
-import { findTarget, getTargetPoint } from './findTarget';
+import { findTarget, getTargetKey, getTargetPoint } from './findTarget';
 import type { TimelineLayout } from './layout';
 import { getMoments } from './window';
 import '../../clickLabel.css';
@@ -46,7 +47,7 @@ interface Plot {
   readonly nameWidth: number;
   readonly plotWidth: number;
   /** In the order in which the keyboard reaches them. */
-  readonly clickableIds: readonly number[];
+  readonly clickable: readonly TimelineTarget[];
 }
 
 /**
@@ -61,7 +62,7 @@ type Aim =
 
 /** In em. */
 const REACH = { mouse: 0.45, touch: 0.9 };
-const LABEL_ROOM = { above: 2.6, beside: 4.5 };
+const LABEL_ROOM = { above: 2.6, beside: 1 };
 /** A longer movement, in px, is a drag. */
 const MAX_CLICK_DISTANCE = 5;
 
@@ -73,6 +74,9 @@ function findData(target: EventTarget | null, name: 'arrow' | 'step' | 'lane'): 
 /** The arrow, the step of the note or marker, or the lane's name that an event happened on. */
 export const findArrowId = (target: EventTarget | null): number | null => findData(target, 'arrow');
 export const findStep = (target: EventTarget | null): number | null => findData(target, 'step');
+export const findTargetKey = (target: EventTarget): string | null =>
+  (target instanceof Element && target.closest('[data-target]')?.getAttribute('data-target')) ||
+  null;
 export const findLane = (target: EventTarget | null): number | null => findData(target, 'lane');
 
 /**
@@ -80,12 +84,18 @@ export const findLane = (target: EventTarget | null): number | null => findData(
  * so the first tap of a finger shows the label and the second acts.
  */
 export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
-  const { layout, svg, fontSize, nameWidth, clickableIds } = plot;
+  const { layout, svg, fontSize, nameWidth, clickable } = plot;
   const [aim] = useState(() => createStore<Aim>(() => null));
   const press = useRef({ x: 0, y: 0, isTouch: false });
 
   const findTargetAt = (at: Pointer): TimelineTarget | null =>
-    findTarget(layout, at, (id) => clickableIds.includes(id));
+    findTarget(layout, at, (id) => clickable.some((one) => one.kind === 'arrow' && one.id === id));
+
+  /** The target whose element an event happened on. */
+  function findClickable(element: EventTarget): TimelineTarget | null {
+    const key = findTargetKey(element);
+    return clickable.find((one) => getTargetKey(one) === key) ?? null;
+  }
 
   function resolve(one: Aim): TimelineTarget | null {
     return one?.by === 'mouse' ? findTargetAt(one.at) : (one?.target ?? null);
@@ -120,16 +130,16 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
       if (event.detail > 0) focused?.blur();
       action.perform();
     } else if (target?.kind === 'arrow') props.onArrowSelect?.(target.id);
-    else
-      props.onStepClick?.(
-        findStep(event.target) ?? (event.shiftKey ? (target?.step ?? null) : null),
-      );
+    else {
+      const shiftClicked = event.shiftKey && target && 'step' in target ? target.step : null;
+      props.onStepClick?.(findStep(event.target) ?? shiftClicked);
+    }
   }
 
   function onClick(event: MouseEvent): void {
     // A screen reader's click has no position.
-    const id = event.detail === 0 ? findArrowId(event.target) : null;
-    if (id !== null) activate({ kind: 'arrow', id }, event);
+    const named = event.detail === 0 ? findClickable(event.target) : null;
+    if (named) activate(named, event);
     else if (press.current.isTouch || !isDrag(event)) clickAtPointer(event);
   }
 
@@ -155,20 +165,25 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     if (step !== null && target?.kind !== 'arrow') props.onStepDoubleClick?.(step);
   }
 
-  /** Up and down go to the earlier and the later arrow or, from a lane's name, moment. */
+  /** Up and down go to the earlier and the later target or, from a lane's name, moment. */
   function move(from: EventTarget, direction: -1 | 1): boolean {
-    const id = findArrowId(from);
+    const focused = findClickable(from);
     const lane = findLane(from);
-    if (id !== null) {
-      const next = clickableIds[clickableIds.indexOf(id) + direction];
+    if (focused) {
+      const next = clickable[clickable.indexOf(focused) + direction];
       if (next === undefined) props.onLeaveView?.(direction);
-      else svg.current?.querySelector<SVGElement>(`[data-arrow="${next}"][role]`)?.focus();
+      else
+        svg.current
+          ?.querySelector<SVGElement>(`[data-target="${getTargetKey(next)}"][role]`)
+          ?.focus();
       return true;
     }
     const { model } = layout;
     if (lane === null || !props.getAction?.({ kind: 'lane', lane, step: model.currentStep }))
       return false;
-    const steps = [model.firstStep - 1, ...getMoments(model).map(({ step }) => step)].filter(
+    const afterColumns = layout.columns?.columns.map(({ column }) => column.lastStep) ?? [];
+    const amongArrows = [model.firstStep - 1, ...getMoments(model).map(({ step }) => step)];
+    const steps = [...new Set([...afterColumns, ...amongArrows])].filter(
       (step) => Number.isInteger(step) && step < model.currentStep,
     );
     const moment = getFocusedMoment();
@@ -180,10 +195,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
 
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey } = event;
-    const id = findArrowId(target);
-    const focused = id !== null ? { kind: 'arrow' as const, id } : getFocusedMoment();
+    const named = findClickable(target);
+    const focused = named ?? getFocusedMoment();
     // The key may open the menu.
-    if (id !== null) props.onPoint?.({ kind: 'arrow', id });
+    if (named) props.onPoint?.(named);
     if (ctrlKey || metaKey) return;
     if (key === 'Enter' && focused) activate(focused, event);
     else if (!/^Arrow(Up|Down)$/.test(key) || !move(target, key === 'ArrowUp' ? -1 : 1)) return;
@@ -207,9 +222,8 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     containerProps: {
       onKeyDown,
       onFocus({ target }: FocusEvent<Element>): void {
-        const id = findArrowId(target);
-        if (id !== null && target.matches(':focus-visible'))
-          point({ by: 'keyboard', target: { kind: 'arrow', id } });
+        const named = findClickable(target);
+        if (named && target.matches(':focus-visible')) point({ by: 'keyboard', target: named });
       },
       onBlur: () => aim.getState()?.by === 'keyboard' && point(null),
     },
@@ -236,7 +250,7 @@ function confirms(aim: Aim, click: Pointer, clicked: TimelineTarget | null): boo
   if (!aim || aim.by === 'keyboard') return false;
   const isNear = Math.hypot(aim.at.x - click.x, aim.at.y - click.y) < 2 * click.reach;
   if (aim.by === 'mouse') return isNear;
-  if (aim.target.kind === 'arrow') return isJsonEqual(aim.target, clicked);
+  if (aim.target.kind !== 'lane') return isJsonEqual(aim.target, clicked);
   return isNear && clicked?.kind === 'lane' && clicked.lane === aim.target.lane;
 }
 
@@ -257,16 +271,16 @@ function PointerLabel(props: PointerLabelProps): ReactNode {
   const shown = useStore(aim);
   const target = resolve(shown);
   const action = target && getAction?.(target);
-  const id = target?.kind === 'arrow' ? target.id : null;
+  const key = target && getTargetKey(target);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new layout gives the elements to other arrows
   useLayoutEffect(() => {
     const parts =
-      id === null ? [] : [...(svg.current?.querySelectorAll(`[data-arrow="${id}"]`) ?? [])];
+      key === null ? [] : [...(svg.current?.querySelectorAll(`[data-target="${key}"]`) ?? [])];
     for (const part of parts) part.toggleAttribute('data-pointed', true);
     return () => {
       for (const part of parts) part.removeAttribute('data-pointed');
     };
-  }, [svg, id, layout]);
+  }, [svg, key, layout]);
   usePressOutside('.timeline > svg, .timeline-pointer', shown?.by === 'tap', props.onCancel);
   if (!shown || !target || !action) return null;
   // A tapped message takes its label along when the picture changes.
@@ -275,13 +289,15 @@ function PointerLabel(props: PointerLabelProps): ReactNode {
   const at = isUnderPointer ? shown.at : getTargetPoint(layout, target);
   if (!at) return null;
   const isAnnounced = shown.by === 'keyboard' && target.kind === 'lane';
+  const halfWidth = getTextWidth(action.label) / 2 + LABEL_ROOM.beside;
   const y = target.kind === 'lane' ? layout.lanes.yOf(target.lane) : at.y;
   return (
     <span
       className="timeline-pointer"
       data-kind={target.kind}
       data-below={y < LABEL_ROOM.above || undefined}
-      data-at-end={at.x > plotWidth - LABEL_ROOM.beside || undefined}
+      data-at-start={at.x + nameWidth < halfWidth || undefined}
+      data-at-end={at.x > plotWidth - halfWidth || undefined}
       style={{ fontSize, translate: `${at.x + nameWidth}em ${y}em` }}
     >
       {shown.by === 'tap' ? (

@@ -14,13 +14,15 @@ const SPAN_TONES: Readonly<Record<TimelineSpan['kind'], Tone>> = {
   crashed: 'fault',
   paused: 'fault',
   'cut-off': 'fault',
+  hole: 'fault',
 };
 
 /** Says what a span is, unless an event in view does. */
 function getSpanNote(span: TimelineSpan, firstStep: number): readonly TimelineNote[] {
   const { lane, kind, from, to, label } = span;
   const isCut = from.step < firstStep;
-  const needsNote = kind === 'calling' ? to === null : isCut || kind === 'cut-off';
+  const hasNoEvent = kind === 'cut-off' || kind === 'hole';
+  const needsNote = kind === 'calling' ? to === null : isCut || hasNoEvent;
   if (!needsNote) return [];
   const at = isCut ? getEdge(firstStep) : from;
   const importance = kind === 'calling' ? 'minor' : 'essential';
@@ -54,6 +56,7 @@ export function cutBefore(model: TimelineModel, firstStep: number): TimelineMode
       ...spans.flatMap((span) => getSpanNote(span, firstStep)),
       ...model.notes.filter(({ at }) => at.step >= firstStep),
     ],
+    ...(model.stubs && { stubs: model.stubs.filter(({ sent }) => sent.step >= firstStep) }),
     markers: model.markers.filter(({ at }) => at.step >= firstStep),
   });
 }
@@ -85,10 +88,12 @@ export function getAllMoments({
   markers,
   spans,
   waits = [],
+  stubs = [],
 }: TimelineModel): Moment[] {
   const moments: Moment[] = [];
   for (const { from, to } of waits) moments.push(from, to);
   for (const { sent, end } of arrows) moments.push(sent, end);
+  for (const { sent } of stubs) moments.push(sent);
   for (const { from, to } of spans) moments.push(from, to ?? from);
   for (const { at } of [...notes, ...markers]) moments.push(at);
   return moments;

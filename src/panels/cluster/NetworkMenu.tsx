@@ -5,16 +5,14 @@ import { formatKey } from '../../page/commands/keyLabels';
 import { PanelMenu } from '../../page/components/Panel';
 import { useShortcutLookup } from '../../page/hooks/useCommand';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { NetworkConditions } from '../../sim/world';
 import { MenuItem } from '../../ui/Menu';
 
-/** Shows the focused slot and the commands that affect the whole network. */
-export function NetworkToolbar(): ReactElement {
+/** The commands that affect the whole network, beside its current faults. */
+export function NetworkMenu(): ReactElement {
   const faultSummary = useSession(({ snapshot }) => describeNetworkFaults(snapshot.world.weather));
   return (
     <>
-      <FocusedSlot />
       {faultSummary && (
         <span className="cluster-faults" title={faultSummary}>
           {faultSummary}
@@ -26,16 +24,6 @@ export function NetworkToolbar(): ReactElement {
         ))}
       </PanelMenu>
     </>
-  );
-}
-
-function FocusedSlot(): ReactElement {
-  const focus = useSession((state) => state.focus);
-  const { position } = useProtocolTerms();
-  return (
-    <span className="panel-subtitle cluster-focus">
-      {position} {focus}
-    </span>
   );
 }
 

@@ -5,6 +5,7 @@ import {
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { findRoundEnd } from '../../session/explanation/openRound';
 import { getForecast } from '../../session/playback/forecast';
 import { SANDBOX_SPEED } from '../../session/sandbox/newRun';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
@@ -16,13 +17,14 @@ const MAX_FORECAST_SPEED = 5 * SANDBOX_SPEED;
 const MIN_SHARE_AFTER_FAULT = 0.65;
 
 /**
- * The sandbox's timeline, with the room reserved that it will need when autoplay comes to rest.
- * @param options must keep its identity while nothing in it changes
+ * What the arrows will have grown into when their round ends or autoplay comes to rest, so that the
+ * timeline can reserve room for it. Null if that is not known, and for a picture without arrows.
  */
-export function useFocusedTimeline(
+export function useTimelinePlan(
   source: TimelineSource,
+  model: TimelineModel,
   options: FocusedTimelineOptions,
-): TimelineModel {
+): TimelineModel | null {
   const record = useSessionPart('record');
   const mayBegin = useSession(({ player, speed, captionTopic, trace, eventIndex }) =>
     player === 'autoplaying'
@@ -32,9 +34,10 @@ export function useFocusedTimeline(
   );
   // A script's captions decide for themselves what is in view.
   const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);
-  const { filter, zoom, minMessages, isBare, lastStep } = options;
+  const { filter, zoom, minMessages, isBare, lastStep, closesRounds, hidesColumns } = options;
   const { scenario, vocabulary } = source;
   const isLive =
+    !model.hasOnlyColumns &&
     !isScripted &&
     lastStep === undefined &&
     source.snapshot === record.snapshotAt(source.eventIndex);
@@ -42,23 +45,33 @@ export function useFocusedTimeline(
     () => (isLive ? getForecast(record, source, mayBegin) : null),
     [isLive, record, source, mayBegin],
   );
-  const model = useMemo(() => buildFocusedTimeline(source, options), [source, options]);
-  // A plan is of use only to a picture of its own kind.
-  const markedSlot = model.contest?.slot ?? 'none';
-  const plan = useMemo(
-    () =>
-      forecast &&
-      buildFocusedTimeline(
-        { ...forecast, scenario, vocabulary },
-        { filter, zoom, minMessages, isBare, markedSlot },
-      ),
-    [forecast, scenario, vocabulary, filter, zoom, minMessages, isBare, markedSlot],
-  );
+  const roundEnd =
+    forecast && closesRounds
+      ? findRoundEnd(forecast, model.openSlot ?? null, source.eventIndex)
+      : forecast?.eventIndex;
+  const plan = useMemo(() => {
+    if (!forecast || roundEnd === undefined) return null;
+    const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
+    return buildFocusedTimeline(
+      { ...forecast, eventIndex: roundEnd, snapshot, scenario, vocabulary },
+      { filter, zoom, minMessages, isBare, closesRounds, hidesColumns },
+    );
+  }, [
+    forecast,
+    roundEnd,
+    scenario,
+    vocabulary,
+    filter,
+    zoom,
+    minMessages,
+    isBare,
+    closesRounds,
+    hidesColumns,
+  ]);
   const isSteppingAfterFault = useSession(
     ({ playing, trace }) =>
       !playing && (trace.actions.at(-1) ?? 0) > (trace.requests.at(-1)?.eventIndex ?? 0),
   );
-  const minShare = isSteppingAfterFault && !model.contest ? MIN_SHARE_AFTER_FAULT : 0;
-  const hasPlan = plan !== null && model.arrows.length >= minShare * plan.arrows.length;
-  return useMemo(() => (hasPlan ? { ...model, plan } : model), [model, plan, hasPlan]);
+  const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
+  return plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
 }

@@ -1,0 +1,198 @@
+import { readFileSync } from 'node:fs';
+import { axe } from './axe';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+// The whole run as columns, built by the clicks that a newcomer would try.
+
+test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1366, height: 650 } });
+
+class Sandbox extends Paxoscope {
+  /** The clock stands still, so a run moves only by a button. */
+  async begin() {
+    await this.page.clock.install();
+    await this.page.goto('./#view=sandbox');
+    await expect(this.button('Put')).toBeVisible();
+    await this.stopClock();
+  }
+
+  async finish() {
+    await this.button('Go to end').click();
+    await this.playUntil(
+      this.button('Next phase').and(this.page.locator(':disabled, [aria-disabled="true"]')),
+    );
+    await this.page.clock.fastForward(1000);
+  }
+
+  async put(count = 1) {
+    for (let i = 0; i < count; i++) {
+      await this.button('Put').click();
+      await this.finish();
+    }
+  }
+
+  listColumns() {
+    return this.page.locator('.column-body').evaluateAll((all) => all.map((one) => one.ariaLabel));
+  }
+
+  /** The middle of a column's value. */
+  async findColumn(name) {
+    const { x, y, width, height } = await this.onTimeline(name)
+      .locator('.timeline-chip')
+      .first()
+      .boundingBox();
+    return [x + width / 2, y + height / 2];
+  }
+}
+
+test('Instances shows a crash, a hole, its no-op, a restart and Min, and a column opens its messages', {
+  tag: '@fast',
+}, async ({ page }) => {
+  const sandbox = new Sandbox(page);
+  await sandbox.begin();
+  await sandbox.put();
+  await sandbox.button('Put').click();
+  await sandbox.button('Next phase').click();
+  await sandbox.playUntil(sandbox.onTimeline(/^prepare 1\.S1, S1 to S2, instance 1/));
+  await sandbox.lane('S1').click();
+  await sandbox.finish();
+  await expect(sandbox.narration).toContainText(
+    /Instance 1: a no-op filled the hole\. Instance 2: .*, applied once/,
+  );
+  await expect(sandbox.pictureChoice('Messages')).toBeChecked();
+  await sandbox.lane('S1', 'restart').click();
+  await sandbox.finish();
+  await sandbox.put(2);
+
+  await sandbox.pictureChoice('Instances').click();
+  await expect
+    .poll(() => sandbox.listColumns())
+    .toEqual(
+      [
+        /^Instance 0: .* decided at S1, S2 and S3$/,
+        /^Instance 1, unfinished: .* proposed by S1, promised by S1, S2 and S3$/,
+        /^S1 crashed$/,
+        /^Instance 2: .* proposed by S2, decided at S2 and S3$/,
+        /^Instance 1: no-op, proposed by S2/,
+        /^S1 restarted$/,
+        /^S1 catches up on instances 1 and 2 from S2$/,
+        /^Instance 3: /,
+        /^Instance 4: /,
+      ].map((pattern) => expect.stringMatching(pattern)),
+    );
+  await expect(page.locator('.column-text[data-kind="stretch"]')).toHaveText([
+    'hole in 1',
+    'hole in 1',
+  ]);
+  await expect(page.locator('.column-notes')).toContainText(/Min0.*held by S1.*4/);
+  await page.clock.resume();
+  expect((await axe(page).analyze()).violations).toEqual([]);
+  await sandbox.stopClock();
+
+  const position = await sandbox.position.getAttribute('aria-valuetext');
+  const column = await sandbox.findColumn(/^Instance 0: /);
+  await page.mouse.move(...column);
+  await expect(page.locator('.timeline-pointer')).toHaveText('show the messages of instance 0');
+  await page.mouse.click(...column);
+  await expect(sandbox.pictureChoice('Messages')).toBeChecked();
+  await expect(sandbox.position).toHaveAttribute('aria-valuetext', position);
+  await sandbox.pointAtArrow(/^accept 1\.S1, S1 to S2, instance 0/);
+  await page.mouse.down();
+  await page.mouse.up();
+  await sandbox.finish();
+  await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 0, dropped/)).toBeVisible();
+
+  await sandbox.put();
+  await expect(sandbox.pictureChoice('Instances')).toBeChecked();
+});
+
+test('a lane between two columns crashes its server just after the left one', async ({ page }) => {
+  const sandbox = new Sandbox(page);
+  await sandbox.begin();
+  await sandbox.put(3);
+  await sandbox.pictureChoice('Instances').click();
+  const [left] = await sandbox.findColumn(/^Instance 1: /);
+  const [right] = await sandbox.findColumn(/^Instance 2: /);
+  const name = await sandbox.lane('S3').boundingBox();
+  await page.mouse.click((left + right) / 2, name.y + name.height / 2);
+  await sandbox.finish();
+  await expect
+    .poll(() => sandbox.listColumns())
+    .toEqual([
+      expect.stringMatching(/^Instance 0: /),
+      expect.stringMatching(/^Instance 1: .* decided at S1, S2 and S3$/),
+      'S3 crashed',
+    ]);
+});
+
+test('the keyboard goes through the columns, opens one, and crashes a server after one', async ({
+  page,
+}) => {
+  const sandbox = new Sandbox(page);
+  await sandbox.begin();
+  await sandbox.put(3);
+  await sandbox.pictureChoice('Instances').click();
+  await sandbox.onTimeline(/^Instance 2: /).focus();
+  await page.keyboard.press('ArrowUp');
+  await expect(sandbox.onTimeline(/^Instance 1: /)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 1/)).toBeVisible();
+
+  await sandbox.pictureChoice('Instances').click();
+  await sandbox.lane('S2').focus();
+  for (const key of ['ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+  await sandbox.finish();
+  await expect
+    .poll(async () => (await sandbox.listColumns()).slice(-2))
+    .toEqual([expect.stringMatching(/^Instance 1: /), 'S2 crashed']);
+});
+
+test('a reload and a link keep the picture, and a new run does not', async ({ page }) => {
+  const sandbox = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await sandbox.button('Put').click();
+  await sandbox.pictureChoice('Instances').click();
+  await page.reload();
+  await expect(sandbox.pictureChoice('Instances')).toBeChecked();
+  await sandbox.button('Share').click();
+  const link = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(link).toHaveValue(/picture=instances/);
+  const other = new Paxoscope(await page.context().newPage());
+  await other.page.goto(await link.inputValue());
+  await expect(other.pictureChoice('Instances')).toBeChecked();
+  await other.button('Start over').click();
+  await expect(other.pictureChoice('Messages')).toBeChecked();
+  await expect(other.page).not.toHaveURL(/picture=/);
+});
+
+test('an exported timeline has the columns', async ({ page }) => {
+  const sandbox = new Sandbox(page);
+  await sandbox.begin();
+  await sandbox.put(2);
+  await sandbox.pictureChoice('Instances').click();
+  await page.clock.resume();
+  await sandbox.button('Share').click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: /Timeline.*SVG/i }).click();
+  const svg = readFileSync(await (await download).path(), 'utf8');
+  for (const text of [/>a=x</, /▸ proposer/, />Min</]) expect(svg).toMatch(text);
+});
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
+
+  test('taps pan to the folded instances and open a column', async ({ page }) => {
+    const sandbox = new Sandbox(page);
+    await sandbox.begin();
+    await sandbox.put(8);
+    await sandbox.pictureChoice('Instances').tap();
+    const label = page.locator('.timeline-pointer button');
+    await sandbox.onTimeline(/^\d earlier instances$/).tap();
+    await label.tap();
+    await expect(sandbox.onTimeline(/^\d later instances$/)).toBeVisible();
+    await page.touchscreen.tap(...(await sandbox.findColumn(/^Instance 2: /)));
+    await expect(label).toHaveText('show the messages of instance 2');
+    await label.tap();
+    await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 2/)).toBeVisible();
+  });
+});

@@ -1,0 +1,335 @@
+import { range } from 'd3-array';
+import { describe, expect, test } from 'vitest';
+import { describeMessage } from '../../cluster/presenters';
+import { getServerDataAt } from '../../cluster/serverQueries';
+import { compareBallots, formatBallot } from '../../paxos/ballot';
+import { formatValue } from '../../paxos/ruleText';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getProtocolOf } from '../../protocols/registry';
+import { choosePicture } from '../../session/explanation/choosePicture';
+import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { getStatedOrigin } from '../../session/narration/claims/contest.testkit';
+import { getLeaders } from '../../session/narration/requestOutlook';
+import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { buildBallotsTimeline } from '../timeline/columnTimeline';
+import { checkCaption, checkLayouts, PHONE_PLOT } from './columnChecks.testkit';
+import { playContest } from './contests.testkit';
+
+const getPhase = ({ heading }) => heading[0]?.[0].text;
+const getFooter = ({ footer = [] }) => getText([footer]);
+const getEventOf = ({ message, own }, trace) =>
+  own?.step ?? trace.messages[message.id - 1].endEventIndex;
+
+function getPromised({ world }, server, slot) {
+  const data = getServerDataAt(world, server);
+  const promises = getProtocolOf(data).getPromises(data);
+  return promises.find(([of]) => of === slot || of === null)?.[1];
+}
+
+/** Each mark must be what the acceptor's replayed state says, and each lane must read in its true order. */
+function checkMarks({ session: { record }, state }, columns, slot) {
+  const { trace, snapshot } = state();
+  const { ballots } = getSlotFacts(snapshot.facts, slot);
+  for (const { address } of snapshot.world.nodes) {
+    const marks = columns.flatMap((column) =>
+      column.marks
+        .filter(({ lane }) => lane === address)
+        .map((mark) => ({ ...mark, ballot: column.group, column })),
+    );
+    expect(new Set(marks.map(({ column }) => column)).size, 'one mark per lane').toBe(marks.length);
+    const votes = marks.filter(({ kind }) => kind === 'accepted');
+    expect(votes.map(({ ballot, label }) => `${ballot} ${getText([label])}`).sort()).toEqual(
+      ballots
+        .filter(({ acceptors }) => acceptors.includes(address))
+        .map(({ ballot, value }) => `${formatBallot(ballot)} ${formatValue(value)}`)
+        .sort(),
+    );
+    const changes = [];
+    for (const mark of marks.filter(({ kind }) =>
+      ['promised', 'accepted', 'rejected'].includes(kind),
+    )) {
+      const at = getEventOf(mark, trace);
+      const [before, after] = [at - 1, at].map((one) =>
+        getPromised(record.snapshotAt(one), address, slot),
+      );
+      if (mark.kind === 'promised')
+        expect(formatBallot(after), `S${address} at ${at}`).toBe(mark.ballot);
+      // A prepare is also rejected if it arrives after its own accept.
+      const hasPromisedIt = formatBallot(before ?? null) === mark.ballot;
+      if (mark.kind === 'rejected' && (getPhase(mark.column) === 'accept' || !hasPromisedIt))
+        expect(formatBallot(after ?? null)).not.toBe(mark.ballot);
+      if (mark.kind === 'accepted' || (mark.kind === 'promised' && before !== after))
+        changes.push(at);
+    }
+    expect(changes, `the order on S${address}`).toEqual(changes.toSorted((a, b) => a - b));
+    for (const { message } of marks.filter(({ kind }) => kind === 'lost'))
+      expect(trace.messages[message.id - 1]).toMatchObject({ to: address, fate: 'dropped' });
+  }
+}
+
+function checkFooters({ state }, columns, slot) {
+  const { snapshot } = state();
+  const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
+  const stars = columns.filter((column) => getFooter(column).startsWith('★'));
+  expect(stars.map(({ group }) => group).sort()).toEqual(
+    chosen.map(({ ballot }) => formatBallot(ballot)).sort(),
+  );
+  expect(stars.map((column) => getFooter(column).split(':')[0])).toEqual(
+    chosen.map((_, i) => (i === 0 ? '★ chosen' : '★ again')),
+  );
+  if (chosen[0]) expect(stars[0].group).toBe(formatBallot(chosen[0].ballot));
+  for (const [i, column] of columns.entries()) {
+    const footer = getFooter(column);
+    const soFar = columns
+      .slice(0, i + 1)
+      .filter((one) => one.group === column.group && getPhase(one) === getPhase(column));
+    const counted = soFar
+      .flatMap(({ marks }) => marks)
+      .filter(({ kind, reply }) => kind === 'accepted' || (kind === 'promised' && !reply));
+    const servers = snapshot.world.nodes.length;
+    if (/^\d of/.test(footer)) expect(footer).toBe(`${counted.length} of ${servers}`);
+    if (footer === 'majority') expect(counted.length).toBe(Math.floor(servers / 2) + 1);
+    const [, round, server] = /^(\d+)\.S(\d) is higher$/.exec(footer) ?? [];
+    if (round) {
+      const [ownRound, ownServer] = column.group.split('.S').map(Number);
+      const higher = { round: Number(round), server: Number(server) };
+      expect(compareBallots(higher, { round: ownRound, server: ownServer })).toBeGreaterThan(0);
+      expect(column.marks.map(({ kind }) => kind)).toContain('rejected');
+    }
+  }
+  // A proposer that has begun phase 2 had a majority.
+  for (const { ballot } of asked) {
+    const prepares = columns.filter(
+      (one) => one.group === formatBallot(ballot) && getPhase(one) === 'prepare',
+    );
+    if (prepares.length > 0) expect(prepares.map(getFooter)).toContain('majority');
+  }
+}
+
+/** An accept is headed "adopts" exactly if its proposer gave an earlier vote as its reason, and a counted promise shows that vote. */
+function checkOrigins({ session, state }, columns, slot) {
+  for (const { ballot, value } of getSlotFacts(state().snapshot.facts, slot).asked) {
+    const own = columns.filter(({ group }) => group === formatBallot(ballot));
+    const accept = own.find((one) => getPhase(one) === 'accept');
+    const origin = getStatedOrigin(session.record, accept.firstStep, slot);
+    expect(getText([accept.heading[1]]).startsWith('adopts')).toBe(origin !== null);
+    const reports = own
+      .flatMap(({ marks }) => marks)
+      .filter(({ kind, reply }) => kind === 'promised' && !reply);
+    if (origin)
+      expect(reports.map(({ label }) => getText([label]))).toContain(
+        `has ${formatValue(value)} ${origin}`,
+      );
+  }
+}
+
+describe.each([
+  ['basic', 80],
+  ['multi', 30],
+  ['pmmc', 30],
+])('a contest in %s', (protocol, seeds) => {
+  for (const seed of range(seeds))
+    test(`is drawn and told truly at every stop: seed ${seed}`, {
+      tags: seed < 4 ? [] : ['slow'],
+    }, () => {
+      const slot = protocol === 'basic' ? 0 : 1;
+      let wasChosen = false;
+      let earlierKeys = [];
+      const { state } = playContest(protocol, seed, (run) => {
+        checkCaption(run);
+        const { picture } = choosePicture(run.state());
+        if (wasChosen) expect(picture, 'the picture changes only once').toBe('ballots');
+        wasChosen = picture === 'ballots';
+        const model = buildBallotsTimeline(run.source(), slot);
+        const columns = model.columns?.columns ?? [];
+        const keys = columns.map(({ key }) => key);
+        expect(keys.slice(0, earlierKeys.length), 'earlier columns stay').toEqual(earlierKeys);
+        earlierKeys = keys;
+        checkMarks(run, columns, slot);
+        checkFooters(run, columns, slot);
+        checkOrigins(run, columns, slot);
+        checkLayouts(model, run.state());
+      });
+      const proposers = state().trace.slotEvents.filter(
+        ({ kind, isRedundant }) => kind === 'proposal' && (protocol === 'basic' || !isRedundant),
+      );
+      const hasRivals =
+        new Set(proposers.filter((one) => one.slot === slot).map(({ server }) => server)).size > 1;
+      expect(wasChosen).toBe(hasRivals);
+    });
+});
+
+const start = (run, node, value, seq = 0) =>
+  run.act({ type: 'call', node, request: { type: 'start', seq, value } });
+const listNames = (layout) => layout.columns.columns.map(({ column }) => column.name);
+
+function dropAll(run) {
+  for (const { id } of run.state().snapshot.world.wires) run.act({ type: 'drop', wire: id });
+}
+
+test('a race shows which rejection ended a ballot, and the caption names it', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  start(run, 3, 'Y');
+  const captions = run.goByPhase().map(({ caption }) => caption);
+  expect(listNames(run.layout())).toEqual([
+    'prepare 1.S1, wants X, majority',
+    'prepare 1.S3, wants Y, majority',
+    'accept 1.S1, own X, 1.S3 is higher',
+    'accept 1.S3, own Y, ★ chosen',
+    'decided Y',
+  ]);
+  expect(captions).toContainEqual(expect.stringMatching(/rejects? accept 1\.S1/));
+  expect(captions.at(-1)).toBe(
+    'Y was chosen in ballot 1.S3. X lost: its accept was rejected, because 1.S3 is higher.',
+  );
+});
+
+test('a rejection that is in flight or lost does not look like one that has arrived', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  start(run, 3, 'Y');
+  const findRejection = () =>
+    run
+      .state()
+      .snapshot.world.wires.find(
+        ({ message, from, to }) =>
+          from === 2 && to === 1 && describeMessage(message).category === 'reject',
+      );
+  const getMark = () =>
+    buildBallotsTimeline(run.source(), 0)
+      .columns.columns.flatMap(({ marks }) => marks)
+      .find(({ kind, lane }) => kind === 'rejected' && lane === 2);
+  for (let i = 0; i < 50 && !findRejection(); i++) run.step();
+  expect(getMark().reply).toBe('inFlight');
+  run.act({ type: 'drop', wire: findRejection().id });
+  expect(getMark().reply).toBe('lost');
+});
+
+test('one proposer’s retry stays as arrows', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  dropAll(run);
+  while (run.goByPhase(1).length > 0) expect(choosePicture(run.state()).picture).toBe('messages');
+  expect(listNames(run.layout('ballots')).slice(0, 2)).toEqual([
+    'prepare 1.S1, wants X, 1 of 3',
+    'prepare 2.S1, wants X, majority',
+  ]);
+});
+
+test('ballots that do not fit are folded, but not the one that chose or the one whose vote it adopted', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  run.goByPhase(1);
+  for (let i = 0; i < 15; i++) {
+    dropAll(run);
+    run.goByPhase(1);
+  }
+  run.goByPhase();
+  const layout = run.layout('ballots');
+  expect(layout.columns.folds.map(({ rows }) => rows.join(' '))).toEqual([
+    expect.stringMatching(/^\d+ more ballots$/),
+  ]);
+  expect(listNames(layout)).toEqual(
+    expect.arrayContaining([
+      'accept 1.S1, own X, 1 of 3',
+      expect.stringMatching(/adopts X, ★ chosen$/),
+    ]),
+  );
+});
+
+test('messages that arrive after the choice do not fold the column that chose', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  run.call();
+  run.goByPhase(1);
+  const [leader] = getLeaders(run.state().snapshot.world);
+  for (const { id } of run.state().snapshot.world.wires) run.act({ type: 'hold', wire: id });
+  run.act({ type: 'pause', node: leader });
+  run.goByPhase();
+  run.act({ type: 'resume', node: leader });
+  for (const { id } of run.state().snapshot.world.held) run.act({ type: 'release', wire: id });
+  run.goByPhase();
+  const layout = run.layout('ballots');
+  expect(layout.columns.folds).not.toEqual([]);
+  expect(listNames(layout)).toContainEqual(expect.stringMatching(/★ chosen$/));
+});
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'a server that was cut off learns the decision after the network is healed in %s',
+  (protocol) => {
+    const run = openRun({ protocol });
+    run.call();
+    run.goByPhase(1);
+    const [proposer = 1] = getLeaders(run.state().snapshot.world);
+    const cutOff = proposer === 2 ? 3 : 2;
+    const others = [1, 2, 3].filter((server) => server !== cutOff);
+    run.act({ type: 'partition', groups: [others, [cutOff]] });
+    run.goByPhase();
+    run.act({ type: 'heal' });
+    run.goByPhase();
+    const { columns } = buildBallotsTimeline(run.source(), protocol === 'basic' ? 0 : 1).columns;
+    const healedAt = columns.findIndex(({ name }) => /healed/.test(name));
+    const learnedAt = columns.findIndex(({ marks }) =>
+      marks.some(({ kind, lane }) => kind === 'learned' && lane === cutOff),
+    );
+    expect(healedAt).toBeGreaterThan(0);
+    expect(learnedAt).toBeGreaterThan(healedAt);
+  },
+);
+
+test('on a phone, panning reaches every column', () => {
+  const run = playContest('basic', 4);
+  const { columns } = buildPicture(run.source(), 'ballots').columns;
+  const seen = new Set();
+  let pannedBy = 0;
+  for (let clicks = 0; clicks <= columns.length && pannedBy !== undefined; clicks++) {
+    const layout = layoutTimeline(buildBallotsTimeline(run.source(), 0, { pannedBy }), PHONE_PLOT);
+    for (const { column } of layout.columns.columns) seen.add(column.key);
+    pannedBy = layout.columns.folds.findLast(({ direction }) => direction < 0)?.pannedBy;
+  }
+  expect(columns.length).toBeGreaterThan(4);
+  expect(seen).toEqual(new Set(columns.map(({ key }) => key)));
+});
+
+test.each(['multi', 'pmmc'])(
+  'an accept that is rejected for want of a promise is not called lower in %s',
+  (protocol) => {
+    const run = openRun({ protocol, peers: 5 });
+    run.call();
+    run.goByPhase(1);
+    run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });
+    const uninformed = 1;
+    const footers = new Set();
+    let wasRejected = false;
+    for (let i = 0; i < 2000 && !run.state().snapshot.facts.calls[0].returnedAt; i++) {
+      for (const { id, to, from, message } of run.state().snapshot.world.wires)
+        if (
+          describeMessage(message).category === 'prepare' &&
+          (to === uninformed) !== (from === uninformed)
+        )
+          run.act({ type: 'drop', wire: id });
+      run.step();
+      const accept = buildBallotsTimeline(run.source(), 1).columns.columns.findLast(
+        (one) => getPhase(one) === 'accept',
+      );
+      footers.add(getFooter(accept));
+      wasRejected ||= accept.marks.some(
+        ({ kind, lane }) => kind === 'rejected' && lane === uninformed,
+      );
+    }
+    expect(wasRejected).toBe(true);
+    expect([...footers].filter((footer) => footer.endsWith('is higher'))).toEqual([]);
+  },
+);
+
+test('Ballots stays on the contest when the losing request takes another instance, and the caption says where', () => {
+  const run = openRun({});
+  run.call();
+  start(run, 3, 'Y');
+  run.goByPhase();
+  expect(choosePicture(run.state())).toMatchObject({ picture: 'ballots', contestedSlot: 0 });
+  expect(run.caption()).toMatch(
+    /^Y was chosen in instance 0, in ballot 1\.S3\. a=x lost: .* a=x was then chosen in instance 1\.$/,
+  );
+});

@@ -1,0 +1,432 @@
+import { greatest } from 'd3-array';
+import { describeMessage } from '../../cluster/presenters';
+import { compareBallots, formatBallot } from '../../paxos/ballot';
+import { NO_OP } from '../../paxos/value';
+import type { Contest, ContestBallot } from '../../session/explanation/contest';
+import {
+  type DecisionsEntry,
+  getPhaseHistory,
+  type PhaseEntry,
+  type PhaseHistoryEntry,
+} from '../../session/explanation/phaseHistory';
+import {
+  type AcceptorResponse,
+  type BallotPhase,
+  findDecidingVote,
+  isCountedPromise,
+} from '../../session/explanation/phases';
+import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
+import type { DecisionEvent } from '../../session/indexes/slotTrace';
+import { listMessagesSentAt } from '../../session/indexes/traceSelections';
+import { formatValueLabel } from '../../session/queries/valueBadges';
+import { formatAddress } from '../../sim/address';
+import type {
+  Column,
+  ColumnMark,
+  ColumnsModel,
+  Delay,
+  Stretch,
+} from '../../ui/diagrams/columns/model';
+import { getText, type Label, type LabelPart, type Tone } from '../../ui/diagrams/timeline/model';
+import {
+  type ColumnSource,
+  getChip,
+  getColumnMessage,
+  getStatusColumn,
+  getStatusStretches,
+} from './columnParts';
+
+export interface BallotOptions {
+  readonly pannedBy?: number | undefined;
+  /** The slot is one of several, so the key names it. */
+  readonly namesSlot: boolean;
+  /** A slide that asks whether a value is chosen must not give the answer away. */
+  readonly hidesChosen?: boolean;
+  /** Leaves out where each value comes from. */
+  readonly hidesOrigins?: boolean;
+  isHidden?(message: TracedMessage): boolean;
+}
+
+interface Context extends ColumnSource, BallotOptions {
+  readonly contest: Contest;
+  readonly entries: readonly PhaseHistoryEntry[];
+}
+
+const TONES: Readonly<Record<BallotPhase['kind'], Tone>> = {
+  prepare: 'phase-1',
+  accept: 'phase-2',
+};
+/** The widest footer, "1.S3 is higher", fits in this, so a column keeps its width as it fills. */
+const PHASE_WIDTH = 6.6;
+
+/** A column for each phase of each ballot in one slot, for its decision, and for each fault. */
+export function buildBallotColumns(
+  source: ColumnSource,
+  contest: Contest,
+  options: BallotOptions,
+): ColumnsModel {
+  const { entries, start, changes } = getPhaseHistory(source, contest);
+  const context = { ...source, ...options, contest, entries };
+  const latestFault = entries.findLast(({ kind }) => kind === 'status');
+  const all = entries.map((entry, position) => {
+    if (entry.kind === 'status') {
+      const column = getStatusColumn(source, entry.event);
+      // The user's latest click stays in sight.
+      return entry === latestFault ? { ...column, importance: 'kept' as const } : column;
+    }
+    return entry.kind === 'phase'
+      ? getPhaseColumn(context, entry, position)
+      : getDecisionColumn(context, entry);
+  });
+  const columns = all.filter((column) => column !== null);
+  /** A slide may hide a whole column, which moves those after it. */
+  const move = (position: number): number =>
+    position - all.filter((column, at) => column === null && at <= position).length;
+  const moved = changes.map((change) => ({ ...change, position: move(change.position) }));
+  const delays = entries.flatMap((entry, position): Delay[] => {
+    if (entry.kind !== 'phase' || entry.origin === null) return [];
+    const [first] = entry.responses;
+    const isDrawn = all[position] && all[entry.origin] && first && !first.lostRequest;
+    const tone = TONES[entry.phase.kind];
+    return isDrawn
+      ? [{ lane: first.acceptor, from: move(entry.origin), to: move(position), tone }]
+      : [];
+  });
+  const stretches = getStatusStretches(start, moved);
+  return {
+    columns,
+    stretches,
+    delays,
+    unit: 'ballot',
+    earlierCount: 0,
+    pannedBy: options.pannedBy,
+    key: getKey(context, columns, stretches),
+  };
+}
+
+/** Names only the symbols that are in the picture. */
+function getKey(
+  { terms, contest, namesSlot }: Context,
+  columns: readonly Column[],
+  stretches: readonly Stretch[],
+): string[] {
+  const marks = columns.flatMap((column) => column.marks);
+  const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
+    [namesSlot, `${terms.position} ${contest.slot}`],
+    [true, '▸ proposer'],
+    [marks.some(({ kind }) => kind === 'accepted'), `amber: ${terms.accepted}`],
+    [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
+    [marks.some(({ kind }) => kind === 'lost'), '✕ lost'],
+    [marks.some(({ reply }) => reply === 'lost'), 'small ✕: only the reply was lost'],
+    [
+      marks.some(({ kind, reply }) => kind === 'pending' || reply === 'inFlight'),
+      'dotted: in flight',
+    ],
+    [stretches.some(({ kind }) => kind === 'leading'), 'thick lane: leader'],
+  ];
+  return parts.flatMap(([isNeeded, text]) => (isNeeded ? text : []));
+}
+
+/** Null if a slide hides all its messages. */
+function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): Column | null {
+  const { phase, origin, responses, delayed } = entry;
+  const { kind, ballot, startedAt } = phase;
+  const isShown = ({ request }: AcceptorResponse): boolean =>
+    !request || !context.isHidden?.(request);
+  const sent = [...responses, ...delayed].filter(({ request }) => request !== null);
+  if (sent.length > 0 && !sent.some(isShown)) return null;
+
+  const ballotName = formatBallot(ballot.ballot);
+  const tone = TONES[kind];
+  const title: Label = [
+    { text: kind, tone },
+    { text: ballotName, tone: 'strong' },
+  ];
+  const lateness = responses.every(({ lostRequest }) => lostRequest) ? 'resent' : 'late';
+  const value =
+    kind === 'accept' && ballot.proposal ? [getChip(context, ballot.proposal.value)] : [];
+  const detail =
+    origin === null
+      ? describeValue(context, phase)
+      : [{ text: lateness, tone: 'strong' } as const, ...value];
+  const footer = describeResult(context, entry, position);
+  const marks = [
+    ...responses.filter(isShown).flatMap((one) => getMark(context, entry, one) ?? []),
+    ...delayed.filter(isShown).map((one) => getDelayedMark(context, one)),
+  ];
+  const steps = responses.map(({ eventIndex }) => eventIndex);
+  const firstStep = origin === null ? startedAt : Math.min(...steps);
+  // What arrives after the decision does not explain it, so it must not fold the columns that do.
+  const followsDecision = context.entries
+    .slice(0, position)
+    .some((one) => one.kind === 'decisions');
+  const isTooLate = origin !== null && followsDecision;
+  return {
+    key: `${kind} ${ballotName} ${firstStep}`,
+    name: [title, detail, footer]
+      .map((label) => getText([label]))
+      .filter(Boolean)
+      .join(', '),
+    firstStep,
+    lastStep: Math.max(firstStep, ...steps),
+    heading: [title, detail],
+    marks: marks.sort((a, b) => a.lane - b.lane),
+    footer: footer.length > 0 ? footer : undefined,
+    brief: abbreviate(title, detail, footer),
+    line: { kind: 'solid', tone },
+    proposer: origin === null ? ballot.ballot.server : undefined,
+    group: ballotName,
+    importance: isTooLate ? undefined : getImportance(context, ballot),
+    minWidth: PHASE_WIDTH,
+  };
+}
+
+/** One part to a row. A word that matters more than the phase, such as "adopts", takes its place. */
+function abbreviate(title: Label, detail: Label, footer: Label): Column['brief'] {
+  const [phase, ballot] = title as [LabelPart, LabelPart];
+  const word = detail.find(({ tone }) => tone === 'strong');
+  const chips = detail.filter(({ kind }) => kind === 'value');
+  const rows = [[{ ...phase, text: word?.text ?? phase.text }], [ballot], chips];
+  const [result] = footer;
+  const isStar = result?.tone === 'chosen';
+  const text = isStar ? '★' : result?.tone === 'fault' ? 'too low' : result?.text;
+  return {
+    heading: rows.filter((row) => row.length > 0),
+    footer: result && text ? [{ ...result, text }] : undefined,
+  };
+}
+
+function getImportance({ contest, entries }: Context, ballot: ContestBallot): Column['importance'] {
+  // The user may still want to release an accept that is held.
+  const hasPendingAccept = entries.some(
+    (entry) =>
+      entry.kind === 'phase' &&
+      entry.phase.kind === 'accept' &&
+      entry.phase.ballot === ballot &&
+      entry.responses.some(({ result }) => result === 'inFlight'),
+  );
+  if (hasPendingAccept || isDecisive(contest, ballot)) return 'kept';
+  // A ballot that ended in phase 1 has left no vote that anyone could adopt.
+  const hasEnded = ballot.supersededAt !== null || contest.choices.length > 0;
+  return hasEnded && !ballot.proposal ? 'minor' : undefined;
+}
+
+/** Whether a ballot chose the value, or cast the vote that the choosing or the latest ballot adopted. */
+function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: ContestBallot): boolean {
+  const chooser = ballots.find((one) => choice && compareBallots(one.ballot, choice.ballot) === 0);
+  const decisive = chooser ?? ballots.findLast(({ proposal }) => proposal);
+  return [chooser?.ballot, decisive?.proposal?.highest?.ballot].some(
+    (one) => one !== undefined && compareBallots(one, ballot) === 0,
+  );
+}
+
+/** The value, with where it comes from. */
+function describeValue(context: Context, { kind, ballot }: BallotPhase): Label {
+  const { ownValue, proposal } = ballot;
+  if (kind === 'prepare') {
+    if (context.hidesOrigins) return [];
+    return ownValue === null
+      ? [{ text: 'election' }]
+      : [{ text: 'wants' }, getChip(context, ownValue)];
+  }
+  if (!proposal) return [];
+  const chip = getChip(context, proposal.value);
+  if (context.hidesOrigins) return [chip];
+  if (proposal.highest?.value === proposal.value) return [{ text: 'adopts', tone: 'strong' }, chip];
+  if (ownValue !== null) return ownValue === proposal.value ? [{ text: 'own' }, chip] : [chip];
+  if (proposal.value === NO_OP) return [chip];
+  // Without this, a command that its client sent again would look adopted.
+  const wasProposedBefore = context.contest.ballots.some(
+    (other) =>
+      other.proposal?.value === proposal.value && other.proposal.eventIndex < proposal.eventIndex,
+  );
+  return [{ text: wasProposedBefore ? 'asked again' : 'new' }, chip];
+}
+
+/** What the phase has achieved in this column and those before it. */
+function describeResult(
+  context: Context,
+  { phase, responses }: PhaseEntry,
+  position: number,
+): Label {
+  const { kind, majority, acceptorCount, ballot } = phase;
+  const agrees = (one: AcceptorResponse): boolean =>
+    kind === 'prepare' ? isCountedPromise(one) : one.result === 'accepted';
+  const agreed = context.entries
+    .slice(0, position + 1)
+    .flatMap((entry) => (entry.kind === 'phase' && entry.phase === phase ? entry.responses : []))
+    .filter(agrees);
+  const agreedBefore = agreed.length - responses.filter(agrees).length;
+  const tally: Label = [{ text: `${agreed.length} of ${acceptorCount}` }];
+  if (agreedBefore >= majority) return [];
+  if (agreed.length >= majority) {
+    if (kind === 'prepare') return [{ text: 'majority', tone: 'phase-1' }];
+    return context.hidesChosen
+      ? tally
+      : describeChoice(context, phase, agreedBefore > 0 ? agreed : []);
+  }
+  const higher = responses.flatMap(({ higherBallot }) =>
+    higherBallot && compareBallots(higherBallot, ballot.ballot) > 0 ? higherBallot : [],
+  );
+  const highest = greatest(higher, compareBallots);
+  return highest ? [{ text: `${formatBallot(highest)} is higher`, tone: 'fault' }] : tally;
+}
+
+/** @param voters are named if their votes are spread over several columns */
+function describeChoice(
+  { contest, terms }: Context,
+  { ballot }: BallotPhase,
+  voters: readonly AcceptorResponse[],
+): Label {
+  const isFirst = contest.choices.some(
+    (choice) => compareBallots(choice.ballot, ballot.ballot) === 0,
+  );
+  const names = voters
+    .map(({ acceptor }) => acceptor)
+    .sort((a, b) => a - b)
+    .map(formatAddress);
+  const star = isFirst ? `★ ${terms.chosen}` : '★ again';
+  return [{ text: names.length > 0 ? `${star}: ${names.join(' ')}` : star, tone: 'chosen' }];
+}
+
+function getMark(
+  context: Context,
+  entry: PhaseEntry,
+  response: AcceptorResponse,
+): ColumnMark | null {
+  const { phase } = entry;
+  const look = getLook(context, entry, response);
+  if (!look) return null;
+  const { acceptor: lane, request, eventIndex, result, vote } = response;
+  const report = vote
+    ? `, and reports ${formatValueLabel(vote.value)} at ${formatBallot(vote.ballot)}`
+    : '';
+  const reply = look.reply ? `; ${REPLY_FATES[look.reply]}` : '';
+  const hasAnswered = result === 'promised' || result === 'accepted' || result === 'rejected';
+  const verb = result === 'promised' || result === 'accepted' ? context.terms[result] : result;
+  const deed = `${formatAddress(lane)} ${verb}`;
+  if (request) {
+    const description = hasAnswered ? `${deed}${report}${reply}` : '';
+    return { ...look, lane, message: getColumnMessage(context, request, description) };
+  }
+  const name = `${deed} its own ${phase.kind} ${formatBallot(phase.ballot.ballot)}${report}`;
+  return { ...look, lane, own: { name, step: eventIndex } };
+}
+
+const REPLY_FATES: Readonly<Record<NonNullable<ColumnMark['reply']>, string>> = {
+  inFlight: 'the reply is in flight',
+  late: 'the reply came too late to count',
+  lost: 'the reply was lost',
+};
+
+/** Null for an acceptor that was down, which its lane already says. */
+function getLook(
+  context: Context,
+  { phase, origin }: PhaseEntry,
+  { result, vote, replyFate }: AcceptorResponse,
+): Pick<ColumnMark, 'kind' | 'label' | 'briefLabel' | 'reply'> | null {
+  const { proposal } = phase.ballot;
+  const reply = replyFate === 'counted' ? undefined : replyFate;
+  switch (result) {
+    case 'promised': {
+      // A promise that is still in flight when phase 2 begins will not count either.
+      const fate = reply === 'inFlight' && proposal ? 'late' : reply;
+      if (!vote)
+        return {
+          kind: 'promised',
+          label: [{ text: context.terms.promised }],
+          briefLabel: [{ text: 'yes' }],
+          reply: fate,
+        };
+      const chip = getChip(context, vote.value);
+      // A class would otherwise think that the proposer has broken the rule.
+      const wasMissed = fate === 'late' && proposal !== null && vote.value !== proposal.value;
+      const label = wasMissed
+        ? [chip, { text: 'too late' }]
+        : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
+      return { kind: 'promised', label, briefLabel: [chip], reply: fate };
+    }
+    case 'accepted':
+      return { kind: 'accepted', label: [getChip(context, proposal?.value ?? '')], reply };
+    case 'rejected': {
+      const hasMajority =
+        phase.kind === 'prepare' ? proposal !== null : findDecidingVote(phase) !== undefined;
+      // A rejection that stopped nobody must not look like the one that ended a ballot.
+      const stoppedNobody = hasMajority && origin === null;
+      const hasArrived = reply !== 'lost' && reply !== 'inFlight';
+      return {
+        kind: 'rejected',
+        label: [{ text: 'rejects' }],
+        briefLabel: [{ text: 'no' }],
+        reply: stoppedNobody ? 'late' : hasArrived ? undefined : reply,
+      };
+    }
+    case 'ignored':
+      return { kind: 'ignored', label: [{ text: 'no reply' }] };
+    case 'inFlight':
+      return { kind: 'pending' };
+    case 'lost':
+      return { kind: 'lost' };
+    case 'unreachable':
+      return null;
+  }
+}
+
+/** What a request leaves in the column of its phase when it takes effect in a later one. */
+function getDelayedMark(
+  context: Context,
+  { acceptor: lane, lostRequest }: AcceptorResponse,
+): ColumnMark {
+  if (!lostRequest) return { lane, kind: 'pending' };
+  return { lane, kind: 'lost', message: getColumnMessage(context, lostRequest) };
+}
+
+function getDecisionColumn(context: Context, { decisions }: DecisionsEntry): Column | null {
+  const { terms, trace, eventIndex, contest } = context;
+  const first = decisions[0] as DecisionEvent;
+  const isAnnouncement = ({ message }: TracedMessage): boolean => {
+    const { category, values } = describeMessage(message);
+    return category === 'decided' && values.some(({ slot }) => slot === contest.slot);
+  };
+  const announcements = listMessagesSentAt(trace, first.eventIndex).filter(isAnnouncement);
+  if (announcements.length > 0 && announcements.every((one) => context.isHidden?.(one)))
+    return null;
+
+  const label = [{ text: '✓' }];
+  const learned = decisions.map(({ server: lane, causeId, eventIndex: step }): ColumnMark => {
+    const cause = trace.messages[(causeId ?? 0) - 1];
+    if (cause && isAnnouncement(cause))
+      return { lane, kind: 'learned', label, message: getColumnMessage(context, cause) };
+    return {
+      lane,
+      kind: 'learned',
+      label,
+      own: { name: `${formatAddress(lane)} ${terms.decided}`, step },
+    };
+  });
+  const missing = announcements.flatMap((one): ColumnMark | [] => {
+    const fate = getMessageFateAt(one, eventIndex);
+    const isDown = context.snapshot.world.nodes[one.to - 1]?.status === 'crashed';
+    const hasMark = learned.some(({ lane }) => lane === one.to);
+    if (hasMark || isDown || fate === 'received' || fate === 'crashed') return [];
+    return {
+      lane: one.to,
+      kind: fate === 'underWay' ? 'pending' : 'lost',
+      message: getColumnMessage(context, one),
+    };
+  });
+  const marks = [...learned, ...missing].filter(
+    (mark, i, all) => all.findIndex(({ lane }) => lane === mark.lane) === i,
+  );
+  return {
+    key: `decided ${first.eventIndex}`,
+    name: `${terms.decided} ${formatValueLabel(first.value)}`,
+    firstStep: first.eventIndex,
+    lastStep: decisions.at(-1)?.eventIndex ?? first.eventIndex,
+    heading: [[{ text: terms.decided, tone: 'decided' }], [getChip(context, first.value)]],
+    marks: marks.sort((a, b) => a.lane - b.lane),
+    line: { kind: 'solid', tone: 'decided' },
+    importance: 'kept',
+    proposer: announcements[0]?.from,
+  };
+}

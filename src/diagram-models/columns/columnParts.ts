@@ -1,0 +1,137 @@
+import { describeMessage } from '../../cluster/presenters';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { Value } from '../../paxos/value';
+import type { StandingChange } from '../../session/explanation/slotHistory';
+import type { TracedMessage } from '../../session/indexes/runTrace';
+import type {
+  ClusterStanding,
+  NetworkEvent,
+  ServerStanding,
+  StatusEvent,
+} from '../../session/indexes/slotTrace';
+import { formatValueLabel, getValueBadge } from '../../session/queries/valueBadges';
+import { formatAddress } from '../../sim/address';
+import type { Column, ColumnMark, ColumnMessage, Stretch } from '../../ui/diagrams/columns/model';
+import type { LabelPart } from '../../ui/diagrams/timeline/model';
+import type { TimelineSource } from '../timeline/buildTimelineModel';
+import { truncate } from '../timeline/labelParts';
+import { getArrowName } from '../timeline/timelineArrows';
+import { describeNetworkChange } from '../timeline/timelineSpans';
+
+// What the columns of instances and those of ballots have in common.
+
+export interface ColumnSource extends TimelineSource {
+  readonly terms: ProtocolLabels;
+}
+
+export function getChip({ scenario }: ColumnSource, value: Value): LabelPart {
+  const { text, styleIndex } = getValueBadge(scenario, value);
+  return { text: truncate(text), kind: 'value', styleIndex };
+}
+
+/** A mark has the name of its message's arrow, followed by the value. */
+export function getColumnMessage(
+  source: ColumnSource,
+  traced: TracedMessage,
+  description = '',
+): ColumnMessage {
+  const values = describeMessage(traced.message).values.map(({ value }) => formatValueLabel(value));
+  const name = getArrowName(traced, source);
+  return { id: traced.id, name: values.length === 1 ? `${name}: ${values[0]}` : name, description };
+}
+
+const STATUS_MARKS: Readonly<Record<StatusEvent['kind'], Pick<ColumnMark, 'kind' | 'word'>>> = {
+  crash: { kind: 'fault', word: 'crashed' },
+  pause: { kind: 'fault', word: 'paused' },
+  restart: { kind: 'repair', word: 'restarted' },
+  resume: { kind: 'repair', word: 'resumed' },
+  lead: { kind: 'leader', word: 'leader' },
+};
+
+/** The column of a fault, a repair or a new leader. */
+export function getStatusColumn(
+  { records }: ColumnSource,
+  event: StatusEvent | NetworkEvent,
+): Column {
+  const { kind, eventIndex } = event;
+  const about = { key: `${kind} ${eventIndex}`, firstStep: eventIndex, lastStep: eventIndex };
+  if (kind === 'network') {
+    const change = records.eventAt(eventIndex);
+    const text = describeNetworkChange(change);
+    const isRepair = change === undefined || ['heal', 'mend', 'hear'].includes(change.type);
+    const tone = isRepair ? 'strong' : 'fault';
+    const rows =
+      change?.type === 'partition' ? ['partition', text.slice('partition '.length)] : [text];
+    const heading = rows.map((row) => [{ text: row, tone } as const]);
+    return {
+      ...about,
+      name: `Network: ${text}`,
+      heading,
+      marks: [],
+      line: { kind: 'divider', tone },
+    };
+  }
+  const mark = STATUS_MARKS[kind];
+  const name = `${formatAddress(event.server)} ${kind === 'lead' ? 'became leader' : mark.word}`;
+  return { ...about, name, heading: [], marks: [{ ...mark, lane: event.server }] };
+}
+
+/** What a stretch of this kind says about a server; null if the server has none. */
+type ReadStretch = (server: ServerStanding) => string | null;
+
+const readStatus =
+  (status: ServerStanding['status']): ReadStretch =>
+  (server) =>
+    server.status === status ? '' : null;
+
+const LANE_STRETCHES: readonly (readonly [Stretch['kind'], ReadStretch])[] = [
+  ['cut-off', ({ isCutOff }) => (isCutOff ? '' : null)],
+  ['leading', ({ isLeader }) => (isLeader ? '' : null)],
+  ['crashed', readStatus('crashed')],
+  ['paused', readStatus('paused')],
+];
+
+/** Where servers are down, cut off or leading. */
+export const getStatusStretches = (
+  start: ClusterStanding,
+  changes: readonly StandingChange[],
+): readonly Stretch[] =>
+  LANE_STRETCHES.flatMap(([kind, read]) => getStretches(kind, read, start, changes));
+
+/** A stretch lasts for as long as its text stays the same. One that ends where it began is left out. */
+export function getStretches(
+  kind: Stretch['kind'],
+  read: ReadStretch,
+  start: ClusterStanding,
+  changes: readonly StandingChange[],
+): readonly Stretch[] {
+  return start.servers.flatMap((_, index) => {
+    const readServer = (standing: ClusterStanding): string | null =>
+      read(standing.servers[index] as ServerStanding);
+    return getPeriods(readServer, start, changes).map((period) => ({
+      ...period,
+      lane: index + 1,
+      kind,
+    }));
+  });
+}
+
+export function getPeriods(
+  read: (standing: ClusterStanding) => string | null,
+  start: ClusterStanding,
+  changes: readonly StandingChange[],
+): readonly Pick<Stretch, 'from' | 'to' | 'label'>[] {
+  const periods: Pick<Stretch, 'from' | 'to' | 'label'>[] = [];
+  let label = read(start);
+  let from = -1;
+  for (const { position, after } of changes) {
+    const next = read(after);
+    if (next === label) continue;
+    if (label !== null && position > from) periods.push({ from, to: position, label });
+    // A decision may join an earlier column, but periods follow each other.
+    from = label === null ? position : Math.max(from, position);
+    label = next;
+  }
+  if (label !== null) periods.push({ from, to: null, label });
+  return periods;
+}

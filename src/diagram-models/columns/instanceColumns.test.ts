@@ -1,0 +1,253 @@
+import { range } from 'd3-array';
+import { describe, expect, test } from 'vitest';
+import { getMessageSlots } from '../../cluster/messages';
+import { describeMessage } from '../../cluster/presenters';
+import { keyedHash, randomIntBetween } from '../../lib/random';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
+import { choosePicture } from '../../session/explanation/choosePicture';
+import { buildPicture, FILTER, layOut, openRun } from '../../session/explanation/clicks.testkit';
+import { getLeaders } from '../../session/narration/requestOutlook';
+import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
+import { getHighestMin } from '../../session/queries/logMarkers';
+import { getValueBadge } from '../../session/queries/valueBadges';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { buildInstancesTimeline, toColumnSource } from '../timeline/columnTimeline';
+import { buildFocusedTimeline } from '../timeline/focusedTimeline';
+import { checkCaption, checkLayouts } from './columnChecks.testkit';
+import { buildInstanceColumns } from './instanceColumns';
+
+/** Makes requests from two clients, with drops, crashes and partitions that always leave a majority. */
+function improvise(protocol, seed, onStop) {
+  let draws = 0;
+  const pick = (count) => randomIntBetween(keyedHash(protocol, seed, draws++), 0, count - 1);
+  const peers = seed % 2 === 0 ? 3 : 5;
+  const requestCount = seed % 10 === 9 ? 30 : 2 + pick(7);
+  const run = openRun({ protocol, peers, clerks: 2 });
+  const getWorld = () => run.state().snapshot.world;
+  const findDown = () => getWorld().nodes.find(({ status }) => status !== 'up');
+  function advance(count) {
+    for (let i = 0; i < count && run.goByPhase(1).length > 0; i++) onStop(run);
+  }
+  function disturb() {
+    const { wires, cuts, nodes } = getWorld();
+    const node = pick(2) === 0 ? (getLeaders(getWorld())[0] ?? 1) : 1 + pick(peers);
+    const others = nodes.map(({ address }) => address).filter((one) => one !== node);
+    const kind = pick(6);
+    if (kind < 2) {
+      const paxos = wires.filter(({ message }) => describeMessage(message).slots);
+      for (const { id } of paxos) if (pick(3) > 0) run.act({ type: 'drop', wire: id });
+    } else if (findDown()) run.act({ type: 'restart', node: findDown().address });
+    else if (cuts.length > 0) run.act({ type: 'heal' });
+    else
+      run.act(
+        kind === 2 ? { type: 'partition', groups: [[node], others] } : { type: 'crash', node },
+      );
+  }
+  for (const request of range(requestCount)) {
+    const idle = [0, 1].filter((client) => !getWorld().clerks[client].state.context.operation);
+    for (const client of idle.slice(0, pick(4) === 0 ? 2 : 1)) {
+      run.call(client, pick(2) === 0 ? 'put' : 'append', `${request}${'xy'[client]}`);
+      advance(pick(4));
+    }
+    if (pick(2) === 0) disturb();
+    advance(25);
+  }
+  return run;
+}
+
+const listSquares = ({ columns }) =>
+  columns.flatMap(({ marks }) =>
+    marks
+      .filter(({ kind }) => kind === 'decided')
+      .flatMap(({ lane, label }) =>
+        label.map(({ text, styleIndex }) => ({ lane, text, styleIndex })),
+      ),
+  );
+
+/** Squares, holes, lanes and Min must be what the servers' states say at the cursor. */
+function checkAgainstServers(run) {
+  const { snapshot, scenario } = run.state();
+  const model = buildInstanceColumns(toColumnSource(run.source()), {
+    minEntries: 1000,
+    showsMin: true,
+  });
+  const slots = range(getProtocol(snapshot.protocol).first, getHighestSlot(snapshot) + 1);
+  const squares = listSquares(model);
+  for (const { address, status, state } of snapshot.world.nodes) {
+    const due = slots.flatMap((slot) => {
+      const decision = getSlotFacts(snapshot.facts, slot).learned.find(
+        ({ server }) => server === address,
+      );
+      return decision ? `${slot} ${getValueBadge(scenario, decision.value).styleIndex}` : [];
+    });
+    const own = squares.filter(({ lane }) => lane === address);
+    const drawn = own
+      .filter(({ text }) => text !== '…')
+      .map(({ text, styleIndex }) => `${text} ${styleIndex}`);
+    if (own.length > drawn.length) expect(due).toEqual(expect.arrayContaining(drawn));
+    else expect(drawn.sort(), `the squares of S${address}`).toEqual(due.sort());
+
+    const lasting = model.stretches.filter(({ lane, to }) => lane === address && to === null);
+    const has = (wanted) => lasting.some(({ kind }) => kind === wanted);
+    expect(has('crashed')).toBe(status === 'crashed');
+    expect(has('leading')).toBe(state !== null && getLeaders(snapshot.world).includes(address));
+    const holes =
+      status === 'crashed' ? [] : slots.filter((slot) => getLogCell(snapshot, address, slot).hole);
+    const adjacent = holes.filter((slot, i) => slot === holes[0] + i);
+    const label =
+      adjacent.length > 1 ? `holes in ${holes[0]}–${adjacent.at(-1)}` : `hole in ${holes[0]}`;
+    expect(lasting.filter(({ kind }) => kind === 'hole').map((one) => one.label)).toEqual(
+      holes.length > 0 ? [label] : [],
+    );
+  }
+  expect(model.row.values.at(-1).text).toBe(String(getHighestMin(snapshot)));
+  for (const { slot, heading } of model.columns.filter(({ key }) => key.startsWith('decided')))
+    expect(getText(heading)).toBe(
+      getValueBadge(scenario, getSlotFacts(snapshot.facts, slot).chosen[0].value).text,
+    );
+}
+
+/** No slot but the open one has arrows. */
+function checkOneRound(run, model) {
+  for (const { id } of model.arrows) {
+    const [first, last] = getMessageSlots(run.state().trace.messages[id - 1].message) ?? [];
+    if (first !== undefined) expect(range(first, last + 1)).toContain(model.openSlot);
+  }
+}
+
+describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
+  for (const seed of range(10))
+    test(`is drawn and told truly at every stop: seed ${seed}`, {
+      tags: seed < 1 ? [] : ['slow'],
+    }, () => {
+      const pictures = new Map();
+      const { state } = improvise(protocol, seed, (run) => {
+        checkAgainstServers(run);
+        checkLayouts(buildPicture(run.source(), 'instances'), run.state());
+        const messages = buildPicture(run.source(), 'messages');
+        checkOneRound(run, messages);
+        checkLayouts(messages, run.state());
+        if (!run.caption().includes('not delayed')) checkCaption(run, false);
+
+        const request = run.state().trace.requests.length;
+        const shown = pictures.get(request) ?? [];
+        const { picture } = choosePicture(run.state());
+        if (shown.at(-1) !== picture) pictures.set(request, [...shown, picture]);
+      });
+      for (const shown of pictures.values())
+        expect(shown.length, 'at most one switch per request').toBeLessThanOrEqual(2);
+      expect(getHighestSlot(state().snapshot)).toBeGreaterThan(getProtocol(protocol).first);
+    });
+});
+
+const listNames = (layout) => layout.columns.columns.map(({ column }) => column.name);
+
+function makeHole() {
+  const run = openRun({});
+  run.call();
+  run.goByPhase(1);
+  run.step(2);
+  run.act({ type: 'crash', node: 1 });
+  return run;
+}
+
+test('a hole stays on Messages, with its cause as columns beside the no-op’s round', () => {
+  const run = makeHole();
+  const captions = [];
+  while (run.goByPhase(1).length > 0) {
+    expect(choosePicture(run.state()).picture).toBe('messages');
+    captions.push(run.caption());
+  }
+  const layout = layOut(buildPicture(run.source(), 'messages'), run.state(), {
+    width: 1320,
+    height: 330,
+    em: 14,
+  });
+  expect(listNames(layout)).toEqual([
+    'Instance 0, unfinished: a=x, proposed by S1, promised by S1, S2 and S3',
+    'S1 crashed',
+    'Instance 1: a=x, proposed by S2, decided at S2 and S3',
+  ]);
+  expect(layout.model.title).toBe('instance 0');
+  expect(layout.columns.columns.map(({ column }) => column.request?.name)).toEqual([
+    expect.stringMatching(/^request C1\.1, C1 to S1/),
+    undefined,
+    expect.stringMatching(/^request C1\.1, C1 to S2/),
+  ]);
+  expect(layout.model.stubs.map(({ to }) => to)).toEqual([1, 1, 1]);
+  expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
+  expect(captions).toContainEqual(expect.stringContaining('fills the hole'));
+  expect(captions.at(-1)).toBe(
+    'S1 crashed. Instance 0: a no-op filled the hole. Instance 1: a=x, applied once.',
+  );
+});
+
+test('a server that returns catches up in a column of its own, and Min is held until then', () => {
+  const run = openRun({});
+  const request = (value) => {
+    run.call(0, 'put', value);
+    run.goByPhase();
+  };
+  ['p', 'q'].forEach(request);
+  run.act({ type: 'crash', node: 3 });
+  ['r', 's'].forEach(request);
+  expect(buildInstancesTimeline(run.source()).columns.row.holds).toMatchObject([
+    { label: 'held by S3', to: null },
+  ]);
+  run.act({ type: 'restart', node: 3 });
+  run.goByPhase();
+  ['t', 'u'].forEach(request);
+  const { columns, row } = buildInstancesTimeline(run.source()).columns;
+  expect(columns.slice(5, 7).map(({ name }) => name)).toEqual([
+    'S3 restarted',
+    'S3 catches up on instances 2 and 3 from S1',
+  ]);
+  expect(row.holds).toMatchObject([{ label: 'held by S3', to: expect.any(Number) }]);
+  expect(row.values.at(-1).text).toBe('5');
+});
+
+test('only overlapping requests in different slots call for Instances', () => {
+  const run = openRun({ protocol: 'multi', clerks: 2 });
+  run.call(0);
+  run.call(1, 'put', 'y');
+  run.goByPhase();
+  expect(choosePicture(run.state()).picture).toBe('instances');
+  expect(run.caption()).toBe('Slot 1: a=x, applied. Slot 2: a=y, applied.');
+  run.call(0, 'put', 'z');
+  expect(choosePicture(run.state()).picture).toBe('messages');
+});
+
+test('the oldest instances of a long run are folded, and counted', () => {
+  const run = openRun({});
+  for (const request of range(70)) {
+    run.call(0, 'put', `${request}`);
+    run.rest();
+  }
+  const layout = run.layout('instances');
+  const [fold] = layout.columns.folds;
+  const { slot } = layout.columns.columns[0].column;
+  expect(fold.rows.join(' ')).toBe(`${slot} earlier instances`);
+  const panned = layOut(
+    buildInstancesTimeline(run.source(), { pannedBy: fold.pannedBy }),
+    run.state(),
+  );
+  expect(panned.columns.columns.at(-1).column.slot).toBe(slot - 1);
+  expect(panned.columns.folds.at(-1).rows.join(' ')).toBe(`${70 - slot} later instances`);
+});
+
+test('where Min moves, the message that brought the Done is labelled with it', () => {
+  const run = openRun({});
+  run.call();
+  run.rest();
+  run.call(0, 'put', 'y');
+  const [, { topic: milestone, caption }] = run.goByPhase(2);
+  expect(caption).toContain('Min moves to 1');
+  const model = buildFocusedTimeline(run.source(), {
+    filter: FILTER,
+    milestone,
+    closesRounds: true,
+  });
+  const texts = layOut(model, run.state()).labels.map(({ request }) => getText(request.rows));
+  expect(texts.join('|')).toMatch(/promise[^|]*Done 0/);
+});

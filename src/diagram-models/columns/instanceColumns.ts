@@ -1,0 +1,325 @@
+import { greatest, groups } from 'd3-array';
+import { getFirstChosenSlot } from '../../check/recordFacts';
+import { decodeOperation } from '../../paxos/kv';
+import { formatList } from '../../paxos/ruleText';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { getProtocol } from '../../protocols/registry';
+import { findContest } from '../../session/explanation/contest';
+import {
+  type AcceptorResponse,
+  findDecidingVote,
+  listPhases,
+} from '../../session/explanation/phases';
+import { getCause } from '../../session/explanation/recentEvents';
+import {
+  type CatchUpEntry,
+  type DecidedEntry,
+  getSlotHistory,
+  type HistoryEntry,
+  type HistoryOptions,
+  type SlotHistory,
+  type UnfinishedEntry,
+} from '../../session/explanation/slotHistory';
+import type {
+  ClusterStanding,
+  DecisionEvent,
+  ProposalEvent,
+  ServerStanding,
+} from '../../session/indexes/slotTrace';
+import { isRoutine } from '../../session/indexes/traceSelections';
+import { formatValueLabel } from '../../session/queries/valueBadges';
+import { type Address, formatAddress } from '../../sim/address';
+import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../../ui/diagrams/columns/model';
+import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
+import {
+  type ColumnSource,
+  getChip,
+  getColumnMessage,
+  getPeriods,
+  getStatusColumn,
+  getStatusStretches,
+  getStretches,
+} from './columnParts';
+
+export interface InstanceOptions extends HistoryOptions {
+  readonly pannedBy?: number | undefined;
+  /** A proposal from this event on names the client's message that started it. */
+  readonly requestsFrom?: number | undefined;
+  /** By default Min has a row once it has moved, or keeps several slots. */
+  readonly showsMin?: boolean;
+  /** A slide that asks what a server will propose must not give the answer away. */
+  readonly hidesOwnValues?: boolean;
+}
+
+/** A longer catch-up is shown by its first and last slots. */
+const MAX_SQUARES = 6;
+/** A Min that has never moved is worth a row only once it keeps so many slots. */
+const MIN_SLOTS_HELD = 3;
+
+/** A column for each instance of the run, for each catch-up, and for each fault. */
+export function buildInstanceColumns(source: ColumnSource, options: InstanceOptions): ColumnsModel {
+  const { terms } = source;
+  const history = getSlotHistory(source, options);
+  const { entries, start, changes } = history;
+  const columns = entries.map((entry) => getColumn(source, entry, options));
+  const stretches = [
+    ...getStatusStretches(start, changes),
+    ...getStretches('hole', describeHoles, start, changes),
+  ];
+  const hasLeader = stretches.some(({ kind }) => kind === 'leading');
+  const hasSquares = entries.some(({ kind }) => kind === 'decided');
+  const hasLosses = columns.some(({ marks }) => marks.some(({ kind }) => kind === 'lost'));
+  const key = [
+    ...(columns.some(({ proposer }) => proposer !== undefined) ? ['▸ proposer'] : []),
+    ...(hasSquares ? [`■ ${terms.decided}`] : []),
+    ...(hasLeader ? ['thick lane: leader'] : []),
+    ...(hasLosses ? ['✕ lost'] : []),
+  ];
+  return {
+    columns,
+    stretches,
+    row: getMinRow(source, history, options),
+    unit: terms.position,
+    earlierCount: start.decidedCount,
+    pannedBy: options.pannedBy,
+    key,
+  };
+}
+
+/** A server that is down waits for nothing, so its holes are drawn only while it runs. */
+export function describeHoles({ holes, status }: ServerStanding): string | null {
+  if (!holes || status === 'crashed') return null;
+  const [first, last] = holes;
+  return first === last ? `hole in ${first}` : `holes in ${first}–${last}`;
+}
+
+function getColumn(source: ColumnSource, entry: HistoryEntry, options: InstanceOptions): Column {
+  switch (entry.kind) {
+    case 'decided':
+      return withRequest(source, getDecidedColumn(source, entry), entry.proposal, options);
+    case 'unfinished':
+      return withRequest(
+        source,
+        getUnfinishedColumn(source, entry, options),
+        entry.proposal,
+        options,
+      );
+    case 'catchUp':
+      return getCatchUpColumn(source, entry);
+    case 'status':
+      return getStatusColumn(source, entry.event);
+  }
+}
+
+/** The current request's arrows go when their round closes, so the heading takes their clicks. */
+function withRequest(
+  source: ColumnSource,
+  column: Column,
+  proposal: ProposalEvent | undefined,
+  { requestsFrom = Infinity }: InstanceOptions,
+): Column {
+  const isCurrent = proposal !== undefined && proposal.eventIndex >= requestsFrom;
+  const cause = isCurrent ? getCause(source, proposal.eventIndex) : undefined;
+  if (!cause || !isClerk(cause.from)) return column;
+  const heading = [[{ text: isRoutine(cause) ? 'retry' : 'request' }], ...column.heading];
+  return { ...column, heading, request: getColumnMessage(source, cause) };
+}
+
+const getSquare = (source: ColumnSource, { slot, value }: DecisionEvent): LabelPart => ({
+  ...getChip(source, value),
+  text: String(slot),
+});
+
+const formatServers = (servers: readonly Address[]): string =>
+  formatList(servers.toSorted((a, b) => a - b).map(formatAddress));
+
+function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
+  const { slot, value, proposer, decisions } = entry;
+  const { terms, snapshot } = source;
+  const chip = getChip(source, value);
+  const operation = decodeOperation(value);
+  const firstSlot = operation ? getFirstChosenSlot(snapshot.facts, operation) : slot;
+  const isDuplicate = firstSlot >= 0 && firstSlot < slot;
+  // Only a bug lets a server decide a slot twice, and then its first decision is drawn.
+  const firsts = groups(decisions, ({ server }) => server).map(
+    ([, [first]]) => first as DecisionEvent,
+  );
+  const deciders = formatServers(firsts.map(({ server }) => server));
+  const what = `${formatValueLabel(value)}${isDuplicate ? ', a duplicate' : ''}`;
+  return {
+    key: `decided ${slot}`,
+    name: `${terms.Position} ${slot}: ${what}, proposed by ${formatAddress(proposer)}, ${terms.decided} at ${deciders}`,
+    firstStep: decisions[0]?.eventIndex ?? 0,
+    lastStep: decisions.at(-1)?.eventIndex ?? 0,
+    heading: [[chip]],
+    marks: firsts.map((one) => ({
+      lane: one.server,
+      kind: 'decided',
+      label: [getSquare(source, one)],
+    })),
+    footer: isDuplicate ? [{ text: 'duplicate' }] : undefined,
+    line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
+    proposer,
+    slot,
+    group: String(slot),
+  };
+}
+
+function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEntry): Column {
+  const { trace, terms } = source;
+  const name = formatAddress(server);
+  const senders = decisions.map(
+    ({ causeId }) => trace.messages[(causeId ?? 0) - 1]?.from ?? server,
+  );
+  const others = [...new Set(senders)].filter((one) => one !== server);
+  const origin = others.length > 2 ? `${others.length} servers` : formatServers(others);
+  const inOrder = decisions.toSorted((a, b) => a.slot - b.slot);
+  const squares = inOrder.map((one) => getSquare(source, one));
+  const label: Label =
+    squares.length > MAX_SQUARES
+      ? [...squares.slice(0, 2), { text: '…' }, ...squares.slice(-2)]
+      : squares;
+  const first = decisions[0] as DecisionEvent;
+  const last = decisions.at(-1) as DecisionEvent;
+  const slots =
+    inOrder.length > MAX_SQUARES
+      ? `${inOrder.length} ${terms.position}s`
+      : `${terms.position}${inOrder.length > 1 ? 's' : ''} ${formatList(inOrder.map(({ slot }) => String(slot)))}`;
+  const from = others.length > 0 ? [`from ${origin}`] : [];
+  return {
+    key: `catch-up ${server} ${first.eventIndex}`,
+    name: [`${name} catches up on ${slots}`, ...from].join(' '),
+    firstStep: first.eventIndex,
+    lastStep: last.eventIndex,
+    heading: ['catches up', ...from].map((text) => [{ text }]),
+    marks: [{ lane: server, kind: 'decided', label }],
+    line: { kind: 'dashed', tone: 'plain' },
+    slot: last.slot,
+  };
+}
+
+/** How far a proposal had come. */
+interface Progress {
+  readonly value: ProposalEvent['value'];
+  readonly responses: readonly AcceptorResponse[];
+  readonly isChosen: boolean;
+  readonly isInPhase1: boolean;
+}
+
+/** Looking back at an old proposal replays events, so that is done once. */
+const PROGRESS = new WeakMap<ProposalEvent, Progress & { readonly seenIn: object | undefined }>();
+
+function findProgress(source: ColumnSource, { proposal, lastEvent }: UnfinishedEntry): Progress {
+  const { records, eventIndex } = source;
+  // An event belongs to one branch, so it tells whether the run up to there is still the same.
+  const seenIn = records.eventAt(lastEvent);
+  const known = PROGRESS.get(proposal);
+  if (known && known.seenIn === seenIn) return known;
+  const snapshot = (lastEvent < eventIndex && records.snapshotAt(lastEvent)) || source.snapshot;
+  const then = { ...source, eventIndex: lastEvent, snapshot };
+  const contest = findContest(then, proposal.slot, 1);
+  const own = (contest ? listPhases(then, contest) : []).filter(
+    ({ ballot, startedAt }) =>
+      ballot.ballot.server === proposal.server && startedAt >= proposal.eventIndex,
+  );
+  const phase = own.findLast(({ kind }) => kind === 'accept') ?? own.at(-1);
+  const progress = {
+    value: phase?.ballot.proposal?.value ?? proposal.value,
+    responses: phase?.responses ?? [],
+    isChosen: phase !== undefined && findDecidingVote(phase) !== undefined,
+    isInPhase1: phase?.kind === 'prepare',
+    seenIn,
+  };
+  PROGRESS.set(proposal, progress);
+  return progress;
+}
+
+function getUnfinishedColumn(
+  source: ColumnSource,
+  entry: UnfinishedEntry,
+  options: InstanceOptions,
+): Column {
+  const { proposal, overtakenAt } = entry;
+  const isRunning = !Number.isFinite(overtakenAt);
+  const { slot, server, eventIndex } = proposal;
+  const { terms } = source;
+  const { value, responses, isChosen, isInPhase1 } = findProgress(source, entry);
+  const hidesValue = options.hidesOwnValues === true && isRunning && isInPhase1;
+  const chip: LabelPart = hidesValue
+    ? { text: 'prepare', tone: 'phase-1' }
+    : getChip(source, value);
+  const hasVoted = responses.some(
+    ({ acceptor, result }) => acceptor === server && result === 'accepted',
+  );
+  const own: ColumnMark = {
+    lane: server,
+    kind: hasVoted ? 'accepted' : 'proposed',
+    label: [{ text: String(slot) }],
+  };
+  const others = responses.filter(({ acceptor }) => acceptor !== server);
+  const state = isChosen ? terms.chosen : isRunning ? 'in progress' : 'unfinished';
+  const results = groups(responses, ({ result }) => result).flatMap(([result, alike]) => {
+    const isTold = result === 'promised' || result === 'accepted';
+    return isTold
+      ? `${terms[result]} by ${formatServers(alike.map(({ acceptor }) => acceptor))}`
+      : [];
+  });
+  const about = `${terms.Position} ${slot}, ${state}: ${hidesValue ? 'phase 1' : formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
+  const lastResponse = greatest(responses, (one) => one.eventIndex)?.eventIndex ?? eventIndex;
+  return {
+    key: `unfinished ${slot} ${eventIndex}`,
+    name: [about, ...results].join(', '),
+    firstStep: eventIndex,
+    lastStep: Math.min(lastResponse, overtakenAt - 1),
+    heading: [[chip]],
+    marks: [own, ...others.flatMap((one) => getResponseMark(source, one) ?? [])],
+    footer: isChosen ? [{ text: `★ ${state}`, tone: 'chosen' }] : [{ text: state }],
+    line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
+    proposer: server,
+    slot,
+  };
+}
+
+/** A click on a cross or on a message in flight acts on that message. Any other mark opens the column's messages. */
+function getResponseMark(source: ColumnSource, response: AcceptorResponse): ColumnMark | null {
+  const { acceptor: lane, result, request, reply, replyFate } = response;
+  switch (result) {
+    case 'promised':
+    case 'accepted': {
+      const label = [{ text: source.terms[result] }];
+      if (!reply || replyFate !== 'lost' || reply.fate === 'crashed')
+        return { lane, kind: result, label };
+      return { lane, kind: result, label, reply: 'lost', message: getColumnMessage(source, reply) };
+    }
+    case 'rejected':
+      return { lane, kind: 'rejected', label: [{ text: 'rejects' }] };
+    case 'inFlight':
+    case 'lost': {
+      const message = request ? getColumnMessage(source, request) : undefined;
+      return { lane, kind: result === 'lost' ? 'lost' : 'pending', message };
+    }
+    case 'ignored':
+    case 'unreachable':
+      return null;
+  }
+}
+
+function getMinRow(
+  { terms, snapshot }: ColumnSource,
+  { start, changes }: SlotHistory,
+  { showsMin }: InstanceOptions,
+): ValueRow | undefined {
+  const { min, minHeldBy, decidedCount } = changes.at(-1)?.after ?? start;
+  const keepsSeveral = minHeldBy.length > 0 && decidedCount >= MIN_SLOTS_HELD;
+  if (!(showsMin ?? (min > terms.first || keepsSeveral))) return undefined;
+  const values = getPeriods((standing) => String(standing.min), start, changes).map(
+    ({ from, label = '' }) => ({ position: from, text: label }),
+  );
+  const describeHolders = (standing: ClusterStanding): string | null =>
+    standing.minHeldBy.length > 0 ? `held by ${formatServers(standing.minHeldBy)}` : null;
+  return {
+    name: getProtocol(snapshot.protocol).hasLeader ? 'First kept' : 'Min',
+    values,
+    holds: getPeriods(describeHolders, start, changes),
+  };
+}

@@ -1,0 +1,81 @@
+import { findContest, listDecisions } from '../../session/explanation/contest';
+import { findRoundEnd } from '../../session/explanation/openRound';
+import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getHighestSlot } from '../../session/queries/logCells';
+import { formatAddress } from '../../sim/address';
+import type { ColumnsModel } from '../../ui/diagrams/columns/model';
+import type { TimelineModel } from '../../ui/diagrams/timeline/model';
+import { type BallotOptions, buildBallotColumns } from '../columns/ballotColumns';
+import type { ColumnSource } from '../columns/columnParts';
+import { buildInstanceColumns, type InstanceOptions } from '../columns/instanceColumns';
+import type { TimelineSource } from './buildTimelineModel';
+
+// The two pictures that consist of columns alone.
+
+/** More than the widest window has room for. */
+const MAX_COLUMNS_IN_VIEW = 48;
+
+export const toColumnSource = (source: TimelineSource): ColumnSource => ({
+  ...source,
+  terms: getProtocolLabels(source.snapshot.protocol, source.vocabulary),
+});
+
+/** *Instances*: the whole run. */
+export function buildInstancesTimeline(
+  source: TimelineSource,
+  options: Omit<InstanceOptions, 'minEntries'> = {},
+): TimelineModel {
+  const minEntries = MAX_COLUMNS_IN_VIEW + (options.pannedBy ?? 0);
+  return toTimeline(
+    source,
+    buildInstanceColumns(toColumnSource(source), { ...options, minEntries }),
+  );
+}
+
+/** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
+export function buildBallotsTimeline(
+  source: TimelineSource,
+  slot: number,
+  options: Omit<BallotOptions, 'namesSlot'> = {},
+): TimelineModel {
+  const seen = toColumnSource(
+    findContest(source, slot, 1) ? source : goBackToDecision(source, slot),
+  );
+  const contest = findContest(seen, slot, 1);
+  const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
+  const columns = contest
+    ? buildBallotColumns(seen, contest, { ...options, namesSlot })
+    : undefined;
+  return toTimeline(source, columns);
+}
+
+/** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */
+function goBackToDecision(source: TimelineSource, slot: number): TimelineSource {
+  const [decision] = listDecisions(source, slot);
+  const eventIndex = decision ? findRoundEnd(source, slot, decision.eventIndex) : source.eventIndex;
+  return {
+    ...source,
+    eventIndex,
+    snapshot: source.records.snapshotAt(eventIndex) ?? source.snapshot,
+  };
+}
+
+function toTimeline(
+  { snapshot, eventIndex }: TimelineSource,
+  columns: ColumnsModel | undefined,
+): TimelineModel {
+  return {
+    lanes: snapshot.world.nodes.map(({ address }) => ({
+      id: address,
+      name: formatAddress(address),
+    })),
+    arrows: [],
+    notes: [],
+    spans: [],
+    markers: [],
+    firstStep: eventIndex + 1,
+    currentStep: eventIndex,
+    columns,
+    hasOnlyColumns: true,
+  };
+}

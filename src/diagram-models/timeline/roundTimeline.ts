@@ -1,0 +1,140 @@
+import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { findRoundStart } from '../../session/explanation/openRound';
+import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
+import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
+import { getHighestSlot } from '../../session/queries/logCells';
+import { microsToMs } from '../../sim/time';
+import type { Moment, TimelineModel, TimelineSpan } from '../../ui/diagrams/timeline/model';
+import { getStretches } from '../columns/columnParts';
+import { buildInstanceColumns, describeHoles } from '../columns/instanceColumns';
+import {
+  buildTimelineModel,
+  type TimelineOptions,
+  type TimelineSource,
+} from './buildTimelineModel';
+import { toColumnSource } from './columnTimeline';
+
+/** The round that *Messages* draws as arrows. */
+export interface OpenRound {
+  /** Null while a request has not been given a slot. */
+  readonly slot: number | null;
+  /** The event at which the current request began. */
+  readonly requestedAt: number;
+  /** The id of a message that is drawn whatever its slot, because the user has stepped to it. */
+  readonly exempt: number | undefined;
+  readonly hidesColumns: boolean;
+}
+
+/** More than the arrows ever leave room for. */
+const MAX_COLUMNS_IN_VIEW = 20;
+
+/**
+ * *Messages*: one slot's round as arrows, with the run before it as columns.
+ * @param options what would be drawn if all slots were arrows
+ */
+export function buildRoundTimeline(
+  source: TimelineSource,
+  options: TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis' | 'focusStep'>>,
+  { slot, requestedAt, exempt, hidesColumns }: OpenRound,
+): TimelineModel {
+  const { trace, records, snapshot } = source;
+  const { lastStep } = options;
+  const seen = toColumnSource({
+    ...source,
+    eventIndex: lastStep,
+    snapshot: records.snapshotAt(lastStep) ?? snapshot,
+  });
+  const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, findRoundStart(seen, slot)));
+  const isInRound = ({
+    id,
+    message,
+    sentEventIndex,
+    from,
+    endEventIndex,
+  }: TracedMessage): boolean => {
+    if (id === exempt) return true;
+    if (getMessageSlots(message))
+      return slot !== null && isMessageAboutSlot(message, slot) && sentEventIndex >= start;
+    // The request that starts a round may have been sent before the last round closed.
+    return sentEventIndex >= start || (isClerk(from) && (endEventIndex ?? Infinity) >= start);
+  };
+  const needsTitle = slot !== null && getHighestSlot(seen.snapshot) > seen.terms.first;
+  const model = buildTimelineModel(source, {
+    ...options,
+    firstStep: start,
+    focusStep: Math.max(start, options.focusStep),
+    keptStep: options.keptStep === undefined ? undefined : Math.max(start, options.keptStep),
+    notedSlot: slot,
+    getEmphasis: (message) => (isInRound(message) ? options.getEmphasis(message) : 'absent'),
+    style: { ...options.style, slotNaming: 'never', hasFootnote: false },
+  });
+
+  const isDrawnAsArrows = (event: SlotEvent): boolean =>
+    event.eventIndex >= model.firstStep && (!('slot' in event) || event.slot === slot);
+  // The thick lane already shows the first leader. A click beside its column would undo the first request.
+  const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
+    kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
+  const columns = hidesColumns
+    ? undefined
+    : buildInstanceColumns(seen, {
+        minEntries: MAX_COLUMNS_IN_VIEW,
+        isLeftOut: (event) => isDrawnAsArrows(event) || isFirstElection(event),
+        requestsFrom: requestedAt,
+      });
+  const stubs = model.arrows.filter(({ id, focus }) => {
+    const message = trace.messages[id - 1] as TracedMessage;
+    // A client's request to a server that is down is why the client has to retry.
+    const isNeeded =
+      focus === 'evidence' || focus === 'pointed' || (focus !== 'past' && isClerk(message.from));
+    return !isNeeded && isSentToDownServer(seen, message);
+  });
+  return {
+    ...model,
+    arrows: model.arrows.filter((arrow) => !stubs.includes(arrow)),
+    stubs,
+    spans: [...model.spans, ...getHoleSpans(seen, model.firstStep)],
+    columns,
+    openSlot: slot,
+    title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,
+  };
+}
+
+function isSentToDownServer(
+  { trace, eventIndex }: TimelineSource,
+  message: TracedMessage,
+): boolean {
+  const { to, sentEventIndex } = message;
+  if (getMessageFateAt(message, eventIndex) === 'received') return false;
+  const standing = trace.slotEvents[countSlotEvents(trace.slotEvents, sentEventIndex) - 1]?.after;
+  const isDownNow =
+    trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1]?.after.servers[to - 1]
+      ?.status === 'crashed';
+  const willBeLost = isDownNow || getMessageFateAt(message, eventIndex) !== 'underWay';
+  return standing?.servers[to - 1]?.status === 'crashed' && willBeLost;
+}
+
+/** The holes go on from the columns into the arrows, until their servers decide. */
+function getHoleSpans(
+  { trace, records, eventIndex }: TimelineSource,
+  firstStep: number,
+): readonly TimelineSpan[] {
+  const first = Math.max(1, countSlotEvents(trace.slotEvents, firstStep - 1));
+  const start = (trace.slotEvents[first - 1] as SlotEvent).after;
+  const changes = trace.slotEvents
+    .slice(first, countSlotEvents(trace.slotEvents, eventIndex))
+    .map(({ eventIndex: position, after }) => ({ position, after }));
+  const getMoment = (step: number): Moment => ({
+    step,
+    time: microsToMs(records.eventAt(step)?.at ?? 0),
+  });
+  return getStretches('hole', describeHoles, start, changes).map(
+    ({ lane, from, to, label = '' }) => ({
+      lane,
+      kind: 'hole',
+      from: getMoment(from),
+      to: to === null ? null : getMoment(to),
+      label,
+    }),
+  );
+}

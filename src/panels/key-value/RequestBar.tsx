@@ -1,0 +1,69 @@
+import { ChevronDown, List } from 'lucide-react';
+import { Popover } from 'radix-ui';
+import { memo, type ReactElement } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { useSession } from '../../page/hooks/useSession';
+import { type Address, formatAddress } from '../../sim/address';
+import { ClientCallForm } from './ClientCallForm';
+import { ClientTools } from './ClientTools';
+import { RequestList } from './RequestList';
+import { useRequestOptions } from './useRequestOptions';
+import '../../ui/menu.css';
+import './requestBar.css';
+
+/** The form and the latest answer in one line. The earlier requests and the clients' tools open above it. */
+export const RequestBar = memo(function RequestBar(): ReactElement {
+  const [options] = useRequestOptions();
+  const clients = useSession(
+    useShallow(({ snapshot }) => snapshot.world.clerks.map(({ address }) => address)),
+  );
+  return (
+    <section className="request-bar" aria-label="Key/value">
+      <Popover.Root>
+        <Popover.Trigger
+          className="button button-plain request-bar-more"
+          title="Earlier requests, more clients, and where requests go"
+        >
+          <ClientLabel clients={clients} target={options.first} />
+          <span className="visually-hidden"> Requests and clients</span>
+          <ChevronDown size={14} aria-hidden="true" />
+        </Popover.Trigger>
+        <Popover.Portal>
+          <Popover.Content
+            className="menu request-popover"
+            aria-label="Requests and clients"
+            side="top"
+            align="start"
+            sideOffset={4}
+            collisionPadding={8}
+          >
+            <div className="request-popover-head">
+              <b>Requests</b>
+              <ClientTools />
+            </div>
+            <RequestList />
+          </Popover.Content>
+        </Popover.Portal>
+      </Popover.Root>
+      <ClientCallForm options={options} />
+      <RequestList isBrief />
+    </section>
+  );
+});
+
+interface ClientLabelProps {
+  readonly clients: readonly Address[];
+  /** The server that the user has chosen for requests. */
+  readonly target: Address | null;
+}
+
+/** With several clients, the form says which one sends. */
+function ClientLabel({ clients, target }: ClientLabelProps): ReactElement {
+  const onlyClient = clients.length === 1 ? clients[0] : undefined;
+  return (
+    <>
+      {onlyClient === undefined ? <List size={16} aria-hidden="true" /> : formatAddress(onlyClient)}
+      {target !== null && `→${formatAddress(target)}`}
+    </>
+  );
+}

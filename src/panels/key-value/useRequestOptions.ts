@@ -1,0 +1,20 @@
+import { createKeptState } from '../../page/hooks/createKeptState';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useProtocolTraits } from '../../page/hooks/useVocabulary';
+import type { ClerkCallForm } from './clerkCalls';
+
+export type RequestOptions = Pick<ClerkCallForm, 'first' | 'only' | 'autoplay'>;
+
+export const DEFAULT_REQUEST_OPTIONS: RequestOptions = { first: null, only: false, autoplay: true };
+
+const useChosenOptions = createKeptState(DEFAULT_REQUEST_OPTIONS);
+
+/** How the sandbox sends requests, with or without Details. */
+export function useRequestOptions(): readonly [RequestOptions, (options: RequestOptions) => void] {
+  const [chosen, setChosen] = useChosenOptions(useSessionPart('store'));
+  const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const { hasLeader } = useProtocolTraits();
+  // The choice may have been made for another cluster.
+  const isPossible = (chosen.first ?? 0) <= serverCount && (chosen.only || !hasLeader);
+  return [isPossible ? chosen : { ...chosen, first: null, only: false }, setChosen];
+}

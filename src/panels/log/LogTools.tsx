@@ -1,0 +1,59 @@
+import type { ReactElement } from 'react';
+import { flushSync } from 'react-dom';
+import { getPresenter } from '../../cluster/presenters';
+import type { LogFieldId } from '../../diagram-models/log/logSource';
+import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import type { PageSession } from '../../page/pageSession';
+import type { SelectionTarget } from '../../session/queries/selectionTarget';
+import { restoreFocus } from '../../ui/focusTracking';
+import { MenuItem } from '../../ui/Menu';
+import { useLogFields } from './useLogFields';
+
+export function ExplainValueButton(): ReactElement {
+  const session = usePageSession();
+  return (
+    <button
+      type="button"
+      className="button button-link log-why"
+      onClick={() =>
+        explainSlot(session, { kind: 'instance', seq: session.store.getState().focus })
+      }
+    >
+      Why this value?
+    </button>
+  );
+}
+
+/** The menu items that add fields to the log. */
+export function LogFieldToggles(): ReactElement {
+  const { fields, toggle } = useLogFields();
+  const { leader, log } = getPresenter(useSession(({ snapshot }) => snapshot.protocol));
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const labels = useProtocolTerms();
+  const max = log.getMarkers(labels).find(({ of }) => of === 'lastHeard');
+  const renderToggle = (id: LogFieldId, label: string) => (
+    <MenuItem label={label} checked={fields.includes(id)} onSelect={() => toggle(id)} />
+  );
+  return (
+    <>
+      {renderToggle('heard', 'What each server has heard')}
+      {hasClients && renderToggle('duplicates', 'Each client’s last reply (duplicate table)')}
+      {max && renderToggle('max', `Each server’s highest ${labels.position} (${max.label})`)}
+      {leader &&
+        renderToggle('promise', `The ballot ${labels.promised} for all ${labels.position}s`)}
+      {log.getQueuedValues && renderToggle('window', 'Each replica’s window')}
+    </>
+  );
+}
+
+/** Opens "Why this value?". If that takes the log's place, it takes the focus too. */
+export function explainSlot(session: PageSession, slot: SelectionTarget): void {
+  const heading = document.activeElement as HTMLElement | null;
+  flushSync(() => SELECT_COMMAND.perform(session, slot));
+  if (heading?.isConnected) return;
+  restoreFocus(document.querySelector('[data-region="Inspector"] .panel-size'), heading);
+  // A low window shows only the top of a panel.
+  document.querySelector('[data-region="Inspector"]')?.scrollIntoView({ block: 'nearest' });
+}

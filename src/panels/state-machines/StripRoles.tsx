@@ -1,0 +1,47 @@
+import type { CSSProperties, ReactElement, ReactNode } from 'react';
+import { useSession } from '../../page/hooks/useSession';
+import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
+import type { StripRole } from '../../session/queries/stripRoles';
+import { StateRow } from '../inspector/roles/StateRow';
+import { formatRole } from '../inspector/roles/statechartLabels';
+import { estimateRowWidth, MAX_ROOMY_ROLES, trimToUsualPath } from './stripRow';
+import './machineStrip.css';
+
+interface StripRolesProps {
+  readonly roles: readonly StripRole[];
+  /** Says whose roles they are. */
+  readonly children: ReactNode;
+  onOpen(role: string): void;
+}
+
+/** The contents of a strip: each role's states, with the transition just taken and its reason. */
+export function StripRoles({ roles, children, onOpen }: StripRolesProps): ReactElement {
+  return (
+    <div className="machine-strip-roles" data-crowded={roles.length > MAX_ROOMY_ROLES}>
+      <p className="machine-strip-server">{children}</p>
+      {roles.map((view) => {
+        const { role } = view.machine.chart;
+        const size = { '--width': estimateRowWidth(view) } as CSSProperties;
+        return (
+          <div key={role} className="machine-strip-role" style={size}>
+            <StateRow
+              view={trimToUsualPath(view)}
+              label={formatRole(role)}
+              reason={view.reason?.text ?? null}
+              onOpen={() => onOpen(role)}
+            />
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** Names the slot, where each has machines of its own and there are several. */
+export function StripSlot({ seq }: { readonly seq: number }): ReactNode {
+  const { position } = useProtocolTerms();
+  const { hasLeader } = useProtocolTraits();
+  const hasSeveralSlots = useSession(({ snapshot }) => snapshot.facts.instances.size > 1);
+  const namesSlot = !hasLeader && hasSeveralSlots;
+  return namesSlot && <span className="machine-strip-slot">{`${position} ${seq}`}</span>;
+}

@@ -1,0 +1,100 @@
+import { NO_OP } from '../../paxos/value';
+import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../indexes/slotTrace';
+import type { TimelinePicture } from '../pictures';
+import { countRequests } from './openRound';
+import type { RunSource } from './recentEvents';
+
+/** The picture that suits a run at its cursor. */
+export interface PictureChoice {
+  readonly picture: TimelinePicture;
+  /** For *Ballots*, the slot for which servers have competed. */
+  readonly contestedSlot: number | null;
+  /** The event of the latest request that began with nothing else running. */
+  readonly since: number;
+}
+
+type Verdict = Omit<PictureChoice, 'since'>;
+
+type Position = Omit<RunSource, 'records'>;
+
+/** The choice is read on every change of the session's state, and a snapshot determines it. */
+const CHOICES = new WeakMap<Position['snapshot'], PictureChoice>();
+const MESSAGES: Verdict = { picture: 'messages', contestedSlot: null };
+/** Bounds the work in a stream of requests, of which some always overlap. */
+const MAX_SLOT_EVENTS = 200;
+
+/**
+ * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
+ * requests overlap in different slots. Whichever happens first decides, until a request begins with
+ * nothing else running, so the picture changes at most once per request.
+ */
+export function choosePicture(position: Position): PictureChoice {
+  const choice = CHOICES.get(position.snapshot) ?? scanSlotEvents(position);
+  CHOICES.set(position.snapshot, choice);
+  return choice;
+}
+
+function scanSlotEvents({ trace, eventIndex }: Position): PictureChoice {
+  const end = countSlotEvents(trace.slotEvents, eventIndex);
+  const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
+  let choice = MESSAGES;
+  let since = 0;
+  /** The proposals in slots that no server has decided yet. */
+  let undecided: ProposalEvent[] = [];
+  /** Those of them whose proposer has not crashed since. */
+  let running: ProposalEvent[] = [];
+  let requestCount = countRequests(trace, (events[0]?.eventIndex ?? 0) - 1);
+
+  function passRequestsUpTo(at: number): void {
+    const count = countRequests(trace, at);
+    if (count > requestCount && running.length === 0) {
+      choice = MESSAGES;
+      since = trace.requests[requestCount]?.eventIndex ?? since;
+    }
+    requestCount = count;
+  }
+
+  for (const event of events) {
+    passRequestsUpTo(event.eventIndex);
+    if (event.kind === 'crash') running = running.filter(({ server }) => server !== event.server);
+    // A server that comes back afterwards is a new subject, which arrows show best.
+    if (isReturn(event) && undecided.length === 0 && choice.picture === 'ballots')
+      choice = MESSAGES;
+    if (event.kind === 'decision') {
+      undecided = undecided.filter(({ slot }) => slot !== event.slot);
+      running = running.filter(({ slot }) => slot !== event.slot);
+    }
+    if (event.kind !== 'proposal') continue;
+    if (event.isRedundant) {
+      // A server that is behind runs into decided slots all the time, but the user's own proposal there is a rival.
+      const isUsers = trace.requests[requestCount - 1]?.eventIndex === event.eventIndex;
+      const earlier = events.filter((other) => other.kind === 'proposal');
+      if (isUsers && choice === MESSAGES)
+        choice = judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), []);
+      continue;
+    }
+    if (choice === MESSAGES) choice = judgeProposal(event, undecided, running);
+    undecided.push(event);
+    running.push(event);
+  }
+  passRequestsUpTo(eventIndex);
+  return { ...choice, since };
+}
+
+const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind === 'resume';
+
+function judgeProposal(
+  proposal: ProposalEvent,
+  earlier: readonly ProposalEvent[],
+  running: readonly ProposalEvent[],
+): Verdict {
+  const { slot, server, value, after } = proposal;
+  const isHole = after.servers.some(({ lastDecided }) => lastDecided > slot);
+  if (value === NO_OP || isHole) return MESSAGES;
+  const hasRival = earlier.some((other) => other.slot === slot && other.server !== server);
+  if (hasRival) return { picture: 'ballots', contestedSlot: slot };
+  const overlaps = running.some(
+    (other) => other.slot !== slot && other.value !== value && other.value !== NO_OP,
+  );
+  return overlaps ? { picture: 'instances', contestedSlot: null } : MESSAGES;
+}

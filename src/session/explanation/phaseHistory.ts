@@ -1,0 +1,188 @@
+/*
+ * Puts what happened in one slot into entries, which *Ballots* draws as columns. A response joins
+ * the entry of its phase, however late it comes, as long as each acceptor's lane still reads in
+ * its true order. Otherwise it opens a late entry:
+ *
+ *          accept 1.S1    prepare 1.S3    accept 1.S1, late
+ *   S1     accepted
+ *   S2     delayed        promised        rejected
+ *   S3     lost           promised
+ */
+
+import type { Address } from '../../sim/address';
+import { countSlotEvents, type DecisionEvent, type SlotEvent } from '../indexes/slotTrace';
+import type { Contest } from './contest';
+import { countRequests } from './openRound';
+import { type AcceptorResponse, type BallotPhase, findDecidingVote, listPhases } from './phases';
+import type { RunSource } from './recentEvents';
+import type { SlotHistory, StandingChange, StatusEntry } from './slotHistory';
+
+export type PhaseHistoryEntry = PhaseEntry | DecisionsEntry | StatusEntry;
+
+export interface PhaseEntry {
+  readonly kind: 'phase';
+  readonly phase: BallotPhase;
+  /** The position of the phase's first entry, if this is a late one. */
+  readonly origin: number | null;
+  readonly responses: AcceptorResponse[];
+  /** The responses that are in a later entry. */
+  readonly delayed: AcceptorResponse[];
+}
+
+export interface DecisionsEntry {
+  readonly kind: 'decisions';
+  readonly decisions: DecisionEvent[];
+}
+
+export interface PhaseHistory extends Omit<SlotHistory, 'entries'> {
+  readonly entries: readonly PhaseHistoryEntry[];
+}
+
+/** Something to enter, at its event. Within one event, a lower rank comes first. */
+interface Happening {
+  readonly eventIndex: number;
+  readonly rank: number;
+  enter(): void;
+}
+
+export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHistory {
+  const { trace } = source;
+  const builder = createBuilder();
+  const firstEvent = findStart(contest);
+  const phases = listPhases(source, contest).filter(({ startedAt }) => startedAt >= firstEvent);
+  // A fault between the request and the first ballot may be the cause of the contest.
+  const request = trace.requests[countRequests(trace, firstEvent) - 1];
+  const firstFault = request?.eventIndex ?? firstEvent;
+  const first = Math.max(1, countSlotEvents(trace.slotEvents, firstFault - 1));
+  const events = trace.slotEvents.slice(
+    first,
+    countSlotEvents(trace.slotEvents, findEnd(source, contest)),
+  );
+  const changes: StandingChange[] = [];
+  const happenings: Happening[] = [
+    ...phases.flatMap((phase) => [
+      { eventIndex: phase.startedAt, rank: 1, enter: () => builder.beginPhase(phase) },
+      ...phase.responses.map((response) => ({
+        eventIndex: response.eventIndex,
+        rank: response.eventIndex === phase.startedAt ? 2 : 0,
+        enter: () => builder.addResponse(phase, response),
+      })),
+    ]),
+    ...events.map((event) => ({
+      eventIndex: event.eventIndex,
+      rank: event.kind === 'decision' ? 3 : 0,
+      enter: () =>
+        changes.push({ position: builder.addEvent(event, contest.slot), after: event.after }),
+    })),
+  ];
+  happenings.sort((a, b) => a.eventIndex - b.eventIndex || a.rank - b.rank);
+  for (const { enter } of happenings) enter();
+  return {
+    entries: builder.entries,
+    start: (trace.slotEvents[first - 1] as SlotEvent).after,
+    changes,
+  };
+}
+
+/** The first leader's election is left out unless the slot had to wait for it. A rival's always matters. */
+const findStart = ({ firstEvent, ballots }: Contest): number =>
+  Math.min(firstEvent, ...ballots.slice(1).map(({ startedAt }) => startedAt));
+
+/** The faults that follow a contest belong to it until the next request. */
+function findEnd({ trace, eventIndex }: RunSource, { lastEvent, choices }: Contest): number {
+  const nextRequest = trace.requests[countRequests(trace, lastEvent)];
+  const isOver = choices.length > 0 && nextRequest !== undefined;
+  return isOver ? Math.min(eventIndex, nextRequest.eventIndex - 1) : eventIndex;
+}
+
+function createBuilder() {
+  const entries: PhaseHistoryEntry[] = [];
+  const firstPositions = new Map<BallotPhase, number>();
+  const latestPositions = new Map<BallotPhase, number>();
+  /** By acceptor: the latest entry in which its state changed, and in which it came back. */
+  const latestChanges = new Map<Address, number>();
+  const latestReturns = new Map<Address, number>();
+  let latestChoice = -1;
+  let latestNetworkChange = -1;
+
+  const push = (entry: PhaseHistoryEntry): number => entries.push(entry) - 1;
+  const getPhaseEntry = (position: number): PhaseEntry => entries[position] as PhaseEntry;
+
+  /** Whether a response would read as happening too early in the entry at this position. */
+  function isTooLateFor(position: number, phase: BallotPhase, response: AcceptorResponse): boolean {
+    const { acceptor, result } = response;
+    if (result === 'inFlight' || result === 'lost' || result === 'unreachable') return false;
+    if (response.lostRequest && position === firstPositions.get(phase)) return true;
+    if ((latestReturns.get(acceptor) ?? -1) > position) return true;
+    const changedAt = latestChanges.get(acceptor) ?? -1;
+    const change = entries[changedAt];
+    const isOvertaken = changedAt > position;
+    if (result === 'accepted') return isOvertaken || latestChoice > position;
+    // A prepare that arrives after its own accept changes nothing.
+    const isOwnBallot = change?.kind === 'phase' && change.phase.ballot === phase.ballot;
+    if (result === 'promised') return isOvertaken && !isOwnBallot;
+    // Only the first rejection of an accept is news.
+    const isFirstRejection = phase.responses.find((one) => one.result === 'rejected') === response;
+    return isOvertaken && phase.kind === 'accept' && isFirstRejection;
+  }
+
+  function findPosition(phase: BallotPhase, response: AcceptorResponse): number {
+    const origin = firstPositions.get(phase) as number;
+    const latest = latestPositions.get(phase) as number;
+    const followsLateEntry = latest !== origin && response.eventIndex > phase.startedAt;
+    if (!isTooLateFor(origin, phase, response) && !followsLateEntry) return origin;
+    getPhaseEntry(origin).delayed.push(response);
+    if (latest !== origin && !isTooLateFor(latest, phase, response)) return latest;
+    const position = push({ kind: 'phase', phase, origin, responses: [], delayed: [] });
+    latestPositions.set(phase, position);
+    return position;
+  }
+
+  function addDecision(decision: DecisionEvent): void {
+    const { server } = decision;
+    const position = entries.findLastIndex(({ kind }) => kind === 'decisions');
+    const entry = entries[position];
+    const latestMark = Math.max(latestChanges.get(server) ?? -1, latestReturns.get(server) ?? -1);
+    const fits =
+      entry?.kind === 'decisions' &&
+      latestMark < position &&
+      latestNetworkChange < position &&
+      entry.decisions[0]?.value === decision.value;
+    if (fits) entry.decisions.push(decision);
+    else push({ kind: 'decisions', decisions: [decision] });
+  }
+
+  return {
+    entries,
+    beginPhase(phase: BallotPhase): void {
+      const position = push({ kind: 'phase', phase, origin: null, responses: [], delayed: [] });
+      firstPositions.set(phase, position);
+      latestPositions.set(phase, position);
+    },
+    addResponse(phase: BallotPhase, response: AcceptorResponse): void {
+      const { acceptor, result } = response;
+      const position = findPosition(phase, response);
+      getPhaseEntry(position).responses.push(response);
+      const changesState = result === 'promised' || result === 'accepted';
+      if (changesState)
+        latestChanges.set(acceptor, Math.max(position, latestChanges.get(acceptor) ?? -1));
+      if (findDecidingVote(phase) === response) latestChoice = Math.max(latestChoice, position);
+    },
+    /** Returns the event's position. */
+    addEvent(event: SlotEvent, slot: number): number {
+      if (event.kind === 'decision' && event.slot === slot) addDecision(event);
+      // The majority in a prepare's footer already says that its proposer leads.
+      const hasNoEntry =
+        event.kind === 'lead' ||
+        event.kind === 'quiet' ||
+        event.kind === 'proposal' ||
+        event.kind === 'decision';
+      if (hasNoEntry) return entries.length - (event.kind === 'lead' ? 1 : 0.5);
+      const position = push({ kind: 'status', event });
+      if (event.kind === 'network') latestNetworkChange = position;
+      if (event.kind === 'restart' || event.kind === 'resume')
+        latestReturns.set(event.server, position);
+      return position;
+    },
+  };
+}

@@ -1,0 +1,253 @@
+/*
+ * Tells a run as a list of entries, which the timeline draws as columns and the closing caption
+ * sums up. For example, S1 crashes in phase 1, and its client's retry leaves a hole:
+ *
+ *   slot events                            entries
+ *   S1 proposes a=x in 0                   unfinished: 0, a=x, by S1
+ *   S1 crashes                             status: S1 crashed
+ *   S2 proposes a=x in 1; S2, S3 decide    decided: 1, a=x, by S2, at S2 and S3
+ *   S2 proposes no-op in 0; S2, S3 decide  decided: 0, no-op, by S2, at S2 and S3
+ *   S1 restarts, and decides 0 and 1       status: S1 restarted; catch-up: S1 gets 0 and 1
+ *
+ * A proposal that simply succeeds needs no entry of its own. Only the end of the run is read, so
+ * the work does not grow with its length.
+ */
+
+import { getMessageCategory } from '../../cluster/messages';
+import type { Value } from '../../paxos/value';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { Address } from '../../sim/address';
+import {
+  type ClusterStanding,
+  countSlotEvents,
+  type DecisionEvent,
+  type NetworkEvent,
+  type ProposalEvent,
+  type SlotEvent,
+  type StatusEvent,
+} from '../indexes/slotTrace';
+import type { RunSource } from './recentEvents';
+
+export type HistoryEntry = DecidedEntry | CatchUpEntry | UnfinishedEntry | StatusEntry;
+
+/** A slot's first decision, with those that followed it in the ordinary way. */
+export interface DecidedEntry {
+  readonly kind: 'decided';
+  readonly slot: number;
+  readonly value: Value;
+  readonly proposer: Address;
+  /** Undefined if it is older than the history. */
+  readonly proposal: ProposalEvent | undefined;
+  readonly decisions: DecisionEvent[];
+}
+
+/** Decisions that one server learned late. */
+export interface CatchUpEntry {
+  readonly kind: 'catchUp';
+  readonly server: Address;
+  readonly decisions: DecisionEvent[];
+}
+
+/** A proposal that was overtaken by a fault or another decision, or that is still running. */
+export interface UnfinishedEntry {
+  readonly kind: 'unfinished';
+  readonly proposal: ProposalEvent;
+  /** Infinite while it is running. */
+  readonly overtakenAt: number;
+  /** The entry shows how far the proposal had come by this event. */
+  lastEvent: number;
+}
+
+export interface StatusEntry {
+  readonly kind: 'status';
+  readonly event: StatusEvent | NetworkEvent;
+}
+
+export interface SlotHistory {
+  readonly entries: readonly HistoryEntry[];
+  /** How the cluster stood before the first entry. */
+  readonly start: ClusterStanding;
+  readonly changes: readonly StandingChange[];
+}
+
+/** A position is the index of an entry, or lies halfway to the next if the change has no entry. */
+export interface StandingChange {
+  readonly position: number;
+  readonly after: ClusterStanding;
+}
+
+export interface HistoryOptions {
+  /** At least so many entries are listed, if the run has them. */
+  readonly minEntries: number;
+  /** These events are drawn in another way. */
+  isLeftOut?(event: SlotEvent): boolean;
+}
+
+/** Bounds the work for a long stretch without a new decision, such as a catch-up. */
+const MAX_EVENTS_PER_ENTRY = 30;
+
+export function getSlotHistory(source: RunSource, options: HistoryOptions): SlotHistory {
+  const all = source.trace.slotEvents;
+  const end = countSlotEvents(all, source.eventIndex);
+  const first = findFirstEvent(all, end, options.minEntries);
+  const events = all.slice(first, end).filter((event) => !options.isLeftOut?.(event));
+  const builder = createHistoryBuilder(source);
+  const changes = events.map((event) => ({ position: builder.add(event), after: event.after }));
+  return { entries: builder.finish(), start: (all[first - 1] as SlotEvent).after, changes };
+}
+
+function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: number): number {
+  const earliest = Math.max(1, end - minEntries * MAX_EVENTS_PER_ENTRY);
+  let first = end;
+  let entries = 0;
+  while (first > earliest && entries <= minEntries) {
+    first--;
+    const event = events[first] as SlotEvent;
+    const isNewSlot = event.kind === 'decision' && event.isFirst;
+    const isStatus = !['decision', 'proposal', 'quiet'].includes(event.kind);
+    if (isNewSlot || isStatus) entries++;
+  }
+  // The events of one step share their standing, so the history must not begin among them.
+  while (first > 1 && first < end && events[first - 1]?.after === events[first]?.after) first--;
+  return first;
+}
+
+function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
+  const entries: HistoryEntry[] = [];
+  const proposals: ProposalEvent[] = [];
+  /** The proposals that have neither succeeded nor been given an entry. */
+  let running: ProposalEvent[] = [];
+  /** These entries still take the messages that were in flight when they were overtaken. */
+  let settling: UnfinishedEntry[] = [];
+  const positionOfSlot = new Map<number, number>();
+  /** By server: the latest entry that has a mark on its lane, and its latest return. */
+  const latestMarks = new Map<Address, number>();
+  const latestReturns = new Map<Address, number>();
+  let latestNetworkChange = -1;
+
+  const push = (entry: HistoryEntry): number => entries.push(entry) - 1;
+
+  function overtake(overtakenAt: number, isOvertaken: (proposal: ProposalEvent) => boolean): void {
+    for (const proposal of running.filter(isOvertaken)) {
+      const entry: UnfinishedEntry = {
+        kind: 'unfinished',
+        proposal,
+        overtakenAt,
+        lastEvent: eventIndex,
+      };
+      push(entry);
+      settling.push(entry);
+    }
+    running = running.filter((proposal) => !isOvertaken(proposal));
+  }
+
+  function settle(lastEvent: number): void {
+    for (const entry of settling) entry.lastEvent = lastEvent;
+    settling = [];
+  }
+
+  function addFirstDecision(decision: DecisionEvent): number {
+    const { slot, value } = decision;
+    const proposer = findProposer(decision);
+    const isWinner = (one: ProposalEvent): boolean => one.slot === slot && one.server === proposer;
+    // Servers that fill the same hole, or carry the same request, are no rivals.
+    running = running.filter(
+      (one) => !isWinner(one) && !(one.slot === slot && one.value === value),
+    );
+    overtake(decision.eventIndex, (one) => one.slot <= slot);
+    settle(decision.eventIndex - 1);
+    const proposal = proposals.findLast(isWinner);
+    const position = push({
+      kind: 'decided',
+      slot,
+      value,
+      proposer,
+      proposal,
+      decisions: [decision],
+    });
+    positionOfSlot.set(slot, position);
+    return position;
+  }
+
+  /** In PMMC, the first to decide is a replica that a leader has told. */
+  function findProposer({ server, slot, causeId }: DecisionEvent): Address {
+    const cause = causeId === null ? undefined : trace.messages[causeId - 1];
+    const proposers = getSlotFacts(snapshot.facts, slot).chosen.map(({ ballot }) => ballot.server);
+    const wasTold = cause !== undefined && getMessageCategory(cause.message) === 'decided';
+    if (wasTold) return cause.from;
+    return proposers.includes(server) ? server : (proposers[0] ?? server);
+  }
+
+  /** Whether the decision came with the first announcement, and nothing held that up. */
+  function isOnTime({ causeId }: DecisionEvent, entry: DecidedEntry): boolean {
+    const cause = causeId === null ? undefined : trace.messages[causeId - 1];
+    const decidedAt = entry.decisions[0]?.eventIndex ?? 0;
+    if (!cause || cause.endedAt === null) return false;
+    return cause.sentEventIndex <= decidedAt && cause.endedAt <= cause.dueAt;
+  }
+
+  function addLaterDecision(decision: DecisionEvent): number {
+    const { server, slot } = decision;
+    const position = positionOfSlot.get(slot) ?? -1;
+    const entry = entries[position];
+    if (entry?.kind === 'decided') {
+      const hasReturnedSince = (latestReturns.get(server) ?? -1) > position;
+      const hasMovedOn = Math.max(latestMarks.get(server) ?? -1, latestNetworkChange) > position;
+      if (!hasReturnedSince && (!hasMovedOn || isOnTime(decision, entry))) {
+        entry.decisions.push(decision);
+        return position;
+      }
+    }
+    // Servers that catch up at the same time take turns, and each keeps one entry.
+    for (let at = entries.length - 1; at >= 0; at--) {
+      const latest = entries[at];
+      if (latest?.kind !== 'catchUp') break;
+      if (latest.server !== server) continue;
+      latest.decisions.push(decision);
+      return at;
+    }
+    return push({ kind: 'catchUp', server, decisions: [decision] });
+  }
+
+  function addStatus(event: StatusEvent | NetworkEvent): number {
+    if (event.kind === 'network') {
+      overtake(event.eventIndex, () => true);
+      latestNetworkChange = push({ kind: 'status', event });
+      return latestNetworkChange;
+    }
+    const { kind, server } = event;
+    if (kind === 'lead') overtake(event.eventIndex, () => true);
+    else if (kind === 'crash' || kind === 'pause')
+      overtake(event.eventIndex, (one) => one.server === server);
+    const position = push({ kind: 'status', event });
+    if (kind === 'restart' || kind === 'resume') {
+      latestReturns.set(server, position);
+      settle(event.eventIndex - 1);
+    }
+    return position;
+  }
+
+  return {
+    /** Returns the event's position. */
+    add(event: SlotEvent): number {
+      if (event.kind === 'decision') {
+        const position = event.isFirst ? addFirstDecision(event) : addLaterDecision(event);
+        latestMarks.set(event.server, Math.max(position, latestMarks.get(event.server) ?? -1));
+        return position;
+      }
+      if (event.kind === 'proposal') {
+        proposals.push(event);
+        const isRepeated = running.some(
+          ({ slot, server }) => slot === event.slot && server === event.server,
+        );
+        if (!event.isRedundant && !isRepeated) running.push(event);
+      } else if (event.kind !== 'quiet') return addStatus(event);
+      return entries.length - 0.5;
+    },
+    finish(): readonly HistoryEntry[] {
+      for (const proposal of running)
+        push({ kind: 'unfinished', proposal, overtakenAt: Infinity, lastEvent: eventIndex });
+      return entries;
+    },
+  };
+}

@@ -1,0 +1,308 @@
+import type { CSSProperties, ReactElement, ReactNode, SVGProps } from 'react';
+import { formatList } from '../../../paxos/ruleText';
+import { formatAddress } from '../../../sim/address';
+import { memoByValue } from '../../memoByValue';
+import type { TimelineTarget } from '../timeline/findTarget';
+import { getLabelWidth, type LaneLayout } from '../timeline/geometry';
+import { BASELINE, createToPixels, LabelText, type ToPixels } from '../timeline/LabelText';
+import { getText } from '../timeline/model';
+import { getCrossPoints } from '../timeline/paths';
+import { getColumnTarget, getMarkTarget } from './findColumnTarget';
+import {
+  ARROWHEAD_WIDTH,
+  type ColumnsLayout,
+  type PlacedColumn,
+  type PlacedMark,
+  type PlacedText,
+} from './layoutColumns';
+import './columns.css';
+
+/** The role, the name and the tab stop of a part that may take clicks. */
+export type GetTargetProps = (
+  target: TimelineTarget | null,
+  name: string,
+  description?: string,
+) => SVGProps<SVGGElement>;
+
+interface ColumnsProps {
+  readonly layout: ColumnsLayout;
+  readonly lanes: LaneLayout;
+  readonly fontSize: number;
+  readonly getTargetProps: GetTargetProps;
+  /** The styles with which a column waits until a transition has reached it. */
+  getEntryProps?(placed: PlacedColumn): { readonly style?: CSSProperties | undefined } | undefined;
+}
+
+/** The columns of a timeline, with their folds, value row and key. The lanes draw the stretches. */
+export function Columns(props: ColumnsProps): ReactElement {
+  const { layout, lanes, fontSize, getTargetProps, getEntryProps } = props;
+  const px = createToPixels(fontSize);
+  const { row } = layout;
+  const key = layout.texts.find(({ kind }) => kind === 'key');
+  return (
+    <>
+      {layout.delays.map(({ lane, from, x1, x2, y, detourY, tone, to }) => {
+        const end = layout.columns
+          .find(({ x }) => x === x2)
+          ?.marks.find(({ mark }) => mark.lane === lane);
+        return (
+          <g key={`${lane} ${from} ${to}`} className="column-delay" data-tone={tone}>
+            {renderDelay(x1, (end?.box.x ?? x2) + 0.1, y, detourY, px)}
+          </g>
+        );
+      })}
+      {layout.folds.map(({ direction, pannedBy, rows, texts, x1, x2, top, bottom }) => (
+        <g
+          key={x1}
+          className="column-fold"
+          {...getTargetProps({ kind: 'fold', direction, pannedBy }, rows.join(' '))}
+        >
+          <rect x={px(x1)} y={px(top)} width={px(x2 - x1)} height={px(bottom - top)} rx={px(0.4)} />
+          <Texts texts={texts} fontSize={fontSize} />
+        </g>
+      ))}
+      {layout.columns.map((placed) => (
+        <g key={placed.column.key} className="column" {...getEntryProps?.(placed)}>
+          <ColumnView
+            placed={placed}
+            proposerY={
+              placed.column.proposer === undefined ? null : lanes.yOf(placed.column.proposer)
+            }
+            fontSize={fontSize}
+            roles={getRoles(placed, getTargetProps)}
+          />
+        </g>
+      ))}
+      <g className="column-notes">
+        {row && (
+          <path
+            className="column-hold"
+            d={row.holds.map(({ x1, x2 }) => `M${px(x1)} ${px(row.y)}H${px(x2)}`).join('')}
+          />
+        )}
+        <Texts texts={layout.texts.filter(({ kind }) => kind !== 'key')} fontSize={fontSize} />
+        {key && (
+          <text className="timeline-axis" y={px(key.box.y + key.box.height / 2 + BASELINE)}>
+            {getText([key.label])}
+          </text>
+        )}
+      </g>
+    </>
+  );
+}
+
+/** The props of the parts of a column that have an accessible name. */
+interface Roles {
+  readonly column: SVGProps<SVGGElement>;
+  readonly request: SVGProps<SVGGElement> | null;
+  readonly marks: readonly SVGProps<SVGGElement>[];
+}
+
+function getRoles({ column, marks }: PlacedColumn, getTargetProps: GetTargetProps): Roles {
+  const { request } = column;
+  return {
+    column: getTargetProps(getColumnTarget(column), column.name),
+    request: request
+      ? getTargetProps({ kind: 'arrow', id: request.id }, request.name, request.description)
+      : null,
+    marks: marks.map(({ mark }) => {
+      const name = mark.message?.name ?? mark.own?.name;
+      return name ? getTargetProps(getMarkTarget(mark), name, mark.message?.description) : {};
+    }),
+  };
+}
+
+interface ColumnViewProps {
+  readonly placed: PlacedColumn;
+  readonly proposerY: number | null;
+  readonly fontSize: number;
+  readonly roles: Roles;
+}
+
+/** Most columns stay as they are from one step to the next, and are then not rendered again. */
+const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): ReactElement {
+  const { placed, proposerY, fontSize, roles } = props;
+  const { column, x, top, bottom, marks, texts } = placed;
+  const { line } = column;
+  const px = createToPixels(fontSize);
+  const proposerLeft = marks.find(({ mark }) => mark.lane === column.proposer)?.box.x ?? x;
+  const renderMark = ({ mark, box }: PlacedMark, i: number): ReactElement => (
+    <g
+      key={mark.lane}
+      className="column-mark"
+      data-kind={mark.kind}
+      data-reply={mark.reply}
+      data-emphasized={mark.isEmphasized || undefined}
+      transform={`translate(${px(box.x)} ${px(box.y)})`}
+      {...roles.marks[i]}
+    >
+      {renderMarkShape({ mark, box }, fontSize)}
+    </g>
+  );
+  const isNamed = (_: PlacedMark, i: number): boolean => roles.marks[i]?.role !== undefined;
+  return (
+    <>
+      {renderQuorum(placed, px)}
+      <g className="column-body" {...roles.column}>
+        {line && (
+          <path
+            className="column-line"
+            data-kind={line.kind}
+            data-tone={line.tone}
+            data-look={line.styleIndex === undefined ? undefined : (line.styleIndex ?? 'none')}
+            d={`M${px(x)} ${px(top)}V${px(bottom)}`}
+          />
+        )}
+        {proposerY !== null && (
+          <polyline
+            className="column-proposer"
+            points={getArrowhead(proposerLeft - 0.08, proposerY, px)}
+          />
+        )}
+        <Texts texts={roles.request ? texts.slice(1) : texts} fontSize={fontSize} />
+        {marks.map((one, i) => !isNamed(one, i) && renderMark(one, i))}
+      </g>
+      {roles.request && (
+        <g {...roles.request}>
+          <Texts texts={texts.slice(0, 1)} fontSize={fontSize} />
+        </g>
+      )}
+      {marks.map((one, i) => isNamed(one, i) && renderMark(one, i))}
+    </>
+  );
+});
+
+interface TextsProps {
+  readonly texts: readonly PlacedText[];
+  readonly fontSize: number;
+}
+
+const Texts = memoByValue(function Texts({ texts, fontSize }: TextsProps): ReactNode {
+  const px = createToPixels(fontSize);
+  return texts.map(({ kind, label, box }) => (
+    <g
+      key={`${box.x} ${box.y}`}
+      className="column-text"
+      data-kind={kind}
+      data-tone="plain"
+      transform={`translate(${px(box.x)} ${px(box.y)})`}
+    >
+      <LabelText rows={[label]} align={0.5} fontSize={fontSize} />
+    </g>
+  ));
+});
+
+/** Relative to the mark's top left corner. */
+function renderMarkShape({ mark, box }: PlacedMark, fontSize: number): ReactElement {
+  const px = createToPixels(fontSize);
+  const { kind, label, reply } = mark;
+  const { width, height } = box;
+  const x = px(width / 2);
+  const y = px(height / 2);
+  if (label)
+    return (
+      <>
+        {kind !== 'decided' && (
+          <rect className="column-box" width={px(width)} height={px(height)} rx={px(0.35)} />
+        )}
+        <g
+          className="column-text"
+          transform={`translate(${px((width - getLabelWidth(label)) / 2)})`}
+        >
+          <LabelText rows={[label]} align={0.5} height={height} fontSize={fontSize} />
+        </g>
+        {reply === 'lost' && (
+          <polyline
+            className="timeline-cross"
+            points={getCrossPoints(px(width), px(0.1), px(0.22))}
+          />
+        )}
+      </>
+    );
+  return (
+    <>
+      <circle
+        className="column-symbol"
+        cx={x}
+        cy={y}
+        r={px(kind === 'fault' || kind === 'lost' ? width / 2 : 0.36)}
+      />
+      {kind === 'lost' && (
+        <polyline className="timeline-cross" points={getCrossPoints(x, y, px(0.32))} />
+      )}
+      {kind === 'fault' && <path className="column-bar" d={`M${x - px(0.28)} ${y}h${px(0.56)}`} />}
+    </>
+  );
+}
+
+/** A triangle that points right, at this point. */
+function getArrowhead(x: number, y: number, px: ToPixels): string {
+  const base = px(x - ARROWHEAD_WIDTH + 0.08);
+  return [base, px(y - 0.38), px(x), px(y), base, px(y + 0.38), base, px(y - 0.38)].join(' ');
+}
+
+/** From the place where the request was sent, past the marks in between, to where it arrived. */
+function renderDelay(
+  x1: number,
+  x2: number,
+  y: number,
+  detourY: number,
+  px: ToPixels,
+): ReactElement {
+  const side = Math.sign(detourY - y);
+  const startY = y + side * 0.4;
+  const tipY = y + side * 0.75;
+  const bend = Math.abs(detourY - startY);
+  const drop = Math.max(0.2, Math.abs(detourY - tipY));
+  const toPoints = (points: readonly (readonly [number, number])[]): string =>
+    points.flat().map(px).join(' ');
+  const line = toPoints([
+    [x1 + 0.3, startY],
+    [x1 + 0.3 + bend, detourY],
+    [x2 - drop, detourY],
+    [x2, tipY],
+  ]);
+  const head = toPoints([
+    [x2, tipY],
+    [x2 - 0.6, tipY + side * 0.22],
+    [x2 - 0.22, tipY + side * 0.6],
+    [x2, tipY],
+  ]);
+  return (
+    <>
+      <polyline className="timeline-line" points={line} />
+      <polyline className="timeline-head" points={head} />
+    </>
+  );
+}
+
+function renderQuorum({ column, marks }: PlacedColumn, px: ToPixels): ReactNode {
+  const members = marks.filter(({ mark }) => column.quorum?.includes(mark.lane));
+  if (members.length === 0) return null;
+  const margin = 0.3;
+  const left = Math.min(...members.map(({ box }) => box.x)) - margin;
+  const right = Math.max(...members.map(({ box }) => box.x + box.width)) + margin;
+  // Neighbours share one frame, and a lane that is not in the quorum interrupts it.
+  const firsts = members.filter(({ mark }) => !column.quorum?.includes(mark.lane - 1));
+  const servers = formatList(members.map(({ mark }) => formatAddress(mark.lane)));
+  return firsts.map(({ mark, box }) => {
+    const last = members.find(
+      (one) => one.mark.lane >= mark.lane && !column.quorum?.includes(one.mark.lane + 1),
+    );
+    const bottom = (last?.box.y ?? box.y) + box.height + margin;
+    return (
+      <rect
+        key={mark.lane}
+        className="column-quorum"
+        data-tone={column.line?.tone}
+        x={px(left)}
+        y={px(box.y - margin)}
+        width={px(right - left)}
+        height={px(bottom - box.y + margin)}
+        rx={px(0.5)}
+      >
+        <title>{`Quorum of ${servers}`}</title>
+      </rect>
+    );
+  });
+}

@@ -1,0 +1,38 @@
+import { max } from 'd3-array';
+import { type ScaleBand, scaleBand } from 'd3-scale';
+import { LINE_HEIGHT } from '../timeline/geometry';
+import { FOOTER_ROOM, HEADING_ROOM } from './layoutColumns';
+import type { ColumnsModel } from './model';
+
+/** Marks on lanes that are closer together than this would touch. In em. */
+const MIN_GAP = 1.9;
+const MAX_GAP = 8;
+const TOP_PADDING = 0.3;
+
+/**
+ * The lanes of a picture that has only columns, and no log to share its rows with. A low picture
+ * first gives up its key, then the second row of its headings, and then its value row.
+ */
+export function createColumnLaneScale(
+  lanes: readonly number[],
+  height: number,
+  model: ColumnsModel | undefined,
+): ScaleBand<number> {
+  const headingRows = Math.max(2, max(model?.columns ?? [], ({ heading }) => heading.length) ?? 0);
+  const fullTop = HEADING_ROOM + (headingRows - 2) * LINE_HEIGHT + TOP_PADDING;
+  const lowTop = fullTop - LINE_HEIGHT - TOP_PADDING;
+  const withRow = FOOTER_ROOM + (model?.row ? LINE_HEIGHT : 0);
+  const leastMargins = { top: lowTop, bottom: FOOTER_ROOM };
+  const margins = [
+    { top: fullTop, bottom: withRow + LINE_HEIGHT },
+    { top: fullTop - TOP_PADDING, bottom: withRow },
+    { top: lowTop, bottom: withRow },
+  ];
+  const gaps = Math.max(1, lanes.length - 1);
+  const getGap = ({ top, bottom }: typeof leastMargins): number => (height - top - bottom) / gaps;
+  const chosen = margins.find((one) => getGap(one) >= MIN_GAP) ?? leastMargins;
+  const gap = Math.max(1, Math.min(MAX_GAP, getGap(chosen)));
+  const middle = (chosen.top + height - chosen.bottom) / 2;
+  const half = (gap * lanes.length) / 2;
+  return scaleBand(lanes, [middle - half, middle + half]);
+}

@@ -1,0 +1,138 @@
+/*
+ * Decides which columns are in view when not all fit. The oldest are folded, and each run of folded
+ * columns is replaced by one narrow column that counts them:
+ *
+ *   all     [0] [1] [2] [crash] [3] [4] [5]
+ *   shown   [4 earlier instances]   [4] [5]
+ *
+ * A kept column, such as the one in which a value was chosen, is folded after all others.
+ */
+
+import { groups, range, sum } from 'd3-array';
+import type { Column, ColumnsModel } from './model';
+
+/** A column in view, or a fold. It stands for the columns from `first` to `last`. */
+export interface ShownColumn {
+  readonly first: number;
+  readonly last: number;
+  readonly fold: Fold | null;
+}
+
+export interface Fold {
+  /** The side to which it lets the user pan. */
+  readonly direction: -1 | 1;
+  readonly count: number;
+  readonly rows: readonly string[];
+}
+
+/** In em. */
+export interface FoldingRoom {
+  /** Of each column, and of a fold, with the gap after it. */
+  readonly widths: readonly number[];
+  readonly foldWidth: number;
+  readonly width: number;
+  /** Folds between the columns would take most of a phone's width, so it shows neighbouring columns only. */
+  readonly isNarrow: boolean;
+}
+
+/** Empty if not even the last column fits. */
+export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly ShownColumn[] {
+  const { columns, pannedBy = 0 } = model;
+  const end = Math.max(1, columns.length - pannedBy);
+  const foldOldest = (last: number): readonly ShownColumn[] =>
+    foldUntilFitting(
+      model,
+      room,
+      last,
+      range(last - 1).map((index) => [index]),
+    );
+  // A user who pans wants to see what is next to the edge, important or not.
+  if (pannedBy > 0) return foldOldest(end);
+  if (!room.isNarrow) return foldUntilFitting(model, room, end, getFoldingOrder(columns));
+
+  const pointed = range(end).filter((index) => columns[index]?.importance === 'pointed');
+  const showsPointed = (shown: readonly ShownColumn[]): boolean =>
+    pointed.every((index) => shown.some(({ first, fold }) => first === index && !fold));
+  const ends = range(end, pointed.at(-1) ?? end - 1, -1);
+  return ends.map(foldOldest).find(showsPointed) ?? foldOldest(end);
+}
+
+/**
+ * @param end the columns from this one on are folded in any case
+ * @param order the steps of folding, each with the indexes of its columns
+ */
+function foldUntilFitting(
+  model: ColumnsModel,
+  { widths, foldWidth, width }: FoldingRoom,
+  end: number,
+  order: readonly (readonly number[])[],
+): readonly ShownColumn[] {
+  const folded = new Set(range(end, model.columns.length));
+  const getWidth = ({ first, fold }: ShownColumn): number =>
+    fold ? foldWidth : (widths[first] ?? 0);
+  // Most columns of a long run are folded, so folds are counted only once the others fit by themselves.
+  let columnsWidth = sum(widths.slice(0, end));
+  for (const next of [...order, []]) {
+    const shown = columnsWidth <= width ? listShown(model, folded, end) : null;
+    if (shown && sum(shown, getWidth) <= width) return shown;
+    for (const index of next.filter((one) => !folded.has(one))) {
+      folded.add(index);
+      columnsWidth -= widths[index] ?? 0;
+    }
+  }
+  return [];
+}
+
+/** Whole ballots go before parts of one, and the last column is never folded. */
+function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
+  const older = range(columns.length - 1);
+  const singly = older.map((index) => [index]);
+  const latestGroup = columns.findLast(({ group }) => group !== undefined)?.group;
+  const whole = groups(older, (index) => columns[index]?.group ?? index)
+    .filter(
+      ([group]) =>
+        group !== latestGroup ||
+        columns.some((one) => one.group === group && one.importance === 'minor'),
+    )
+    .map(([, indexes]) => indexes);
+  const isAll = (indexes: readonly number[], importance: Column['importance']): boolean =>
+    indexes.every((index) => columns[index]?.importance === importance);
+  return [
+    ...whole.filter((indexes) => isAll(indexes, 'minor')),
+    ...whole.filter((indexes) => isAll(indexes, undefined)),
+    ...singly.filter((indexes) => !isAll(indexes, 'kept') && !isAll(indexes, 'pointed')),
+    ...singly.filter((indexes) => isAll(indexes, 'kept')),
+    ...singly,
+  ];
+}
+
+function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number): ShownColumn[] {
+  const { columns, earlierCount } = model;
+  const isFolded = (index: number): boolean => index < 0 || folded.has(index);
+  const inView = new Set(columns.filter((_, i) => !isFolded(i)).map(({ group }) => group));
+  const shown: ShownColumn[] = [];
+  // The position -1 stands for everything that is older than the model.
+  let first = earlierCount > 0 ? -1 : 0;
+  while (first < columns.length) {
+    let last = first;
+    while (isFolded(first) && folded.has(last + 1)) last++;
+    const hidden = columns
+      .slice(Math.max(0, first), last + 1)
+      .flatMap(({ group }) => (group === undefined || inView.has(group) ? [] : group));
+    const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
+    const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
+    shown.push({
+      first,
+      last,
+      fold: isFolded(first) ? describeFold(count, place, model.unit) : null,
+    });
+    first = last + 1;
+  }
+  return shown;
+}
+
+function describeFold(count: number, place: 'earlier' | 'more' | 'later', unit: string): Fold {
+  const direction = place === 'later' ? 1 : -1;
+  if (count === 0) return { direction, count, rows: [place, 'events'] };
+  return { direction, count, rows: [`${count} ${place}`, count === 1 ? unit : `${unit}s`] };
+}
