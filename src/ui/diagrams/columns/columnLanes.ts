@@ -2,7 +2,7 @@ import { max } from 'd3-array';
 import { type ScaleBand, scaleBand } from 'd3-scale';
 import { LINE_HEIGHT } from '../timeline/geometry';
 import { FOOTER_ROOM, HEADING_ROOM } from './layoutColumns';
-import type { ColumnsModel } from './model';
+import type { Column, ColumnsModel } from './model';
 
 /** Marks on lanes that are closer together than this would touch. In em. */
 const MIN_GAP = 1.9;
@@ -12,13 +12,17 @@ const TOP_PADDING = 0.3;
 /**
  * The lanes of a picture that has only columns, and no log to share its rows with. A low picture
  * first gives up its key, then the second row of its headings, and then its value row.
+ * @param mayAbbreviate keeps room for the brief headings, so that the lanes stay when those come in
  */
 export function createColumnLaneScale(
   lanes: readonly number[],
   height: number,
   model: ColumnsModel | undefined,
+  mayAbbreviate: boolean,
 ): ScaleBand<number> {
-  const headingRows = Math.max(2, max(model?.columns ?? [], ({ heading }) => heading.length) ?? 0);
+  const countRows = ({ heading, brief }: Column): number =>
+    (mayAbbreviate && brief ? brief.heading : heading).length;
+  const headingRows = Math.max(2, max(model?.columns ?? [], countRows) ?? 0);
   const fullTop = HEADING_ROOM + (headingRows - 2) * LINE_HEIGHT + TOP_PADDING;
   const lowTop = fullTop - LINE_HEIGHT - TOP_PADDING;
   const withRow = FOOTER_ROOM + (model?.row ? LINE_HEIGHT : 0);

@@ -189,6 +189,7 @@ function createOwnLaneScale(
       lanes.map(({ id }) => id),
       height,
       columns,
+      width < NARROW_PLOT,
     );
   if (!columns || width < NARROW_PLOT) return createLaneScale(lanes, height);
   const top = lanes.some(({ isClient }) => isClient) ? 0 : HEADING_ROOM - LANE_MARGIN;
