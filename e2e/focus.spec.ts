@@ -70,14 +70,14 @@ test.describe('shortcuts still work after clicking a control', () => {
 test('a control focused by keyboard keeps its own keys', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
-  await scope.button('Next phase').focus();
+  await scope.button('Go to end').focus();
   await page.keyboard.press('Tab');
   const speed = page.getByRole('combobox', { name: 'Speed' });
   await expect(speed).toBeFocused();
   await page.keyboard.press('ArrowDown');
   await expect(speed).toHaveValue('0.2');
   await expect(scope.position).toHaveValue('0');
-  await page.keyboard.press('Shift+Tab');
+  await scope.button('Go to start').focus();
   await page.keyboard.press('Shift+Tab');
   await expect(scope.button('Step')).toBeFocused();
   await page.keyboard.press('Space');

@@ -80,5 +80,6 @@ test('nine servers and 30 clients can be scrolled, sought and stepped', async ({
   await page.keyboard.press('Escape');
 
   await seekAndStep(scope, Math.floor(length / 4));
+  await scope.pictureChoice('Cluster').check();
   await expect(scope.panel('Cluster').getByRole('button', { name: /^S\d, up/ })).toHaveCount(9);
 });

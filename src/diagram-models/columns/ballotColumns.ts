@@ -145,11 +145,10 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   const lateness = responses.every(({ lostRequest }) => lostRequest) ? 'resent' : 'late';
   const value =
     kind === 'accept' && ballot.proposal ? [getChip(context, ballot.proposal.value)] : [];
-  const detail =
-    origin === null
-      ? describeValue(context, phase)
-      : [{ text: lateness, tone: 'strong' } as const, ...value];
-  const footer = describeResult(context, entry, position);
+  const detail: Detail =
+    origin === null ? describeValue(context, phase) : { word: lateness, isKeyWord: true, value };
+  const detailLabel = formatDetail(detail);
+  const { footer, briefFooter = footer } = describeResult(context, entry, position);
   const marks = [
     ...responses.filter(isShown).flatMap((one) => getMark(context, entry, one) ?? []),
     ...delayed.filter(isShown).map((one) => getDelayedMark(context, one)),
@@ -163,16 +162,16 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   const isTooLate = origin !== null && followsDecision;
   return {
     key: `${kind} ${ballotName} ${firstStep}`,
-    name: [title, detail, footer]
+    name: [title, detailLabel, footer]
       .map((label) => getText([label]))
       .filter(Boolean)
       .join(', '),
     firstStep,
     lastStep: Math.max(firstStep, ...steps),
-    heading: [title, detail],
+    heading: [title, detailLabel],
     marks: marks.sort((a, b) => a.lane - b.lane),
     footer: footer.length > 0 ? footer : undefined,
-    brief: abbreviate(title, detail, footer),
+    brief: abbreviate(title, detail, briefFooter),
     line: { kind: 'solid', tone },
     proposer: origin === null ? ballot.ballot.server : undefined,
     group: ballotName,
@@ -181,18 +180,27 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   };
 }
 
-/** One part to a row. A word that matters more than the phase, such as "adopts", takes its place. */
-function abbreviate(title: Label, detail: Label, footer: Label): Column['brief'] {
+/** The second row of a heading. */
+interface Detail {
+  readonly word?: string;
+  /** The word matters more than the phase, as "adopts" does. */
+  readonly isKeyWord?: boolean;
+  readonly value: Label;
+}
+
+function formatDetail({ word, isKeyWord, value }: Detail): Label {
+  if (!word) return value;
+  return [isKeyWord ? { text: word, tone: 'strong' } : { text: word }, ...value];
+}
+
+/** One part to a row. A key word takes the place of the phase. */
+function abbreviate(title: Label, detail: Detail, footer: Label): Column['brief'] {
   const [phase, ballot] = title as [LabelPart, LabelPart];
-  const word = detail.find(({ tone }) => tone === 'strong');
-  const chips = detail.filter(({ kind }) => kind === 'value');
-  const rows = [[{ ...phase, text: word?.text ?? phase.text }], [ballot], chips];
-  const [result] = footer;
-  const isStar = result?.tone === 'chosen';
-  const text = isStar ? '★' : result?.tone === 'fault' ? 'too low' : result?.text;
+  const text = (detail.isKeyWord && detail.word) || phase.text;
+  const rows = [[{ ...phase, text }], [ballot], detail.value];
   return {
     heading: rows.filter((row) => row.length > 0),
-    footer: result && text ? [{ ...result, text }] : undefined,
+    footer: footer.length > 0 ? footer : undefined,
   };
 }
 
@@ -221,26 +229,26 @@ function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: Contest
 }
 
 /** The value, with where it comes from. */
-function describeValue(context: Context, { kind, ballot }: BallotPhase): Label {
+function describeValue(context: Context, { kind, ballot }: BallotPhase): Detail {
   const { ownValue, proposal } = ballot;
   if (kind === 'prepare') {
-    if (context.hidesOrigins) return [];
+    if (context.hidesOrigins) return { value: [] };
     return ownValue === null
-      ? [{ text: 'election' }]
-      : [{ text: 'wants' }, getChip(context, ownValue)];
+      ? { word: 'election', value: [] }
+      : { word: 'wants', value: [getChip(context, ownValue)] };
   }
-  if (!proposal) return [];
-  const chip = getChip(context, proposal.value);
-  if (context.hidesOrigins) return [chip];
-  if (proposal.highest?.value === proposal.value) return [{ text: 'adopts', tone: 'strong' }, chip];
-  if (ownValue !== null) return ownValue === proposal.value ? [{ text: 'own' }, chip] : [chip];
-  if (proposal.value === NO_OP) return [chip];
+  if (!proposal) return { value: [] };
+  const value = [getChip(context, proposal.value)];
+  if (context.hidesOrigins) return { value };
+  if (proposal.highest?.value === proposal.value) return { word: 'adopts', isKeyWord: true, value };
+  if (ownValue === proposal.value) return { word: 'own', value };
+  if (ownValue !== null || proposal.value === NO_OP) return { value };
   // Without this, a command that its client sent again would look adopted.
   const wasProposedBefore = context.contest.ballots.some(
     (other) =>
       other.proposal?.value === proposal.value && other.proposal.eventIndex < proposal.eventIndex,
   );
-  return [{ text: wasProposedBefore ? 'asked again' : 'new' }, chip];
+  return { word: wasProposedBefore ? 'asked again' : 'new', value };
 }
 
 /** What the phase has achieved in this column and those before it. */
@@ -248,7 +256,7 @@ function describeResult(
   context: Context,
   { phase, responses }: PhaseEntry,
   position: number,
-): Label {
+): { readonly footer: Label; readonly briefFooter?: Label } {
   const { kind, majority, acceptorCount, ballot } = phase;
   const agrees = (one: AcceptorResponse): boolean =>
     kind === 'prepare' ? isCountedPromise(one) : one.result === 'accepted';
@@ -258,18 +266,22 @@ function describeResult(
     .filter(agrees);
   const agreedBefore = agreed.length - responses.filter(agrees).length;
   const tally: Label = [{ text: `${agreed.length} of ${acceptorCount}` }];
-  if (agreedBefore >= majority) return [];
+  if (agreedBefore >= majority) return { footer: [] };
   if (agreed.length >= majority) {
-    if (kind === 'prepare') return [{ text: 'majority', tone: 'phase-1' }];
-    return context.hidesChosen
-      ? tally
-      : describeChoice(context, phase, agreedBefore > 0 ? agreed : []);
+    if (kind === 'prepare') return { footer: [{ text: 'majority', tone: 'phase-1' }] };
+    if (context.hidesChosen) return { footer: tally };
+    const footer = describeChoice(context, phase, agreedBefore > 0 ? agreed : []);
+    return { footer, briefFooter: [{ text: '★', tone: 'chosen' }] };
   }
   const higher = responses.flatMap(({ higherBallot }) =>
     higherBallot && compareBallots(higherBallot, ballot.ballot) > 0 ? higherBallot : [],
   );
   const highest = greatest(higher, compareBallots);
-  return highest ? [{ text: `${formatBallot(highest)} is higher`, tone: 'fault' }] : tally;
+  if (!highest) return { footer: tally };
+  return {
+    footer: [{ text: `${formatBallot(highest)} is higher`, tone: 'fault' }],
+    briefFooter: [{ text: 'too low', tone: 'fault' }],
+  };
 }
 
 /** @param voters are named if their votes are spread over several columns */

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import {
   buildPicture,
@@ -6,7 +6,7 @@ import {
   listClicks,
   openRun,
 } from '../../session/explanation/clicks.testkit';
-import { measurePlot } from '../../ui/diagrams/timeline/geometry';
+import { getBoxDistance, getPointDistance, measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 
@@ -68,3 +68,53 @@ test('typical rounds keep their positions, in em', async () => {
   });
   await expect(lines.join('\n')).toMatchFileSnapshot('pinned/singleRound.txt');
 });
+
+/** In em. Less than a pixel. */
+const ROUNDING = 0.05;
+
+function findMisplacedLabels({ arrows, labels }) {
+  const strong = arrows.filter(({ arrow }) => arrow.focus !== 'past');
+  return labels.flatMap(({ request, box }) => {
+    if (request.kind !== 'arrow') return [];
+    // One label serves all the copies of a broadcast, and all the replies to it.
+    const isOwn = ({ arrow }) => arrow.category === request.arrow.category;
+    const ownDistance = Math.min(...arrows.filter(isOwn).map((own) => getBoxDistance(own, box)));
+    return strong
+      .filter((other) => !isOwn(other) && getBoxDistance(other, box) < ownDistance - ROUNDING)
+      .map(({ arrow }) => `“${getText(request.rows)}” is nearer to ${arrow.name}`);
+  });
+}
+
+/** In em. The cross reaches 0.45 from its middle. */
+const MIN_CROSS_DISTANCE = 0.7;
+
+function findCrowdedCrosses({ arrows }) {
+  const live = arrows.filter(({ arrow }) => arrow.status !== 'dropped' && arrow.focus !== 'past');
+  return arrows
+    .filter(({ arrow }) => arrow.status === 'dropped' && arrow.focus !== 'past')
+    .flatMap(({ arrow, x2, y2 }) =>
+      live
+        .filter((other) => getPointDistance(other, { x: x2, y: y2 }) < MIN_CROSS_DISTANCE)
+        .map((other) => `the cross of ${arrow.name} is on ${other.arrow.name}`),
+    );
+}
+
+describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ protocol, peers }))))(
+  'a Put in $protocol with $peers servers, with any one message dropped',
+  ({ protocol, peers }) => {
+    let layouts = [];
+    beforeAll(() => {
+      layouts = [{ protocol, peers }, ...listDrops(protocol, peers)].flatMap(playPut);
+    });
+    const findOnAll = (find) =>
+      layouts.flatMap(({ screen, layout }) => find(layout).map((fault) => `${screen}: ${fault}`));
+
+    test('each label is nearer to its own arrows than to any other strong one', () => {
+      expect(findOnAll(findMisplacedLabels)).toEqual([]);
+    });
+
+    test('the cross stands clear of the arrows that arrived', () => {
+      expect(findOnAll(findCrowdedCrosses)).toEqual([]);
+    });
+  },
+);

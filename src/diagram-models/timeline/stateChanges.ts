@@ -16,7 +16,7 @@ import type { Snapshot } from '../../scenario/run';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import type { Explanation } from '../../sim/actor';
 import { type Address, formatAddress } from '../../sim/address';
-import type { Label, TimelineArrow } from '../../ui/diagrams/timeline/model';
+import type { Label, LabelPart, TimelineArrow } from '../../ui/diagrams/timeline/model';
 import {
   createLabel,
   getSlotPart,
@@ -137,14 +137,16 @@ export function describeStateChanges(
     // The log names the value and keeps it in view.
     if (isBesideLog) {
       const voters = choice.acceptors.toSorted().map(formatAddress).join(', ');
-      const verb = style.explainsChoices ? `${terms.chosen} by ${voters}` : terms.chosen;
-      const explicit = createLabel([...star, verb], 'chosen');
-      const label = createLabel(['★', verb], 'chosen');
+      const createStar = (head: readonly (string | LabelPart)[], words: string): Label => {
+        const brief = createLabel([...head, words], 'chosen');
+        const last = brief.at(-1) as LabelPart;
+        const withVoters = { ...last, text: `${last.text} by ${voters}`, briefText: last.text };
+        return style.explainsChoices ? brief.with(-1, withVoters) : brief;
+      };
+      const explicit = createStar(star, terms.chosen);
+      const label = createStar(['★'], terms.chosen);
       if (!style.explainsChoices) return [{ kind: 'chosen', label, explicit }];
-      const placed = createLabel(
-        ['★', `${terms.chosen} in ${getSlotWord(context)} ${slot} by ${voters}`],
-        'chosen',
-      );
+      const placed = createStar(['★'], `${terms.chosen} in ${getSlotWord(context)} ${slot}`);
       return [{ kind: 'chosen', label, explicit, placed, isEvidence: true }];
     }
     const label = createLabel([...star, `is ${terms.chosen}`, where(slot)], 'chosen');

@@ -40,7 +40,7 @@ export function createArrow(
   const { eventIndex, snapshot, vocabulary } = context;
   const { id, from, to, message, sentEventIndex, endEventIndex } = traced;
   const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
-  const { category, slots } = describeMessage(message);
+  const { category, slots, reports } = describeMessage(message);
   const fields = getPayloadFields(message, context.terms, slots?.[0] ?? 0);
   const sent = { step: sentEventIndex, time: microsToMs(traced.sentAt) };
   const due = microsToMs(Math.max(traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0));
@@ -79,6 +79,7 @@ export function createArrow(
     end,
     status: fate === 'underWay' ? 'pending' : drop ? 'dropped' : 'delivered',
     category,
+    reportsVotes: reports.length > 0,
     lines: isAboutPiggyback ? omitParts(lines, 'slot') : lines,
     ...(drop && { dropLabel: fate === 'crashed' ? `${formatAddress(to)} is down` : drop }),
     name: getArrowName(traced, context),

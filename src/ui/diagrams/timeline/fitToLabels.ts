@@ -165,6 +165,16 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   };
 }
 
+/** In a picture that names the phases, a form is of no use if it fits only by losing a label's place. */
+function isLegible({ model, requests, labels, covering }: Attempt): boolean {
+  if (!model.namesPhases) return true;
+  const dueCount = requests.filter(({ isOptional }) => !isOptional).length;
+  const coversMessage = covering.some(
+    ({ request, covered }) => request.isPhaseName && covered.focus !== 'past',
+  );
+  return labels.length >= dueCount && !coversMessage;
+}
+
 /** The most detail with which the focus fits. */
 function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
@@ -175,7 +185,9 @@ function findDetail(
   for (const form of LABEL_FORMS) {
     const limit = form === 'inline' ? room - pastWidth : room;
     const focus = pack({ form }, limit);
-    if (focus.width <= limit) return { detail: { form }, focus };
+    const isLastForm = form === LABEL_FORMS.at(-1);
+    if (focus.width <= limit && (isLastForm || isLegible(focus)))
+      return { detail: { form }, focus };
     all = focus.requests;
   }
   const requests = all.toSorted((a, b) => a.step - b.step);

@@ -1,5 +1,5 @@
 import { type ScaleBand, scaleBand } from 'd3-scale';
-import type { Box, Size } from '../../../lib/geometry';
+import { type Box, clamp, type Point, type Size } from '../../../lib/geometry';
 import { getTextWidth } from '../textWidth';
 import type { Label, LabelPart, TimelineArrow, TimelineLane } from './model';
 
@@ -143,12 +143,28 @@ export function segmentCrossesBox({ x1, y1, x2, y2 }: Segment, box: Box): boolea
   return Math.max(a, b) > box.y && Math.min(a, b) < box.y + box.height;
 }
 
-/** From a box to the nearest point of a segment that is level with it; infinite if there is none. */
-export function getHorizontalDistance({ x1, y1, x2, y2 }: Segment, box: Box): number {
-  const top = Math.max(box.y, Math.min(y1, y2));
-  const bottom = Math.min(box.y + box.height, Math.max(y1, y2));
-  if (top >= bottom) return Number.POSITIVE_INFINITY;
-  const xAt = (y: number): number => x1 + ((y - y1) / (y2 - y1)) * (x2 - x1);
-  const [a, b] = [xAt(top), xAt(bottom)];
-  return Math.max(0, Math.min(a, b) - box.x - box.width, box.x - Math.max(a, b));
+export function getPointDistance({ x1, y1, x2, y2 }: Segment, { x, y }: Point): number {
+  const dx = x2 - x1;
+  const dy = y2 - y1;
+  const projection = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);
+  const share = clamp(projection, 0, 1);
+  return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
+}
+
+/** The gap between a segment and a box; 0 if they cross. */
+export function getBoxDistance(segment: Segment, box: Box): number {
+  if (segmentCrossesBox(segment, box)) return 0;
+  const right = box.x + box.width;
+  const bottom = box.y + box.height;
+  const fromEnd = (x: number, y: number): number =>
+    Math.hypot(x - clamp(x, box.x, right), y - clamp(y, box.y, bottom));
+  const fromCorner = (x: number, y: number): number => getPointDistance(segment, { x, y });
+  return Math.min(
+    fromEnd(segment.x1, segment.y1),
+    fromEnd(segment.x2, segment.y2),
+    fromCorner(box.x, box.y),
+    fromCorner(right, box.y),
+    fromCorner(box.x, bottom),
+    fromCorner(right, bottom),
+  );
 }

@@ -119,12 +119,14 @@ const NARROW_GAP = 3;
 
 /**
  * Candidates touch the arrow on its left or right, between two lanes. A label with little room may
- * also stand beyond the sender's lane, and one that is pointed at beyond either lane.
+ * also stand beyond the sender's lane. One that is pointed at, or whose picture is too narrow for
+ * full labels, may stand beyond either lane.
  */
 export function getArrowCandidates(
   arrow: TimelineArrow,
   rows: readonly Label[],
   lanes: LaneLayout,
+  isNarrow: boolean,
 ): Candidates {
   const { width, height } = getSize(rows);
   const { y1, y2 } = getArrowSegment(arrow, 0, 0, lanes);
@@ -150,14 +152,14 @@ export function getArrowCandidates(
     return { y, leftShare: Math.min(a, b), rightShare: Math.max(a, b) };
   });
   const isPointedAt = arrow.focus === 'pointed';
-  const isCramped = height >= MAX_SHARE_OF_GAP * lanes.gap || lanes.gap < NARROW_GAP;
+  const isCramped = isNarrow || height >= MAX_SHARE_OF_GAP * lanes.gap || lanes.gap < NARROW_GAP;
   const getTop = (y: number, isAbove: boolean) => (isAbove ? y - height - 0.15 : y + 0.15);
   // A label extends over its own arrow, not over the one that precedes or answers it.
   const ends: { step: number; y: number; align: 0 | 1 }[] = [];
   if (height <= lanes.gap - LANE_OFFSET) {
     if (isPointedAt || isCramped)
       ends.push({ step: arrow.sent.step, y: getTop(y1, y2 > y1), align: 0 });
-    if (isPointedAt && arrow.status !== 'dropped')
+    if ((isPointedAt || isNarrow) && arrow.status !== 'dropped')
       ends.push({ step: arrow.end.step, y: getTop(y2, y2 < y1), align: 1 });
   }
   return (xOf) => {

@@ -87,7 +87,7 @@ export function getLabelRequests(
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
     ...(model.waits ?? []).flatMap((wait) => (wait.isPast ? [] : getWaitRequest(wait, lanes))),
     ...arrows.map(labelArrow),
-    ...notes.map((note) => getNoteRequest(note, shorten(note), lanes)),
+    ...notes.map((note) => getNoteRequest(note, abbreviate(shorten(note), form), lanes)),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
   ].filter(({ key }) => !omitted.has(key));
 }
@@ -100,6 +100,11 @@ export const omitParts = (lines: readonly Label[], omitted: 'slot' | 'tag'): rea
   lines
     .map((line) => line.filter(({ kind }) => kind !== omitted))
     .filter((line) => line.length > 0);
+
+function abbreviate(lines: readonly Label[], form: LabelForm): readonly Label[] {
+  if (form !== 'brief') return lines;
+  return lines.map((line) => line.map((part) => ({ ...part, text: part.briefText ?? part.text })));
+}
 
 const getSlots = ({ lines }: TimelineArrow | TimelineNote): readonly string[] =>
   getParts(lines)
@@ -119,7 +124,7 @@ function findRepeatedSlots(
       const slots = getSlots(item);
       const isRepeated = slots.length === 1 && slots[0] === previous;
       // A promise to a leader names the slots of its votes in its own words.
-      const hasVotes = 'category' in item && item.category === 'promise' && item.lines.length > 2;
+      const hasVotes = 'reportsVotes' in item && item.reportsVotes;
       if (slots.length > 0 || hasVotes) previous = slots.join();
       return isRepeated;
     }),
@@ -210,7 +215,7 @@ export function getArrowRequest(
 ): LabelRequest {
   const kept = form === 'brief' && arrow.focus !== 'pointed' ? omitParts(lines, 'tag') : lines;
   const maxRows = Math.max(1, Math.floor((lanes.gap - 0.6) / LINE_HEIGHT));
-  const rows = joinLines(kept, maxRows, form === 'inline' ? MAX_INLINE_WIDTH : 0);
+  const rows = joinLines(kept, maxRows, MAX_ROW_WIDTH[form]);
   // Computed on demand: many labels are cut off before they are placed.
   let candidates: Candidates | undefined;
   // A label is placed again whenever a later arrow crosses it, while its own arrow stays.
@@ -224,7 +229,7 @@ export function getArrowRequest(
     importance: getImportance(arrow),
     arrow,
     getCandidates(xOf) {
-      candidates ??= getArrowCandidates(arrow, rows, lanes);
+      candidates ??= getArrowCandidates(arrow, rows, lanes, form === 'brief');
       const [x1, x2] = [xOf(arrow.sent.step), xOf(arrow.end.step)];
       if (latest?.x1 !== x1 || latest.x2 !== x2) latest = { x1, x2, boxes: candidates(xOf) };
       return latest.boxes;
@@ -232,7 +237,8 @@ export function getArrowRequest(
   };
 }
 
-const MAX_INLINE_WIDTH = 11;
+/** Lines share a row up to this width. A brief label in one row also fits outside the outer lanes. */
+const MAX_ROW_WIDTH: Readonly<Record<LabelForm, number>> = { inline: 11, stacked: 0, brief: 7.5 };
 
 /** Joins the narrowest pair of lines, as long as there are too many or that widens nothing. */
 function joinLines(lines: readonly Label[], maxRows: number, maxWidth: number): readonly Label[] {

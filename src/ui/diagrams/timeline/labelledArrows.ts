@@ -26,10 +26,17 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
     status === 'dropped' || focus === 'pointed' || ['prepare', 'accept'].includes(category)
       ? Math.abs(to - from)
       : 0;
+  // Of two copies with the same reach, the lower one also has room below its end.
+  const getDepth = ({ to, focus, category }: TimelineArrow) =>
+    focus === undefined && category === 'accept' ? to : 0;
   const ordered = arrows
     .filter(({ focus }) => focus !== 'past')
     .sort(
-      (a, b) => getRank(a) - getRank(b) || getReach(b) - getReach(a) || a.end.step - b.end.step,
+      (a, b) =>
+        getRank(a) - getRank(b) ||
+        getReach(b) - getReach(a) ||
+        getDepth(b) - getDepth(a) ||
+        a.end.step - b.end.step,
     );
   const distinct = ordered.filter(({ from, to, sent, lines, category, focus, status }) => {
     // The label of its loss already names it.

@@ -182,3 +182,11 @@ test('a low diagram has room for a label below its last lane, and covers no arro
   expect(layout.labels.map(({ cost }) => cost < 1)).toEqual([true, true]);
   expect(layout.lanes.bottom - layout.lanes.yOf(0)).toBeGreaterThan(LINE_HEIGHT + 0.15);
 });
+
+test('a plan is fitted again when the width changes', () => {
+  const plan = focusOn(createExchange(6), 0);
+  const getRightEnd = (width: number) =>
+    layoutTimeline({ ...plan, plan }, { ...OPTIONS, width, maxStretch: 4 }).arrows.at(-1).x2;
+  expect(getRightEnd(60)).toBeGreaterThan(45);
+  expect(getRightEnd(40)).toBeLessThanOrEqual(40);
+});

@@ -38,6 +38,7 @@ import {
 import type { StepScale } from './labelCandidates';
 import { getArrowRequest, getLabelRequests, type LabelRequest } from './labelRequests';
 import type { TimelineModel } from './model';
+import { moveCrosses } from './moveCrosses';
 import {
   findPosition,
   type PlacedArrow,
@@ -119,7 +120,9 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const title = placeTitle(model, left);
 
   // The labels are placed as if the arrows began at 0, and then moved along with them.
-  const unmoved = model.arrows.map((arrow) => placeArrow(arrow, fit.xOf, lanes));
+  const drawnXOf =
+    options.spacing === 'even' ? moveCrosses(model, fit.xOf, lanes, options.width - left) : fit.xOf;
+  const unmoved = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
   const area = {
     arrows: unmoved,
     markerXs: model.markers.map(({ at }) => fit.xOf(at.step)),
@@ -129,7 +132,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     avoidsNeighbours: true,
     hasFocus: model.focusStep !== undefined,
   };
-  const labels = placeLabels(fit.requests, fit.reserved, fit.xOf, area);
+  const labels = placeLabels(fit.requests, fit.reserved, drawnXOf, area);
   const move = (label: PlacedLabel): PlacedLabel => ({
     ...label,
     box: { ...label.box, x: label.box.x + left },
@@ -156,7 +159,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
       const all = [...labels];
       for (const arrow of model.arrows.filter(({ id }) => ids.includes(id))) {
         const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
-        const position = findPosition(request, fit.xOf, { ...area, labels: all });
+        const position = findPosition(request, drawnXOf, { ...area, labels: all });
         if (position) all.push(position);
       }
       return all.slice(labels.length).map(move);

@@ -80,6 +80,8 @@ export interface LabelPart extends Partial<MessageLabelPart> {
   readonly tone?: Tone;
   /** What a `slot` part names, if its text says more. */
   readonly slots?: string;
+  /** Replaces a note's text where labels are brief. */
+  readonly briefText?: string;
 }
 
 export type Label = readonly LabelPart[];
@@ -96,6 +98,8 @@ export interface TimelineArrow {
   readonly category: MessageCategory;
   /** Its lines, which share a row if there is room. */
   readonly lines: readonly Label[];
+  /** It is a promise that reports at least one vote. */
+  readonly reportsVotes?: boolean;
   /** Why it was dropped. */
   readonly dropLabel?: string;
   /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
@@ -105,7 +109,7 @@ export interface TimelineArrow {
   readonly tooltip?: string;
 }
 
-/** `evidence` is what the picture is there to show. It takes the place of any other label. */
+/** `evidence` is what the picture is there to show. It is placed before any other label. */
 export type Importance = 'minor' | 'normal' | 'essential' | 'evidence';
 
 /** A change of state, written beside the lane. Without lines it is only a dot. */

@@ -1,7 +1,7 @@
 /*
  * Gives each step of the run a position on the horizontal axis. Even spacing would leave some labels
- * no room and waste it elsewhere. So the steps are taken from left to right, and each moves right
- * only until the labels that are due there find a place:
+ * no room and waste it elsewhere. So the steps are taken from left to right, and each gets the room
+ * that the labels due there need:
  *
  *   step                        due                its distance from the step before
  *   S1 sends prepare            nothing            the least gap
@@ -11,7 +11,7 @@
  * The result may be wider than the picture. `fitToLabels.ts` then tries again with less text.
  */
 
-import { getLabelWidth, type LaneLayout, type Segment, segmentCrossesBox } from './geometry';
+import { getLabelWidth, type LaneLayout } from './geometry';
 import { isInlineNote, type StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineArrow, TimelineModel, TimelineWait } from './model';
@@ -23,6 +23,7 @@ import {
   type PlacedArrow,
   type PlacedLabel,
   placeArrow,
+  STRONG_ARROW_COST,
 } from './placement';
 import { getMoments } from './window';
 
@@ -33,9 +34,6 @@ const PALE_GAP_SHARE = 0.4;
 const MIN_ARROW_WIDTH = { past: 1, unlabelled: 1.5, labelled: 2.2 };
 /** An arrow is at least this share of its label's width, which leaves room for it beside the next. */
 const MIN_SHARE_OF_LABEL = 0.5;
-/** A step moves right until its labels find room, and a little further to keep them off arrows. */
-const MAX_SHIFT_FOR_ARROWS = 3;
-const SHIFTS = [0.6, 1.2, 2, 3, 4, 5, 6.5, 8, 11, 15, 22];
 
 export interface Packing {
   readonly xs: ReadonlyMap<number, number>;
@@ -213,7 +211,7 @@ function packSteps(
   const width = Math.max(x + MIN_STEP_GAP, ...labels.map(({ box }) => box.x + box.width));
   const covering: Packing['covering'][number][] = [];
   for (const { request, box } of labels) {
-    const minCost = request.kind === 'arrow' ? PAST_ARROW_COST : 1;
+    const minCost = request.kind === 'arrow' ? PAST_ARROW_COST : STRONG_ARROW_COST;
     // Room that a note took from a message in flight would be given back when that arrives.
     const covered = arrows.find(
       (placed) =>
@@ -237,39 +235,22 @@ function packSteps(
         xOf(sent.step) + MIN_ARROW_WIDTH[focus === 'past' ? focus : 'unlabelled'],
       );
     for (const request of measured) leftmost = Math.max(leftmost, getMinX(request, xOf, minWidths));
-    leftmost += gap;
+    xs.set(step, leftmost + gap);
 
-    /** @param needsClean gives up as soon as the result cannot be clean */
-    const tryAt = (shift: number, needsClean: boolean) => {
-      xs.set(step, leftmost + shift);
-      const added = ending.map((arrow) => placeArrow(arrow, xOf, lanes));
-      const obstacles = {
-        labels: labels.slice(),
-        arrows: placedArrows.concat(added),
-        width: Infinity,
-        height: lanes.bottom,
-      };
-      const strong = added.filter(({ arrow }) => arrow.focus !== 'past');
-      let isClean = !strong.some((one) => placedArrows.some((other) => passesThrough(one, other)));
-      for (let i = 0; i < labels.length && strong.length > 0 && (isClean || !needsClean); i++)
-        isClean = moveLabelOff(i, strong, xOf, obstacles) && isClean;
-      for (const request of due) {
-        if (needsClean && !isClean) break;
-        const position = findPosition(request, xOf, obstacles);
-        if (position) obstacles.labels.push(position);
-        if (position && position.cost >= 1) isClean = false;
-      }
-      return { shift, isClean, labels: obstacles.labels, arrows: obstacles.arrows };
+    const added = ending.map((arrow) => placeArrow(arrow, xOf, lanes));
+    const obstacles = {
+      labels: labels.slice(),
+      arrows: placedArrows.concat(added),
+      width: Infinity,
+      height: lanes.bottom,
     };
-    let best = tryAt(0, false);
-    for (const shift of SHIFTS) {
-      const isComplete = best.labels.length === labels.length + due.length;
-      if (isComplete && (best.isClean || shift > best.shift + MAX_SHIFT_FOR_ARROWS)) break;
-      const next = tryAt(shift, isComplete);
-      const gain = next.labels.length - best.labels.length;
-      if (gain > 0 || (gain === 0 && next.isClean && !best.isClean)) best = next;
+    const strong = added.filter(({ arrow }) => arrow.focus !== 'past');
+    for (let i = 0; i < labels.length; i++) moveLabelOff(i, strong, xOf, obstacles);
+    for (const request of due) {
+      const position = findPosition(request, xOf, obstacles);
+      if (position) obstacles.labels.push(position);
     }
-    return { x: leftmost + best.shift, gap, labels: best.labels, arrows: best.arrows };
+    return { x: leftmost + gap, gap, labels: obstacles.labels, arrows: obstacles.arrows };
   }
 }
 
@@ -289,23 +270,17 @@ function getMinX(
   return xOf(arrow.sent.step) + Math.max(MIN_ARROW_WIDTH.labelled, MIN_SHARE_OF_LABEL * width);
 }
 
-/** Whether an arrow seems to pass through the tip of another. */
-const passesThrough = (arrow: Segment, { x2, y2 }: Segment): boolean =>
-  (y2 - arrow.y1) * (y2 - arrow.y2) < 0 &&
-  segmentCrossesBox(arrow, { x: x2 - 0.35, y: y2 - 0.1, width: 0.7, height: 0.2 });
-
-/** Moves a label if new arrows cross it or end under it. Returns whether it is now clear of them. */
+/** Moves a label if new arrows cross it or end under it, provided that there is a clear place. */
 function moveLabelOff(
   index: number,
   added: readonly PlacedArrow[],
   xOf: StepScale,
   obstacles: Obstacles & { readonly labels: PlacedLabel[] },
-): boolean {
+): void {
   const { labels, arrows, width, height } = obstacles;
   const { request, box } = labels[index] as PlacedLabel;
-  if (!added.some((placed) => getCost(request, box, placed) >= 1)) return true;
+  if (!added.some((placed) => getCost(request, box, placed) >= STRONG_ARROW_COST)) return;
   const others = { labels: labels.toSpliced(index, 1), arrows, width, height };
-  const position = findPosition(request, xOf, others, 1);
+  const position = findPosition(request, xOf, others, STRONG_ARROW_COST);
   if (position) labels[index] = position;
-  return position !== null;
 }

@@ -3,6 +3,7 @@
  * box that overlaps another label is ruled out, and of the others the cheapest wins:
  *
  *   candidate for "accept"         cost
+ *   nearest to another message     10
  *   on another strong arrow        1
  *   on a pale arrow                0.3
  *   near another strong arrow      up to 0.1
@@ -11,10 +12,12 @@
  * A label whose cheapest box costs too much for its importance is left out.
  */
 
+import { sort } from 'd3-array';
 import { type Box, boxesOverlap } from '../../../lib/geometry';
 import {
   getArrowSegment,
-  getHorizontalDistance,
+  getBoxDistance,
+  getPointDistance,
   type LaneLayout,
   type Segment,
   segmentCrossesBox,
@@ -88,6 +91,8 @@ export function findPosition(
   const strong = arrows.filter(({ arrow }) => arrow.focus !== 'past');
   const past = arrows.filter(({ arrow }) => arrow.focus === 'past');
   const rivals = obstacles.avoidsNeighbours ? getRivals(request, strong) : [];
+  // One label serves all the copies of a broadcast, or all the replies to it.
+  const own = arrows.filter(({ arrow }) => arrow.category === request.arrow?.category);
   for (let candidate = 0; candidate < candidates.length && toBeat > 0; candidate++) {
     const box = candidates[candidate] as LabelBox;
     if (box.x < 0 || box.x + box.width > obstacles.width) continue;
@@ -97,6 +102,7 @@ export function findPosition(
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
     for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
+    if (isNearerToAnother(box, own, rivals)) cost += MISLEADING_COST;
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;
     if (box.isAtEnd) cost += AT_END_COST + NEIGHBOUR_COST * countTipsAt(box, rivals);
@@ -130,11 +136,13 @@ export function overlapsAny({ x, y, width, height }: Box, labels: readonly Place
   return false;
 }
 
+export const STRONG_ARROW_COST = 1;
 export const PAST_ARROW_COST = 0.3;
-const AT_END_COST = 0.28;
+const AT_END_COST = 0.2;
 /** A message's label that is nearer than this to another arrow or label could be taken for that one's. */
 const NEIGHBOUR_DISTANCE = 3;
 const NEIGHBOUR_COST = 0.1;
+const MISLEADING_COST = 10;
 
 /** What it costs that a label lies on an arrow; 0 if it does not. */
 export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: PlacedArrow): number {
@@ -142,7 +150,7 @@ export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: Pl
   if (placed.x2 < box.x - 1 || placed.x1 > box.x + box.width + 1) return 0;
   if (own?.id === arrow.id && kind === 'arrow') return 0;
   if (!segmentCrossesBox(placed, box) && (own === arrow || !coversTip(box, placed))) return 0;
-  return arrow.focus === 'past' ? PAST_ARROW_COST : 1;
+  return arrow.focus === 'past' ? PAST_ARROW_COST : STRONG_ARROW_COST;
 }
 
 /** The arrows that a message's label does not describe. */
@@ -156,7 +164,23 @@ function getRivals(
 }
 
 const getNearness = (box: Box, placed: PlacedArrow): number =>
-  Math.max(0, 1 - getHorizontalDistance(placed, box) / NEIGHBOUR_DISTANCE);
+  Math.max(0, 1 - getBoxDistance(placed, box) / NEIGHBOUR_DISTANCE);
+
+/** A reply begins where its request ends, so a label's middle decides between two equal gaps. */
+const MIDDLE_WEIGHT = 0.01;
+
+function isNearerToAnother(
+  box: Box,
+  own: readonly PlacedArrow[],
+  rivals: readonly PlacedArrow[],
+): boolean {
+  const others = rivals.filter((placed) => !own.includes(placed));
+  if (others.length === 0 || own.length === 0) return false;
+  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const measure = (placed: PlacedArrow): number =>
+    getBoxDistance(placed, box) + MIDDLE_WEIGHT * getPointDistance(placed, middle);
+  return Math.min(...others.map(measure)) < Math.min(...own.map(measure));
+}
 
 /** An arrow that ends just above or below a label seems to point at it. */
 const countTipsAt = (box: Box, arrows: readonly PlacedArrow[]): number =>
@@ -181,6 +205,15 @@ const MAX_COST: Readonly<Record<Importance, number>> = {
   evidence: Number.POSITIVE_INFINITY,
 };
 
+function getMaxCost(request: LabelRequest, hasFocus: boolean): number {
+  const { isOptional, isPhaseName, arrow, importance } = request;
+  if (isPhaseName) return isOptional ? STRONG_ARROW_COST : MISLEADING_COST;
+  if (isOptional) return PAST_ARROW_COST;
+  if (!hasFocus) return MAX_COST.essential;
+  // On another message, the label of a message or of its loss would seem to describe that one.
+  return MAX_COST[arrow && importance === 'normal' ? 'minor' : importance];
+}
+
 /**
  * Places the labels once all arrows are known. Each `reserved` position stays free until its own
  * label has moved, so no label loses its place to another.
@@ -195,36 +228,11 @@ export function placeLabels(
     ...label,
     box: label.request.getCandidates(xOf)[label.candidate] ?? label.box,
   }));
-  function place(request: LabelRequest): void {
+  const isEvidence = ({ importance }: LabelRequest): boolean => importance === 'evidence';
+  for (const request of sort(requests, (one) => !isEvidence(one))) {
     labels = labels.filter((label) => label.request !== request);
     const position = findPosition(request, xOf, { ...area, labels });
-    // On another message, the label of a message or of its loss would seem to describe that one.
-    const importance =
-      request.arrow && request.importance === 'normal' ? 'minor' : request.importance;
-    const limit = request.isOptional
-      ? PAST_ARROW_COST
-      : MAX_COST[area.hasFocus ? importance : 'essential'];
-    if (position && position.cost < limit) labels.push(position);
+    if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);
   }
-  /** An essential label without a clear place takes that of lesser ones, which then look for another. */
-  function insist(request: LabelRequest): void {
-    if (labels.some((label) => label.request === request && label.cost < 1)) return;
-    const others = labels.filter((label) => label.request !== request);
-    const peers = others.filter((label) =>
-      [request.importance, 'evidence'].includes(label.request.importance),
-    );
-    const position = findPosition(request, xOf, { ...area, labels: peers });
-    const isMissing = request.importance === 'evidence' && others.length === labels.length;
-    if (!position || (position.cost >= 1 && !isMissing)) return;
-    const displaced = others.filter((label) => overlapsAny(position.box, [label]));
-    labels = [...others.filter((label) => !displaced.includes(label)), position];
-    for (const label of displaced) place(label.request);
-  }
-  requests.forEach(place);
-  // A second pass lets a label take a better place that a later one has left.
-  requests.filter(({ kind }) => kind === 'arrow').forEach(place);
-  if (area.hasFocus)
-    for (const importance of ['essential', 'evidence'])
-      requests.filter((one) => one.importance === importance && !one.isOptional).forEach(insist);
   return labels;
 }
