@@ -122,7 +122,7 @@ function getKey(
       marks.some(({ kind, reply }) => kind === 'pending' || reply === 'inFlight'),
       'dotted: in flight',
     ],
-    [stretches.some(({ kind }) => kind === 'leading'), 'thick lane: leader'],
+    [stretches.some(({ kind }) => kind === 'leading'), 'thick lane: thinks it leads'],
   ];
   return parts.flatMap(([isNeeded, text]) => (isNeeded ? text : []));
 }
@@ -393,7 +393,8 @@ function getDelayedMark(
   return { lane, kind: 'lost', message: getColumnMessage(context, lostRequest) };
 }
 
-function getDecisionColumn(context: Context, { decisions }: DecisionsEntry): Column | null {
+function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | null {
+  const { decisions } = entry;
   const { terms, trace, eventIndex, contest } = context;
   const first = decisions[0] as DecisionEvent;
   const isAnnouncement = ({ message }: TracedMessage): boolean => {
@@ -430,6 +431,8 @@ function getDecisionColumn(context: Context, { decisions }: DecisionsEntry): Col
   const marks = [...learned, ...missing].filter(
     (mark, i, all) => all.findIndex(({ lane }) => lane === mark.lane) === i,
   );
+  // A server that catches up later must not fold the ballots that explain the choice.
+  const isFirst = context.entries.find(({ kind }) => kind === 'decisions') === entry;
   return {
     key: `decided ${first.eventIndex}`,
     name: `${terms.decided} ${formatValueLabel(first.value)}`,
@@ -438,7 +441,7 @@ function getDecisionColumn(context: Context, { decisions }: DecisionsEntry): Col
     heading: [[{ text: terms.decided, tone: 'decided' }], [getChip(context, first.value)]],
     marks: marks.sort((a, b) => a.lane - b.lane),
     line: { kind: 'solid', tone: 'decided' },
-    importance: 'kept',
+    importance: isFirst ? 'kept' : 'minor',
     proposer: announcements[0]?.from,
   };
 }
