@@ -169,7 +169,11 @@ function highlightedIn(page: Page, target: Pointed): Locator {
     const names = `${kind}|${MESSAGE_NAME_PATTERNS[kind] ?? kind}`;
     const name = new RegExp(`^(${names})\\b.*\\b${from} to ${to}\\b`, 'i');
     const timeline = page.getByRole('region', { name: 'Timeline' });
-    return timeline.getByLabel(name).and(page.locator('[data-emphasized]')).first();
+    const arrow = timeline.getByLabel(name).and(page.locator('[data-emphasized]'));
+    // In a column, one mark on the acceptor's lane stands for a request and its reply.
+    const acceptor = /^(promise|accepted|reject|p1b|p2b)$/.test(kind) ? message.from : message.to;
+    const onLane = acceptor ? `[data-lane="${acceptor.slice(1)}"]` : '';
+    return arrow.or(timeline.locator(`.column-mark[data-emphasized]${onLane}`)).first();
   }
   if (chosen !== undefined) return page.locator(`.log-chosen [data-lit][data-seq="${chosen}"]`);
   if (target.from)

@@ -1,3 +1,4 @@
+import { describeMessage } from '../cluster/presenters';
 import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
 import {
   buildBallotsTimeline,
@@ -7,7 +8,7 @@ import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import { matchesMessage } from '../scenario/stepEvents';
 import { choosePicture } from '../session/explanation/choosePicture';
 import { findLatestContest, findReply } from '../session/explanation/contest';
-import type { TracedMessage } from '../session/indexes/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../session/indexes/runTrace';
 import { type SlideOptions, showsChosen } from '../session/lesson/slideOptions';
 import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
@@ -29,7 +30,7 @@ export function buildSlideColumns(
   if (options.picture === 'instances') {
     const showsMin = options.introducedParts.includes('min');
     const model = buildInstancesTimeline(source, { showsMin, hidesOwnValues: !options.showsNotes });
-    return pointAtSlot(model, highlight);
+    return highlight ? pointAtInstances(source, model, highlight) : model;
   }
   const slot =
     options.picture === 'ballots'
@@ -69,12 +70,57 @@ function mapColumns(
   };
 }
 
-/** The column of the slot that the slide points at stays in view. */
-const pointAtSlot = (model: TimelineModel, highlight: SlideHighlight | null): TimelineModel =>
-  mapColumns(model, (column) => {
-    const isPointed = column.slot !== undefined && column.slot === highlight?.seq;
-    return isPointed ? { ...column, importance: 'pointed' } : column;
+/** Outlines the marks of the messages that the slide points at, and keeps its slot's column in view. */
+function pointAtInstances(
+  source: TimelineSource,
+  model: TimelineModel,
+  { messages, seq }: SlideHighlight,
+): TimelineModel {
+  const pointed = [...messages].flatMap((id) => source.trace.messages[id - 1] ?? []);
+  return mapColumns(model, (column, all) => {
+    const own = pointed.filter((message) => findColumnOf(message, all) === column);
+    const lanes = own.map(getMarkedLane);
+    const marks = column.marks.map((mark) =>
+      lanes.includes(mark.lane) ? { ...mark, isEmphasized: true } : mark,
+    );
+    // A server that missed a decision has no square, so a cross shows what the slide is about.
+    const crosses = own
+      .filter(({ to }) => !marks.some(({ lane }) => lane === to))
+      .filter((message) => getMessageFateAt(message, source.eventIndex) === 'dropped')
+      .map(({ to }): ColumnMark => ({ lane: to, kind: 'lost', isEmphasized: true }));
+    const isPointed = own.length > 0 || (column.slot !== undefined && column.slot === seq);
+    return {
+      ...column,
+      marks: [...marks, ...crosses],
+      importance: isPointed ? 'pointed' : column.importance,
+    };
   });
+}
+
+/** A mark stands on the lane of the server that a request goes to, and that its reply comes from. */
+function getMarkedLane({ message, from, to }: TracedMessage): Address {
+  const isReply = ['promise', 'accepted', 'reject'].includes(describeMessage(message).category);
+  return isReply ? from : to;
+}
+
+/** The column in which a message let a server catch up, or else the first of its slot that ends after it was sent. */
+function findColumnOf(traced: TracedMessage, columns: readonly Column[]): Column | undefined {
+  const { message, sentEventIndex, endEventIndex } = traced;
+  const lane = getMarkedLane(traced);
+  const slot = describeMessage(message).slots?.[0];
+  const ofSlot = columns.filter((column) => column.slot !== undefined && column.slot === slot);
+  const isCatchUp = ({ firstStep, lastStep, marks }: Column): boolean =>
+    endEventIndex !== null &&
+    firstStep <= endEventIndex &&
+    endEventIndex <= lastStep &&
+    marks.length === 1 &&
+    marks[0]?.lane === lane;
+  return (
+    columns.find(isCatchUp) ??
+    ofSlot.find(({ lastStep }) => lastStep >= sentEventIndex) ??
+    ofSlot.at(-1)
+  );
+}
 
 /** Outlines the marks of the messages that the slide points at, and frames its quorums. */
 function pointAtMarks(

@@ -131,6 +131,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
       key={mark.lane}
       className="column-mark"
       data-kind={mark.kind}
+      data-lane={mark.lane}
       data-reply={mark.reply}
       data-emphasized={mark.isEmphasized || undefined}
       transform={`translate(${px(box.x)} ${px(box.y)})`}
@@ -192,6 +193,9 @@ const Texts = memoByValue(function Texts({ texts, fontSize }: TextsProps): React
   ));
 });
 
+/** Squares are filled with their value's colour, so their outline stands apart from them. In em. */
+const OUTLINE_GAP = 0.1;
+
 /** Relative to the mark's top left corner. */
 function renderMarkShape({ mark, box }: PlacedMark, fontSize: number): ReactElement {
   const px = createToPixels(fontSize);
@@ -204,6 +208,16 @@ function renderMarkShape({ mark, box }: PlacedMark, fontSize: number): ReactElem
       <>
         {kind !== 'decided' && (
           <rect className="column-box" width={px(width)} height={px(height)} rx={px(0.35)} />
+        )}
+        {kind === 'decided' && mark.isEmphasized && (
+          <rect
+            className="column-outline"
+            x={px(-OUTLINE_GAP)}
+            y={px(-OUTLINE_GAP)}
+            width={px(width + 2 * OUTLINE_GAP)}
+            height={px(height + 2 * OUTLINE_GAP)}
+            rx={px(0.5)}
+          />
         )}
         <g
           className="column-text"
