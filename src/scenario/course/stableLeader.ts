@@ -3,27 +3,20 @@ import type { CoursePart, SlideText } from './types';
 const ALGORITHM: SlideText = {
   heading: 'The Multi-Paxos algorithm',
   text: `## Leader
-1. Run phase 1 once, for all slots.
+1. Run phase 1 once, for all slots. Step down on seeing a higher ballot.
 2. In each unfinished slot, propose the reported vote with the highest ballot, or else a no-op.
-3. Put each new command in the next slot.
-4. Decide once a majority accepts, and tell the others.
-5. Step down on seeing a higher ballot.
+3. Put each new command in the next slot. Once a majority accepts, decide and tell the others.
 
 ## Every server
 1. On prepare, need \`ballot ≥ promised\`. Promise it for all slots, and report all votes.
-2. On accept, need \`ballot = promised\`.
-3. Write to disk before every reply.
-4. On “decided ≤ n”, trust only votes in that leader’s ballot: an older vote may be for another value.
-
-## What differs from lesson 4
-- Prepare needed \`>\`. Now a resent one gets its promise again.
-- Accept needed \`≥\`, and raised the promise. Now only a prepare raises it.
-
-## Why both are safe
-- A ballot has one owner, so a repeated promise goes to the same server and changes nothing.
-- Neither acceptor votes below its promise. Refusing a higher ballot is no worse than losing the message.`,
-  notes:
-    'The argument of lesson 3 holds for each slot. It never needs an acceptor to vote, only that it keeps its promise and reports its last vote. Each ballot still belongs to one server, which proposes one value per slot and steps down when it sees a higher ballot. Lesson 10 explains the leader’s second rule.',
+2. On accept, need \`ballot = promised\`. In both phases, write to disk before replying.
+3. On “decided ≤ n”, trust only votes in that leader’s ballot.`,
+  notes: [
+    'Two rules differ from lesson 4. Prepare needed >, but now a resent one gets its promise again. That is safe because a ballot has one owner, so the repeated promise goes to the same server.',
+    'Accept needed ≥ and raised the promise, but now only a prepare raises it. Neither acceptor votes below its promise, and refusing a higher ballot is no worse than losing the message.',
+    'The argument of lesson 3 holds for each slot. It never needs an acceptor to vote, only that it keeps its promise and reports its last vote.',
+    'A server trusts only votes in the leader’s ballot because an older vote may be for another value. Lesson 10 explains the leader’s second rule.',
+  ].join(' '),
 };
 
 const LAB_NAMES: SlideText = {
