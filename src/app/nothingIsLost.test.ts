@@ -190,6 +190,8 @@ describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
 
 describe('a replay that takes many frames', () => {
   const { session: text, event } = released.find(({ session }) => session);
+  /** A replay that a control interrupts may go on to play for ever, which must not hang the test. */
+  const MAX_FRAMES = 1000;
 
   async function beginReplay(view) {
     const waiting = [];
@@ -205,7 +207,8 @@ describe('a replay that takes many frames', () => {
     });
     expect(page.state().player).toBe('loading');
     const finish = () => {
-      while (waiting.length > 0) waiting.shift()(time);
+      for (let i = 0; i < MAX_FRAMES && waiting.length > 0; i++) waiting.shift()(time);
+      expect(waiting, 'frames that are still requested').toHaveLength(0);
     };
     return { ...page, saved, finish };
   }
