@@ -42,7 +42,7 @@ function draw(script, cluster = {}, question = null, leftAtEvent = null) {
       [getText(lines), `to ${to}`, status, focus].filter(Boolean).join(', '),
     ),
     notes: model.notes.map(({ lines }) => getText(lines)),
-    waits: model.waits.map(({ label }) => label),
+    waits: model.waits?.map(({ label }) => label),
   };
 }
 
@@ -229,4 +229,16 @@ describe('beside the log', () => {
     expect(getText(model.arrows[0].lines)).toBe('prepare 1.S1 instance 2');
     expect(model.lanes.map(({ name }) => name)).toEqual(['S1', 'S2', 'S3']);
   });
+});
+
+test('a quorum frames the latest column in which all its servers agreed', () => {
+  const slide = say({ draw: ['marks'], point: [{ quorum: ['S1', 'S2'] }] });
+  const listFramed = (script) =>
+    draw([...script, slide])
+      .model.columns.columns.filter(({ quorum }) => quorum)
+      .map(({ heading }) => getText([heading[0]]));
+
+  // S1 has accepted its own proposal by now, but S2 has only promised.
+  expect(listFramed(PHASE_1)).toEqual(['prepare 1.S1']);
+  expect(listFramed([...PHASE_1, deliver('accept', 'S1', 'S2')])).toEqual(['accept 1.S1']);
 });

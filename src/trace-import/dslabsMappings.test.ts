@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '../lib/cases.testkit';
-import { check, FIELDS, fixture, outline, rename } from './dslabsLogs.testkit';
+import { check, FIELDS, fixture, logged, outline, rename } from './dslabsLogs.testkit';
 import { runDslabsSolution } from './dslabsSolution.testkit';
 
 const CLASSES = 'accept = Ask\naccepted = Answer\nvalue = payload';
@@ -53,6 +53,17 @@ test('a counter that is mapped as the slot of requests is exposed by the votes',
   const run = check(text, 'slot = attempt');
   expect(outline(run)).toBe('not-understood');
   expect(run.summary).toContain('a vote in slot 2, but no accept request');
+});
+
+test('a rejection in a slot without a request does not contradict the mapped slot', () => {
+  function checkWithReply(ok) {
+    const reply = `P2b(ballot=Ballot(round=1, owner=server1), slot=9, ok=${ok})`;
+    const line = logged('Send', `server2 -> server1, ${reply}`);
+    const text = rename(`${fixture('print-on-its-own-line.log')}${line}\n`, 'P2b', 'slot');
+    return check(text, 'slot = thing');
+  }
+  expect(checkWithReply(true).summary).toContain('a vote in slot 9, but no accept request');
+  expect(outline(checkWithReply(false))).toBe('ok');
 });
 
 test('the only number in a reply is not offered as its slot', () => {
