@@ -8,6 +8,7 @@ import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocolOf } from '../../protocols/registry';
 import { choosePicture } from '../../session/explanation/choosePicture';
 import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { findContest } from '../../session/explanation/contest';
 import { getStatedOrigin } from '../../session/narration/claims/contest.testkit';
 import { getLeaders } from '../../session/narration/requestOutlook';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
@@ -332,4 +333,50 @@ test('Ballots stays on the contest when the losing request takes another instanc
   expect(run.caption()).toMatch(
     /^Y was chosen in instance 0, in ballot 1\.S3\. a=x lost: .* a=x was then chosen in instance 1\.$/,
   );
+});
+
+function deliver(run, category, from, to) {
+  const { id } = run
+    .state()
+    .snapshot.world.wires.find(
+      (one) =>
+        one.from === from && one.to === to && describeMessage(one.message).category === category,
+    );
+  run.act({ type: 'deliver', wire: id });
+}
+
+function runPhase1(run, proposer, acceptor, value) {
+  start(run, proposer, value);
+  deliver(run, 'prepare', proposer, acceptor);
+  deliver(run, 'promise', acceptor, proposer);
+}
+
+test('a vote gets a late column exactly if a later ballot has chosen before it', () => {
+  function listLateColumns(hasChosen) {
+    const run = openRun({});
+    runPhase1(run, 1, 2, 'X');
+    runPhase1(run, 2, 1, 'Y');
+    if (hasChosen) deliver(run, 'accept', 2, 1);
+    deliver(run, 'accept', 1, 3);
+    const { columns } = buildBallotsTimeline(run.source(), 0).columns;
+    return columns.map(({ name }) => name).filter((name) => name.includes('late'));
+  }
+  expect(listLateColumns(false)).toEqual([]);
+  expect(listLateColumns(true)).toEqual(['accept 1.S1, late X, ★ again: S1 S3']);
+});
+
+test('a retry competes only until a majority knows the decision', () => {
+  function isThirdRival(doesMajorityKnow) {
+    const run = openRun({});
+    start(run, 3, 'Y');
+    dropAll(run);
+    runPhase1(run, 1, 2, 'X');
+    deliver(run, 'accept', 1, 2);
+    deliver(run, 'accepted', 2, 1);
+    if (doesMajorityKnow) deliver(run, 'decided', 1, 2);
+    run.act({ type: 'fire', node: 3, timer: 'retry 0' });
+    return findContest(run.source(), 0, 3) !== null;
+  }
+  expect(isThirdRival(false)).toBe(true);
+  expect(isThirdRival(true)).toBe(false);
 });
