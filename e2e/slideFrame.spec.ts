@@ -122,8 +122,8 @@ test.describe('without motion', () => {
 test('a transition restyles only the marks that move', async ({ page }) => {
   const advance = (ms: number) => page.evaluate(`advanceFrame(${ms})`);
   await page.addInitScript(installFrameClock);
-  await page.goto('./#view=stage&scenario=course/06-holes');
-  await page.getByRole('button', { name: 'Slide 2', exact: true }).click();
+  await page.goto('./#view=stage&scenario=course/05-replicated-log');
+  await page.getByRole('button', { name: 'Slide 3', exact: true }).click();
   await expect(
     page.locator('.slide-diagrams:not([aria-busy]) .timeline-arrow').first(),
   ).toBeAttached();

@@ -6,7 +6,7 @@ export interface Frame {
   readonly asks: boolean;
   readonly isMoving: boolean;
   readonly caption: string;
-  /** The diagrams, and whether an exercise's controls are beside them. */
+  /** The diagrams, the timeline's picture, and whether an exercise's controls are beside them. */
   readonly layout: string;
   /** Where the servers' cards, lanes and rows begin. */
   readonly names: readonly { readonly x: number; readonly y: number }[];
@@ -72,7 +72,11 @@ export async function pressNext(): Promise<Step> {
     asks: has('button.question-option'),
     isMoving: has('.slide-diagrams[aria-busy]'),
     caption: all('.presentation-caption')[0]?.textContent ?? '',
-    layout: `${all('.slide-diagrams')[0]?.dataset.diagrams} ${has('main.exercise')}`,
+    layout: [
+      all('.slide-diagrams')[0]?.dataset.diagrams,
+      all('.slide-diagrams')[0]?.dataset.picture,
+      has('main.exercise'),
+    ].join(),
     names: all('.slide-diagrams :is(.cluster-server, .timeline-name, .log-name)').map((name) => {
       const { x, y } = name.getBoundingClientRect();
       return { x, y };

@@ -2,7 +2,6 @@ import { axe } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-// Details replaces the picture with panels, so the focus goes to the answer.
 for (const [width, height] of [
   [1280, 720],
   [390, 844],
@@ -14,11 +13,15 @@ for (const [width, height] of [
     await page.goto('./#view=sandbox&paused&scenario=lost-decision');
     await scope.toEnd();
     await page.getByRole('columnheader', { name: 'Instance 0' }).press('Enter');
-    const inspector = scope.panel('Inspector');
-    await expect(inspector.getByRole('columnheader', { name: 'S3' })).toBeInViewport();
-    await expect(inspector.getByRole('list', { name: 'Ballots' })).toContainText('was free');
-    await expect(inspector.locator(':focus')).toHaveCount(1);
-    expect((await axe(page).include('.inspector').analyze()).violations).toEqual([]);
+    const dialog = page.getByRole('dialog', { name: 'Instance 0: why this value?' });
+    await expect(dialog.getByRole('columnheader', { name: 'S3' })).toBeInViewport();
+    await expect(dialog.getByRole('list', { name: 'Ballots' })).toContainText('was free');
+    await expect(dialog.locator(':focus')).toHaveCount(1);
+    expect((await axe(page).include('dialog').analyze()).violations).toEqual([]);
+
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('columnheader', { name: 'Instance 0' })).toBeFocused();
+    await expect(scope.panel('Inspector')).toHaveCount(0);
   });
 }
 
@@ -27,6 +30,7 @@ test('“Why this value?” does not pin the panels after a new request', async 
   await page.goto('./#view=sandbox');
   await scope.button('Put').click();
   await scope.toEnd();
+  await scope.button('Details').click();
   await scope.button('Why this value?').click();
   await expect(scope.panel('Inspector')).toBeVisible();
   await scope.button('Details').click();

@@ -47,6 +47,7 @@ export type OpenDialog =
   | { readonly kind: 'help' | 'share' | 'code' }
   | ProposalDialog
   | { readonly kind: 'done' | 'reconfigure'; readonly server: number }
+  | { readonly kind: 'votes'; readonly slot: number }
   | { readonly kind: 'partition' }
   | { readonly kind: 'goTo' }
   | { readonly kind: 'newRun' }

@@ -54,7 +54,13 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
   const ref = useDiagramsFade(changesDiagrams);
   const [hasTimeline, hasLog] = [diagrams.includes('timeline'), diagrams.includes('log')];
   return (
-    <div ref={ref} className="slide-diagrams" data-diagrams={diagrams.join(' ')} data-tall={isTall}>
+    <div
+      ref={ref}
+      className="slide-diagrams"
+      data-diagrams={diagrams.join(' ')}
+      data-picture={options.picture}
+      data-tall={isTall}
+    >
       {/* A diagram that is mounted anew is measured before it is painted. */}
       <Fragment key={`${scenario.title} ${diagrams}`}>
         {diagrams.includes('cluster') && <PresentationCluster {...display} />}

@@ -107,9 +107,11 @@ function getMarkedLane({ message, from, to }: TracedMessage): Address {
 function findColumnOf(traced: TracedMessage, columns: readonly Column[]): Column | undefined {
   const { message, sentEventIndex, endEventIndex } = traced;
   const lane = getMarkedLane(traced);
-  const slot = describeMessage(message).slots?.[0];
+  const { category, slots } = describeMessage(message);
+  const slot = slots?.[0];
   const ofSlot = columns.filter((column) => column.slot !== undefined && column.slot === slot);
   const isCatchUp = ({ firstStep, lastStep, marks }: Column): boolean =>
+    category === 'decided' &&
     endEventIndex !== null &&
     firstStep <= endEventIndex &&
     endEventIndex <= lastStep &&

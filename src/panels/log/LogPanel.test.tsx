@@ -378,8 +378,8 @@ describe('without Details', () => {
 
   test('a note says why a bare value leaves the store empty', async () => {
     const bare = await renderAtEnd(cluster, decide(0));
-    expect(bare.page.textContent).toContain('The store is empty');
+    expect(bare.page.textContent).toContain('Only requests fill the store');
     const put = await renderAtEnd(cluster, [start('S1', 'put("a","x") C1.1'), { run: 100 }]);
-    expect(put.page.textContent).not.toContain('The store is empty');
+    expect(put.page.textContent).not.toContain('Only requests fill the store');
   });
 });

@@ -174,7 +174,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     () => ({
       onSelect(target) {
         const selected = toSelectionTarget(target);
-        if (selected?.kind === 'instance') explainSlot(session, selected);
+        if (selected?.kind === 'instance') explainSlot(session, selected.seq);
         else session.select(selected);
       },
       onHover: (target) => session.hover(toSelectionTarget(target)),

@@ -5,8 +5,8 @@ import type { LogFieldId } from '../../diagram-models/log/logSource';
 import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { showsOnePicture } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
-import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import { restoreFocus } from '../../ui/focusTracking';
 import { MenuItem } from '../../ui/Menu';
 import { useLogFields } from './useLogFields';
@@ -17,9 +17,7 @@ export function ExplainValueButton(): ReactElement {
     <button
       type="button"
       className="button button-link log-why"
-      onClick={() =>
-        explainSlot(session, { kind: 'instance', seq: session.store.getState().focus })
-      }
+      onClick={() => explainSlot(session, session.store.getState().focus)}
     >
       Why this value?
     </button>
@@ -48,10 +46,17 @@ export function LogFieldToggles(): ReactElement {
   );
 }
 
-/** Opens "Why this value?". If that takes the log's place, it takes the focus too. */
-export function explainSlot(session: PageSession, slot: SelectionTarget): void {
+/**
+ * Opens "Why this value?". The sandbox's picture has no inspector, so there it is a dialog. If the
+ * inspector takes the log's place, it takes the focus too.
+ */
+export function explainSlot(session: PageSession, slot: number): void {
+  if (showsOnePicture(session.layout.getState())) {
+    session.openForm({ kind: 'votes', slot });
+    return;
+  }
   const heading = document.activeElement as HTMLElement | null;
-  flushSync(() => SELECT_COMMAND.perform(session, slot));
+  flushSync(() => SELECT_COMMAND.perform(session, { kind: 'instance', seq: slot }));
   if (heading?.isConnected) return;
   restoreFocus(document.querySelector('[data-region="Inspector"] .panel-size'), heading);
   // A low window shows only the top of a panel.

@@ -89,6 +89,6 @@ export function getEmptyStoreNotes(snapshot: Snapshot): readonly LogNote[] {
     ({ address }) => getLogProgress(snapshot, address).applied !== null,
   );
   const hasData = world.nodes.some((node) => getNodeKvState(node)?.database.length);
-  const text = 'The store is empty because only Put and Append write to it.';
+  const text = 'Only requests fill the store.';
   return hasApplied && !hasData ? [{ kind: 'info', text }] : [];
 }

@@ -52,6 +52,8 @@ function raceProposers(script: ScriptBuilder): void {
     `A majority has promised ${ballot} and reported no accepted value, so ${rival} asks them to accept **b=y**.`,
   );
   reachOthersFirst('accept');
+  script.waitFor(isChosen(0, WINNER));
+  script.say('A majority has accepted **b=y**, so it is chosen. **a=x** needs another instance.');
   script.waitFor(...script.servers.map((peer) => ({ kv: { peer, key: 'a', allowed: ['x'] } })));
   script.waitForAnswers();
   script.say(

@@ -112,7 +112,9 @@ function describeRetryCause(
   const servers = getProtocol(sent.protocol).hasLeader
     ? getLeaders(sent.world).filter((one) => asked.includes(one))
     : asked;
-  const cutOff = getCutOffServers(failed, servers);
+  // A server that never got the request has not tried to reach a majority for it.
+  const reached = servers.filter((one) => canCall(sent.world, first.from, one));
+  const cutOff = getCutOffServers(failed, reached);
   if (cutOff.length > 0) return `${formatServerList(cutOff)} could not reach a majority`;
   const unreached = servers.filter(
     (one) => isUp(failed.world, one) && !canCall(failed.world, first.from, one),

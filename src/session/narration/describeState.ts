@@ -77,26 +77,28 @@ function describeReadiness(source: OutcomeSource): string {
   const cutOff = getCutOffServers(snapshot, up);
   const connected = up.filter((one) => !cutOff.includes(one));
   if (connected.length === world.nodes.length) return 'Every server can reach a majority';
-  const promise = findIdleClient(world) ? ', which is enough to go on' : '';
+  const promise = listIdleClients(world).length > 0 ? ', which is enough to go on' : '';
   return `${formatServerList(connected)} can still reach a majority${promise}`;
 }
 
-const findIdleClient = ({ clerks, delivery }: ClusterWorld): Address | undefined =>
+const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[] =>
   delivery === 'auto'
-    ? clerks.find(({ state }) => state && !state.context.operation)?.address
-    : undefined;
+    ? clerks.filter(({ state }) => state && !state.context.operation).map(({ address }) => address)
+    : [];
 
-/** Tries a request, without recording it. Null if it would be answered, or if there is no client to try with. */
+/** Tries a request at each idle client, without recording it. Null if one would be answered, or if none is idle. */
 function describeStall({ run, snapshot }: OutcomeSource): string | null {
   const { world } = snapshot;
-  const node = findIdleClient(world);
-  if (node === undefined) return null;
   const servers = world.nodes.map(({ address }) => address);
-  const call = { op: 'get', key: 'a', value: '', servers } as const;
-  const event = { type: 'call', node, request: { type: 'call', call }, at: world.now } as const;
-  const asked = run.step(snapshot, event, []).state;
-  const id = asked.facts.calls.at(-1)?.id ?? 0;
-  if (lookAhead(run, asked, { client: node, id }).finishesAt !== null) return null;
+  function wouldBeAnswered(node: Address): boolean {
+    const call = { op: 'get', key: 'a', value: '', servers } as const;
+    const event = { type: 'call', node, request: { type: 'call', call }, at: world.now } as const;
+    const asked = run.step(snapshot, event, []).state;
+    const id = asked.facts.calls.at(-1)?.id ?? 0;
+    return lookAhead(run, asked, { client: node, id }).finishesAt !== null;
+  }
+  const clients = listIdleClients(world);
+  if (clients.length === 0 || clients.some(wouldBeAnswered)) return null;
   const disruptor = getCutOffServers(
     snapshot,
     servers.filter((one) => isTrying(world, one)),

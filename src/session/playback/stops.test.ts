@@ -208,6 +208,22 @@ describe('the outcome', () => {
     expect(run.caption()).toMatch(/get a, applied once\. S1 is still trying\.$/);
   });
 
+  test('does not call a partition a stall while another client is with the majority', () => {
+    const run = openRun({ peers: 5, clerks: 2 });
+    run.act({
+      type: 'partition',
+      groups: [
+        [1, 2, 101],
+        [3, 4, 5, 102],
+      ],
+    });
+    run.rest();
+    expect(run.caption()).toMatch('S3, S4 and S5 can still reach a majority');
+    run.call(1);
+    run.rest();
+    expect(run.caption()).toMatch('S2 could not be reached');
+  });
+
   test('counts cut links, and promises no progress in a stalled cluster', () => {
     const run = openRun({ protocol: 'multi' });
     for (const from of [1, 2]) cut(run, from, 3);

@@ -1,16 +1,21 @@
 import type { ReactElement } from 'react';
 import { useSession } from '../../../page/hooks/useSession';
+import { useShownPicture } from '../../../panels/timeline/useShownPicture';
+import type { PictureName } from '../../../session/pictures';
 import type { SessionState } from '../../../session/state';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 
 /** Suggests what to try next in the sandbox. */
 export function NextActionHint(): ReactElement {
   const isTouch = useMediaQuery('(pointer: coarse)');
-  return <p className="playback-hint">{useSession((state) => getHint(state, isTouch))}</p>;
+  const picture = useShownPicture(true);
+  const hint = useSession((state) => getHint(state, picture, isTouch));
+  return <p className="playback-hint">{hint}</p>;
 }
 
 function getHint(
-  { snapshot: { world }, player, eventIndex, length, picture }: SessionState,
+  { snapshot: { world }, player, eventIndex, length }: SessionState,
+  picture: PictureName,
   isTouch: boolean,
 ): string {
   const verb = isTouch ? 'Tap' : 'Click';

@@ -31,7 +31,7 @@ export interface Column {
   readonly heading: readonly Label[];
   readonly marks: readonly ColumnMark[];
   readonly footer?: Label | undefined;
-  /** For a phone. This heading may have three rows. */
+  /** For a picture in which not all columns fit. This heading may have three rows. */
   readonly brief?: Pick<Column, 'heading' | 'footer'> | undefined;
   readonly line?: ColumnLine | undefined;
   /** The lane that gets the proposer's arrowhead. */

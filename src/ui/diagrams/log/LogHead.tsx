@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { ValueChip } from '../../ValueChip';
 import { getTextWidth } from '../textWidth';
 import { getRowProps, named, type RowContext } from './LogRows';
-import { hasSecondHeadRow } from './layout';
+import { GAP, hasSecondHeadRow } from './layout';
 import type { LogChosen } from './model';
 
 /** The slot numbers and field headings, each slot's acceptors, and the chosen values. */
@@ -19,6 +19,7 @@ export function renderHead(context: RowContext): ReactNode {
 
 function renderHeadings(context: RowContext): ReactNode {
   const { model, columns, columnKeys, start, layout, fields, getCellProps } = context;
+  const termIndex = findTermIndex(context);
   return (
     <div className="log-row" {...getRowProps(0)}>
       <div
@@ -41,9 +42,12 @@ function renderHeadings(context: RowContext): ReactNode {
           {...getCellProps(0, start + i + 1, 'columnheader')}
         >
           {renderHiddenCount(column.hiddenBefore, 'before')}
-          {i === 0 && !model.hasWordHeadings && !column.hiddenBefore && !column.hiddenAfter && (
-            <span className="log-term">{`${model.slotTerm}${column.heading ? 's' : ''} `}</span>
-          )}
+          {i === termIndex &&
+            !model.hasWordHeadings &&
+            !column.hiddenBefore &&
+            !column.hiddenAfter && (
+              <span className="log-term">{`${model.slotTerm}${column.heading ? 's' : ''} `}</span>
+            )}
           {column.heading ?? column.slot}
           {renderHiddenCount(column.hiddenAfter, 'after')}
         </div>
@@ -63,6 +67,13 @@ function renderHeadings(context: RowContext): ReactNode {
       ))}
     </div>
   );
+}
+
+/** The first column says what the numbers are. If "instances 0–4" would be cut off, the second does. */
+function findTermIndex({ model, columns, layout }: RowContext): number {
+  const range = columns[0]?.heading;
+  const isTooWide = range && getTextWidth(`${model.slotTerm}s ${range}`) > layout.cellWidth + GAP;
+  return isTooWide ? 1 : 0;
 }
 
 /** Says at the edge of a column how many slots in use are out of view there. */

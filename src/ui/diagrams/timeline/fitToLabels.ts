@@ -166,13 +166,12 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
 }
 
 /** In a picture that names the phases, a form is of no use if it fits only by losing a label's place. */
-function isLegible({ model, requests, labels, covering }: Attempt): boolean {
+function isLegible({ model, missing, covering }: Attempt): boolean {
   if (!model.namesPhases) return true;
-  const dueCount = requests.filter(({ isOptional }) => !isOptional).length;
   const coversMessage = covering.some(
     ({ request, covered }) => request.isPhaseName && covered.focus !== 'past',
   );
-  return labels.length >= dueCount && !coversMessage;
+  return missing.length === 0 && !coversMessage;
 }
 
 /** The most detail with which the focus fits. */

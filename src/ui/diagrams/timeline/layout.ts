@@ -12,7 +12,7 @@
 import { bisectLeft } from 'd3-array';
 import { type ScaleBand, scaleLinear } from 'd3-scale';
 import { type Box, clamp } from '../../../lib/geometry';
-import { abbreviateColumns } from '../columns/abbreviateColumns';
+import { abbreviateColumns, THREE_ROW_PLOT } from '../columns/abbreviateColumns';
 import { createColumnLaneScale } from '../columns/columnLanes';
 import { findColumnStepAt } from '../columns/findColumnTarget';
 import {
@@ -110,7 +110,7 @@ const MIN_ROUND_WIDTH = 21;
 const MIN_ARROWS_WIDTH = 9;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const worded = abbreviateIfNarrow(given, options.width);
+  const worded = abbreviateIfCrowded(given, options.width);
   const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
   const scale = options.laneScale ?? createOwnLaneScale(whole, options);
   const lanes = layoutLanes(whole.lanes, options.height, scale);
@@ -175,11 +175,11 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   };
 }
 
-function abbreviateIfNarrow(model: TimelineModel, width: number): TimelineModel {
+function abbreviateIfCrowded(model: TimelineModel, width: number): TimelineModel {
   const { columns, hasOnlyColumns } = model;
-  const isCramped =
-    columns && hasOnlyColumns && width < NARROW_PLOT && measureColumns(columns) > width;
-  return isCramped ? { ...model, columns: abbreviateColumns(columns) } : model;
+  return columns && hasOnlyColumns
+    ? { ...model, columns: abbreviateColumns(columns, width) }
+    : model;
 }
 
 /** Columns beside arrows need room for their footers, and for their headings unless a client's lane gives it. */
@@ -192,7 +192,7 @@ function createOwnLaneScale(
       lanes.map(({ id }) => id),
       height,
       columns,
-      width < NARROW_PLOT,
+      width < THREE_ROW_PLOT,
     );
   if (!columns || width < NARROW_PLOT) return createLaneScale(lanes, height);
   const top = lanes.some(({ isClient }) => isClient) ? 0 : HEADING_ROOM - LANE_MARGIN;

@@ -39,7 +39,9 @@ export interface Packing {
   readonly xs: ReadonlyMap<number, number>;
   readonly labels: readonly PlacedLabel[];
   /** The labels that lie on an arrow in focus, and the labels of messages that lie on any. */
-  readonly covering: readonly (Pick<PlacedLabel, 'request' | 'box'> & { covered: TimelineArrow })[];
+  readonly covering: readonly { readonly request: LabelRequest; readonly covered: TimelineArrow }[];
+  /** The labels that found no place. */
+  readonly missing: readonly LabelRequest[];
   /** The position of the last step, and how far labels extend beyond it. */
   readonly end: number;
   readonly overhang: number;
@@ -53,7 +55,7 @@ const MAX_WIDENINGS = 3;
 const WIDENING_SHARE = 0.5;
 
 /**
- * Gives each step a position. It does so again if a label lies on an arrow, or if a wait would look
+ * Gives each step a position. It does so again if a label is missing or lies on an arrow, or if a wait would look
  * shorter than one that takes less time.
  * @param maxWidth what is already wider than this is not widened further
  * @param mustFit what is wider than this will be discarded, so it may be left unfinished
@@ -69,24 +71,38 @@ export function packTimeline(
   const contents = getStepContents(model, requests);
   // With measured waits, the last pass decides the width.
   const limit = model.waits?.some(({ ms, isPast }) => ms && !isPast) ? Infinity : mustFit;
-  let [packing, best] = [packSteps(contents, lanes, { gaps, limit }), new Map(gaps)];
-  for (let i = 0, latest = packing; i < MAX_WIDENINGS && latest.covering.length > 0; i++) {
+  let packing = packSteps(contents, lanes, { gaps, limit });
+  let bestGaps = new Map(gaps);
+  let latest = packing;
+  function widen(steps: readonly number[], { rows }: LabelRequest): void {
+    const room = (WIDENING_SHARE * Math.max(...rows.map(getLabelWidth))) / steps.length;
+    for (const step of steps) gaps.set(step, (gaps.get(step) ?? 0) + room);
+  }
+  const getOwnSteps = (request: LabelRequest): number[] => [
+    request.arrow?.sent.step ?? request.step,
+    getRoomStep(request, model),
+  ];
+  for (let i = 0; i < MAX_WIDENINGS && countFaults(latest) > 0; i++) {
     if (latest.end + latest.overhang > Math.min(maxWidth, limit)) break;
-    for (const { request, box, covered } of latest.covering) {
+    for (const request of latest.missing) widen(getOwnSteps(request), request);
+    for (const { request, covered } of latest.covering) {
       // An arrow that starts later can move away. Otherwise the label's own arrow needs more room.
-      const widened =
-        covered.sent.step > request.step
-          ? [covered.sent.step]
-          : [request.arrow?.sent.step ?? request.step, getRoomStep(request, model)];
-      for (const step of widened)
-        gaps.set(step, (gaps.get(step) ?? 0) + (WIDENING_SHARE * box.width) / widened.length);
+      const startsLater = covered.sent.step > request.step;
+      widen(startsLater ? [covered.sent.step] : getOwnSteps(request), request);
     }
     latest = packSteps(contents, lanes, { gaps, previous: latest });
-    if (latest.covering.length < packing.covering.length) [packing, best] = [latest, new Map(gaps)];
+    if (countFaults(latest) < countFaults(packing)) {
+      packing = latest;
+      bestGaps = new Map(gaps);
+    }
   }
   const minWidths = getMinWaitWidths(model, packing);
-  return minWidths.size > 0 ? packSteps(contents, lanes, { gaps: best, minWidths }) : packing;
+  return minWidths.size > 0 ? packSteps(contents, lanes, { gaps: bestGaps, minWidths }) : packing;
 }
+
+/** A label that is missing is worse than one that lies on an arrow. */
+const countFaults = ({ missing, covering }: Packing): number =>
+  2 * missing.length + covering.length;
 
 function getMinWaitWidths(
   { waits = [], firstStep }: TimelineModel,
@@ -218,9 +234,13 @@ function packSteps(
         !(request.note && placed.arrow.status === 'pending') &&
         getCost(request, box, placed) >= minCost,
     );
-    if (covered) covering.push({ request, box, covered: covered.arrow });
+    if (covered) covering.push({ request, covered: covered.arrow });
   }
-  return { xs, labels, covering, end: x, overhang: width - x, progress };
+  const missing = contents
+    .slice(0, progress.length)
+    .flatMap(({ due }) => due)
+    .filter((request) => !labels.some((label) => label.request === request));
+  return { xs, labels, covering, missing, end: x, overhang: width - x, progress };
 
   function placeStep(
     { step, ending, due, measured, touched, gapShare }: StepContent,

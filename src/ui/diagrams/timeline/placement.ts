@@ -205,6 +205,14 @@ const MAX_COST: Readonly<Record<Importance, number>> = {
   evidence: Number.POSITIVE_INFINITY,
 };
 
+/** What the picture is about is placed first, and a label for which no room was kept last. */
+function getTurn({ importance, isOptional, arrow, kind }: LabelRequest): number {
+  if (isOptional) return 3;
+  const isPointedAt = kind === 'arrow' && arrow?.focus === 'pointed';
+  if (importance === 'evidence' || isPointedAt) return 0;
+  return importance === 'essential' ? 1 : 2;
+}
+
 function getMaxCost(request: LabelRequest, hasFocus: boolean): number {
   const { isOptional, isPhaseName, arrow, importance } = request;
   if (isPhaseName) return isOptional ? STRONG_ARROW_COST : MISLEADING_COST;
@@ -216,7 +224,7 @@ function getMaxCost(request: LabelRequest, hasFocus: boolean): number {
 
 /**
  * Places the labels once all arrows are known. Each `reserved` position stays free until its own
- * label has moved, so no label loses its place to another.
+ * label has had its turn, unless a more important label has no other place.
  */
 export function placeLabels(
   requests: readonly LabelRequest[],
@@ -228,10 +236,12 @@ export function placeLabels(
     ...label,
     box: label.request.getCandidates(xOf)[label.candidate] ?? label.box,
   }));
-  const isEvidence = ({ importance }: LabelRequest): boolean => importance === 'evidence';
-  for (const request of sort(requests, (one) => !isEvidence(one))) {
+  for (const request of sort(requests, getTurn)) {
     labels = labels.filter((label) => label.request !== request);
-    const position = findPosition(request, xOf, { ...area, labels });
+    const peers = labels.filter((label) => getTurn(label.request) <= getTurn(request));
+    const position =
+      findPosition(request, xOf, { ...area, labels }) ??
+      findPosition(request, xOf, { ...area, labels: peers });
     if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);
   }
   return labels;
