@@ -141,15 +141,15 @@ describe('a Put', () => {
         ],
         [
           "request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, decided S1>S2, decided S1>S3, reply S1>C1 lost, request C1>S2, reply S2>C1",
-          "request a=x | prepare 1.S1 | promise | ★ chosen by S1, S2 | accept a=x | accepted | decided | reply dropped | timed out | already applied | retry a=x | reply ok",
+          "request a=x | prepare 1.S1 | promise | ★ chosen by S1, S2 | accept a=x | accepted | decided | reply dropped | timed out | retry a=x | already applied | reply ok",
         ],
         [
           "request C1>S2, accept S2>S1 lost, accept S2>S3 lost, accept S2>S1, accept S2>S3, accepted S1>S2, reply S2>C1, heartbeat S2>S1, heartbeat S2>S3",
-          "leader 1.S2 | request a=x | accept dropped | accept a=x | accept dropped | ★ chosen by S1, S2 | accept a=x | accepted | reply ok | heartbeat decided ≤ 1",
+          "leader 1.S2 | request a=x | accept dropped | accept a=x | accept dropped | accept a=x | ★ chosen by S1, S2 | accepted | reply ok | heartbeat decided ≤ 1",
         ],
         [
           "request C1>S3, accept S3>S1 lost, accept S3>S2 lost, accept S3>S1, accept S3>S2, accepted S1>S3, decided S3>S1, decided S3>S2, reply S3>C1",
-          "leader 0.S3 | request a=x | accept dropped | accept 0.S3 a=x slot 1 | accept dropped | timed out | ★ chosen by S1, S3 | accept 0.S3 a=x | accepted | decided | reply ok",
+          "leader 0.S3 | request a=x | accept dropped | accept dropped | timed out | accept 0.S3 a=x | ★ chosen by S1, S3 | accepted | decided | reply ok",
         ],
       ]
     `);
@@ -205,13 +205,13 @@ describe('a Put', () => {
 
 test('an election has the focus before the first request, and after a leader crashes', () => {
   const run = open('multi');
-  expect(run.labels()).toMatchInlineSnapshot(`"timed out | prepare 1.S2 | leader 1.S2 | promise"`);
+  expect(run.labels()).toMatchInlineSnapshot(`"timed out | prepare 1.S2 | promise | leader 1.S2"`);
   run.put();
   run.rest();
   run.act({ type: 'crash', node: 2 });
   run.rest();
   expect(run.labels()).toMatchInlineSnapshot(
-    `"crashed | timed out | prepare 1.S3 | leader 1.S3 | promise accepted 1.S2 a=x slot 1"`,
+    `"crashed | timed out | prepare 1.S3 | promise accepted 1.S2 a=x slot 1 | leader 1.S3"`,
   );
 });
 
@@ -225,10 +225,10 @@ test('without a slide, a race has its rejected round and a hole the round that f
   );
   expect(labels).toMatchInlineSnapshot(`
     [
-      "request a=x | request b=y | ★ b=y chosen by S2, S3 | accept 1.S3 b=y inst. 0 | reject 1.S1 promised 1.S3 | reply ok | ★ a=x chosen by S1, S2 | accept 1.S1 a=x inst. 1 | reply ok",
+      "request a=x | request b=y | ★ b=y chosen by S2, S3 | accept 1.S3 b=y inst. 0 | reject 1.S1 promised 1.S3 | reply ok | ★ a=x chosen by S1, S2 | reply ok",
       "crashed | timed out | retry a=x | ★ a=x chosen by S2, S3 | accept 1.S2 a=x inst. 1 | timed out | prepare inst. 0 | promise no vote | ★ no-op chosen by S2, S3 | accept 1.S2 no-op | reply ok",
       "leader 1.S3 | request b=y | preempted | request a=x | ★ b=y chosen by S1, S3 | accept b=y slot 1 | ★ a=x chosen by S1, S3 | accept a=x slot 2 | reply ok | reply ok",
-      "request b=y | ★ b=y chosen by S1, S2 | crashed | timed out | prepare | leader 1.S3 | promise accepted 1.S2 b=y slot 2 | ★ no-op chosen by S1, S3 | accept no-op slot 1 b=y slot 2 | timed out | timed out | retry a=x | already applied | ★ a=x chosen by S1, S3 | reply ok | reply ok",
+      "accept dropped | request b=y | ★ b=y chosen by S1, S2 | crashed | timed out | prepare | promise accepted 1.S2 b=y slot 2 | leader 1.S3 | ★ no-op chosen by S1, S3 | accept no-op slot 1 b=y slot 2 | timed out | timed out | retry a=x | already applied | reply ok | reply ok",
       "leader 0.S3 | request b=y | propose b=y slot 1 | ★ b=y chosen by S1, S3 | accept b=y | reply ok | ★ a=x chosen by S1, S3 | accept a=x | reply ok",
       "leader 0.S3 | request dropped | request a=x | propose dropped | propose dropped | request b=y | crashed | ★ b=y chosen by S2, S3 | timed out | ★ no-op chosen by S2, S3 | reply ok | timed out | retry a=x | ★ a=x chosen by S2, S3 | reply ok",
     ]

@@ -140,7 +140,7 @@ export function describeStateChanges(
       const createStar = (head: readonly (string | LabelPart)[], words: string): Label => {
         const brief = createLabel([...head, words], 'chosen');
         const last = brief.at(-1) as LabelPart;
-        const withVoters = { ...last, text: `${last.text} by ${voters}`, briefText: last.text };
+        const withVoters = { ...last, text: `${last.text} by ${voters}`, narrowText: last.text };
         return style.explainsChoices ? brief.with(-1, withVoters) : brief;
       };
       const explicit = createStar(star, terms.chosen);

@@ -255,10 +255,15 @@ describe('the log of a stable leader', () => {
   });
 
   test.each(['.log-column[data-seq="1"]', '.log-chosen [data-seq="1"]', '.log-why'])(
-    'a click on %s opens the slot in the Inspector',
+    'a click on %s explains the slot in a dialog, or with Details in the Inspector',
     async (selector) => {
       const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
       await act(() => session.layout.setState({ view: 'sandbox' }));
+      await act(() => page.querySelector<HTMLElement>(selector)?.click());
+      expect(session.store.getState().form).toEqual({ kind: 'votes', slot: 1 });
+      expect(session.layout.getState().view).toBe('sandbox');
+
+      await act(() => session.layout.setState({ view: 'bench' }));
       await act(() => page.querySelector<HTMLElement>(selector)?.click());
       expect(session.store.getState().selection).toEqual({ kind: 'instance', seq: 1 });
       expect(session.layout.getState()).toMatchObject({

@@ -71,6 +71,8 @@ const PAST_SHARE = 0.3;
 const COLUMNS_SHARE = 0.45;
 /** Arrows that stand as close together as their labels allow are hard to follow. */
 const MIN_STRETCH_BESIDE_COLUMNS = 1.1;
+/** In less room, as on a phone, every phase's name has a clear place only in the narrow form. */
+const MIN_FULL_ROUND_WIDTH = 30;
 /** The latest labels stay, even if the beginning of the focus then has to go. */
 const MIN_LABELS = 3;
 /** More room for a label is of no use to what is already this much too wide. */
@@ -115,10 +117,12 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     start > whole.firstStep
       ? PAST_SHARE * room
       : Math.min(options.wantedLeft, COLUMNS_SHARE * room);
+  const forms: readonly LabelForm[] =
+    whole.namesPhases && room < MIN_FULL_ROUND_WIDTH ? ['narrow'] : LABEL_FORMS;
   const { detail, focus }: Choice =
     focusStep === undefined
       ? { detail: { form: 'inline' } }
-      : findDetail((one, limit) => pack(focusStart, one, limit), room, pastWidth);
+      : findDetail((one, limit) => pack(focusStart, one, limit), room, pastWidth, forms);
   const packFrom = (step: number): Attempt => (step === focusStart && focus) || pack(step, detail);
 
   const steps = getMoments(whole).flatMap(({ step }) =>
@@ -165,28 +169,18 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   };
 }
 
-/** In a picture that names the phases, a form is of no use if it fits only by losing a label's place. */
-function isLegible({ model, missing, covering }: Attempt): boolean {
-  if (!model.namesPhases) return true;
-  const coversMessage = covering.some(
-    ({ request, covered }) => request.isPhaseName && covered.focus !== 'past',
-  );
-  return missing.length === 0 && !coversMessage;
-}
-
 /** The most detail with which the focus fits. */
 function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
   room: number,
   pastWidth: number,
+  forms: readonly LabelForm[],
 ): Choice {
   let all: readonly LabelRequest[] = [];
-  for (const form of LABEL_FORMS) {
+  for (const form of forms) {
     const limit = form === 'inline' ? room - pastWidth : room;
     const focus = pack({ form }, limit);
-    const isLastForm = form === LABEL_FORMS.at(-1);
-    if (focus.width <= limit && (isLastForm || isLegible(focus)))
-      return { detail: { form }, focus };
+    if (focus.width <= limit) return { detail: { form }, focus };
     all = focus.requests;
   }
   const requests = all.toSorted((a, b) => a.step - b.step);
@@ -198,7 +192,7 @@ function findDetail(
   );
   const keys = [...dispensable, ...phaseNames].map(({ key }) => key);
   const omit = (count: number): Detail => ({
-    form: 'brief',
+    form: forms.at(-1) as LabelForm,
     omitted: new Set(keys.slice(0, count)),
   });
   const attempts = new Map<number, Attempt>();

@@ -119,8 +119,8 @@ const NARROW_GAP = 3;
 
 /**
  * Candidates touch the arrow on its left or right, between two lanes. A label with little room may
- * also stand beyond the sender's lane. One that is pointed at, or whose picture is too narrow for
- * full labels, may stand beyond either lane.
+ * also stand beyond the sender's lane. One that is pointed at, or has the narrow form,
+ * may stand beyond either lane.
  */
 export function getArrowCandidates(
   arrow: TimelineArrow,

@@ -51,7 +51,10 @@ export const LABEL_FORMS = ['inline', 'stacked', 'brief'] as const;
 /** In the order in which they lose their names. */
 export const PHASES: readonly MessageCategory[] = ['accepted', 'promise', 'prepare', 'accept'];
 
-export type LabelForm = (typeof LABEL_FORMS)[number];
+/** A `narrow` label is a brief one in a whole round on a phone, where it may stand at its arrow's end. */
+export type LabelForm = (typeof LABEL_FORMS)[number] | 'narrow';
+
+const isBrief = (form: LabelForm): boolean => form === 'brief' || form === 'narrow';
 
 /**
  * The labels of everything in the model.
@@ -71,7 +74,7 @@ export function getLabelRequests(
   const repeating = model.slotNaming === 'once' ? findRepeatedSlots(arrows, notes) : new Set();
   const naming = [...arrows, ...notes].filter((item) => getSlots(item).length > 0);
   const omitsOnlySlot =
-    form === 'brief' && naming.length === repeating.size + 1 && model.slotNaming === 'once';
+    isBrief(form) && naming.length === repeating.size + 1 && model.slotNaming === 'once';
   const shorten = (item: TimelineArrow | TimelineNote): readonly Label[] =>
     repeating.has(item) || (omitsOnlySlot && getSlots(item).length === 1)
       ? omitParts(item.lines, 'slot')
@@ -102,8 +105,8 @@ export const omitParts = (lines: readonly Label[], omitted: 'slot' | 'tag'): rea
     .filter((line) => line.length > 0);
 
 function abbreviate(lines: readonly Label[], form: LabelForm): readonly Label[] {
-  if (form !== 'brief') return lines;
-  return lines.map((line) => line.map((part) => ({ ...part, text: part.briefText ?? part.text })));
+  if (form !== 'narrow') return lines;
+  return lines.map((line) => line.map((part) => ({ ...part, text: part.narrowText ?? part.text })));
 }
 
 const getSlots = ({ lines }: TimelineArrow | TimelineNote): readonly string[] =>
@@ -213,7 +216,7 @@ export function getArrowRequest(
   lanes: LaneLayout,
   form: LabelForm,
 ): LabelRequest {
-  const kept = form === 'brief' && arrow.focus !== 'pointed' ? omitParts(lines, 'tag') : lines;
+  const kept = isBrief(form) && arrow.focus !== 'pointed' ? omitParts(lines, 'tag') : lines;
   const maxRows = Math.max(1, Math.floor((lanes.gap - 0.6) / LINE_HEIGHT));
   const rows = joinLines(kept, maxRows, MAX_ROW_WIDTH[form]);
   // Computed on demand: many labels are cut off before they are placed.
@@ -229,7 +232,7 @@ export function getArrowRequest(
     importance: getImportance(arrow),
     arrow,
     getCandidates(xOf) {
-      candidates ??= getArrowCandidates(arrow, rows, lanes, form === 'brief');
+      candidates ??= getArrowCandidates(arrow, rows, lanes, form === 'narrow');
       const [x1, x2] = [xOf(arrow.sent.step), xOf(arrow.end.step)];
       if (latest?.x1 !== x1 || latest.x2 !== x2) latest = { x1, x2, boxes: candidates(xOf) };
       return latest.boxes;
@@ -237,8 +240,13 @@ export function getArrowRequest(
   };
 }
 
-/** Lines share a row up to this width. A brief label in one row also fits outside the outer lanes. */
-const MAX_ROW_WIDTH: Readonly<Record<LabelForm, number>> = { inline: 11, stacked: 0, brief: 7.5 };
+/** Lines share a row up to this width. A narrow label in one row also fits outside the outer lanes. */
+const MAX_ROW_WIDTH: Readonly<Record<LabelForm, number>> = {
+  inline: 11,
+  stacked: 0,
+  brief: 0,
+  narrow: 7.5,
+};
 
 /** Joins the narrowest pair of lines, as long as there are too many or that widens nothing. */
 function joinLines(lines: readonly Label[], maxRows: number, maxWidth: number): readonly Label[] {

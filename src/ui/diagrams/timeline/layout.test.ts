@@ -44,7 +44,8 @@ test('the oldest messages make way, and all that remain are labelled', () => {
 test('a slot can be named only where it changes, and times are shown only if they are to scale', () => {
   const model = { ...createModel([0, 20, 40, 60], (id) => `slot ${id >> 1}`), slotNaming: 'once' };
   const { labels, ticks } = layoutTimeline(model, OPTIONS);
-  expect(labels.map(({ request }) => request.rows[0]?.[1]?.text)).toEqual([
+  const fromLeft = labels.toSorted((a, b) => a.request.step - b.request.step);
+  expect(fromLeft.map(({ request }) => request.rows[0]?.[1]?.text)).toEqual([
     'slot 0',
     undefined,
     'slot 1',

@@ -80,8 +80,8 @@ export interface LabelPart extends Partial<MessageLabelPart> {
   readonly tone?: Tone;
   /** What a `slot` part names, if its text says more. */
   readonly slots?: string;
-  /** Replaces a note's text where labels are brief. */
-  readonly briefText?: string;
+  /** Replaces a note's text in a round on a phone. */
+  readonly narrowText?: string;
 }
 
 export type Label = readonly LabelPart[];

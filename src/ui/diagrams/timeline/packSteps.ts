@@ -1,7 +1,7 @@
 /*
  * Gives each step of the run a position on the horizontal axis. Even spacing would leave some labels
- * no room and waste it elsewhere. So the steps are taken from left to right, and each gets the room
- * that the labels due there need:
+ * no room and waste it elsewhere. So the steps are taken from left to right, and each moves right
+ * only until the labels that are due there find a place:
  *
  *   step                        due                its distance from the step before
  *   S1 sends prepare            nothing            the least gap
@@ -11,7 +11,7 @@
  * The result may be wider than the picture. `fitToLabels.ts` then tries again with less text.
  */
 
-import { getLabelWidth, type LaneLayout } from './geometry';
+import { getLabelWidth, type LaneLayout, type Segment, segmentCrossesBox } from './geometry';
 import { isInlineNote, type StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineArrow, TimelineModel, TimelineWait } from './model';
@@ -34,14 +34,16 @@ const PALE_GAP_SHARE = 0.4;
 const MIN_ARROW_WIDTH = { past: 1, unlabelled: 1.5, labelled: 2.2 };
 /** An arrow is at least this share of its label's width, which leaves room for it beside the next. */
 const MIN_SHARE_OF_LABEL = 0.5;
+/** A step moves right until its labels find room, and a little further to keep them off arrows. */
+const MAX_SHIFT_FOR_ARROWS = 3;
+/** The distances that it tries. Without them, low pictures and phones lose labels that their captions name. */
+const SHIFTS = [0.6, 1.2, 2, 3, 4, 5, 6.5, 8, 11, 15, 22];
 
 export interface Packing {
   readonly xs: ReadonlyMap<number, number>;
   readonly labels: readonly PlacedLabel[];
   /** The labels that lie on an arrow in focus, and the labels of messages that lie on any. */
-  readonly covering: readonly { readonly request: LabelRequest; readonly covered: TimelineArrow }[];
-  /** The labels that found no place. */
-  readonly missing: readonly LabelRequest[];
+  readonly covering: readonly (Pick<PlacedLabel, 'request' | 'box'> & { covered: TimelineArrow })[];
   /** The position of the last step, and how far labels extend beyond it. */
   readonly end: number;
   readonly overhang: number;
@@ -55,7 +57,7 @@ const MAX_WIDENINGS = 3;
 const WIDENING_SHARE = 0.5;
 
 /**
- * Gives each step a position. It does so again if a label is missing or lies on an arrow, or if a wait would look
+ * Gives each step a position. It does so again if a label lies on an arrow, or if a wait would look
  * shorter than one that takes less time.
  * @param maxWidth what is already wider than this is not widened further
  * @param mustFit what is wider than this will be discarded, so it may be left unfinished
@@ -71,38 +73,24 @@ export function packTimeline(
   const contents = getStepContents(model, requests);
   // With measured waits, the last pass decides the width.
   const limit = model.waits?.some(({ ms, isPast }) => ms && !isPast) ? Infinity : mustFit;
-  let packing = packSteps(contents, lanes, { gaps, limit });
-  let bestGaps = new Map(gaps);
-  let latest = packing;
-  function widen(steps: readonly number[], { rows }: LabelRequest): void {
-    const room = (WIDENING_SHARE * Math.max(...rows.map(getLabelWidth))) / steps.length;
-    for (const step of steps) gaps.set(step, (gaps.get(step) ?? 0) + room);
-  }
-  const getOwnSteps = (request: LabelRequest): number[] => [
-    request.arrow?.sent.step ?? request.step,
-    getRoomStep(request, model),
-  ];
-  for (let i = 0; i < MAX_WIDENINGS && countFaults(latest) > 0; i++) {
+  let [packing, best] = [packSteps(contents, lanes, { gaps, limit }), new Map(gaps)];
+  for (let i = 0, latest = packing; i < MAX_WIDENINGS && latest.covering.length > 0; i++) {
     if (latest.end + latest.overhang > Math.min(maxWidth, limit)) break;
-    for (const request of latest.missing) widen(getOwnSteps(request), request);
-    for (const { request, covered } of latest.covering) {
+    for (const { request, box, covered } of latest.covering) {
       // An arrow that starts later can move away. Otherwise the label's own arrow needs more room.
-      const startsLater = covered.sent.step > request.step;
-      widen(startsLater ? [covered.sent.step] : getOwnSteps(request), request);
+      const widened =
+        covered.sent.step > request.step
+          ? [covered.sent.step]
+          : [request.arrow?.sent.step ?? request.step, getRoomStep(request, model)];
+      for (const step of widened)
+        gaps.set(step, (gaps.get(step) ?? 0) + (WIDENING_SHARE * box.width) / widened.length);
     }
     latest = packSteps(contents, lanes, { gaps, previous: latest });
-    if (countFaults(latest) < countFaults(packing)) {
-      packing = latest;
-      bestGaps = new Map(gaps);
-    }
+    if (latest.covering.length < packing.covering.length) [packing, best] = [latest, new Map(gaps)];
   }
   const minWidths = getMinWaitWidths(model, packing);
-  return minWidths.size > 0 ? packSteps(contents, lanes, { gaps: bestGaps, minWidths }) : packing;
+  return minWidths.size > 0 ? packSteps(contents, lanes, { gaps: best, minWidths }) : packing;
 }
-
-/** A label that is missing is worse than one that lies on an arrow. */
-const countFaults = ({ missing, covering }: Packing): number =>
-  2 * missing.length + covering.length;
 
 function getMinWaitWidths(
   { waits = [], firstStep }: TimelineModel,
@@ -234,13 +222,9 @@ function packSteps(
         !(request.note && placed.arrow.status === 'pending') &&
         getCost(request, box, placed) >= minCost,
     );
-    if (covered) covering.push({ request, covered: covered.arrow });
+    if (covered) covering.push({ request, box, covered: covered.arrow });
   }
-  const missing = contents
-    .slice(0, progress.length)
-    .flatMap(({ due }) => due)
-    .filter((request) => !labels.some((label) => label.request === request));
-  return { xs, labels, covering, missing, end: x, overhang: width - x, progress };
+  return { xs, labels, covering, end: x, overhang: width - x, progress };
 
   function placeStep(
     { step, ending, due, measured, touched, gapShare }: StepContent,
@@ -255,22 +239,39 @@ function packSteps(
         xOf(sent.step) + MIN_ARROW_WIDTH[focus === 'past' ? focus : 'unlabelled'],
       );
     for (const request of measured) leftmost = Math.max(leftmost, getMinX(request, xOf, minWidths));
-    xs.set(step, leftmost + gap);
+    leftmost += gap;
 
-    const added = ending.map((arrow) => placeArrow(arrow, xOf, lanes));
-    const obstacles = {
-      labels: labels.slice(),
-      arrows: placedArrows.concat(added),
-      width: Infinity,
-      height: lanes.bottom,
+    /** @param needsClean gives up as soon as the result cannot be clean */
+    const tryAt = (shift: number, needsClean: boolean) => {
+      xs.set(step, leftmost + shift);
+      const added = ending.map((arrow) => placeArrow(arrow, xOf, lanes));
+      const obstacles = {
+        labels: labels.slice(),
+        arrows: placedArrows.concat(added),
+        width: Infinity,
+        height: lanes.bottom,
+      };
+      const strong = added.filter(({ arrow }) => arrow.focus !== 'past');
+      let isClean = !strong.some((one) => placedArrows.some((other) => passesThrough(one, other)));
+      for (let i = 0; i < labels.length && strong.length > 0 && (isClean || !needsClean); i++)
+        isClean = moveLabelOff(i, strong, xOf, obstacles) && isClean;
+      for (const request of due) {
+        if (needsClean && !isClean) break;
+        const position = findPosition(request, xOf, obstacles);
+        if (position) obstacles.labels.push(position);
+        if (position && position.cost >= STRONG_ARROW_COST) isClean = false;
+      }
+      return { shift, isClean, labels: obstacles.labels, arrows: obstacles.arrows };
     };
-    const strong = added.filter(({ arrow }) => arrow.focus !== 'past');
-    for (let i = 0; i < labels.length; i++) moveLabelOff(i, strong, xOf, obstacles);
-    for (const request of due) {
-      const position = findPosition(request, xOf, obstacles);
-      if (position) obstacles.labels.push(position);
+    let best = tryAt(0, false);
+    for (const shift of SHIFTS) {
+      const isComplete = best.labels.length === labels.length + due.length;
+      if (isComplete && (best.isClean || shift > best.shift + MAX_SHIFT_FOR_ARROWS)) break;
+      const next = tryAt(shift, isComplete);
+      const gain = next.labels.length - best.labels.length;
+      if (gain > 0 || (gain === 0 && next.isClean && !best.isClean)) best = next;
     }
-    return { x: leftmost + gap, gap, labels: obstacles.labels, arrows: obstacles.arrows };
+    return { x: leftmost + best.shift, gap, labels: best.labels, arrows: best.arrows };
   }
 }
 
@@ -290,17 +291,23 @@ function getMinX(
   return xOf(arrow.sent.step) + Math.max(MIN_ARROW_WIDTH.labelled, MIN_SHARE_OF_LABEL * width);
 }
 
-/** Moves a label if new arrows cross it or end under it, provided that there is a clear place. */
+/** Whether an arrow seems to pass through the tip of another. */
+const passesThrough = (arrow: Segment, { x2, y2 }: Segment): boolean =>
+  (y2 - arrow.y1) * (y2 - arrow.y2) < 0 &&
+  segmentCrossesBox(arrow, { x: x2 - 0.35, y: y2 - 0.1, width: 0.7, height: 0.2 });
+
+/** Moves a label if new arrows cross it or end under it. Returns whether it is now clear of them. */
 function moveLabelOff(
   index: number,
   added: readonly PlacedArrow[],
   xOf: StepScale,
   obstacles: Obstacles & { readonly labels: PlacedLabel[] },
-): void {
+): boolean {
   const { labels, arrows, width, height } = obstacles;
   const { request, box } = labels[index] as PlacedLabel;
-  if (!added.some((placed) => getCost(request, box, placed) >= STRONG_ARROW_COST)) return;
+  if (!added.some((placed) => getCost(request, box, placed) >= STRONG_ARROW_COST)) return true;
   const others = { labels: labels.toSpliced(index, 1), arrows, width, height };
   const position = findPosition(request, xOf, others, STRONG_ARROW_COST);
   if (position) labels[index] = position;
+  return position !== null;
 }

@@ -24,7 +24,7 @@ import {
 } from './geometry';
 import type { LabelBox, StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';
-import { getText, type Importance, type TimelineArrow } from './model';
+import { getParts, getText, type Importance, type TimelineArrow } from './model';
 
 export interface PlacedArrow extends Segment {
   readonly arrow: TimelineArrow;
@@ -206,11 +206,12 @@ const MAX_COST: Readonly<Record<Importance, number>> = {
 };
 
 /** What the picture is about is placed first, and a label for which no room was kept last. */
-function getTurn({ importance, isOptional, arrow, kind }: LabelRequest): number {
-  if (isOptional) return 3;
+function getTurn({ importance, isOptional, arrow, kind, rows }: LabelRequest): number {
+  if (isOptional) return 4;
   const isPointedAt = kind === 'arrow' && arrow?.focus === 'pointed';
-  if (importance === 'evidence' || isPointedAt) return 0;
-  return importance === 'essential' ? 1 : 2;
+  if (importance !== 'evidence' && !isPointedAt) return importance === 'essential' ? 2 : 3;
+  // An arrow's colour tells its phase, but only its label tells its value.
+  return getParts(rows).some((part) => part.kind === 'value') ? 0 : 1;
 }
 
 function getMaxCost(request: LabelRequest, hasFocus: boolean): number {
