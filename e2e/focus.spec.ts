@@ -77,8 +77,8 @@ test('a control focused by keyboard keeps its own keys', async ({ page }) => {
   await page.keyboard.press('ArrowDown');
   await expect(speed).toHaveValue('0.2');
   await expect(scope.position).toHaveValue('0');
-  await scope.button('Go to start').focus();
-  await page.keyboard.press('Shift+Tab');
+  await scope.button('Step back').focus();
+  await page.keyboard.press('Tab');
   await expect(scope.button('Step')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(scope.position).toHaveValue('1');

@@ -123,7 +123,7 @@ test('a transition restyles only the marks that move', async ({ page }) => {
   const advance = (ms: number) => page.evaluate(`advanceFrame(${ms})`);
   await page.addInitScript(installFrameClock);
   await page.goto('./#view=stage&scenario=course/05-replicated-log');
-  await page.getByRole('button', { name: 'Slide 3', exact: true }).click();
+  await page.getByRole('button', { name: 'Slide 4', exact: true }).click();
   await expect(
     page.locator('.slide-diagrams:not([aria-busy]) .timeline-arrow').first(),
   ).toBeAttached();

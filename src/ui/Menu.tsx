@@ -1,6 +1,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import { type FocusEvent, type ReactElement, type ReactNode, useRef } from 'react';
+import { type FocusEvent, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { recordPointerPress } from './focusTracking';
 import './menu.css';
 
 export type MenuOpener = 'pointer' | 'keyboard';
@@ -16,6 +17,11 @@ interface MenuProps {
 
 export function Menu({ trigger, side = 'bottom', openedBy, children }: MenuProps): ReactElement {
   const hasMissedKey = useRef(openedBy === 'keyboard');
+  const triggerRef = useRef<HTMLButtonElement>(null);
+  // Otherwise the trigger would keep the focus and the keys, as if the keyboard had opened it.
+  useEffect(() => {
+    if (openedBy === 'pointer' && triggerRef.current) recordPointerPress(triggerRef.current);
+  }, [openedBy]);
 
   /** Radix does this only for a key press that it has seen. */
   function focusFirstItem({ currentTarget }: FocusEvent<HTMLElement>): void {
@@ -26,7 +32,9 @@ export function Menu({ trigger, side = 'bottom', openedBy, children }: MenuProps
 
   return (
     <DropdownMenu.Root modal={false} defaultOpen={openedBy !== undefined}>
-      <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
+      <DropdownMenu.Trigger ref={triggerRef} asChild>
+        {trigger}
+      </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
           className="menu"

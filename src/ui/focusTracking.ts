@@ -28,15 +28,19 @@ export function restoreFocus(
   if (to && wasFocusedByPointer) pointerFocused.add(to);
 }
 
+/** Also needed for a control that has replaced the one that the pointer pressed. */
+export function recordPointerPress(pressed: HTMLElement | SVGElement): void {
+  pointerFocused.add(pressed);
+  if (!pressed.closest(OVERLAY)) lastPageFocus = pressed;
+}
+
 /** @returns a function that removes the listeners */
 export function trackFocusOrigin(): () => void {
   // Recorded on pointerdown, because a menu takes focus before its trigger receives it.
   const onPointerDown = ({ target }: PointerEvent) => {
     if (!(target instanceof Element)) return;
     const pressed = target.closest('label')?.control ?? target.closest<HTMLElement>(FOCUSABLE);
-    if (!pressed) return;
-    pointerFocused.add(pressed);
-    if (!pressed.closest(OVERLAY)) lastPageFocus = pressed;
+    if (pressed) recordPointerPress(pressed);
   };
   // By mouseup the focus has settled, also after a touch.
   const onMouseUp = () => {

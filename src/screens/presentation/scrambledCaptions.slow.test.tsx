@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 import { greatest, groups } from 'd3-array';
+import { act as actAsync } from 'react';
 import { expect, test, vi } from 'vitest';
 import { renderWithSession } from '../../page/renderPage.testkit';
 import { COURSE_IDS, loadBundled } from '../../scenario/catalogue.testkit';
@@ -39,7 +40,7 @@ async function present(scenario: Scenario): Promise<Record<string, string>> {
   const { session, page, act } = await renderWithSession(<Presentation />, {}, [], PROJECTOR);
   await act(() => session.open(scenario, null));
   // An exercise's screen is downloaded when it is needed.
-  await act(() => vi.dynamicImportSettled());
+  await actAsync(vi.dynamicImportSettled);
   const drawn: Record<string, string> = {};
   function capture(name: string): void {
     drawn[name] = toLines(page.querySelector('.slide-figure'));
