@@ -240,8 +240,10 @@ function getUnfinishedColumn(
   options: InstanceOptions,
 ): Column {
   const { proposal, overtakenAt } = entry;
-  const isRunning = !Number.isFinite(overtakenAt);
   const { slot, server, eventIndex } = proposal;
+  // Beside a round, the crash that ended this proposal may be among the arrows instead of the columns.
+  const isProposerDown = source.snapshot.world.nodes[server - 1]?.status === 'crashed';
+  const isRunning = !Number.isFinite(overtakenAt) && !isProposerDown;
   const { terms } = source;
   const { value, responses, isChosen, isInPhase1 } = findProgress(source, entry);
   const hidesValue = options.hidesOwnValues === true && isRunning && isInPhase1;
