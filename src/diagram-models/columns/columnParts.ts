@@ -1,4 +1,3 @@
-import { describeMessage } from '../../cluster/presenters';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
 import type { StandingChange } from '../../session/explanation/slotHistory';
@@ -9,7 +8,7 @@ import type {
   ServerStanding,
   StatusEvent,
 } from '../../session/indexes/slotTrace';
-import { formatValueLabel, getValueBadge } from '../../session/queries/valueBadges';
+import { getValueBadge } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnMessage, Stretch } from '../../ui/diagrams/columns/model';
 import type { LabelPart } from '../../ui/diagrams/timeline/model';
@@ -29,15 +28,13 @@ export function getChip({ scenario }: ColumnSource, value: Value): LabelPart {
   return { text: truncate(text), kind: 'value', styleIndex };
 }
 
-/** A mark has the name of its message's arrow, followed by the value. */
+/** A mark has the name of its message's arrow. */
 export function getColumnMessage(
   source: ColumnSource,
   traced: TracedMessage,
   description = '',
 ): ColumnMessage {
-  const values = describeMessage(traced.message).values.map(({ value }) => formatValueLabel(value));
-  const name = getArrowName(traced, source);
-  return { id: traced.id, name: values.length === 1 ? `${name}: ${values[0]}` : name, description };
+  return { id: traced.id, name: getArrowName(traced, source), description };
 }
 
 const STATUS_MARKS: Readonly<Record<StatusEvent['kind'], Pick<ColumnMark, 'kind' | 'word'>>> = {

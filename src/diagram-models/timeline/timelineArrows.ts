@@ -1,11 +1,15 @@
+import { isPaxosMessage } from '../../cluster/messages';
 import { describeMessage, getPayloadFields } from '../../cluster/presenters';
+import { encodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
+import type { Value } from '../../paxos/value';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageLabel } from '../../session/narration/messageLabel';
 import {
   getMessageAccessibleName,
   getMessageTitleWithRoute,
 } from '../../session/narration/messageTitles';
+import { formatValueLabel } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
@@ -23,13 +27,22 @@ const FATES: Readonly<Record<TracedMessage['fate'], { name: string; drop?: strin
   crashed: { name: ', lost: the receiver was down', drop: 'receiver down' },
 };
 
-/** The accessible name of a message, with what has become of it. */
+/** The accessible name of a message, with what has become of it and the value that it carries. */
 export function getArrowName(
   traced: TracedMessage,
   { eventIndex, vocabulary }: TimelineSource,
 ): string {
   const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
-  return renderPhrase(getMessageAccessibleName(traced), vocabulary) + FATES[fate].name;
+  const name = renderPhrase(getMessageAccessibleName(traced), vocabulary) + FATES[fate].name;
+  const value = findOnlyValue(traced);
+  return value === undefined ? name : `${name}: ${formatValueLabel(value)}`;
+}
+
+function findOnlyValue({ message }: TracedMessage): Value | undefined {
+  if (!isPaxosMessage(message))
+    return message.kind === 'request' ? encodeOperation(message.operation) : undefined;
+  const { values } = describeMessage(message);
+  return values.length === 1 ? values[0]?.value : undefined;
 }
 
 export function createArrow(

@@ -22,7 +22,7 @@ import {
   type LabelRequest,
   PHASES,
 } from './labelRequests';
-import type { TimelineModel } from './model';
+import type { TimelineArrow, TimelineModel } from './model';
 import { type Packing, packTimeline } from './packSteps';
 import type { PlacedLabel } from './placement';
 import { cutBefore, getMoments } from './window';
@@ -46,6 +46,8 @@ export interface Fit {
   readonly xOf: StepScale;
   readonly left: number;
   readonly detail: Detail;
+  /** The arrows of the plan, if the positions come from one. */
+  readonly plannedArrows?: readonly TimelineArrow[];
 }
 
 /** How much is labelled. */

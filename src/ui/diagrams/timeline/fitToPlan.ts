@@ -57,7 +57,14 @@ export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): 
     const request = requests.find(({ key }) => key === label.request.key);
     return request ? { ...label, request } : [];
   });
-  return { ...plan, model, requests, reserved, xOf: (step) => ends.get(step) ?? scale(step) };
+  return {
+    ...plan,
+    model,
+    requests,
+    reserved,
+    plannedArrows: plan.model.arrows,
+    xOf: (step) => ends.get(step) ?? scale(step),
+  };
 }
 
 function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {

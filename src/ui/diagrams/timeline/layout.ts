@@ -121,7 +121,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
 
   // The labels are placed as if the arrows began at 0, and then moved along with them.
   const drawnXOf =
-    options.spacing === 'even' ? moveCrosses(model, fit.xOf, lanes, options.width - left) : fit.xOf;
+    options.spacing === 'even' ? moveCrosses(fit, lanes, options.width - left) : fit.xOf;
   const unmoved = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
   const area = {
     arrows: unmoved,
