@@ -1,6 +1,9 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
+import { withoutPrefetch } from './prefetch';
 import { expect, test } from './test';
+
+test.beforeEach(({ page }) => withoutPrefetch(page));
 
 /**
  * Loose guards against accidents, in gzipped kB of script and style. A first visit opens Home. A

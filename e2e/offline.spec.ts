@@ -1,5 +1,6 @@
 import type { Locator, Page, Route } from '@playwright/test';
 import { Paxoscope } from './paxoscope';
+import { withoutPrefetch } from './prefetch';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -21,6 +22,7 @@ async function download(button: Locator): Promise<string> {
 
 test('the session, a link and a file are saved without loading more code', async ({ page }) => {
   const scope = new Paxoscope(page);
+  await withoutPrefetch(page);
   await scope.openPaused();
   const blocked = await blockCode(page);
   await scope.step(3);
@@ -38,6 +40,7 @@ test('the session, a link and a file are saved without loading more code', async
 });
 
 test('a draft is stored and downloaded without loading more code', async ({ page }) => {
+  await withoutPrefetch(page);
   await page.goto('./#view=write&scenario=introduction');
   const title = page.getByRole('textbox', { name: 'Title of the lesson' });
   await expect(title).toBeVisible();

@@ -1,5 +1,8 @@
 import { isPageReachable } from './scenarios/bundledFiles';
 
+/** By then the screen's own files have arrived, and the user has seldom opened anything yet. */
+export const PREFETCH_DELAY_MS = 5000;
+
 /** Some of the page's own code could not be fetched. */
 export class DownloadError extends Error {
   constructor(options?: ErrorOptions) {

@@ -1,12 +1,9 @@
 import { useEffect, useReducer, useRef } from 'react';
-import { loadCode } from '../loadCode';
+import { loadCode, PREFETCH_DELAY_MS } from '../loadCode';
 import { useEmbeddedIn } from './useEmbeddedIn';
 import { usePageSession } from './useSession';
 
 type Loader<Module = unknown> = () => Promise<Module>;
-
-/** By then the screen's own files have arrived, and the user has seldom opened anything yet. */
-const PREFETCH_DELAY_MS = 5000;
 
 const downloaded = new WeakMap<Loader, unknown>();
 
