@@ -69,7 +69,7 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.nextUntil('a=z is now chosen in instance 2');
   await talk.clickName('S1', 'crash it');
   await talk.nextUntil('already accepted in instance 2');
-  await talk.nextUntil('was served once');
+  await talk.nextUntil('Instance 2: a=z');
   await expect(talk.cell(/^S2, instance 2, decided: put\("a","z"\)/)).toBeVisible();
   await talk.clickName('S1', 'restart it');
   await talk.nextUntil('S1 caught up');
@@ -79,7 +79,7 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.clickName('S1', 'crash it');
   await talk.nextUntil('Instance 4 is a hole');
   await expect(talk.cell(/^S2, instance 4, .*hole/)).toBeVisible();
-  await talk.nextUntil('was served once');
+  await talk.nextUntil('Instance 4: a no-op filled the hole');
   await expect(talk.cell(/^S2, instance 4, decided: no-op/)).toBeVisible();
 
   await talk.send('Put');
