@@ -72,11 +72,11 @@ export async function pressNext(): Promise<Step> {
     asks: has('button.question-option'),
     isMoving: has('.slide-diagrams[aria-busy]'),
     caption: all('.presentation-caption')[0]?.textContent ?? '',
-    layout: [
+    layout: JSON.stringify([
       all('.slide-diagrams')[0]?.dataset.diagrams,
       all('.slide-diagrams')[0]?.dataset.picture,
       has('main.exercise'),
-    ].join(),
+    ]),
     names: all('.slide-diagrams :is(.cluster-server, .timeline-name, .log-name)').map((name) => {
       const { x, y } = name.getBoundingClientRect();
       return { x, y };

@@ -149,7 +149,7 @@ describe('a Put', () => {
         ],
         [
           "request C1>S3, accept S3>S1 lost, accept S3>S2 lost, accept S3>S1, accept S3>S2, accepted S1>S3, decided S3>S1, decided S3>S2, reply S3>C1",
-          "leader 0.S3 | request a=x | accept dropped | accept dropped | timed out | accept 0.S3 a=x | ★ chosen by S1, S3 | accepted | decided | reply ok",
+          "leader 0.S3 | request a=x | accept dropped | accept 0.S3 a=x slot 1 | accept dropped | timed out | accept 0.S3 a=x | ★ chosen by S1, S3 | accepted | decided | reply ok",
         ],
       ]
     `);
