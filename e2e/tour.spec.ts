@@ -284,7 +284,7 @@ test('Search opens the tour at its first slide', async ({ page }) => {
 });
 
 test('a reload keeps the slide, and Back crosses into the chapter before', async ({ page }) => {
-  for (const words of ['S1 has three roles', 'S1 begins instance 0']) {
+  for (const words of ['S1’s three roles', 'S1 begins instance 0']) {
     const slide = findSlide(words);
     await openSlide(page, SLIDES[slide - 1].text);
     await next(page);
