@@ -178,6 +178,56 @@ test('an exported timeline has the columns', async ({ page }) => {
   for (const text of [/>a=x</, /▸ proposer/, />Min</]) expect(svg).toMatch(text);
 });
 
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`a column on a slide opens its messages, until the viewer leaves them, at ${viewport.width} px`, async ({
+    page,
+  }) => {
+    const slide = new Sandbox(page);
+    const accept = slide.onTimeline(/^accept 1\.S3, S3 to S2, instance 1/);
+    async function openColumn() {
+      await slide.onTimeline(/^Instance 1: /).press('Enter');
+      await expect(accept).toBeVisible();
+    }
+    await page.setViewportSize(viewport);
+    await page.goto('./#view=stage&scenario=ten-minutes&slide=26');
+    await openColumn();
+    await expect(page.locator('.timeline-label', { hasText: 'prepare' })).toBeVisible();
+    await slide.button('Show all instances').click();
+    await expect(accept).toBeHidden();
+
+    await openColumn();
+    await slide.button('Next').click();
+    await expect(slide.button('Show all instances')).toBeHidden();
+
+    await page.goto('./#view=stage&scenario=ten-minutes&slide=26');
+    await openColumn();
+    await accept.press('Enter');
+    await expect(page.locator('.presentation-caption')).toContainText(/dropped/);
+  });
+
+test('a finished round shrinks into its column when the next begins', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const sandbox = new Sandbox(page);
+  await sandbox.begin();
+  await sandbox.put();
+  const closedAt = page.evaluate(
+    () =>
+      new Promise((resolve) =>
+        document.addEventListener('animationstart', ({ animationName, target }) => {
+          if (animationName === 'close-round') resolve(target.style.transformOrigin);
+        }),
+      ),
+  );
+  await sandbox.button('Append').click();
+  await sandbox.playUntil(sandbox.onTimeline(/^Instance 0: /));
+  const x = Number.parseFloat(await closedAt);
+  await expect(page.locator('.column-line').first()).toHaveAttribute('d', new RegExp(`^M${x} `));
+  await expect(page.locator('.timeline-closing')).toHaveCount(0);
+});
+
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 

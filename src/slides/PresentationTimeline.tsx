@@ -3,36 +3,38 @@ import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
 import { usePageSession, useSession } from '../page/hooks/useSession';
 import { useTimelineReveal } from '../page/hooks/useTransition';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
+import { capitalize } from '../paxos/protocolLabels';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import type { SharedRows } from '../ui/diagrams/rowScale';
-import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
+import { type ShownTimeline, useSlideColumnClicks } from './useSlideColumnClicks';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useSlidePlan } from './useSlidePlan';
 
-export function useSlideTimeline({ options, spotlight }: SlideDisplay): TimelineModel {
+export function useSlideTimeline({ options, spotlight }: SlideDisplay): ShownTimeline {
   const source = useTimelineSource();
   const { record } = usePageSession();
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const plan = useSlidePlan(source, options, isPhone);
-  return useMemo(() => {
+  const own = useMemo(() => {
     const model = buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone);
     // Columns keep their places without a plan.
     return plan && !plan.hasOnlyColumns && !model.hasOnlyColumns ? { ...model, plan } : model;
   }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan]);
+  return useSlideColumnClicks(source, own, options);
 }
 
-interface PresentationTimelineProps {
-  readonly model: TimelineModel;
+interface PresentationTimelineProps extends ShownTimeline {
   readonly rows?: SharedRows | undefined;
 }
 
 /** The slide's sequence diagram. */
-export function PresentationTimeline({ model, rows }: PresentationTimelineProps): ReactElement {
+export function PresentationTimeline(props: PresentationTimelineProps): ReactElement {
+  const { model, rows, getColumnAction, wayBack } = props;
   const clicks = useTimelineClicks();
   const snapshot = useSession((state) => state.snapshot);
   const reveal = useTimelineReveal();
@@ -45,7 +47,13 @@ export function PresentationTimeline({ model, rows }: PresentationTimelineProps)
         name={`Space-time diagram of ${snapshot.world.nodes.length} servers`}
         {...reveal}
         {...clicks}
+        getAction={(target) => getColumnAction(target) ?? clicks.getAction?.(target) ?? null}
       />
+      {wayBack && (
+        <button type="button" className="button slide-timeline-back" onClick={wayBack.perform}>
+          {capitalize(wayBack.label)}
+        </button>
+      )}
     </section>
   );
 }

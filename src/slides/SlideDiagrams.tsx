@@ -81,12 +81,13 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
 /** Above a log, which names the acceptors, the lanes' roles would take half of a phone's width. */
 function SlideTimeline(props: SlideDisplay & { readonly hidesRoles: boolean }): ReactNode {
   const { hidesRoles } = props;
-  const full = useSlideTimeline(props);
+  const timeline = useSlideTimeline(props);
+  const full = timeline.model;
   const model = useMemo(
     () => (hidesRoles ? { ...full, lanes: full.lanes.map(({ roles: _, ...lane }) => lane) } : full),
     [full, hidesRoles],
   );
-  return <PresentationTimeline model={model} />;
+  return <PresentationTimeline {...timeline} model={model} />;
 }
 
 function SlideLog(display: SlideDisplay): ReactNode {
@@ -103,10 +104,10 @@ function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
   const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog
-      lanes={timeline.lanes.map(({ id }) => id)}
+      lanes={timeline.model.lanes.map(({ id }) => id)}
       serverCount={log.model.rows.length}
-      log={timeline.hasOnlyColumns ? withRoomForColumns(measures) : measures}
-      renderTimeline={(rows) => <PresentationTimeline model={timeline} rows={rows} />}
+      log={timeline.model.hasOnlyColumns ? withRoomForColumns(measures) : measures}
+      renderTimeline={(rows) => <PresentationTimeline {...timeline} rows={rows} />}
       // Mounted anew once the card is measured, the log knows its width before it is painted.
       renderLog={(rows) => <PresentationLog key={rows.scale.step()} log={log} rows={rows} />}
     />

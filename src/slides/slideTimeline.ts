@@ -5,7 +5,7 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from '../diagram-models/timeline/buildTimelineModel';
-import type { Emphasis, NoteKind, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
+import type { Emphasis, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
 import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
 import { isRoutineMark } from '../paxos/presenter';
 import { isClerk } from '../protocol-api/clerkCalls';
@@ -18,7 +18,12 @@ import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import type { SessionState } from '../session/state';
-import type { TimelineModel, TimelineNote, TimelineSpan } from '../ui/diagrams/timeline/model';
+import type {
+  NoteKind,
+  TimelineModel,
+  TimelineNote,
+  TimelineSpan,
+} from '../ui/diagrams/timeline/model';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 import { buildSlideColumns } from './slideColumns';
 
@@ -31,6 +36,7 @@ const MAX_ROOMY_LANES = 5;
 
 /** The log shows each server's state in a slot. */
 const NOTES_BESIDE_LOG: readonly NoteKind[] = [
+  'crash',
   'status',
   'decision',
   'proposal',
@@ -39,7 +45,7 @@ const NOTES_BESIDE_LOG: readonly NoteKind[] = [
 ];
 
 /** What remains on a slide that hides its notes. */
-const ESSENTIAL_NOTES: readonly NoteKind[] = ['status', 'chosen'];
+const ESSENTIAL_NOTES: readonly NoteKind[] = ['crash', 'status', 'chosen'];
 
 /** So many of the latest messages are in focus once the viewer has left the script. */
 const WHAT_IF_MESSAGES = 3;
@@ -275,13 +281,13 @@ function isAboutPaleMessages(
 
 /** On a phone "proposes" may cover arrows, so hiding the labels of its prepares hides it too. */
 function startsUnlabelledRound(
-  { at, lines }: TimelineNote,
+  { at, kinds }: TimelineNote,
   { sent, options }: TimelineSlide,
 ): boolean {
   const patterns = options.paleMessages.filter(({ kind }) => kind === 'prepare');
   const messages = sent.filter(({ sentEventIndex }) => sentEventIndex === at.step);
   return (
-    lines.flat().some(({ kind }) => kind === 'value') &&
+    kinds.includes('proposal') &&
     messages.length > 0 &&
     messages.every((one) => patterns.some((pattern) => matchesMessage(one, pattern)))
   );

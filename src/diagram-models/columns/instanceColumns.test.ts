@@ -207,6 +207,24 @@ test('a server that returns catches up in a column of its own, and Min is held u
   expect(row.values.at(-1).text).toBe('5');
 });
 
+test.each(PROTOCOL_NAMES.filter((name) => getProtocol(name).hasLeader))(
+  'in %s, each leader’s column names the ballot of its phase 1',
+  (protocol) => {
+    const run = openRun({ protocol });
+    run.call();
+    run.goByPhase();
+    run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });
+    run.call();
+    run.goByPhase();
+    const elections = buildInstancesTimeline(run.source()).columns.columns.filter(
+      ({ marks }) => marks[0]?.kind === 'leader',
+    );
+    expect(elections.length).toBeGreaterThanOrEqual(2);
+    for (const { heading, marks } of elections)
+      expect(getText(heading)).toMatch(new RegExp(`^phase 1 \\d+\\.S${marks[0].lane}$`));
+  },
+);
+
 test('only overlapping requests in different slots call for Instances', () => {
   const run = openRun({ protocol: 'multi', clerks: 2 });
   run.call(0);

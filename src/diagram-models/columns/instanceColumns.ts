@@ -1,5 +1,6 @@
-import { greatest, groups } from 'd3-array';
+import { bisector, greatest, groups } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
+import { formatBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
 import { formatList } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
@@ -20,11 +21,13 @@ import {
   type SlotHistory,
   type UnfinishedEntry,
 } from '../../session/explanation/slotHistory';
+import type { TraceMark } from '../../session/indexes/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
   ProposalEvent,
   ServerStanding,
+  SlotEvent,
 } from '../../session/indexes/slotTrace';
 import { isRoutine } from '../../session/indexes/traceSelections';
 import { formatValueLabel } from '../../session/queries/valueBadges';
@@ -55,6 +58,8 @@ export interface InstanceOptions extends HistoryOptions {
 const MAX_SQUARES = 6;
 /** A Min that has never moved is worth a row only once it keeps so many slots. */
 const MIN_SLOTS_HELD = 3;
+
+const MARK_BISECTOR = bisector((mark: TraceMark) => mark.eventIndex);
 
 /** A column for each instance of the run, for each catch-up, and for each fault. */
 export function buildInstanceColumns(source: ColumnSource, options: InstanceOptions): ColumnsModel {
@@ -107,8 +112,24 @@ function getColumn(source: ColumnSource, entry: HistoryEntry, options: InstanceO
     case 'catchUp':
       return getCatchUpColumn(source, entry);
     case 'status':
-      return getStatusColumn(source, entry.event);
+      return withElection(source, getStatusColumn(source, entry.event), entry.event);
   }
+}
+
+/** A leader runs phase 1 once for all slots, so its ballot heads the column in which it takes over. */
+function withElection({ trace }: ColumnSource, column: Column, event: SlotEvent): Column {
+  if (event.kind !== 'lead') return column;
+  const { marks } = trace;
+  const first = MARK_BISECTOR.left(marks, event.eventIndex);
+  const end = MARK_BISECTOR.right(marks, event.eventIndex);
+  const ballot = marks.slice(first, end).find(({ kind }) => kind === 'lead')?.ballot;
+  if (!ballot) return column;
+  const text = formatBallot(ballot);
+  return {
+    ...column,
+    name: `${column.name} in ballot ${text}`,
+    heading: [[{ text: 'phase 1', tone: 'phase-1' }], [{ text }]],
+  };
 }
 
 /** The current request's arrows go when their round closes, so the heading takes their clicks. */

@@ -19,7 +19,7 @@ import type {
   TimelineWait,
 } from '../../ui/diagrams/timeline/model';
 import { getText } from '../../ui/diagrams/timeline/model';
-import { getFocusLabel } from './focusLabels';
+import { getFocusLabel, hasRivals } from './focusLabels';
 import type { LabelContext } from './labelParts';
 import { getSafetyMarkers, labelFirstViolations } from './safetyMarkers';
 import { createArrow, shortenDrop } from './timelineArrows';
@@ -103,6 +103,7 @@ export function buildTimelineModel(
     firstStep,
     keptStep: options.keptStep,
     namesPhases: style.explainsChoices,
+    hasRivals: style.labels === 'by round' && hasRivals(strong),
     ...(options.focusStep !== undefined && { focusStep }),
     slotNaming: style.slotNaming === 'always' ? 'always' : 'once',
     currentStep: Math.min(

@@ -40,7 +40,7 @@ export function getFocusLabel(
 }
 
 /** Where several servers send prepares or accepts, only its ballot tells whose a message is. */
-function hasRivals(focus: Messages): boolean {
+export function hasRivals(focus: Messages): boolean {
   const requests = focus.filter(({ message }) =>
     ['prepare', 'accept'].includes(getMessageCategory(message)),
   );

@@ -13,7 +13,7 @@ import { isRunning } from '../../session/playback/visibleChanges';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { Address } from '../../sim/address';
-import type { Label, TimelineModel } from '../../ui/diagrams/timeline/model';
+import type { Label, NoteKind, TimelineModel } from '../../ui/diagrams/timeline/model';
 import {
   buildTimelineModel,
   getAllLanes,
@@ -22,7 +22,7 @@ import {
 } from './buildTimelineModel';
 import { getAccepts } from './focusLabels';
 import { buildRoundTimeline } from './roundTimeline';
-import type { NoteKind, TimelineStyle } from './timelineStyle';
+import type { TimelineStyle } from './timelineStyle';
 import { countMessages } from './visibleEvents';
 
 export interface FocusedTimelineOptions {
@@ -59,7 +59,7 @@ const MAX_MESSAGES_PER_SERVER = { plain: 14, withFault: 20 };
 const MAX_LANDMARKS = 30;
 
 /** The log beside the timeline shows the rest. */
-const NOTE_KINDS: readonly NoteKind[] = ['status', 'decision', 'chosen'];
+const NOTE_KINDS: readonly NoteKind[] = ['crash', 'status', 'decision', 'chosen'];
 
 const STYLE: Partial<TimelineStyle> = {
   markers: 'first violation',

@@ -93,6 +93,7 @@ export function buildRoundTimeline(
     ...model,
     arrows: model.arrows.filter((arrow) => !stubs.includes(arrow)),
     stubs,
+    namesPhases: true,
     spans: [...model.spans, ...getHoleSpans(seen, model.firstStep)],
     columns,
     openSlot: slot,

@@ -54,6 +54,22 @@ function formatLayout({ arrows, labels }) {
   ];
 }
 
+test.each([3, 5])('among rivals on %i servers, each label of a phase keeps its ballot', (peers) => {
+  const run = openRun({ protocol: 'basic', peers });
+  run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
+  run.goByPhase(1);
+  run.act({ type: 'call', node: peers, request: { type: 'start', seq: 0, value: 'Y' } });
+  run.rest();
+  const model = buildPicture(run.source(), 'messages');
+  for (const width of [1000, 1318]) {
+    const texts = layOut(model, run.state(), { ...LAPTOP, width })
+      .labels.map(({ request }) => getText(request.rows))
+      .filter((text) => /^(prepare|promise|accept)/.test(text));
+    expect(texts.length).toBeGreaterThan(2);
+    for (const text of texts) expect(text).toMatch(/^\w+ 1\.S\d/);
+  }
+});
+
 test('typical rounds keep their positions, in em', async () => {
   const lines = PROTOCOL_NAMES.flatMap((protocol) => {
     const drops = listDrops(protocol, 3);

@@ -16,7 +16,7 @@ import type { Snapshot } from '../../scenario/run';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import type { Explanation } from '../../sim/actor';
 import { type Address, formatAddress } from '../../sim/address';
-import type { Label, LabelPart, TimelineArrow } from '../../ui/diagrams/timeline/model';
+import type { Label, LabelPart, NoteKind, TimelineArrow } from '../../ui/diagrams/timeline/model';
 import {
   createLabel,
   getSlotPart,
@@ -24,7 +24,6 @@ import {
   getValuePart,
   type LabelContext,
 } from './labelParts';
-import type { NoteKind } from './timelineStyle';
 
 export interface ServerStep {
   readonly server: Address;

@@ -7,13 +7,13 @@ import type { Address } from '../../sim/address';
 import type {
   Importance,
   Label,
+  NoteKind,
   TimelineArrow,
   TimelineNote,
 } from '../../ui/diagrams/timeline/model';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { createLabel, type LabelContext } from './labelParts';
 import { describeStateChanges, type NoteLine } from './stateChanges';
-import type { NoteKind } from './timelineStyle';
 
 export interface NoteSource {
   readonly records: BranchRecords;
@@ -30,6 +30,7 @@ export interface NoteSource {
 export const MAX_DESCRIBED_STEPS = 200;
 
 const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
+  crash: 'essential',
   status: 'essential',
   decision: 'essential',
   chosen: 'normal',
@@ -56,7 +57,7 @@ export function getNotes(
     if (!explainsChoices || (kind !== 'decision' && kind !== 'proposal')) return false;
     return written.size === written.add(getText([label])).size;
   }
-  function add(lane: Address, step: number, all: readonly NoteLine[], isCrash = false): void {
+  function add(lane: Address, step: number, all: readonly NoteLine[]): void {
     const isPast = step < focusStep;
     const shown = all.filter(
       (line) => noteKinds.includes(line.kind) && (!isPast || line.past) && !isRepeated(line),
@@ -74,12 +75,12 @@ export function getNotes(
       lane,
       at: context.getMoment(step),
       lines: [...(earlier?.lines ?? []), ...lines],
-      isCrash,
+      kinds: [...(earlier?.kinds ?? []), ...shown.map(({ kind }) => kind)],
       importance: importance ?? 'minor',
     });
   }
   for (const mark of marks.slice(-MAX_DESCRIBED_STEPS))
-    add(mark.server, mark.eventIndex, describeMark(mark), mark.kind === 'crash');
+    add(mark.server, mark.eventIndex, describeMark(mark));
   const sentByStep = group(arrows, ({ sent }) => sent.step);
   const endedByStep = new Map(arrows.map((arrow) => [arrow.end.step, arrow]));
   for (const step of steps) {
@@ -122,7 +123,7 @@ function describeMark({ kind, ballot }: TraceMark): readonly NoteLine[] {
   const status = (label: Label): NoteLine => ({ kind: 'status', label, past: label });
   const action = (label: Label): NoteLine => ({ ...status(label), isEvidence: true });
   const lines: Partial<Record<TraceMark['kind'], NoteLine>> = {
-    crash: action(createLabel(['crashed'], 'fault')),
+    crash: { ...action(createLabel(['crashed'], 'fault')), kind: 'crash' },
     restart: action(createLabel(['restarted'], 'strong')),
     pause: action(createLabel(['paused'], 'fault')),
     resume: action(createLabel(['resumed'], 'strong')),

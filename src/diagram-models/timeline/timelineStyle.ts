@@ -1,13 +1,8 @@
 import type { Address } from '../../sim/address';
+import type { NoteKind } from '../../ui/diagrams/timeline/model';
 
 /** The label of evidence outranks all others. A pointed one is also bold. A pale one has no label. */
 export type Emphasis = 'pointed' | 'evidence' | 'strong' | 'pale' | 'absent';
-
-/**
- * A server's `status` changes, it makes a `decision` that no message shows, its state in a `slot`
- * changes, or it makes `progress` in applying or forgetting its log.
- */
-export type NoteKind = 'status' | 'decision' | 'proposal' | 'chosen' | 'slot' | 'progress';
 
 /** How much a timeline says about the messages that it draws. */
 export interface TimelineStyle {
@@ -74,7 +69,7 @@ export const DEFAULT_STYLE: TimelineStyle = {
   showsRequestIds: false,
   timers: 'normal',
   isBesideLog: false,
-  noteKinds: ['status', 'decision', 'proposal', 'chosen', 'slot', 'progress'],
+  noteKinds: ['crash', 'status', 'decision', 'proposal', 'chosen', 'slot', 'progress'],
   notesEverything: true,
   notesMissedHeartbeats: true,
   hiddenSlots: [],

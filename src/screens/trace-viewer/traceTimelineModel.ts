@@ -95,7 +95,7 @@ export function buildTraceTimeline(
       lane: stepAt(index).peer,
       at: getMoment(index),
       lines: arrowEnds.has(index) ? [] : [getStepLabel(trace, names, stepAt(index))],
-      isCrash: stepAt(index).act === 'crash',
+      kinds: [stepAt(index).act === 'crash' ? 'crash' : 'slot'],
     }),
   );
 

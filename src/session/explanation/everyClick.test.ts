@@ -60,7 +60,7 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const isClick = ({ request: { kind, arrow, note } }) =>
     event.wire
       ? kind === 'drop' && arrow.id === event.wire
-      : note?.isCrash && note.at.step === clickedAt;
+      : note?.kinds.includes('crash') && note.at.step === clickedAt;
   const isClickInColumn = ({ firstStep, marks }) =>
     marks.some(({ kind, message }) =>
       event.wire

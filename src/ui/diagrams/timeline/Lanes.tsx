@@ -148,7 +148,8 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
         </path>
       ))}
       {model.notes.map((note, i) => {
-        const { lane, at, isCrash, span } = note;
+        const { lane, at, kinds, span } = note;
+        const isCrash = kinds.includes('crash');
         const [x, y] = [px(xOf(at.step)), px(lanes.yOf(lane))];
         const key = `note ${i}`;
         // In a diagram with a focus, a dot without its label would only puzzle.

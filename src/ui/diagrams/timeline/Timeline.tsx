@@ -3,6 +3,8 @@ import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import { Columns, type GetTargetProps } from '../columns/Columns';
 import type { SharedRows } from '../rowScale';
+import { ArrowView } from './ArrowView';
+import { ClosingRound } from './ClosingRound';
 import { getTargetKey, listTargets, type TimelineTarget } from './findTarget';
 import { END_MARGIN, measurePlot } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
@@ -195,6 +197,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               getEntryProps={({ column, x1 }) => reveal?.getColumnProps(column.firstStep, x1)}
             />
           )}
+          <ClosingRound layout={target} px={px} />
           {/* What was in flight stays dotted until the sweep has filled it in. */}
           {reveal?.trails.map((placed) => (
             <polyline
@@ -207,26 +210,23 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
           ))}
           {layout.arrows.map((placed, i) => {
             const { arrow } = placed;
-            const { line, tip } = getArrowPoints(placed, layout.lanes, px);
+            const groupProps = {
+              'data-message': arrow.id,
+              ...reveal?.getArrowProps(placed),
+              'data-past': arrow.focus === 'past' || undefined,
+              'data-tone': getArrowTone(arrow),
+              ...getArrowProps(arrow),
+              ...(!labelledIds.has(arrow.id) && getRole(arrow)),
+            };
             return (
-              <g
+              <ArrowView
                 key={arrowKeys[i]}
-                className="timeline-arrow"
-                data-message={arrow.id}
-                {...reveal?.getArrowProps(placed)}
-                data-past={arrow.focus === 'past' || undefined}
-                data-tone={getArrowTone(arrow)}
-                {...getArrowProps(arrow)}
-                {...(!labelledIds.has(arrow.id) && getRole(arrow))}
-              >
-                {arrow.tooltip && <title>{arrow.tooltip}</title>}
-                {isArrowClickable(arrow) && <polyline className="timeline-hit" points={line} />}
-                <polyline className="timeline-line" points={line} />
-                <polyline
-                  className={arrow.status === 'dropped' ? 'timeline-cross' : 'timeline-head'}
-                  points={tip}
-                />
-              </g>
+                {...getArrowPoints(placed, layout.lanes, px)}
+                tooltip={arrow.tooltip}
+                isDropped={arrow.status === 'dropped'}
+                isClickable={isArrowClickable(arrow)}
+                groupProps={groupProps}
+              />
             );
           })}
           {labels.map((label, i) => {

@@ -37,6 +37,8 @@ export interface LabelRequest {
   readonly isOptional?: boolean;
   /** It is the first label of its phase. */
   readonly isPhaseName?: boolean;
+  /** Takes its place where it would hide a strong arrow. */
+  readonly shortest?: LabelRequest;
   readonly arrow?: TimelineArrow;
   readonly note?: TimelineNote;
   readonly wait?: TimelineWait;
@@ -45,7 +47,8 @@ export interface LabelRequest {
 
 /**
  * How a message is labelled, from the widest form to the narrowest. A brief one has no
- * ballot, and no slot if all name the same. */
+ * ballot unless it has rivals, and no slot if all name the same.
+ */
 export const LABEL_FORMS = ['inline', 'stacked', 'brief'] as const;
 
 /** In the order in which they lose their names. */
@@ -53,6 +56,8 @@ export const PHASES: readonly MessageCategory[] = ['accepted', 'promise', 'prepa
 
 /** A `narrow` label is a brief one in a whole round on a phone, where it may stand at its arrow's end. */
 export type LabelForm = (typeof LABEL_FORMS)[number] | 'narrow';
+
+const STAR: readonly Label[] = [[{ text: '★', tone: 'chosen' }]];
 
 const isBrief = (form: LabelForm): boolean => form === 'brief' || form === 'narrow';
 
@@ -80,17 +85,28 @@ export function getLabelRequests(
       ? omitParts(item.lines, 'slot')
       : item.lines;
   const phaseArrows = PHASES.map((phase) => labelled.find(({ category }) => category === phase));
+  const hasRoomForRivals = model.hasRivals && form !== 'narrow';
   function labelArrow(arrow: TimelineArrow): LabelRequest {
-    const request = getArrowRequest(arrow, shorten(arrow), lanes, form);
+    const keepsBallot = !isBrief(form) || hasRoomForRivals || arrow.focus === 'pointed';
+    const lines = keepsBallot ? shorten(arrow) : omitParts(shorten(arrow), 'tag');
+    const request = getArrowRequest(arrow, lines, lanes, form);
     const isPhaseName =
       model.namesPhases && arrow.focus === undefined && phaseArrows.includes(arrow);
     return isPhaseName ? { ...request, importance: 'essential', isPhaseName } : request;
+  }
+  const hasShortNotes = form === 'narrow' || model.hasRivals;
+  function labelNote(note: TimelineNote): LabelRequest {
+    const lines = hasShortNotes ? abbreviate(shorten(note)) : shorten(note);
+    const request = getNoteRequest(note, lines, lanes);
+    // A crowded picture may have no gap for the words, and the log says what the star stands for.
+    const isCrowdedStar = hasShortNotes && note.kinds.every((kind) => kind === 'chosen');
+    return isCrowdedStar ? { ...request, shortest: getNoteRequest(note, STAR, lanes) } : request;
   }
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
     ...(model.waits ?? []).flatMap((wait) => (wait.isPast ? [] : getWaitRequest(wait, lanes))),
     ...arrows.map(labelArrow),
-    ...notes.map((note) => getNoteRequest(note, abbreviate(shorten(note), form), lanes)),
+    ...notes.map(labelNote),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
   ].filter(({ key }) => !omitted.has(key));
 }
@@ -104,8 +120,7 @@ export const omitParts = (lines: readonly Label[], omitted: 'slot' | 'tag'): rea
     .map((line) => line.filter(({ kind }) => kind !== omitted))
     .filter((line) => line.length > 0);
 
-function abbreviate(lines: readonly Label[], form: LabelForm): readonly Label[] {
-  if (form !== 'narrow') return lines;
+function abbreviate(lines: readonly Label[]): readonly Label[] {
   return lines.map((line) => line.map((part) => ({ ...part, text: part.narrowText ?? part.text })));
 }
 
@@ -216,9 +231,8 @@ export function getArrowRequest(
   lanes: LaneLayout,
   form: LabelForm,
 ): LabelRequest {
-  const kept = isBrief(form) && arrow.focus !== 'pointed' ? omitParts(lines, 'tag') : lines;
   const maxRows = Math.max(1, Math.floor((lanes.gap - 0.6) / LINE_HEIGHT));
-  const rows = joinLines(kept, maxRows, MAX_ROW_WIDTH[form]);
+  const rows = joinLines(lines, maxRows, MAX_ROW_WIDTH[form]);
   // Computed on demand: many labels are cut off before they are placed.
   let candidates: Candidates | undefined;
   // A label is placed again whenever a later arrow crosses it, while its own arrow stays.

@@ -29,6 +29,8 @@ export interface TimelineModel {
   readonly slotNaming?: 'once' | 'always' | undefined;
   /** If labels have to go, each phase keeps its name for as long as possible. */
   readonly namesPhases?: boolean;
+  /** Several servers propose, so a label keeps its ballot when it is shortened. */
+  readonly hasRivals?: boolean;
   /** What the diagram will grow into. Only its positions are used, so that nothing has to move. */
   readonly plan?: TimelineModel;
   /** Says what the diagram leaves out. */
@@ -80,7 +82,7 @@ export interface LabelPart extends Partial<MessageLabelPart> {
   readonly tone?: Tone;
   /** What a `slot` part names, if its text says more. */
   readonly slots?: string;
-  /** Replaces a note's text in a round on a phone. */
+  /** Replaces a note's text in a round on a phone, and among rivals. */
   readonly narrowText?: string;
 }
 
@@ -112,12 +114,22 @@ export interface TimelineArrow {
 /** `evidence` is what the picture is there to show. It is placed before any other label. */
 export type Importance = 'minor' | 'normal' | 'essential' | 'evidence';
 
+export type NoteKind =
+  | 'crash' // It is drawn as a cross instead of a dot.
+  | 'status' // The server restarts, pauses, leads or is cut off.
+  | 'decision' // It decides what to do next, as after a timeout.
+  | 'proposal'
+  | 'chosen'
+  | 'slot' // It promises, votes or learns a value.
+  | 'progress'; // It applies a slot, or its Done or Min moves.
+
 /** A change of state, written beside the lane. Without lines it is only a dot. */
 export interface TimelineNote {
   readonly lane: number;
   readonly at: Moment;
   readonly lines: readonly Label[];
-  readonly isCrash?: boolean;
+  /** One event may change several things. */
+  readonly kinds: readonly NoteKind[];
   /** The span that it names. It then has no dot. */
   readonly span?: TimelineSpan;
   /** Which labels go first if there is no room for all. */

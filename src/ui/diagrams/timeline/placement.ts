@@ -240,9 +240,12 @@ export function placeLabels(
   for (const request of sort(requests, getTurn)) {
     labels = labels.filter((label) => label.request !== request);
     const peers = labels.filter((label) => getTurn(label.request) <= getTurn(request));
-    const position =
+    const whole =
       findPosition(request, xOf, { ...area, labels }) ??
       findPosition(request, xOf, { ...area, labels: peers });
+    const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
+    const shortest = hidesArrow ? request.shortest : undefined;
+    const position = (shortest && findPosition(shortest, xOf, { ...area, labels })) ?? whole;
     if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);
   }
   return labels;

@@ -26,7 +26,8 @@ function getSpanNote(span: TimelineSpan, firstStep: number): readonly TimelineNo
   if (!needsNote) return [];
   const at = isCut ? getEdge(firstStep) : from;
   const importance = kind === 'calling' ? 'minor' : 'essential';
-  return [{ lane, at, lines: [[{ text: label, tone: SPAN_TONES[kind] }]], importance, span }];
+  const lines = [[{ text: label, tone: SPAN_TONES[kind] }]];
+  return [{ lane, at, lines, kinds: ['status'], importance, span }];
 }
 
 /** The part of the model from this step on. */

@@ -141,7 +141,7 @@ export function buildTimeline(
     lane,
     at: toMoment(step),
     lines: [toLabel(words, tone)],
-    isCrash,
+    kinds: [isCrash ? 'crash' : 'slot'],
     importance: 'essential',
   });
   return {

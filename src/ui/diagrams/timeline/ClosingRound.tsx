@@ -1,0 +1,66 @@
+import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
+import type { ToPixels } from './LabelText';
+import type { TimelineLayout } from './layout';
+import { getArrowTone } from './model';
+import { getArrowPoints } from './paths';
+
+interface ClosingRoundProps {
+  readonly layout: TimelineLayout;
+  readonly px: ToPixels;
+}
+
+interface Closing {
+  /** The last picture in which the round was open. */
+  readonly from: TimelineLayout;
+  /** Where its column now stands, in em. */
+  readonly x: number;
+}
+
+/** A round that was gone sooner, as at a high speed, closes without motion. */
+const MIN_OPEN_MS = 600;
+
+/** When the next round begins, the arrows of the last one shrink into its column, to show where they went. */
+export function ClosingRound({ layout, px }: ClosingRoundProps): ReactElement | null {
+  const previous = useRef(layout);
+  const openedAt = useRef(0);
+  const [closing, setClosing] = useState<Closing | null>(null);
+  useLayoutEffect(() => {
+    const before = previous.current;
+    previous.current = layout;
+    if (before.model.openSlot === layout.model.openSlot) return;
+    const wasSeen = performance.now() - openedAt.current >= MIN_OPEN_MS;
+    openedAt.current = performance.now();
+    const hasMotion = wasSeen && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const next = hasMotion ? findClosing(before, layout) : null;
+    if (next) setClosing(next);
+  }, [layout]);
+  if (!closing) return null;
+  const { from, x } = closing;
+  return (
+    <g
+      key={from.model.currentStep}
+      className="timeline-closing"
+      style={{ transformOrigin: `${px(x)}px 0` }}
+      onAnimationEnd={() => setClosing(null)}
+    >
+      {from.arrows
+        .filter(({ arrow }) => arrow.focus !== 'past')
+        .map((placed) => (
+          <polyline
+            key={placed.arrow.id}
+            data-tone={getArrowTone(placed.arrow)}
+            points={getArrowPoints(placed, from.lanes, px).line}
+          />
+        ))}
+    </g>
+  );
+}
+
+/** Null unless the run has gone on to another round, and the last one's column is in view. */
+function findClosing(from: TimelineLayout, to: TimelineLayout): Closing | null {
+  const slot = from.model.openSlot ?? null;
+  const hasGoneOn = to.model.currentStep > from.model.currentStep;
+  if (slot === null || !hasGoneOn || to.model.hasOnlyColumns) return null;
+  const column = to.columns?.columns.findLast((placed) => placed.column.slot === slot);
+  return column ? { from, x: column.x } : null;
+}
