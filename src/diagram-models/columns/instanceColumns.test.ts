@@ -221,7 +221,7 @@ test.each(PROTOCOL_NAMES.filter((name) => getProtocol(name).hasLeader))(
     );
     expect(elections.length).toBeGreaterThanOrEqual(2);
     for (const { heading, marks } of elections)
-      expect(getText(heading)).toMatch(new RegExp(`^phase 1 \\d+\\.S${marks[0].lane}$`));
+      expect(getText(heading)).toMatch(new RegExp(`^leader \\d+\\.S${marks[0].lane}$`));
   },
 );
 

@@ -128,7 +128,10 @@ function withElection({ trace }: ColumnSource, column: Column, event: SlotEvent)
   return {
     ...column,
     name: `${column.name} in ballot ${text}`,
-    heading: [[{ text: 'phase 1', tone: 'phase-1' }], [{ text }]],
+    heading: [[{ text: 'leader', tone: 'strong' }], [{ text }]],
+    marks: [{ kind: 'leader', lane: event.server }],
+    footer: [{ text: 'phase 1', tone: 'phase-1' }],
+    line: { kind: 'dashed', tone: 'phase-1' },
   };
 }
 

@@ -172,6 +172,7 @@ export function buildFocusedTimeline(
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
     exempt: scripted ? undefined : stepped?.id,
     hidesColumns: options.hidesColumns ?? false,
+    isScripted: scripted !== null,
   });
   return nameOwnVote(model, explanation);
 }

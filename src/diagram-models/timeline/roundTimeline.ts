@@ -24,6 +24,8 @@ export interface OpenRound {
   /** The id of a message that is drawn whatever its slot, because the user has stepped to it. */
   readonly exempt: number | undefined;
   readonly hidesColumns: boolean;
+  /** A script has chosen this round. The slots that follow it get no column, which would stand before it. */
+  readonly isScripted: boolean;
 }
 
 /** More than the arrows ever leave room for. */
@@ -36,7 +38,7 @@ const MAX_COLUMNS_IN_VIEW = 20;
 export function buildRoundTimeline(
   source: TimelineSource,
   options: TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis' | 'focusStep'>>,
-  { slot, requestedAt, exempt, hidesColumns }: OpenRound,
+  { slot, requestedAt, exempt, hidesColumns, isScripted }: OpenRound,
 ): TimelineModel {
   const { trace, records, snapshot } = source;
   const { lastStep } = options;
@@ -70,8 +72,11 @@ export function buildRoundTimeline(
     style: { ...options.style, slotNaming: 'never', hasFootnote: false },
   });
 
-  const isDrawnAsArrows = (event: SlotEvent): boolean =>
-    event.eventIndex >= model.firstStep && (!('slot' in event) || event.slot === slot);
+  function belongsToRound(event: SlotEvent): boolean {
+    if (event.eventIndex < model.firstStep) return false;
+    if (!('slot' in event) || event.slot === slot) return true;
+    return isScripted && slot !== null && event.slot > slot;
+  }
   // The thick lane already shows the first leader. A click beside its column would undo the first request.
   const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
     kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
@@ -79,7 +84,7 @@ export function buildRoundTimeline(
     ? undefined
     : buildInstanceColumns(seen, {
         minEntries: MAX_COLUMNS_IN_VIEW,
-        isLeftOut: (event) => isDrawnAsArrows(event) || isFirstElection(event),
+        isLeftOut: (event) => belongsToRound(event) || isFirstElection(event),
         requestsFrom: requestedAt,
       });
   const stubs = model.arrows.filter(({ id, focus }) => {

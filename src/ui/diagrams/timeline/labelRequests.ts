@@ -98,8 +98,8 @@ export function getLabelRequests(
   function labelNote(note: TimelineNote): LabelRequest {
     const lines = hasShortNotes ? abbreviate(shorten(note)) : shorten(note);
     const request = getNoteRequest(note, lines, lanes);
-    // A crowded picture may have no gap for the words, and the log says what the star stands for.
-    const isCrowdedStar = hasShortNotes && note.kinds.every((kind) => kind === 'chosen');
+    // Rivals may leave no gap for the words, and the log says what the star stands for.
+    const isCrowdedStar = model.hasRivals && note.kinds.every((kind) => kind === 'chosen');
     return isCrowdedStar ? { ...request, shortest: getNoteRequest(note, STAR, lanes) } : request;
   }
   return [
