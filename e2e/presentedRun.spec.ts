@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { axe } from './axe';
+import { findLayoutProblems } from './layoutProblems';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -221,3 +222,34 @@ test('the clicker works after each use of the mouse, and the log keeps a keyboar
   await page.keyboard.press('ArrowDown');
   await expect(talk.cell(/^S2, instance 0/)).toBeFocused();
 });
+
+test('a request goes to the server that was chosen in the sandbox', async ({ page }) => {
+  const talk = new Lecturer(page);
+  await page.goto('./#view=sandbox');
+  await talk.button('C1 Requests and clients').click();
+  await talk.button('Request options').click();
+  await page.getByRole('menuitemradio', { name: 'S3 only' }).click();
+  await talk.button('Present').click();
+  await expect(talk.caption).toBeVisible();
+  await talk.send('Put');
+  await talk.nextUntil('C1 gets a reply from S3');
+});
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`the network is partitioned beside the timeline: ${viewport.width} px`, async ({ page }) => {
+    const talk = new Lecturer(page);
+    await talk.present();
+    await page.setViewportSize(viewport);
+    await talk.choose('Network', 'Partition…');
+    await talk.press(() => page.getByRole('dialog').locator('[type="submit"]').click());
+    await talk.press(() => talk.choose('Network', 'Heal the network'));
+    await expect(talk.panel('Timeline')).toBeVisible();
+    expect(await findLayoutProblems(page)).toEqual([]);
+    await talk.pictureChoice('Cluster').click();
+    await expect(talk.server('S3, up')).toBeVisible();
+    await expect(talk.button('Network')).toHaveCount(1);
+  });

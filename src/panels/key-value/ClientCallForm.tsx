@@ -4,7 +4,7 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { OperationKind } from '../../paxos/kv';
 import { formatAddress } from '../../sim/address';
 import { submitClerkCall, suggestRequestValue } from './clerkCalls';
-import type { RequestOptions } from './useRequestOptions';
+import { useRequestOptions } from './useRequestOptions';
 import './keyValuePanel.css';
 
 const OPERATIONS: readonly { readonly op: OperationKind; readonly label: string }[] = [
@@ -20,14 +20,14 @@ const useTypedFields = createKeptState<{ key: string; value: string | null }>({
 });
 
 interface ClientCallFormProps {
-  readonly options: RequestOptions;
   /** Shown below the buttons. */
   readonly children?: ReactNode;
 }
 
 /** Sends a single request. */
-export function ClientCallForm({ options, children }: ClientCallFormProps): ReactElement {
+export function ClientCallForm({ children }: ClientCallFormProps): ReactElement {
   const session = usePageSession();
+  const [options] = useRequestOptions();
   const clients = useSession((state) => state.snapshot.world.clerks);
   const [typed, setTyped] = useTypedFields(session.store);
   const suggested = useSession(({ snapshot }) => suggestRequestValue(snapshot));

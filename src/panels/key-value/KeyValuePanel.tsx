@@ -24,7 +24,7 @@ export function KeyValuePanel(): ReactElement {
     <Panel name="Key/value" title={title} tools={<ClientTools />}>
       <div className="key-value">
         {clientCount > 0 && (
-          <ClientCallForm options={options}>
+          <ClientCallForm>
             {options.first !== null && (
               <p className="key-value-note">To {describeTarget(options, hasLeader)}</p>
             )}

@@ -45,7 +45,7 @@ export const RequestBar = memo(function RequestBar(): ReactElement {
           </Popover.Content>
         </Popover.Portal>
       </Popover.Root>
-      <ClientCallForm options={options} />
+      <ClientCallForm />
       <RequestList isBrief />
     </section>
   );

@@ -5,11 +5,13 @@ import type { ClerkCallForm } from './clerkCalls';
 
 export type RequestOptions = Pick<ClerkCallForm, 'first' | 'only' | 'autoplay'>;
 
-export const DEFAULT_REQUEST_OPTIONS: RequestOptions = { first: null, only: false, autoplay: true };
+const useChosenOptions = createKeptState<RequestOptions>({
+  first: null,
+  only: false,
+  autoplay: true,
+});
 
-const useChosenOptions = createKeptState(DEFAULT_REQUEST_OPTIONS);
-
-/** How the sandbox sends requests, with or without Details. */
+/** How requests are sent in the sandbox, with or without Details, and in Present. */
 export function useRequestOptions(): readonly [RequestOptions, (options: RequestOptions) => void] {
   const [chosen, setChosen] = useChosenOptions(useSessionPart('store'));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);

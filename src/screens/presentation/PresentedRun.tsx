@@ -9,8 +9,8 @@ import { RichText } from '../../page/components/RichText';
 import { RunCaption } from '../../page/components/RunCaption';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
+import { NetworkMenu } from '../../panels/cluster/NetworkMenu';
 import { ClientCallForm } from '../../panels/key-value/ClientCallForm';
-import { DEFAULT_REQUEST_OPTIONS } from '../../panels/key-value/useRequestOptions';
 import { LogPanel } from '../../panels/log/LogPanel';
 import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
 import { TimelineAndLogPanel } from '../../panels/timeline/TimelineAndLogPanel';
@@ -48,7 +48,7 @@ export function RunBody({ ui, isTall }: RunBodyProps): ReactElement {
       style={{ '--servers': serverCount } as CSSProperties}
     >
       {showsCluster ? (
-        <ClusterPanel />
+        <ClusterPanel hasNetworkMenu={false} />
       ) : (
         <BarePanelsContext value={true}>
           {isTall ? (
@@ -89,9 +89,10 @@ export function RunControls({
           Undo
         </button>
         <PictureSwitch offersCluster />
+        <NetworkMenu />
         <MachinesToggle ui={presentation.ui} />
       </div>
-      {hasClients && <ClientCallForm options={DEFAULT_REQUEST_OPTIONS} />}
+      {hasClients && <ClientCallForm />}
     </>
   );
 }
