@@ -1,10 +1,11 @@
 import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
+import { BarePanelsContext } from '../../page/components/Panel';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useSession } from '../../page/hooks/useSession';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import { SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
+import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
@@ -26,17 +27,31 @@ export function TimelineAndLogPanel(): ReactElement {
         serverCount={serverCount}
         log={useLogMeasures(SANDBOX_ROOM.usedColumns, picture)}
         timelineWidth={hasArrows ? SANDBOX_ROOM.timelineWidth : SANDBOX_ROOM.columnsWidth}
-        renderTimeline={(rows) => (
-          <ThrottledRender pace="close">
-            <TimelinePanel rows={rows} />
-          </ThrottledRender>
-        )}
-        renderLog={(rows) => (
-          <ThrottledRender pace="close">
-            <LogPanel rows={rows} />
-          </ThrottledRender>
-        )}
+        renderTimeline={renderTimeline}
+        renderLog={renderLog}
       />
     </div>
   );
 }
+
+/** The same picture without headings, for a screen that has the tools itself. */
+export function BareTimelineAndLog({ isStacked }: { readonly isStacked: boolean }): ReactElement {
+  return (
+    <BarePanelsContext value={true}>
+      {isStacked ? renderTimeline() : <TimelineAndLogPanel />}
+      {isStacked && renderLog()}
+    </BarePanelsContext>
+  );
+}
+
+const renderTimeline = (rows?: SharedRows): ReactElement => (
+  <ThrottledRender pace="close">
+    <TimelinePanel rows={rows} />
+  </ThrottledRender>
+);
+
+const renderLog = (rows?: SharedRows): ReactElement => (
+  <ThrottledRender pace="close">
+    <LogPanel rows={rows} />
+  </ThrottledRender>
+);

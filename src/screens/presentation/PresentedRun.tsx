@@ -3,7 +3,6 @@ import { ActiveForm } from '../../dialogs/forms/ActiveForm';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
 import { formatPresentationTooltip } from '../../page/commands/presentationCommands';
 import { HoldUpLine } from '../../page/components/HoldUpLine';
-import { BarePanelsContext } from '../../page/components/Panel';
 import { PositionSlider } from '../../page/components/PositionSlider';
 import { RichText } from '../../page/components/RichText';
 import { RunCaption } from '../../page/components/RunCaption';
@@ -11,10 +10,8 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
 import { NetworkMenu } from '../../panels/cluster/NetworkMenu';
 import { ClientCallForm } from '../../panels/key-value/ClientCallForm';
-import { LogPanel } from '../../panels/log/LogPanel';
 import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
-import { TimelineAndLogPanel } from '../../panels/timeline/TimelineAndLogPanel';
-import { TimelinePanel } from '../../panels/timeline/TimelinePanel';
+import { BareTimelineAndLog } from '../../panels/timeline/TimelineAndLogPanel';
 import { getCaption, isScriptCaption } from '../../session/narration/caption';
 import { MachinesToggle, PresentedMachines } from './PresentedMachines';
 
@@ -50,16 +47,7 @@ export function RunBody({ ui, isTall }: RunBodyProps): ReactElement {
       {showsCluster ? (
         <ClusterPanel hasNetworkMenu={false} />
       ) : (
-        <BarePanelsContext value={true}>
-          {isTall ? (
-            <>
-              <TimelinePanel />
-              <LogPanel />
-            </>
-          ) : (
-            <TimelineAndLogPanel />
-          )}
-        </BarePanelsContext>
+        <BareTimelineAndLog isStacked={isTall} />
       )}
       <PresentedMachines ui={ui} />
       {form && <ActiveForm form={form} />}

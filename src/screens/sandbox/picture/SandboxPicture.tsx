@@ -6,7 +6,7 @@ import { ThrottledRender } from '../../../page/components/ThrottledRender';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { ClusterPanel } from '../../../panels/cluster/ClusterPanel';
 import { SandboxMachineStrip } from '../../../panels/state-machines/SandboxMachineStrip';
-import { TimelineAndLogPanel } from '../../../panels/timeline/TimelineAndLogPanel';
+import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
 import { useElementSize } from '../../../ui/useElementSize';
 import { PANEL_COMPONENTS } from '../layout/panelComponents';
@@ -45,10 +45,7 @@ function FittedPicture({ room }: { readonly room: Size }): ReactElement {
           <PictureToolbar offersCluster={!hasClusterBelow} />
         </ThrottledRender>
         <div className="picture-diagrams">
-          {showsCluster && <Cluster />}
-          <BarePanelsContext value={true}>
-            <LanesAndLog showsLanes={!showsCluster} isStacked={fit.isStacked} />
-          </BarePanelsContext>
+          {showsCluster ? <ClusterAndLog /> : <BareTimelineAndLog isStacked={fit.isStacked} />}
         </div>
         {!hidden.includes('State machines') && (
           <ThrottledRender pace="legible">
@@ -70,18 +67,13 @@ function useClusterForRoles(): void {
   }, [expandedServer, choosePicture]);
 }
 
-interface LanesAndLogProps {
-  readonly showsLanes: boolean;
-  readonly isStacked: boolean;
-}
-
-function LanesAndLog({ showsLanes, isStacked }: LanesAndLogProps): ReactElement {
-  const { Timeline, Log } = PANEL_COMPONENTS;
-  if (showsLanes && !isStacked) return <TimelineAndLogPanel />;
+function ClusterAndLog(): ReactElement {
   return (
     <>
-      {showsLanes && <Timeline />}
-      <Log />
+      <Cluster />
+      <BarePanelsContext value={true}>
+        <PANEL_COMPONENTS.Log />
+      </BarePanelsContext>
     </>
   );
 }
