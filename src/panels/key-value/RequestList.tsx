@@ -46,7 +46,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   return (
     <ul className="key-value-requests" aria-label={isBrief ? 'Latest request' : 'Requests'}>
       {queued > 0 && !isBrief && <li className="key-value-note">{queued} more queued</li>}
-      {calls.length === 0 && <li className="key-value-note">No requests yet.</li>}
+      {calls.length === 0 && !isBrief && <li className="key-value-note">No requests yet.</li>}
       {calls.map((call) => (
         <li key={`${call.clerk}.${call.id}`}>
           <button

@@ -139,14 +139,16 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
           ...getEmptyStoreNotes(snapshot),
         ],
       };
-    const hint =
-      snapshot.world.clerks.length > 0 ? 'Send a Put, Append or Get.' : labels.emptyLogHint;
+    const hasClients = snapshot.world.clerks.length > 0;
+    const hint = hasClients ? 'Send a Put, Append or Get.' : labels.emptyLogHint;
     const { calls, commands } = snapshot.facts;
-    const text =
-      calls.length + commands.length > 0
-        ? 'No server has accepted anything yet.'
-        : `Nothing has been proposed yet. ${hint}`;
-    return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
+    const isAsked = calls.length + commands.length > 0;
+    const text = isAsked
+      ? 'No server has accepted anything yet.'
+      : `Nothing has been proposed yet. ${hint}`;
+    // Without Details, the caption alone asks for the first request.
+    const isInCaption = hasClients && !isAsked && !isDetailed;
+    return { ...built, boundaryLabel: null, notes: isInCaption ? [] : [{ kind: 'info', text }] };
   }, [
     snapshot,
     scenario,

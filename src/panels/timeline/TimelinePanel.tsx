@@ -296,7 +296,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
         }
         onLeaveView={onPan}
       />
-      {isEmpty && <p className="timeline-empty">No messages to show yet.</p>}
+      {isEmpty && hasDetails && <p className="timeline-empty">No messages to show yet.</p>}
     </>
   );
 }
