@@ -301,6 +301,84 @@ test('on a phone, the requests take one row, and their options are one press awa
     await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
 });
 
+test('the empty sandbox asks for a request once, and Details explains each empty panel', async ({
+  page,
+}) => {
+  const scope = await openSandbox(page);
+  const notes = page.getByText(/No messages to show|Nothing has been proposed|No requests yet/);
+  await expect(scope.narration).toContainText('Press Put, Append or Get');
+  await expect(scope.cell('S3, key/value store')).toBeVisible();
+  await expect(notes).toHaveCount(0);
+  await scope.button('Details').click();
+  await expect(notes).toHaveCount(3);
+});
+
+test('on a laptop, the bar is used to its end, and frames only the steps by phase', async ({
+  page,
+}) => {
+  await page.setViewportSize(WINDOWS[0]);
+  const scope = await openSandbox(page);
+  const hint = await page.locator('.playback-hint:visible').boundingBox();
+  expect(hint.y).toBeGreaterThan((await scope.position.boundingBox()).y);
+  expect(hint.x + hint.width).toBeGreaterThan(WINDOWS[0].width - 20);
+  const transparent = 'rgba(0, 0, 0, 0)';
+  for (const name of ['Previous phase', 'Next phase'])
+    await expect(scope.button(name)).not.toHaveCSS('border-top-color', transparent);
+  for (const name of ['Play', 'Step back', 'Step'])
+    await expect(scope.button(name)).toHaveCSS('border-top-color', transparent);
+  await scope.button('Details').click();
+  await expect(scope.button('Step')).not.toHaveCSS('border-top-color', transparent);
+});
+
+test('on a phone, the bar keeps three rows with an answer, a branch and two clients', async ({
+  page,
+}) => {
+  await page.setViewportSize(WINDOWS.at(-1));
+  const scope = await openSandbox(page);
+  const bar = page.getByRole('toolbar', { name: 'Playback' });
+  const box = await bar.boundingBox();
+  expect(box.height).toBeLessThan(120);
+  await expect(page.locator('.playback-hint:visible')).toBeInViewport({ ratio: 1 });
+  await scope.button('Get').click();
+  await scope.toEnd();
+  const answer = bar.getByText('no such key');
+  await expect(answer).toBeInViewport({ ratio: 1 });
+  expect(await answer.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(2);
+  expect(await findDamagedTexts(page)).toEqual([]);
+  await scope.onTimeline(/^reply/).press('Enter');
+  await expect(page.getByRole('button', { name: /^Branches 2/ })).toBeVisible();
+  expect(await bar.boundingBox()).toEqual(box);
+
+  await scope.button('Try').click();
+  await scope.button('Race two proposers').click();
+  await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
+  expect(await bar.boundingBox()).toEqual(box);
+  for (const name of ['Key', 'Value']) {
+    const label = await bar.getByText(name, { exact: true }).boundingBox();
+    const field = await page.getByRole('textbox', { name }).boundingBox();
+    expect(field.x, name).toBeGreaterThanOrEqual(label.x + label.width);
+  }
+});
+
+test('on a phone, the way back to a slide takes no height', async ({ page }) => {
+  await page.setViewportSize(WINDOWS.at(-1));
+  const scope = await openSandbox(page);
+  const box = await scope.panel('Timeline').boundingBox();
+  await page.getByRole('link', { name: 'Paxoscope' }).click();
+  await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
+  await expect(scope.button('Next')).toBeEnabled();
+  await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
+  await expect.poll(() => scope.panel('Timeline').boundingBox()).toEqual(box);
+  expect(await findLayoutProblems(page)).toEqual([]);
+  const wayBack = scope.button('Back to slide 1');
+  const toggle = await scope.button('Details').boundingBox();
+  await scope.button('Details').click();
+  await expect(scope.panel('Inspector')).toBeVisible();
+  expect(await scope.button('Details').boundingBox()).toEqual(toggle);
+  await wayBack.click();
+  await expect(scope.button('Next')).toBeVisible();
+});
+
 for (const width of [1280, 390])
   test(`the keys of a store keep their order at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });

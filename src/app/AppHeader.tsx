@@ -1,12 +1,12 @@
 import { CircleHelp, type LucideIcon, Search, Share2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
+import { WayBackButton } from '../page/course/WayBackButton';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { createHash } from '../page/url/urlOptions';
 import { isOwnRun } from '../session/lesson/slides';
 import { onPlainClick } from '../ui/onPlainClick';
 import { type ScreenName, useScreenName } from './Screen';
-import { WayBackButton } from './WayBackButton';
 import './appHeader.css';
 
 /** The header of every screen: the name, the parts of the product, and Search, Share and Help. */

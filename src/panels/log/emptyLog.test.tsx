@@ -13,6 +13,9 @@ test.each(['multi', 'pmmc'])(
       [{ kill: 'S2' }, { kill: 'S3' }],
     );
     await act(() => stepTimes(session, 2));
+    await act(() => session.layout.setState({ view: 'sandbox' }));
+    expect(page.textContent).not.toContain('Nothing has been proposed');
+    await act(() => session.layout.setState({ view: 'bench' }));
     expect(page.textContent).toContain('Nothing has been proposed yet.');
     const clerk = session.store.getState().snapshot.world.clerks[0].address;
     const put = { op: 'put', key: 'a', value: 'x', first: null, only: false, autoplay: false };

@@ -15,11 +15,12 @@ import { NarrationBar } from './caption/NarrationBar';
 import { PrintLayout } from './layout/PrintLayout';
 import { loadPanelLayout } from './loadPanelLayout';
 import { SandboxPicture } from './picture/SandboxPicture';
+import { NextActionHint } from './playback/NextActionHint';
 import { PlaybackBar } from './playback/PlaybackBar';
 import { MoreMenu } from './toolbar/MoreMenu';
 import { RunSettings } from './toolbar/RunSettings';
 import { Toolbar } from './toolbar/Toolbar';
-import { useShowsOnePicture } from './useShowsOnePicture';
+import { useShowsOnePicture, useShowsPhonePicture } from './useShowsOnePicture';
 import './sandbox.css';
 
 /** The sandbox screen: toolbar, caption, picture or panels, and playback bar. */
@@ -29,6 +30,7 @@ export function Sandbox(): ReactElement {
   const isPrinted = useMediaQuery('print');
   const view = useStore(session.layout, (layout) => layout.view);
   const isEditing = view === 'write';
+  const hasHint = useShowsPhonePicture();
   useKeyboardShortcuts();
   return (
     <>
@@ -42,6 +44,7 @@ export function Sandbox(): ReactElement {
               <ErrorBoundary name="The caption">
                 <div className="sandbox-caption">
                   <NarrationBar />
+                  {hasHint && <NextActionHint />}
                   {view !== 'sandbox' && !isEmbedded && <RunSettings />}
                 </div>
               </ErrorBoundary>

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
 import { PanelMenu } from '../../../page/components/Panel';
 import { NetworkMenu } from '../../../panels/cluster/NetworkMenu';
 import { ExplainValueButton, LogFieldToggles } from '../../../panels/log/LogTools';
@@ -8,6 +9,7 @@ import { useTimelineView } from '../../../panels/timeline/useTimelineView';
 import { MenuHeading } from '../../../ui/Menu';
 import { NextActionHint } from '../playback/NextActionHint';
 import { SafetyStatus } from '../toolbar/SafetyStatus';
+import { useShowsPhonePicture } from '../useShowsOnePicture';
 
 /** The tools of all diagrams in the sandbox's picture. */
 export function PictureToolbar({
@@ -16,12 +18,14 @@ export function PictureToolbar({
   readonly offersCluster: boolean;
 }): ReactElement {
   const view = useTimelineView();
+  const hasBranches = useShowsPhonePicture();
   return (
     <div className="picture-toolbar">
       <PictureSwitch offersCluster={offersCluster} />
       <NextActionHint />
       <FollowButton view={view} />
       <SafetyStatus />
+      {hasBranches && <BranchesPopover />}
       <ExplainValueButton />
       <NetworkMenu />
       <PanelMenu label="Show">

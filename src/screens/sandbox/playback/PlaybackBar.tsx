@@ -15,6 +15,7 @@ import { showsOnePicture } from '../../../page/layout';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
 import { findNextStop } from '../../../session/playback/stops';
+import { useShowsPhonePicture } from '../useShowsOnePicture';
 import { NextActionHint } from './NextActionHint';
 import { PlaybackButton } from './PlaybackButton';
 import { PlaybackClock } from './PlaybackClock';
@@ -31,21 +32,13 @@ export function PlaybackBar(): ReactElement {
   const playing = useSession((state) => state.playing);
   const hasDetails = useHasDetails();
   const hasRequests = useHasRequestBar();
+  const hasStatus = !useShowsPhonePicture();
   return (
-    <div className="playback" role="toolbar" aria-label="Playback">
+    <div className="playback" role="toolbar" aria-label="Playback" data-quiet={!hasDetails}>
       <div className="playback-info">
         {hasRequests && <RequestBar />}
         {hasDetails && <CountersBar />}
-        <div className="playback-status">
-          {!hasDetails && <NextActionHint />}
-          <BranchesPopover />
-          {hasDetails && (
-            <>
-              <RunUntilMenu />
-              <PlaybackClock />
-            </>
-          )}
-        </div>
+        {hasStatus && <PlaybackStatus hasDetails={hasDetails} />}
       </div>
       <div className="playback-buttons">
         <PlaybackButton command="previous-phase" text="Previous" icon={<ArrowLeft />} />
@@ -61,6 +54,21 @@ export function PlaybackBar(): ReactElement {
         <PlaybackButton command="end" icon={<ChevronLast />} />
       </div>
       <SpeedSelect />
+    </div>
+  );
+}
+
+function PlaybackStatus({ hasDetails }: { readonly hasDetails: boolean }): ReactElement {
+  return (
+    <div className="playback-status">
+      {!hasDetails && <NextActionHint />}
+      <BranchesPopover />
+      {hasDetails && (
+        <>
+          <RunUntilMenu />
+          <PlaybackClock />
+        </>
+      )}
     </div>
   );
 }

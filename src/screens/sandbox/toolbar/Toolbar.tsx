@@ -1,8 +1,11 @@
 import { ChevronDown } from 'lucide-react';
 import { type ReactElement, useRef, useState } from 'react';
 import { CommandButton } from '../../../page/components/CommandButton';
+import { WayBackButton } from '../../../page/course/WayBackButton';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../../page/hooks/useSession';
+import { BREAKPOINTS } from '../../../ui/breakpoints';
+import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { FullPageLink } from '../../presentation/embed/FullPageLink';
 import { useShowsOnePicture } from '../useShowsOnePicture';
 import { DetailsToggle } from './DetailsToggle';
@@ -16,6 +19,8 @@ import { StartOverButton } from './StartOverButton';
 export function Toolbar(): ReactElement {
   const isEmbedded = useEmbeddedIn() !== null;
   const hasOnePicture = useShowsOnePicture();
+  // A phone's header has no room for the way back, unless it is so narrow that it has two lines.
+  const hasWayBack = useMediaQuery(`${BREAKPOINTS.phone} and (not ${BREAKPOINTS['small-phone']})`);
   const layout = useSessionPart('layout');
   // Only a phone folds anything. A link to 'bench' starts unfolded, because browser scripts expect the selectors.
   const [isFolded, setFolded] = useState(() => {
@@ -46,6 +51,7 @@ export function Toolbar(): ReactElement {
       )}
       <div className="sandbox-commands">
         {hasOnePicture ? <StartOverButton /> : <SafetyStatus />}
+        {!isEmbedded && hasWayBack && <WayBackButton />}
         {!isEmbedded && (
           <button
             ref={toggle}
