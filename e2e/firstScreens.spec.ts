@@ -279,6 +279,8 @@ test.describe('an embed at 720×450', () => {
       await page.goto('about:blank');
       await page.goto(`${link}&embed${regions}`);
       await expect(scope.narration).toContainText('is answered');
+      // The panels are downloaded after the caption.
+      await expect(scope.cell('S3, key/value store')).toBeVisible();
       expect.soft(await findDamagedTexts(page)).toEqual([]);
       await expectLogFields(page, 'a: x');
       const play = await scope.button('Play').boundingBox();

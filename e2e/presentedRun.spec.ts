@@ -199,14 +199,17 @@ test('the clicker works after each use of the mouse, and the log keeps a keyboar
   const talk = await presentFinishedPuts(page);
   const getEvent = async () => Number(await talk.position.inputValue());
   const store = talk.cell(/^S1, key\/value store/);
+  const menuButton = talk.button('Present');
   for (const [control, key] of [
     [store, 'PageUp'],
     [store, 'ArrowLeft'],
-    [talk.button('Present'), 'PageUp'],
+    [menuButton, 'PageUp'],
     [talk.position, 'ArrowUp'],
     [page.getByRole('textbox', { name: 'Value' }), 'PageUp'],
   ]) {
     await control.click();
+    // The menu opens only once its code has been downloaded.
+    if (control === menuButton) await expect(page.locator('.menu')).toBeVisible();
     const before = await getEvent();
     await page.keyboard.press(key);
     await expect.poll(getEvent).toBeLessThan(before);
@@ -244,11 +247,11 @@ for (const viewport of [
     const talk = new Lecturer(page);
     await talk.present();
     await page.setViewportSize(viewport);
+    await expect.poll(() => findLayoutProblems(page)).toEqual([]);
     await talk.choose('Network', 'Partition…');
     await talk.press(() => page.getByRole('dialog').locator('[type="submit"]').click());
     await talk.press(() => talk.choose('Network', 'Heal the network'));
     await expect(talk.panel('Timeline')).toBeVisible();
-    expect(await findLayoutProblems(page)).toEqual([]);
     await talk.pictureChoice('Cluster').click();
     await expect(talk.server('S3, up')).toBeVisible();
     await expect(talk.button('Network')).toHaveCount(1);
