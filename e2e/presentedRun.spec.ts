@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { axe } from './axe';
+import { findLayoutProblems } from './layoutProblems';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -198,14 +199,17 @@ test('the clicker works after each use of the mouse, and the log keeps a keyboar
   const talk = await presentFinishedPuts(page);
   const getEvent = async () => Number(await talk.position.inputValue());
   const store = talk.cell(/^S1, key\/value store/);
+  const menuButton = talk.button('Present');
   for (const [control, key] of [
     [store, 'PageUp'],
     [store, 'ArrowLeft'],
-    [talk.button('Present'), 'PageUp'],
+    [menuButton, 'PageUp'],
     [talk.position, 'ArrowUp'],
     [page.getByRole('textbox', { name: 'Value' }), 'PageUp'],
   ]) {
     await control.click();
+    // The menu opens only once its code has been downloaded.
+    if (control === menuButton) await expect(page.locator('.menu')).toBeVisible();
     const before = await getEvent();
     await page.keyboard.press(key);
     await expect.poll(getEvent).toBeLessThan(before);
@@ -221,3 +225,34 @@ test('the clicker works after each use of the mouse, and the log keeps a keyboar
   await page.keyboard.press('ArrowDown');
   await expect(talk.cell(/^S2, instance 0/)).toBeFocused();
 });
+
+test('a request goes to the server that was chosen in the sandbox', async ({ page }) => {
+  const talk = new Lecturer(page);
+  await page.goto('./#view=sandbox');
+  await talk.button('C1 Requests and clients').click();
+  await talk.button('Request options').click();
+  await page.getByRole('menuitemradio', { name: 'S3 only' }).click();
+  await talk.button('Present').click();
+  await expect(talk.caption).toBeVisible();
+  await talk.send('Put');
+  await talk.nextUntil('C1 gets a reply from S3');
+});
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`the network is partitioned beside the timeline: ${viewport.width} px`, async ({ page }) => {
+    const talk = new Lecturer(page);
+    await talk.present();
+    await page.setViewportSize(viewport);
+    await expect.poll(() => findLayoutProblems(page)).toEqual([]);
+    await talk.choose('Network', 'Partition…');
+    await talk.press(() => page.getByRole('dialog').locator('[type="submit"]').click());
+    await talk.press(() => talk.choose('Network', 'Heal the network'));
+    await expect(talk.panel('Timeline')).toBeVisible();
+    await talk.pictureChoice('Cluster').click();
+    await expect(talk.server('S3, up')).toBeVisible();
+    await expect(talk.button('Network')).toHaveCount(1);
+  });
