@@ -5,7 +5,7 @@ import { applyRemedy } from '../../session/sandbox/remedies';
 import { usePageSession, useSession } from '../hooks/useSession';
 import './holdUpLine.css';
 
-/** Why a request is held up, and a button for the remedy. Empty while a script's captions explain the run. */
+/** Why a request is held up, or that messages are held, and a button for the remedy. Empty while a script's captions explain the run. */
 export function HoldUpLine(): ReactElement {
   const session = usePageSession();
   const { record, actions } = session;

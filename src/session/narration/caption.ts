@@ -74,7 +74,16 @@ function describeTopic(
       describeHighestVote(captionTopic, { ...state, records: record }) ??
       describeMilestone(captionTopic, preferences.words)
     );
+  const releases = countReleases(record, eventIndex);
+  if (releases > 1) return `${releases} held messages are released and in flight again.`;
   if (isStepped) return narration?.headline;
   // Heartbeats, polls and retransmissions do not replace the last real change.
   return record.narrationAt(findLastChange(record, eventIndex))?.headline;
+}
+
+/** How many messages were released in a row up to this event, as one click on “Release them” does. */
+function countReleases(record: CurrentBranchReader, eventIndex: number): number {
+  let count = 0;
+  while (record.eventAt(eventIndex - count)?.type === 'release') count++;
+  return count;
 }

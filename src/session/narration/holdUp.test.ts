@@ -5,6 +5,7 @@ import { parseAddress } from '../../sim/address';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
 import { applyRemedy } from '../sandbox/remedies';
 import { createTestSession } from '../session.testkit';
+import { getCaption } from './caption';
 import { findHoldUp } from './holdUp';
 
 const PROTOCOLS = ['basic', 'multi', 'pmmc'];
@@ -140,16 +141,34 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
     return sandbox;
   }
 
-  test('held accepts are named if a majority needs them', () => {
-    expect(holdAll(['accept', 'p2a'], 1).watch(4000)).toEqual([null]);
+  test('held accepts that a majority needs are released together, and reported together', () => {
     const sandbox = holdAll(['accept', 'p2a'], 2);
+    const { store, record, actions } = sandbox.session;
     expect(sandbox.holdUp().text).toBe('2 messages are held.');
-    applyRemedy(sandbox.session.actions, sandbox.holdUp().remedy);
+    applyRemedy(actions, sandbox.holdUp().remedy);
+    expect(store.getState().toast.text).toBe('Released 2 held messages.');
+    expect(getCaption(store.getState(), record)).toBe(
+      '2 held messages are released and in flight again.',
+    );
     expect([sandbox.world().held, sandbox.watch(4000)]).toEqual([[], [null]]);
   });
 
-  test('a held request is left to the client’s retry', () => {
-    expect(holdAll(['request'], 3).watch(4000)).toEqual([null]);
+  test.each([
+    ['an accept', ['accept', 'p2a']],
+    ['a request', ['request']],
+  ])('%s that no request needs can be released for as long as it is held', (_what, kinds) => {
+    const sandbox = holdAll(kinds, 1);
+    expect([sandbox.watch(4000), sandbox.isWaiting()]).toEqual([['1 message is held.'], false]);
+    const { remedy } = sandbox.holdUp();
+    expect(remedy.label).toBe('Release it');
+    applyRemedy(sandbox.session.actions, remedy);
+    expect(sandbox.holdUp()).toBeNull();
+  });
+
+  test('a lost majority is named before held messages', () => {
+    const sandbox = holdAll(['accept', 'p2a'], 2);
+    for (const node of [1, 2]) sandbox.act({ type: 'crash', node });
+    expect(sandbox.holdUp().text).toMatch(/^No majority/);
   });
 });
 

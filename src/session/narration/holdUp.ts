@@ -1,10 +1,9 @@
 import { pluralize } from '../../paxos/ruleText';
-import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterWorld } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Run, Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import { type Micros, msToMicros } from '../../sim/time';
+import type { Micros } from '../../sim/time';
 import type { RunTrace } from '../indexes/runTrace';
 import type { EventLookup } from '../queries/highlight';
 import { getLogProgress } from '../queries/logMarkers';
@@ -50,8 +49,8 @@ interface Wait {
 const LATEST_WAITS = new WeakMap<Run, Wait>();
 
 /**
- * Why a request is held up; null if none is. The simulator looks ahead to rule out what a retry or an election
- * will get around, but the sentence states only what is true of this snapshot.
+ * Why a request is held up. If none is, it names the held messages, which wait for the user whether or not a
+ * request needs them. Null if there are none either.
  * @param wiped the servers that have lost their disks
  */
 export function findHoldUp(
@@ -59,11 +58,23 @@ export function findHoldUp(
   snapshot: Snapshot,
   wiped: readonly Address[] = [],
 ): Obstacle | null {
+  return findRequestObstacle(run, snapshot, wiped) ?? describeHeldMessages(snapshot.world);
+}
+
+/**
+ * The simulator looks ahead to rule out what a retry or an election will get around, but the sentence states only
+ * what is true of this snapshot.
+ */
+function findRequestObstacle(
+  run: Run,
+  snapshot: Snapshot,
+  wiped: readonly Address[],
+): Obstacle | null {
   const request = findWaitingRequest(snapshot);
   const mayDuel = run.scenario.cluster.preemption === 'retry';
   if (!request || !(hasFault(snapshot.world, request) || mayDuel || wiped.length > 0)) return null;
   const wait = getWait(run, snapshot, request);
-  if (wait.getOutlook().finishesAt !== null) return findHeldMessages(snapshot, wait);
+  if (wait.getOutlook().finishesAt !== null) return null;
   return (
     findClusterObstacle(snapshot) ??
     ('client' in request
@@ -158,21 +169,20 @@ function findClientObstacle(snapshot: Snapshot, client: Address): Obstacle | nul
   };
 }
 
-/** Named if they cost the request more than a message delay. A client replaces its own held messages by retrying. */
-function findHeldMessages({ world }: Snapshot, wait: Wait): Obstacle | null {
-  const { held, weather, delivery } = world;
-  if (held.length === 0) return null;
-  const remedy = createReleaseRemedy(world);
-  const obstacle = {
-    text: `${pluralize(held.length, 'message')} ${isOrAre(held.length)} held.`,
-    remedy,
+function describeHeldMessages(world: ClusterWorld): Obstacle | null {
+  const count = world.held.length;
+  if (count === 0) return null;
+  return {
+    text: `${pluralize(count, 'message')} ${isOrAre(count)} held.`,
+    remedy: createReleaseRemedy(world),
   };
-  if (delivery === 'manual') return obstacle;
-  const [without, released] = [wait.getOutlook().finishesAt, wait.getOutlook(remedy).finishesAt];
-  if (released === null) return null;
-  if (without === null) return obstacle;
-  const areClients = held.every(({ from, to }) => isClerk(from) || isClerk(to));
-  return !areClients && without - released > msToMicros(weather.delay[1]) ? obstacle : null;
+}
+
+/** Held messages are named before the remaining faults if releasing them is enough. */
+function findHeldMessages({ world }: Snapshot, wait: Wait): Obstacle | null {
+  const obstacle = describeHeldMessages(world);
+  if (!obstacle?.remedy) return null;
+  return world.delivery === 'manual' || helps(wait, obstacle.remedy) ? obstacle : null;
 }
 
 function findMessageLoss({ world }: Snapshot, wait: Wait): Obstacle | null {

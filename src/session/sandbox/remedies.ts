@@ -1,3 +1,4 @@
+import { pluralize } from '../../paxos/ruleText';
 import type { ClusterCall, ClusterWorld } from '../../protocol-api/world';
 import { type Address, formatAddress } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
@@ -43,7 +44,7 @@ export function createRestartRemedy(
 export function createReleaseRemedy({ held }: ClusterWorld): Remedy {
   return {
     label: held.length === 1 ? 'Release it' : 'Release them',
-    description: 'Released a held message.',
+    description: `Released ${pluralize(held.length, 'held message')}.`,
     events: held.map(({ id }) => ({ type: 'release', wire: id })),
   };
 }
