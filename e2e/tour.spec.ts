@@ -233,6 +233,7 @@ for (const [width, height, tag] of [
       expect.arrayContaining(['S1 of figures', `arrow 1 of ${TOUR.id}`]),
     );
     await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
+    await expect(page.getByRole('button', { name: /sandbox/ })).toHaveText(['Open the sandbox']);
     await page.getByRole('button', { name: 'Open the sandbox' }).click();
     await expect(page).toHaveURL(/#view=sandbox$/);
     await expect(new Paxoscope(page).button('Put')).toBeVisible();

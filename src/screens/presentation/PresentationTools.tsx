@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { type ComponentProps, type ReactElement, useState } from 'react';
+import { useStore } from 'zustand';
 import {
   formatPresentationTooltip,
   getPresentationCommand,
@@ -11,6 +12,8 @@ import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { usePageSession } from '../../page/hooks/useSession';
 import type { MenuOpener } from '../../ui/Menu';
 import { FullPageLink } from './embed/FullPageLink';
+import { isTourDeck } from './isTourDeck';
+import { useIsLessonOver } from './useIsLessonOver';
 
 const loadMenu = () => import('./PresentMenu');
 
@@ -23,6 +26,11 @@ export function PresentationTools({
   const { isOwnRun } = presentation;
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
+  const isTour = useStore(session.order, isTourDeck);
+  const isOver = useIsLessonOver();
+  // The tour's recap has no run to open, and its Next button already leads to the sandbox.
+  const isTourRecap = isTour && isOver;
+  const offersSandbox = !isEmbedded && !isTourRecap;
   const perform = (id: PresentationCommandId): void =>
     getPresentationCommand(id).perform(session, presentation);
   const button = (id: PresentationCommandId, label: string): ReactElement => (
@@ -38,7 +46,8 @@ export function PresentationTools({
   return (
     <div className="presentation-tools">
       {!isOwnRun && button('pseudocode', 'Code')}
-      {isEmbedded ? <FullPageLink /> : button('bench', isOwnRun ? 'Exit' : 'Open in sandbox')}
+      {isEmbedded && <FullPageLink />}
+      {offersSandbox && button('bench', isOwnRun ? 'Exit' : 'Open in sandbox')}
       <PresentButton presentation={presentation} />
     </div>
   );
