@@ -142,6 +142,32 @@ test('Explore answers whether Paxos can disagree, after an attempt', async ({ pa
   await expectAccessible(page);
 });
 
+test('in a low window, every move stays whole while the longest lists are played', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const attempts = {
+    'course/05-replicated-log-exercise': [
+      'S1 retries',
+      'Deliver prepare S1 to S3',
+      'Deliver promise S3 to S1',
+    ],
+    'course/06-holes-exercise': [
+      'S3 times out',
+      'Deliver prepare S3 to S2',
+      'Deliver promise S2 to S3',
+    ],
+  };
+  for (const [id, moves] of Object.entries(attempts)) {
+    await page.goto('about:blank');
+    await open(page, id);
+    for (const move of moves) await button(page, move).click();
+    await expect(button(page, 'Deliver accept S. to S.').nth(2)).toBeVisible();
+    for (const row of await panel(page).getByRole('listitem').all())
+      await expect(row, id).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
