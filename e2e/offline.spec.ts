@@ -132,6 +132,20 @@ test('Details says so if it cannot be downloaded, and can be tried again', async
   await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toBeVisible();
 });
 
+for (const name of ['Share', 'Help'])
+  test(`${name} on Home says so if it cannot be downloaded, and can be tried again`, async ({
+    page,
+  }) => {
+    const scope = new Paxoscope(page);
+    const allowDownloads = await refuseDownloads(page);
+    await page.goto('./#view=home');
+    await scope.button(name).click();
+    await expect(downloadAlert(page)).toBeVisible();
+    await allowDownloads();
+    await scope.button(name).click();
+    await expect(page.getByRole('dialog', { name })).toBeVisible();
+  });
+
 test.describe('Search', () => {
   const FULL_CATALOGUE = '**/scenarios/index.json';
 

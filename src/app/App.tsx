@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { ScenarioLibrary } from '../dialogs/library/ScenarioLibrary';
-import { QrCodeDialog } from '../dialogs/share/QrCodeDialog';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
+import { useDownload, usePrefetch } from '../page/hooks/useDownload';
 import { useEmbeddedIn } from '../page/hooks/useEmbeddedIn';
-import { useSession } from '../page/hooks/useSession';
+import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { usePreferredTheme } from '../page/hooks/useTheme';
 import { UpdateOffer } from '../page/offline/UpdateOffer';
 import { recoverLostFocus } from '../ui/focusRecovery';
@@ -19,12 +19,17 @@ import { Screen, useScreenName } from './Screen';
 import './app.css';
 import '../screens/presentation/embed/embed.css';
 
+const loadQrCodeDialog = () => import('../dialogs/share/QrCodeDialog');
+
 /** The root component: the current screen, with the header, dialogs and notices that all screens share. */
 export function App() {
   usePreferredTheme();
   useEffect(recoverLostFocus, []);
   useEffect(ignoreMenuClicksOnDiagrams, []);
   const showsQrCode = useSession(({ form }) => form?.kind === 'code');
+  const openForm = useSessionPart('openForm');
+  const qrCode = useDownload(showsQrCode ? loadQrCodeDialog : null, () => openForm(null));
+  usePrefetch(loadQrCodeDialog);
   const isEmbedded = useEmbeddedIn() !== null;
   const screen = useScreenName();
   return (
@@ -34,9 +39,9 @@ export function App() {
       <ErrorBoundary name="The list of scenarios">
         <ScenarioLibrary />
       </ErrorBoundary>
-      {showsQrCode && (
+      {qrCode && (
         <ErrorBoundary name="The QR code">
-          <QrCodeDialog />
+          <qrCode.QrCodeDialog />
         </ErrorBoundary>
       )}
       <ErrorBoundary name="A message">

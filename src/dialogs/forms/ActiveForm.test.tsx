@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import type { ComponentProps, ReactNode } from 'react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { useSession } from '../../page/hooks/useSession';
 import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
@@ -120,6 +120,7 @@ test('New run keeps the protocol, the clients and the speed', async () => {
   });
   session.playback.setSpeed(0.02);
   await open({ kind: 'newRun' });
+  await act(() => vi.dynamicImportSettled());
   field('Servers').value = '5';
   await submit();
   expect(state().scenario.cluster).toMatchObject({ protocol: 'multi', peers: 5, clerks: 2 });

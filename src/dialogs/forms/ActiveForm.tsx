@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react';
+import { useDownload } from '../../page/hooks/useDownload';
+import { useSessionPart } from '../../page/hooks/useSession';
 import type { OpenDialog } from '../../session/state';
 import { BreakpointForm } from './BreakpointForm';
 import { DoneForm } from './DoneForm';
 import { NetworkConditionsForm } from './NetworkConditionsForm';
-import { NewRunForm } from './NewRunForm';
 import { PartitionForm } from './PartitionForm';
 import { ProposeForm } from './ProposeForm';
 import { ReconfigureForm } from './ReconfigureForm';
@@ -24,7 +25,7 @@ export function ActiveForm({ form }: { readonly form: OpenDialog }): ReactNode {
     case 'partition':
       return <PartitionForm />;
     case 'newRun':
-      return <NewRunForm />;
+      return <DownloadedNewRunForm />;
     case 'breakpoint':
       return <BreakpointForm />;
     case 'networkConditions':
@@ -34,4 +35,13 @@ export function ActiveForm({ form }: { readonly form: OpenDialog }): ReactNode {
     default:
       return null;
   }
+}
+
+const loadNewRunForm = () => import('./NewRunForm');
+
+/** This form needs the inspectors of all protocols, which no first screen does. */
+function DownloadedNewRunForm(): ReactNode {
+  const openForm = useSessionPart('openForm');
+  const code = useDownload(loadNewRunForm, () => openForm(null));
+  return code && <code.NewRunForm />;
 }

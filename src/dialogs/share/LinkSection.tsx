@@ -7,6 +7,7 @@ import { copyText } from '../../ui/copyText';
 import { encodeQrCode } from './encodeQrCode';
 import { LinkTooLongNote } from './LinkTooLongNote';
 import { QrCode } from './QrCode';
+import './share.css';
 
 interface LinkSectionProps {
   readonly link: string;

@@ -1,10 +1,11 @@
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactNode } from 'react';
+import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { getPageUrl } from '../../page/url/pageUrl';
 import { Dialog } from '../../ui/Dialog';
-import { HelpFrame } from '../help/HelpFrame';
-import { LinkSection } from './LinkSection';
-import './share.css';
+
+const loadLink = () => import('./LinkSection');
+const loadHelp = () => import('../help/HelpFrame');
 
 interface ScreenDialogsProps {
   /** The address of the screen, and a sentence on what it opens. */
@@ -15,20 +16,24 @@ interface ScreenDialogsProps {
 }
 
 /** Share and Help for a screen that has no run to share and no shortcuts. */
-export function ScreenDialogs({ hash, shares, children }: ScreenDialogsProps): ReactElement | null {
+export function ScreenDialogs({ hash, shares, children }: ScreenDialogsProps): ReactNode {
   const openForm = useSessionPart('openForm');
   const kind = useSession(({ form }) => form?.kind);
   const close = (): void => openForm(null);
-  if (kind === 'share')
+  const link = useDownload(kind === 'share' ? loadLink : null, close);
+  const help = useDownload(kind === 'help' ? loadHelp : null, close);
+  usePrefetch(loadLink);
+  usePrefetch(loadHelp);
+  if (link)
     return (
       <Dialog title="Share" onClose={close}>
-        <LinkSection link={getPageUrl(hash)} about={shares} />
+        <link.LinkSection link={getPageUrl(hash)} about={shares} />
       </Dialog>
     );
-  if (kind !== 'help') return null;
+  if (!help) return null;
   return (
-    <HelpFrame onClose={close}>
+    <help.HelpFrame onClose={close}>
       <p>{children}</p>
-    </HelpFrame>
+    </help.HelpFrame>
   );
 }

@@ -1,5 +1,5 @@
 import type { TracedMessage } from '../../session/indexes/runTrace';
-import { getEventServer } from '../../session/queries/inspector';
+import { getEventServer } from '../../session/queries/eventServer';
 import type { Session } from '../../session/session';
 import { type Address, formatAddress } from '../../sim/address';
 import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../commands/clusterCommands';

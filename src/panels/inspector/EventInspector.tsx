@@ -2,7 +2,7 @@ import { getPseudocode } from '../../cluster/pseudocode';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useNarrationLookup } from '../../page/hooks/useVocabulary';
 import { getRuleRole } from '../../session/indexes/branchRecords';
-import { getEventServer } from '../../session/queries/inspector';
+import { getEventServer } from '../../session/queries/eventServer';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { MessageLink } from './MessageLink';

@@ -10,13 +10,9 @@ import {
   TAKEOVER_SCRIPT,
 } from '../indexes/takeoverScripts.testkit';
 import { getProtocolLabels } from '../narration/protocolLabels';
+import { getEventServer } from './eventServer';
 import { getHighlight } from './highlight';
-import {
-  findLastActiveRole,
-  getEventServer,
-  getInspectorSubject,
-  inspectServer,
-} from './inspector';
+import { findLastActiveRole, getInspectorSubject, inspectServer } from './inspector';
 
 function branchOf(cluster: object, script: readonly unknown[], max = 400): Branch {
   const settings = { protocol: 'basic', peers: 3, ...cluster };

@@ -4,7 +4,7 @@ import { getInspector } from '../../cluster/inspectors';
 import type { Vocabulary } from '../../paxos/vocabulary';
 import type { ServerInspection } from '../../protocols/protocolInspector';
 import type { Snapshot } from '../../scenario/run';
-import { type Address, CLERK_ADDRESS_BASE } from '../../sim/address';
+import type { Address } from '../../sim/address';
 import {
   type BranchRecords,
   getFiredRules,
@@ -12,6 +12,7 @@ import {
   type RoleScope,
 } from '../indexes/branchRecords';
 import type { RunTrace, TracedMessage } from '../indexes/runTrace';
+import { getEventServer, isServer } from './eventServer';
 import type { SelectionTarget } from './selectionTarget';
 import { getServerContext } from './serverView';
 
@@ -100,21 +101,6 @@ function findActiveServer(eventIndex: number, trace: RunTrace, records: BranchRe
   }
   return 1;
 }
-
-/** For a message that did not arrive, its intended receiver. */
-export function getEventServer(
-  eventIndex: number,
-  trace: RunTrace,
-  { eventAt, recordAt }: BranchRecords,
-): Address | null {
-  const event = eventAt(eventIndex);
-  const receiver = event && 'wire' in event ? trace.messages[event.wire - 1]?.to : undefined;
-  const named = event && 'node' in event ? event.node : undefined;
-  const address = recordAt(eventIndex)?.node ?? named ?? receiver;
-  return address !== undefined && isServer(address) ? address : null;
-}
-
-const isServer = (address: Address) => address > 0 && address < CLERK_ADDRESS_BASE;
 
 export interface ServerSlot {
   readonly server: Address;
