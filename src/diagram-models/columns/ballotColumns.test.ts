@@ -11,6 +11,7 @@ import { buildPicture, openRun } from '../../session/explanation/clicks.testkit'
 import { findContest } from '../../session/explanation/contest';
 import { getStatedOrigin } from '../../session/narration/claims/contest.testkit';
 import { getLeaders } from '../../session/narration/requestOutlook';
+import { foldColumns } from '../../ui/diagrams/columns/foldColumns';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { buildBallotsTimeline } from '../timeline/columnTimeline';
@@ -238,6 +239,26 @@ test('ballots that do not fit are folded, but not the one that chose or the one 
       expect.stringMatching(/adopts X, ★ chosen$/),
     ]),
   );
+});
+
+test('a crowded picture folds an old ballot’s prepare before its votes', () => {
+  const run = openRun({});
+  for (const [node, value] of [
+    [1, 'X'],
+    [2, 'Y'],
+    [3, 'Z'],
+  ]) {
+    start(run, node, value);
+    run.goByPhase(1);
+    dropAll(run);
+  }
+  const model = buildPicture(run.source(), 'ballots');
+  const kept = model.columns.columns.map((column) => ({ ...column, importance: undefined }));
+  const widths = kept.map(() => 5);
+  const room = { widths, foldWidth: 2, width: 5 * kept.length - 1, isNarrow: false };
+  const [fold, next] = foldColumns({ ...model.columns, columns: kept }, room);
+  expect(fold).toMatchObject({ first: 0, last: 0, fold: { count: 0 } });
+  expect(kept[next.first].name).toMatch(/^accept 1\.S1/);
 });
 
 test('messages that arrive after the choice do not fold the column that chose', () => {

@@ -70,7 +70,9 @@ export function buildBallotColumns(
   const latestFault = entries.findLast(({ kind }) => kind === 'status');
   const all = entries.map((entry, position) => {
     if (entry.kind === 'status') {
-      const column = getStatusColumn(source, entry.event);
+      const full = getStatusColumn(source, entry.event);
+      // The lanes show who is cut off, so a crowded picture need not list a partition's sides.
+      const column: Column = { ...full, brief: { heading: full.heading.slice(0, 1) } };
       // The user's latest click stays in sight.
       return entry === latestFault ? { ...column, importance: 'kept' as const } : column;
     }

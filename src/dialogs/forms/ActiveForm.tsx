@@ -37,7 +37,7 @@ export function ActiveForm({ form }: { readonly form: OpenDialog }): ReactNode {
   }
 }
 
-const loadNewRunForm = () => import('./NewRunForm');
+export const loadNewRunForm = () => import('./NewRunForm');
 
 /** This form needs the inspectors of all protocols, which no first screen does. */
 function DownloadedNewRunForm(): ReactNode {

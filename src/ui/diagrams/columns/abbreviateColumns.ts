@@ -25,7 +25,7 @@ export function abbreviateColumns(model: ColumnsModel, width: number): ColumnsMo
   if (!hasBriefWording || measureColumns({ ...model, columns: needed, earlierCount }) <= width)
     return model;
   const abbreviate = isNarrow ? toNarrowColumn : toBriefColumn;
-  return { ...model, columns: model.columns.map(abbreviate) };
+  return { ...model, columns: model.columns.map(abbreviate), isAbbreviated: true };
 }
 
 function toBriefColumn(column: Column): Column {

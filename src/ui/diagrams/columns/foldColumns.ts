@@ -83,23 +83,17 @@ function foldUntilFitting(
   return [];
 }
 
-/** Whole ballots go before parts of one, and the last column is never folded. */
+/** Minor ballots go whole. Others lose their prepare before their votes, and the last column stays. */
 function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
   const older = range(columns.length - 1);
   const singly = older.map((index) => [index]);
-  const latestGroup = columns.findLast(({ group }) => group !== undefined)?.group;
-  const whole = groups(older, (index) => columns[index]?.group ?? index)
-    .filter(
-      ([group]) =>
-        group !== latestGroup ||
-        columns.some((one) => one.group === group && one.importance === 'minor'),
-    )
-    .map(([, indexes]) => indexes);
+  const whole = groups(older, (index) => columns[index]?.group ?? index).map(
+    ([, indexes]) => indexes,
+  );
   const isAll = (indexes: readonly number[], importance: Column['importance']): boolean =>
     indexes.every((index) => columns[index]?.importance === importance);
   return [
     ...whole.filter((indexes) => isAll(indexes, 'minor')),
-    ...whole.filter((indexes) => isAll(indexes, undefined)),
     ...singly.filter((indexes) => !isAll(indexes, 'kept') && !isAll(indexes, 'pointed')),
     ...singly.filter((indexes) => isAll(indexes, 'kept')),
     ...singly,

@@ -191,7 +191,7 @@ export function layoutColumns(
   const isNarrow = room.plotWidth < NARROW_PLOT;
   const gap = isNarrow ? NARROW_GAP : GAP;
   const widths = getWidths(model, rows.headingCount, gap);
-  const foldWidth = isNarrow ? NARROW_FOLD_WIDTH : FOLD_WIDTH;
+  const foldWidth = isNarrow || model.isAbbreviated ? NARROW_FOLD_WIDTH : FOLD_WIDTH;
   const folded = foldColumns(model, {
     widths,
     foldWidth: foldWidth + gap,

@@ -15,6 +15,8 @@ export interface ColumnsModel {
   readonly earlierCount: number;
   /** So many of the last columns are out of view, because the user has panned back. */
   readonly pannedBy?: number | undefined;
+  /** The columns have their short wording, so a fold has only its count as well. */
+  readonly isAbbreviated?: boolean;
   /** Explains the symbols. Where there is no room for all parts, the last ones are left out. */
   readonly key: readonly string[];
 }
