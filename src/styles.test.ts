@@ -22,3 +22,9 @@ test('media queries name their breakpoints', () => {
   expect(queries.length).toBeGreaterThan(20);
   expect(queries.filter(({ value }) => /\d/.test(value))).toEqual([]);
 });
+
+test('on screen, no rule styles any child of an element that has something', () => {
+  // The browser would restyle the whole page whenever any element is added.
+  const rules = findAll(/(:has\(.*\) >? ?(\*|:not\().*)\{/g);
+  expect(rules.filter(({ file }) => !file.endsWith('handout.css'))).toEqual([]);
+});

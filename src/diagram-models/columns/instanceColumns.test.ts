@@ -183,6 +183,23 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
   );
 });
 
+test('a hole that a late decision reveals goes on from its column into the next round', () => {
+  const run = openRun({});
+  const start = (node, seq) =>
+    run.act({ type: 'call', node, request: { type: 'start', seq, value: `v${seq}` } });
+  const hasDecided = (node) => getLogCell(run.state().snapshot, node, 1).state === 'decided';
+  start(1, 1);
+  for (let i = 0; i < 50 && !hasDecided(1); i++) run.step();
+  expect([hasDecided(1), hasDecided(2)]).toEqual([true, false]);
+  start(1, 2);
+  for (let i = 0; i < 50 && !(hasDecided(2) && hasDecided(3)); i++) run.step();
+  run.step(3);
+  const { spans, firstStep, openSlot } = buildPicture(run.source(), 'messages');
+  expect(openSlot).toBe(2);
+  const holes = spans.filter(({ kind }) => kind === 'hole');
+  expect(holes.map(({ from }) => from.step < firstStep)).toEqual([true, true, true]);
+});
+
 test('a server that returns catches up in a column of its own, and Min is held until then', () => {
   const run = openRun({});
   const request = (value) => {

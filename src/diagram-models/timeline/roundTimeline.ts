@@ -5,6 +5,7 @@ import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runT
 import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { microsToMs } from '../../sim/time';
+import type { Stretch } from '../../ui/diagrams/columns/model';
 import type { Moment, TimelineModel, TimelineSpan } from '../../ui/diagrams/timeline/model';
 import { getStretches } from '../columns/columnParts';
 import { buildInstanceColumns, describeHoles } from '../columns/instanceColumns';
@@ -99,7 +100,7 @@ export function buildRoundTimeline(
     arrows: model.arrows.filter((arrow) => !stubs.includes(arrow)),
     stubs,
     namesPhases: true,
-    spans: [...model.spans, ...getHoleSpans(seen, model.firstStep)],
+    spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],
     columns,
     openSlot: slot,
     title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,
@@ -124,23 +125,28 @@ function isSentToDownServer(
 function getHoleSpans(
   { trace, records, eventIndex }: TimelineSource,
   firstStep: number,
+  belongsToRound: (event: SlotEvent) => boolean,
 ): readonly TimelineSpan[] {
   const first = Math.max(1, countSlotEvents(trace.slotEvents, firstStep - 1));
   const start = (trace.slotEvents[first - 1] as SlotEvent).after;
-  const changes = trace.slotEvents
-    .slice(first, countSlotEvents(trace.slotEvents, eventIndex))
-    .map(({ eventIndex: position, after }) => ({ position, after }));
+  const events = trace.slotEvents.slice(first, countSlotEvents(trace.slotEvents, eventIndex));
+  const changes = events.map(({ eventIndex: position, after }) => ({ position, after }));
+  const stretches = getStretches('hole', describeHoles, start, changes);
+  /** A late decision of an earlier round stands in its column, and so does the start of the hole that it reveals. */
+  function beginsInColumn(stretch: Stretch): boolean {
+    const causes = events.filter((event) => event.eventIndex === stretch.from);
+    const isFirstOnLane = stretches.find(({ lane }) => lane === stretch.lane) === stretch;
+    return isFirstOnLane && !causes.some(belongsToRound);
+  }
   const getMoment = (step: number): Moment => ({
     step,
     time: microsToMs(records.eventAt(step)?.at ?? 0),
   });
-  return getStretches('hole', describeHoles, start, changes).map(
-    ({ lane, from, to, label = '' }) => ({
-      lane,
-      kind: 'hole',
-      from: getMoment(from),
-      to: to === null ? null : getMoment(to),
-      label,
-    }),
-  );
+  return stretches.map((stretch) => ({
+    lane: stretch.lane,
+    kind: 'hole',
+    from: getMoment(beginsInColumn(stretch) ? -1 : stretch.from),
+    to: stretch.to === null ? null : getMoment(stretch.to),
+    label: stretch.label ?? '',
+  }));
 }

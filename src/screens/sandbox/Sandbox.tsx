@@ -42,7 +42,7 @@ export function Sandbox(): ReactElement {
                 <Toolbar />
               </ErrorBoundary>
               <ErrorBoundary name="The caption">
-                <div className="sandbox-caption">
+                <div className="sandbox-caption" data-hint={hasHint}>
                   <NarrationBar />
                   {hasHint && <NextActionHint />}
                   {view !== 'sandbox' && !isEmbedded && <RunSettings />}
