@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import type { ComponentProps, ReactNode } from 'react';
+import { act as actAsync, type ComponentProps, type ReactNode } from 'react';
 import { expect, test, vi } from 'vitest';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { useSession } from '../../page/hooks/useSession';
@@ -120,7 +120,7 @@ test('New run keeps the protocol, the clients and the speed', async () => {
   });
   session.playback.setSpeed(0.02);
   await open({ kind: 'newRun' });
-  await act(() => vi.dynamicImportSettled());
+  await actAsync(vi.dynamicImportSettled);
   field('Servers').value = '5';
   await submit();
   expect(state().scenario.cluster).toMatchObject({ protocol: 'multi', peers: 5, clerks: 2 });

@@ -37,8 +37,8 @@ export interface LabelRequest {
   readonly isOptional?: boolean;
   /** It is the first label of its phase. */
   readonly isPhaseName?: boolean;
-  /** Takes its place where it would hide a strong arrow. */
-  readonly shortest?: LabelRequest;
+  /** Where it would hide a strong arrow, the first of these that hides none takes its place. */
+  readonly shorter?: readonly LabelRequest[];
   readonly arrow?: TimelineArrow;
   readonly note?: TimelineNote;
   readonly wait?: TimelineWait;
@@ -94,13 +94,16 @@ export function getLabelRequests(
       model.namesPhases && arrow.focus === undefined && phaseArrows.includes(arrow);
     return isPhaseName ? { ...request, importance: 'essential', isPhaseName } : request;
   }
-  const hasShortNotes = form === 'narrow' || model.hasRivals;
+  // In a takeover, a star's voters explain why the value survived, so it keeps them.
+  const hasLeader = model.spans.some(({ kind }) => kind === 'leading');
   function labelNote(note: TimelineNote): LabelRequest {
-    const lines = hasShortNotes ? abbreviate(shorten(note)) : shorten(note);
-    const request = getNoteRequest(note, lines, lanes);
+    const full = shorten(note);
+    const request = getNoteRequest(note, form === 'narrow' ? abbreviate(full) : full, lanes);
+    const isStar = note.kinds.every((kind) => kind === 'chosen');
+    if (!isStar || !model.hasRivals || hasLeader) return request;
     // Rivals may leave no gap for the words, and the log says what the star stands for.
-    const isCrowdedStar = model.hasRivals && note.kinds.every((kind) => kind === 'chosen');
-    return isCrowdedStar ? { ...request, shortest: getNoteRequest(note, STAR, lanes) } : request;
+    const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
+    return { ...request, shorter };
   }
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),

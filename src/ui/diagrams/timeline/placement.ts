@@ -244,8 +244,11 @@ export function placeLabels(
       findPosition(request, xOf, { ...area, labels }) ??
       findPosition(request, xOf, { ...area, labels: peers });
     const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
-    const shortest = hidesArrow ? request.shortest : undefined;
-    const position = (shortest && findPosition(shortest, xOf, { ...area, labels })) ?? whole;
+    const shorter = (hidesArrow && request.shorter) || [];
+    const clear = shorter.map((one) =>
+      findPosition(one, xOf, { ...area, labels }, STRONG_ARROW_COST),
+    );
+    const position = clear.find((one) => one !== null) ?? whole;
     if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);
   }
   return labels;
