@@ -114,7 +114,7 @@ test.each([
 });
 
 test('New run keeps the protocol, the clients and the speed', async () => {
-  const { act, session, field, state, open, submit } = await renderForms({
+  const { session, field, state, open, submit } = await renderForms({
     protocol: 'multi',
     clerks: 2,
   });
