@@ -189,6 +189,10 @@ export function createBranchManager(branch: () => Branch) {
       redoStack = [];
       return left;
     },
+    /** The last two actions become one for Undo. */
+    joinLastActions(): void {
+      undoStack = undoStack.slice(0, -1);
+    },
     /** Must be called when the cursor has moved. */
     noteMove(): void {
       if (keptAhead && branch().eventIndex >= keptAhead.eventIndex) keptAhead = null;

@@ -197,6 +197,19 @@ test('a proposal without a client is held up too', () => {
   expect(sandbox.holdUp()).toBeNull();
 });
 
+test('one Undo takes back a remedy that released several messages', () => {
+  const sandbox = openSandbox('basic');
+  const { actions, store } = sandbox.session;
+  const getWorld = () => store.getState().snapshot.world;
+  sandbox.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'x' } });
+  for (const { id } of getWorld().wires) sandbox.act({ type: 'hold', wire: id });
+  const { undoable } = store.getState();
+  applyRemedy(actions, sandbox.holdUp().remedy);
+  expect([getWorld().held.length, store.getState().undoable]).toEqual([0, undoable + 1]);
+  actions.undo();
+  expect(getWorld().held).toHaveLength(2);
+});
+
 describe('with a Multi-Paxos leader', () => {
   function elect() {
     const sandbox = openSandbox('multi');

@@ -100,6 +100,6 @@ function timeOutUntil(
 export function fillHole(session: Session, { actions }: HoleFill): void {
   // The clicked cell would otherwise keep the cluster on its slot for good.
   session.select(null);
-  if (actions.every((action) => session.actions.perform(action, 'Asked for a no-op in the hole.')))
+  if (session.actions.performAll(actions, 'Asked for a no-op in the hole.'))
     session.playback.autoplay();
 }

@@ -14,10 +14,10 @@ export interface Remedy {
 }
 
 export function applyRemedy(
-  { perform }: Pick<UserActions, 'perform'>,
+  { performAll }: Pick<UserActions, 'performAll'>,
   { events, description }: Remedy,
 ): void {
-  for (const event of events) if (!perform(event, description)) return;
+  performAll(events, description);
 }
 
 export const HEAL_REMEDY: Remedy = {

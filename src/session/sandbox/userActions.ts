@@ -30,6 +30,8 @@ export type PerformAction = (
 export interface UserActions {
   /** The description is shown in a toast. */
   readonly perform: PerformAction;
+  /** Makes the events of one click, which Undo takes back together. Stops at one that is impossible. */
+  performAll(actions: readonly UntimedEvent<ClusterCall>[], description: PhraseOrString): boolean;
   /** A reference to this point of the current branch, for use with `applyAsBranch`. */
   placeAt(eventIndex: number): HistoryPoint;
   /**
@@ -77,36 +79,48 @@ export function createUserActions(
     else showPhaseCaption();
   }
 
-  return {
-    perform(action, description, eventIndex = branch().eventIndex) {
-      if (store.getState().work) {
-        showToast('The page is still busy. Stop the current operation first.');
-        return false;
-      }
-      // A new run waits like one at rest, but a request or proposal decides for itself whether to play.
-      const { captionTopic } = store.getState();
-      const isFirstFault = captionTopic === 'newRun' && PLAYED_FAULTS.includes(action?.type ?? '');
-      const now = eventIndex === branch().eventIndex ? Math.floor(clock.now()) : 0;
-      const whatIf = createWhatIf(branch(), action, eventIndex, now);
-      if (changesNothing(branch(), whatIf)) {
-        showToast('That changes nothing.');
-        return true;
-      }
-      const left = branchManager.act(whatIf, description);
-      if (typeof left === 'string') {
-        showToast(`That cannot be done now: ${left}.`);
-        return false;
-      }
-      // Any selection but a server would keep the panels on an earlier slot.
-      if (action?.type === 'call' && store.getState().selection?.kind !== 'server')
-        store.setState({ selection: null });
-      publishMove();
-      showToast(joinPhrases([description, ...describeLeftBehind(left)], ' '), true);
-      const { player, playing } = store.getState();
-      if (isAutoplayOn(player) || isFirstFault) autoplay();
-      else if (!playing && captionTopic !== 'event') showPhaseCaption();
+  /** @param continuesAction Undo takes it back together with the action before it */
+  function perform(
+    action: UntimedEvent<ClusterCall> | null,
+    description: PhraseOrString,
+    eventIndex: number,
+    continuesAction: boolean,
+  ): boolean {
+    if (store.getState().work) {
+      showToast('The page is still busy. Stop the current operation first.');
+      return false;
+    }
+    // A new run waits like one at rest, but a request or proposal decides for itself whether to play.
+    const { captionTopic } = store.getState();
+    const isFirstFault = captionTopic === 'newRun' && PLAYED_FAULTS.includes(action?.type ?? '');
+    const now = eventIndex === branch().eventIndex ? Math.floor(clock.now()) : 0;
+    const whatIf = createWhatIf(branch(), action, eventIndex, now);
+    if (changesNothing(branch(), whatIf)) {
+      showToast('That changes nothing.');
       return true;
-    },
+    }
+    const left = branchManager.act(whatIf, description);
+    if (typeof left === 'string') {
+      showToast(`That cannot be done now: ${left}.`);
+      return false;
+    }
+    if (continuesAction) branchManager.joinLastActions();
+    // Any selection but a server would keep the panels on an earlier slot.
+    if (action?.type === 'call' && store.getState().selection?.kind !== 'server')
+      store.setState({ selection: null });
+    publishMove();
+    showToast(joinPhrases([description, ...describeLeftBehind(left)], ' '), true);
+    const { player, playing } = store.getState();
+    if (isAutoplayOn(player) || isFirstFault) autoplay();
+    else if (!playing && captionTopic !== 'event') showPhaseCaption();
+    return true;
+  }
+
+  return {
+    perform: (action, description, eventIndex = branch().eventIndex) =>
+      perform(action, description, eventIndex, false),
+    performAll: (actions, description) =>
+      actions.every((action, i) => perform(action, description, branch().eventIndex, i > 0)),
     placeAt: branchManager.placeAt,
     applyAsBranch(place, trial, description) {
       if (!cursor.beginMove()) return false;
