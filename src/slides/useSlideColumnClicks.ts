@@ -1,7 +1,7 @@
 import { useContext, useMemo, useState } from 'react';
 import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
-import { buildFocusedTimeline } from '../diagram-models/timeline/focusedTimeline';
 import { ClickActionsContext } from '../page/clicks/clickActions';
+import { useDownload, usePrefetch } from '../page/hooks/useDownload';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import { findRoundEnd } from '../session/explanation/openRound';
 import type { SlideOptions } from '../session/lesson/slideOptions';
@@ -24,6 +24,9 @@ interface ColumnView {
   readonly pannedBy?: number;
 }
 
+/** A slide's own arrows are built in another way, so a lesson does not begin by downloading this. */
+const loadRounds = () => import('../diagram-models/timeline/focusedTimeline');
+
 const ROUND_OPTIONS = {
   filter: { slot: null, showsRoutine: false, showsPolls: false },
   isBare: true,
@@ -42,14 +45,14 @@ export function useSlideColumnClicks(
   const view = latest?.of === own ? latest : null;
   // Otherwise the column would open again when the viewer comes back to this slide.
   if (latest !== view) setView(null);
+  const rounds = useDownload(view?.round ? loadRounds : null, () => setView(null));
+  usePrefetch(loadRounds);
   const model = useMemo((): TimelineModel => {
-    if (view?.round) return buildFocusedTimeline(source, { ...ROUND_OPTIONS, ...view.round });
+    if (rounds) return rounds.buildFocusedTimeline(source, { ...ROUND_OPTIONS, ...view?.round });
     if (!view || !own.columns) return own;
     return { ...own, columns: { ...own.columns, pannedBy: view.pannedBy } };
-  }, [source, own, view]);
-  const wayBack = view?.round
-    ? { label: `show all ${position}s`, perform: () => setView(null) }
-    : null;
+  }, [source, own, view, rounds]);
+  const wayBack = rounds ? { label: `show all ${position}s`, perform: () => setView(null) } : null;
 
   function getColumnAction(target: TimelineTarget): TimelineAction | null {
     if (!takesClicks) return null;
