@@ -1,4 +1,4 @@
-import type { Route } from '@playwright/test';
+import type { Page, Route } from '@playwright/test';
 import { Lesson } from './lesson';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
@@ -34,16 +34,24 @@ test('invalid saved panel sizes are discarded', async ({ page }) => {
   }
 });
 
-test('a failed load is retried, and reported if it fails again', async ({ page }) => {
-  const scope = new Paxoscope(page);
-  let failures = 1;
+async function failFirstLoads(page: Page, count: number): Promise<void> {
+  let failures = count;
   await page.route('**/scenarios/opening.json', (route) =>
     failures-- > 0 ? route.abort() : route.continue(),
   );
+}
+
+test('a failed load is retried', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await failFirstLoads(page, 1);
   await scope.open();
   await expect(scope.panel('Cluster')).toBeVisible();
-  failures = 2;
-  await page.reload();
+});
+
+test('a load that fails twice is reported, and can be tried again', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await failFirstLoads(page, 2);
+  await scope.open();
   await expect(page.getByRole('heading', { name: 'Paxoscope has not started' })).toBeVisible();
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(scope.panel('Cluster')).toBeVisible();

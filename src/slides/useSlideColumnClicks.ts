@@ -1,7 +1,7 @@
 import { useContext, useMemo, useState } from 'react';
 import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
 import { ClickActionsContext } from '../page/clicks/clickActions';
-import { useDownload, usePrefetch } from '../page/hooks/useDownload';
+import { useDownload } from '../page/hooks/useDownload';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import { findRoundEnd } from '../session/explanation/openRound';
 import type { SlideOptions } from '../session/lesson/slideOptions';
@@ -25,13 +25,7 @@ interface ColumnView {
 }
 
 /** A slide's own arrows are built in another way, so a lesson does not begin by downloading this. */
-const loadRounds = () => import('../diagram-models/timeline/focusedTimeline');
-
-const ROUND_OPTIONS = {
-  filter: { slot: null, showsRoutine: false, showsPolls: false },
-  isBare: true,
-  closesRounds: true,
-};
+export const loadRounds = () => import('../diagram-models/timeline/focusedTimeline');
 
 /** A click on a column shows its messages, and one on a fold pans. Neither changes the run. */
 export function useSlideColumnClicks(
@@ -46,9 +40,9 @@ export function useSlideColumnClicks(
   // Otherwise the column would open again when the viewer comes back to this slide.
   if (latest !== view) setView(null);
   const rounds = useDownload(view?.round ? loadRounds : null, () => setView(null));
-  usePrefetch(loadRounds);
   const model = useMemo((): TimelineModel => {
-    if (rounds) return rounds.buildFocusedTimeline(source, { ...ROUND_OPTIONS, ...view?.round });
+    if (rounds)
+      return rounds.buildFocusedTimeline(source, { ...rounds.ROUND_OPTIONS, ...view?.round });
     if (!view || !own.columns) return own;
     return { ...own, columns: { ...own.columns, pannedBy: view.pannedBy } };
   }, [source, own, view, rounds]);

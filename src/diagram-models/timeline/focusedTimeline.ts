@@ -52,6 +52,13 @@ export interface FocusedTimelineOptions {
   readonly hidesColumns?: boolean | undefined;
 }
 
+/** One round beside the run's columns, for the screens that have no filters. */
+export const ROUND_OPTIONS: FocusedTimelineOptions = {
+  filter: { slot: null, showsRoutine: false, showsPolls: false },
+  isBare: true,
+  closesRounds: true,
+};
+
 /** A request that takes more messages than this loses its beginning. */
 const MAX_MESSAGES_PER_SERVER = { plain: 14, withFault: 20 };
 

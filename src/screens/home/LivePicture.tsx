@@ -4,6 +4,7 @@ import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogMod
 import {
   buildFocusedTimeline,
   getFocusedLanes,
+  ROUND_OPTIONS,
 } from '../../diagram-models/timeline/focusedTimeline';
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
@@ -26,13 +27,8 @@ import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import type { LiveRun } from './liveRun';
 
-const TIMELINE_OPTIONS = {
-  filter: { slot: null, showsRoutine: false, showsPolls: false },
-  isBare: true,
-  closesRounds: true,
-};
 /** The first frame shows a single round, so that a visitor has one thing to take in. */
-const OPENING_OPTIONS = { ...TIMELINE_OPTIONS, hidesColumns: true };
+const OPENING_OPTIONS = { ...ROUND_OPTIONS, hidesColumns: true };
 const TIMELINE_NAME = 'Space-time diagram of the latest request';
 
 const LOG_OPTIONS = {
@@ -124,7 +120,7 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const lastStep = view.openedRound?.lastStep;
   const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
   const options = useMemo(
-    () => (isOpening ? OPENING_OPTIONS : { ...TIMELINE_OPTIONS, openSlot, lastStep }),
+    () => (isOpening ? OPENING_OPTIONS : { ...ROUND_OPTIONS, openSlot, lastStep }),
     [isOpening, openSlot, lastStep],
   );
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
