@@ -28,3 +28,10 @@ test('on screen, no rule styles any child of an element that has something', () 
   const rules = findAll(/(:has\(.*\) >? ?(\*|:not\().*)\{/g);
   expect(rules.filter(({ file }) => !file.endsWith('handout.css'))).toEqual([]);
 });
+
+test('no rule styles a common element below an element that has something', () => {
+  // Browsers treat all such rules as one, so every step would restyle all elements of that kind.
+  const flat = findAll(/(:has\(.*\)\S*(?: .*)? (?:span|text|div|g|\.button))(?: \{|,)$/gm);
+  const nested = findAll(/(:has\(.*\) \{[^}]*\n +[>&]? ?(?:span|text|div|g|\.button)) \{/g);
+  expect([...flat, ...nested]).toEqual([]);
+});

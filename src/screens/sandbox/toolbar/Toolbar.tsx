@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { type ReactElement, useRef, useState } from 'react';
 import { CommandButton } from '../../../page/components/CommandButton';
+import { useReturnToLesson } from '../../../page/course/useReturnToLesson';
 import { WayBackButton } from '../../../page/course/WayBackButton';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../../page/hooks/useSession';
@@ -20,7 +21,10 @@ export function Toolbar(): ReactElement {
   const isEmbedded = useEmbeddedIn() !== null;
   const hasOnePicture = useShowsOnePicture();
   // A phone's header has no room for the way back, unless it is so narrow that it has two lines.
-  const hasWayBack = useMediaQuery(`${BREAKPOINTS.phone} and (not ${BREAKPOINTS['small-phone']})`);
+  const isHeaderFull = useMediaQuery(
+    `${BREAKPOINTS.phone} and (not ${BREAKPOINTS['small-phone']})`,
+  );
+  const hasWayBack = useReturnToLesson('slide') !== null && isHeaderFull && !isEmbedded;
   const layout = useSessionPart('layout');
   // Only a phone folds anything. A link to 'bench' starts unfolded, because browser scripts expect the selectors.
   const [isFolded, setFolded] = useState(() => {
@@ -49,9 +53,9 @@ export function Toolbar(): ReactElement {
           </div>
         </>
       )}
-      <div className="sandbox-commands">
+      <div className="sandbox-commands" data-crowded={hasWayBack}>
         {hasOnePicture ? <StartOverButton /> : <SafetyStatus />}
-        {!isEmbedded && hasWayBack && <WayBackButton />}
+        {hasWayBack && <WayBackButton />}
         {!isEmbedded && (
           <button
             ref={toggle}

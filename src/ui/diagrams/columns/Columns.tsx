@@ -51,9 +51,10 @@ export function Columns(props: ColumnsProps): ReactElement {
           </g>
         );
       })}
-      {layout.folds.map(({ direction, pannedBy, rows, texts, x1, x2, top, bottom }) => (
+      {layout.folds.map(({ direction, pannedBy, rows, texts, x1, x2, top, bottom }, i) => (
         <g
-          key={x1}
+          // biome-ignore lint/suspicious/noArrayIndexKey: folds have no identity
+          key={i}
           className="column-fold"
           {...getTargetProps({ kind: 'fold', direction, pannedBy }, rows.join(' '))}
         >
@@ -180,9 +181,10 @@ interface TextsProps {
 
 const Texts = memoByValue(function Texts({ texts, fontSize }: TextsProps): ReactNode {
   const px = createToPixels(fontSize);
-  return texts.map(({ kind, label, box }) => (
+  return texts.map(({ kind, label, box }, i) => (
     <g
-      key={`${box.x} ${box.y}`}
+      // biome-ignore lint/suspicious/noArrayIndexKey: texts have no identity
+      key={i}
       className="column-text"
       data-kind={kind}
       data-tone="plain"

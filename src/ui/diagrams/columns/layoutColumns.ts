@@ -288,7 +288,10 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
   });
   const texts = placeHeading(getHeadingRows(column, rows.headingCount), x, rows);
   for (const { mark, box } of marks)
-    if (mark.word) texts.push(centreText('word', [{ text: mark.word }], x, box.y - LINE_HEIGHT));
+    if (mark.word) {
+      const word: Label = [{ text: mark.word, ...(mark.kind === 'fault' && { tone: 'fault' }) }];
+      texts.push(centreText('word', word, x, box.y - LINE_HEIGHT));
+    }
   if (column.footer) texts.push(centreText('footer', column.footer, x, rows.footerTop));
   const ys = [...column.marks.map(({ lane }) => lane), column.proposer ?? []].flat().map(lanes.yOf);
   const isDivider = column.line?.kind === 'divider';

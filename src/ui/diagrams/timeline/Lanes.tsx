@@ -76,9 +76,10 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
         className="timeline-lane"
         d={model.lanes.map((lane) => line(lane.id, getLaneStart(lane), width)).join('')}
       />
-      {spans.map(({ lane, kind, x1, x2, isEarlier }) => (
+      {spans.map(({ lane, kind, x1, x2, isEarlier }, i) => (
         <g
-          key={`${lane} ${kind} ${x1}`}
+          // biome-ignore lint/suspicious/noArrayIndexKey: spans have no identity
+          key={i}
           className="timeline-span"
           data-kind={kind}
           data-earlier={isEarlier || undefined}

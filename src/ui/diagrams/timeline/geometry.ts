@@ -143,12 +143,15 @@ export function segmentCrossesBox({ x1, y1, x2, y2 }: Segment, box: Box): boolea
   return Math.max(a, b) > box.y && Math.min(a, b) < box.y + box.height;
 }
 
+/** A layout measures thousands of distances, and `Math.hypot` is several times slower. */
+const getLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
+
 export function getPointDistance({ x1, y1, x2, y2 }: Segment, { x, y }: Point): number {
   const dx = x2 - x1;
   const dy = y2 - y1;
   const projection = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);
   const share = clamp(projection, 0, 1);
-  return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
+  return getLength(x1 + share * dx - x, y1 + share * dy - y);
 }
 
 /** The gap between a segment and a box; 0 if they cross. */
@@ -157,7 +160,7 @@ export function getBoxDistance(segment: Segment, box: Box): number {
   const right = box.x + box.width;
   const bottom = box.y + box.height;
   const fromEnd = (x: number, y: number): number =>
-    Math.hypot(x - clamp(x, box.x, right), y - clamp(y, box.y, bottom));
+    getLength(x - clamp(x, box.x, right), y - clamp(y, box.y, bottom));
   const fromCorner = (x: number, y: number): number => getPointDistance(segment, { x, y });
   return Math.min(
     fromEnd(segment.x1, segment.y1),

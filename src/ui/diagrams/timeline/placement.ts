@@ -99,6 +99,8 @@ export function findPosition(
     if (box.y < 0 || box.y + box.height > obstacles.height) continue;
     if (overlapsAny(box, labels)) continue;
     if (obstacles.blocked?.some((other) => boxesOverlap(box, other))) continue;
+    const strongCost = sumCosts(request, box, strong, toBeat);
+    if (strongCost >= toBeat) continue;
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
     for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
@@ -106,7 +108,7 @@ export function findPosition(
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;
     if (box.isAtEnd) cost += AT_END_COST + NEIGHBOUR_COST * countTipsAt(box, rivals);
-    cost += sumCosts(request, box, strong, toBeat - cost);
+    cost += strongCost;
     // However many past arrows it covers, that is better than one in focus.
     cost += sumCosts(request, box, past, Math.min(toBeat - cost, 2 * PAST_ARROW_COST));
     if (cost >= toBeat) continue;

@@ -23,7 +23,7 @@ export function Experiments({ onStart }: { onStart(): void }): ReactElement {
   return (
     // biome-ignore lint/a11y/useSemanticElements: these are not form fields
     <div className="experiments" role="group" aria-label="Experiments">
-      <span>Try:</span>
+      <span className="experiments-label">Try:</span>
       {getExperiments(cluster.protocol).map((experiment) => (
         <button
           key={experiment.title}
