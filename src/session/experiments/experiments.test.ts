@@ -8,7 +8,9 @@ import { encodeScenario } from '../../scenario/format/encode';
 import { runToVerdict } from '../../scenario/verdict';
 import { getSlides } from '../lesson/slides';
 import { getCaption } from '../narration/caption';
+import { getMessageSlot } from '../narration/messageTitles';
 import { getLogCell } from '../queries/logCells';
+import { resolveSlideHighlight } from '../queries/slideHighlight';
 import { createSandboxScenario } from '../sandbox/newRun';
 import { createTestSession } from '../session.testkit';
 import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
@@ -47,6 +49,19 @@ test.each(getExperiments('multi'))('$title keeps the setting to exchange logs', 
   });
   expect(scenario.cluster.sync).toBe('logs');
   expect(runToVerdict(scenario)).toMatchObject({ verdict: 'pass' });
+});
+
+test.each([3, 5])('the race of %i servers ends by pointing only at the contested slot', (peers) => {
+  const race = getExperiments('basic').find(({ title }) => title === 'Race two proposers');
+  const { state, playOn } = start(createExperimentScenario(race, { protocol: 'basic', peers }));
+  playOn();
+  const { snapshot, lesson, trace } = state();
+  const ids = resolveSlideHighlight(snapshot, lesson.point, trace.messages).messages;
+  const pointed = trace.messages.filter(({ id }) => ids.has(id));
+  expect(new Set(pointed.map(({ message }) => getMessageSlot(message)))).toEqual(new Set([0]));
+  expect(pointed.filter(({ from }) => from === 1).map(({ message }) => message.kind)).toEqual(
+    expect.arrayContaining(['prepare', 'accept']),
+  );
 });
 
 describe.each(PROTOCOL_NAMES)('%s', (protocol) => {

@@ -63,8 +63,8 @@ function raceProposers(script: ScriptBuilder): void {
   );
   script.point(
     ...others.flatMap((to) => [
-      sent({ kind: 'prepare', from: 'S1', to }),
-      sent({ kind: 'accept', from: 'S1', to }),
+      sent({ kind: 'prepare', from: 'S1', to, seq: 0 }),
+      sent({ kind: 'accept', from: 'S1', to, seq: 0 }),
     ]),
     sent({ kind: 'reject', from: 'S2' }),
     ...decidingRound(script, 0, { except: 'S1' }),
