@@ -130,6 +130,18 @@ test('with uneven delays, the caption claims only that a majority remained', () 
   );
 });
 
+test('a server that crashed after its vote is not named as part of a majority', () => {
+  const run = openRun({});
+  run.call();
+  dropNext(run, 'accept', ({ to }) => to === 2);
+  while (getWires(run, 'accepted').length === 0) run.step();
+  run.act({ type: 'crash', node: 3 });
+  run.rest();
+  expect(run.caption()).toContain(
+    'S1’s accept to S2 was dropped, and S3 crashed. S3’s vote still counted',
+  );
+});
+
 describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
   function layOutWithPlan(run) {
     const source = run.source();

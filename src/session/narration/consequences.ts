@@ -225,6 +225,7 @@ function describeWhyUndisturbed(
       : 'phase2';
   const reason =
     (only && !other && describeHarmlessFault(only, request)) ||
+    describeCrashedVoter(source, faults, request) ||
     describeMajority(source, request, phase);
   if (!reason) return undefined;
   const delay = isUndelayed(source, request) ? ', so the answer was not delayed' : '';
@@ -252,6 +253,21 @@ function describeHarmlessFault(
   return choice.eventIndex < eventIndex
     ? phrase`A majority had already accepted ${formatValue(value)}`
     : null;
+}
+
+/** Just after "S3 crashed", a majority that includes S3 would read as a mistake. */
+function describeCrashedVoter(
+  { snapshot }: OutcomeSource,
+  faults: readonly Action[],
+  { choice }: RequestRoute,
+): string | null {
+  const crashed = faults.flatMap(({ event }) => (event.type === 'crash' ? event.node : []));
+  const voters = (choice?.acceptors ?? []).filter(
+    (one) => crashed.includes(one) && !isUp(snapshot.world, one),
+  );
+  if (voters.length === 0) return null;
+  const names = formatServerList(voters.toSorted());
+  return `${voters.length === 1 ? `${names}’s vote` : `The votes of ${names}`} still counted`;
 }
 
 function describeMajority(

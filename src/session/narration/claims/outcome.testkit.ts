@@ -356,6 +356,15 @@ const CONSEQUENCES = [
       run.slots.some(({ chosen }) => chosen[0]?.acceptors.includes(run.lastCrash.event.node)),
   ],
   [
+    new RegExp(`^(?:(S\\d)’s vote|The votes of ${SERVERS}) still counted$`),
+    (run, name, names) =>
+      run.slots.some(({ chosen }) =>
+        toAddresses(name ?? names).every(
+          (one) => chosen[0]?.acceptors.includes(one) && !isUp(run, one),
+        ),
+      ),
+  ],
+  [
     /^Another copy of (.+) reached the leader (S\d)$/,
     (run, value, name) =>
       run.messages.some(
