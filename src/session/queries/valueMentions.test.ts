@@ -32,3 +32,9 @@ test('a mention has the colour of its value in the diagrams', () => {
     getValueBadge(scenario, 'Ann'),
   ]);
 });
+
+test('a read that the user has sent is one mention', () => {
+  const text = 'S3 may forget a vote, and learns that get a is decided after apple.';
+  const mentions = findValueMentions(scenario, text, ['get("a") C1.1']);
+  expect(mentions.map(({ start, end }) => text.slice(start, end))).toEqual(['get a', 'apple']);
+});

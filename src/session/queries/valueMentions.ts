@@ -11,6 +11,8 @@ export interface ValueMention {
 
 /** Text in quotes, or a word, which may be an operation such as k+=a or a ballot such as 1.S2. */
 const CANDIDATE = /“([^“”]+)”|[\p{L}\p{N}_]+(?:(?:\+?=|[.-]|’(?!s\b))[\p{L}\p{N}_]+)*/gu;
+/** A read is written as two words, such as "get a". */
+const CANDIDATE_OR_READ = new RegExp(`get [\\p{L}\\p{N}_]+|${CANDIDATE.source}`, 'gu');
 /** More often a slot, a server or an English word than a value. */
 const AMBIGUOUS = /^(?:[SC]?\d+|a|I|s)$/;
 const CAPITALIZED = /^\p{Lu}\p{Ll}+$/u;
@@ -26,7 +28,9 @@ export function findValueMentions(
   others: readonly Value[] = [],
 ): readonly ValueMention[] {
   const badges = others.map((value) => getValueBadge(scenario, value));
-  return [...text.matchAll(CANDIDATE)].flatMap(({ 0: word, 1: quoted, index: start }) => {
+  const hasRead = badges.some((one) => one.text.startsWith('get '));
+  const candidates = [...text.matchAll(hasRead ? CANDIDATE_OR_READ : CANDIDATE)];
+  return candidates.flatMap(({ 0: word, 1: quoted, index: start }) => {
     const startsSentence = SENTENCE_START.test(text.slice(0, start));
     const badge =
       badges.find((one) => one.text === (quoted ?? word)) ??
