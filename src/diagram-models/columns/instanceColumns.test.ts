@@ -143,6 +143,16 @@ describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
 
 const listNames = (layout) => layout.columns.columns.map(({ column }) => column.name);
 
+test('a proposal that an acceptor has rejected is called preempted', () => {
+  const run = openRun({ clerks: 2 });
+  run.call(0);
+  run.call(1, 'put', 'y');
+  run.rest();
+  expect(listNames(run.layout('instances'))[0]).toMatch(
+    /^Instance 0, preempted: a=x, proposed by S1/,
+  );
+});
+
 function makeHole() {
   const run = openRun({});
   run.call();

@@ -283,7 +283,9 @@ function getUnfinishedColumn(
     label: [{ text: String(slot) }],
   };
   const others = responses.filter(({ acceptor }) => acceptor !== server);
-  const state = isChosen ? terms.chosen : isRunning ? 'in progress' : 'unfinished';
+  const wasRejected = responses.some(({ result }) => result === 'rejected');
+  const ending = wasRejected ? 'preempted' : 'unfinished';
+  const state = isChosen ? terms.chosen : isRunning ? 'in progress' : ending;
   const results = groups(responses, ({ result }) => result).flatMap(([result, alike]) => {
     const isTold = result === 'promised' || result === 'accepted';
     return isTold
