@@ -114,9 +114,9 @@ function Logo(): ReactElement {
         stroke="var(--ink-3)"
         strokeWidth="1.5"
       />
-      <path d="M14 5l9 16" stroke="var(--accent)" strokeWidth="2.5" />
-      <circle cx="14" cy="5" r="4.3" fill="var(--accent)" />
-      <circle cx="23" cy="21" r="4.3" fill="var(--accent)" />
+      <path d="M14 5l9 16" stroke="var(--value-0)" strokeWidth="2.5" />
+      <circle cx="14" cy="5" r="4.3" fill="var(--value-0)" />
+      <circle cx="23" cy="21" r="4.3" fill="var(--value-0)" />
     </svg>
   );
 }

@@ -1,7 +1,7 @@
 import { type ReactElement, useMemo } from 'react';
 import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
 import { usePageSession, useSession } from '../page/hooks/useSession';
-import { useTimelineReveal } from '../page/hooks/useTransition';
+import { useTimelineMotion } from '../page/hooks/useTransition';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
 import { capitalize } from '../paxos/protocolLabels';
 import { BREAKPOINTS } from '../ui/breakpoints';
@@ -37,7 +37,7 @@ export function PresentationTimeline(props: PresentationTimelineProps): ReactEle
   const { model, rows, getColumnAction, wayBack } = props;
   const clicks = useTimelineClicks();
   const snapshot = useSession((state) => state.snapshot);
-  const reveal = useTimelineReveal();
+  const motion = useTimelineMotion();
   return (
     <section className="slide-timeline" aria-label="Timeline" data-region="Timeline">
       <Timeline
@@ -45,7 +45,7 @@ export function PresentationTimeline(props: PresentationTimelineProps): ReactEle
         rows={rows}
         density="presentation"
         name={`Space-time diagram of ${snapshot.world.nodes.length} servers`}
-        {...reveal}
+        motion={motion}
         {...clicks}
         getAction={(target) => getColumnAction(target) ?? clicks.getAction?.(target) ?? null}
       />

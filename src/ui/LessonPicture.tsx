@@ -1,8 +1,8 @@
 import type { ReactElement, ReactNode } from 'react';
 
-const BLUE = 'var(--phase-1)';
-const AMBER = 'var(--phase-2)';
-const GREEN = 'var(--phase-3)';
+const FIRST = 'var(--value-0)';
+const SECOND = 'var(--value-1)';
+const THIRD = 'var(--value-2)';
 const RED = 'var(--violation)';
 const GREY = 'var(--control-border)';
 
@@ -41,8 +41,8 @@ const LANES = drawLine('M8 14h72M8 32h72M8 50h72', GREY, 1.5);
 
 /** Decided, accepted, forgotten, hole and empty. */
 const CELLS: Readonly<Record<string, object>> = {
-  d: { fill: GREEN, opacity: 0.55 },
-  a: { fill: AMBER, opacity: 0.6 },
+  d: { fill: FIRST },
+  a: { fill: 'var(--surface)', stroke: FIRST },
   f: { fill: GREY, opacity: 0.6 },
   h: { fill: 'var(--surface)', stroke: RED, strokeDasharray: '2.5 2' },
   '.': { fill: 'var(--surface)', stroke: GREY },
@@ -69,30 +69,30 @@ function drawLog(rows: string): ReactElement[] {
 /** By lesson, from 1. */
 const PICTURES: readonly ReactNode[] = [
   <>
-    {drawLine('M20 50 44 14l24 36', BLUE)}
-    {drawServers([BLUE, BLUE, BLUE])}
+    {drawLine('M20 50 44 14l24 36', FIRST)}
+    {drawServers([FIRST, FIRST, FIRST])}
   </>,
   <>
-    {drawLine('M20 50 44 14', BLUE, 22)}
-    {drawLine('M68 50 44 14', AMBER, 22)}
-    {drawServers(['var(--ink)', BLUE, AMBER])}
-  </>,
-  <>
-    {LANES}
-    {drawLine('M10 14l7 18 7-18', BLUE)}
-    {drawLine('M26 14l7 18 7-18', AMBER)}
-    {drawLine('M50 50l8-18 8 18', BLUE)}
+    {drawLine('M20 50 44 14', FIRST, 22)}
+    {drawLine('M68 50 44 14', SECOND, 22)}
+    {drawServers(['var(--ink)', FIRST, SECOND])}
   </>,
   <>
     {LANES}
-    {drawLine('M10 14l7 18 7-18M46 14l7 18 7-18', BLUE)}
-    {drawLine('M28 50l7-18 7 18M64 50l7-18 7 18', AMBER)}
+    {drawLine('M10 14l7 18 7-18', FIRST)}
+    {drawLine('M26 14l7 18 7-18', SECOND)}
+    {drawLine('M50 50l8-18 8 18', FIRST)}
+  </>,
+  <>
+    {LANES}
+    {drawLine('M10 14l7 18 7-18M46 14l7 18 7-18', FIRST)}
+    {drawLine('M28 50l7-18 7 18M64 50l7-18 7 18', SECOND)}
   </>,
   drawLog('ddda ddda dd..'),
   drawLog('dddd dddd dhhd'),
   <>
     {LANES}
-    {drawLine('M12 14l10 18M48 14l12 36 12-36', BLUE)}
+    {drawLine('M12 14l10 18M48 14l12 36 12-36', FIRST)}
     {drawLine('M22 32l6-9M27 16l7 7m0-7-7 7', RED)}
   </>,
   <>
@@ -100,13 +100,13 @@ const PICTURES: readonly ReactNode[] = [
     {drawLine('M43.5 6v52', 'var(--accent)')}
   </>,
   <>
-    {drawLine('M20 50 44 14l24 36', AMBER)}
-    {drawServers([AMBER, null, null])}
+    {drawLine('M20 50 44 14l24 36', SECOND)}
+    {drawServers([SECOND, null, null])}
   </>,
   drawLog('aaff .da. hda.'),
   <>
     {LANES}
-    {drawLine('M26 14l8 18 8-18', BLUE)}
+    {drawLine('M26 14l8 18 8-18', FIRST)}
     {drawLine('M12 50 76 14', RED)}
   </>,
   <>
@@ -115,14 +115,14 @@ const PICTURES: readonly ReactNode[] = [
   </>,
   <>
     {drawLine('M14 24 44 14l30 10M20 50 44 14l24 36', GREY)}
-    {drawServers([AMBER, GREEN, GREEN])}
-    <rect x="8" y="18" width="12" height="12" rx="3" fill={BLUE} />
-    <rect x="68" y="18" width="12" height="12" rx="3" fill={BLUE} />
+    {drawServers([SECOND, THIRD, THIRD])}
+    <rect x="8" y="18" width="12" height="12" rx="3" fill={FIRST} />
+    <rect x="68" y="18" width="12" height="12" rx="3" fill={FIRST} />
   </>,
   <>
-    {drawLine('M20 50 44 14', GREEN, 22)}
-    {drawLine('M68 50 44 14', AMBER, 22)}
-    {drawServers([RED, GREEN, AMBER])}
+    {drawLine('M20 50 44 14', THIRD, 22)}
+    {drawLine('M68 50 44 14', SECOND, 22)}
+    {drawServers([RED, THIRD, SECOND])}
   </>,
 ];
 

@@ -1,4 +1,3 @@
-import { greatest } from 'd3-array';
 import { describeMessage } from '../../cluster/presenters';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { NO_OP } from '../../paxos/value';
@@ -13,7 +12,6 @@ import {
   type AcceptorResponse,
   type BallotPhase,
   findDecidingVote,
-  isCountedPromise,
 } from '../../session/explanation/phases';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import type { DecisionEvent } from '../../session/indexes/slotTrace';
@@ -27,7 +25,19 @@ import type {
   Delay,
   Stretch,
 } from '../../ui/diagrams/columns/model';
-import { getText, type Label, type LabelPart, type Tone } from '../../ui/diagrams/timeline/model';
+import {
+  getText,
+  type Label,
+  type LabelPart,
+  type Tally,
+  type Tone,
+} from '../../ui/diagrams/timeline/model';
+import {
+  countMissing,
+  describeBriefShortfall,
+  describeShortfall,
+} from '../../ui/diagrams/timeline/tally';
+import { getJourney } from '../timeline/timelineArrows';
 import {
   type ColumnSource,
   getChip,
@@ -35,6 +45,7 @@ import {
   getStatusColumn,
   getStatusStretches,
 } from './columnParts';
+import { agrees, findHigherBallot, getPhaseTally } from './phaseTally';
 
 export interface BallotOptions {
   readonly pannedBy?: number | undefined;
@@ -56,8 +67,8 @@ const TONES: Readonly<Record<BallotPhase['kind'], Tone>> = {
   prepare: 'phase-1',
   accept: 'phase-2',
 };
-/** The widest footer, "1.S3 is higher", fits in this, so a column keeps its width as it fills. */
-const PHASE_WIDTH = 6.6;
+/** The widest footer, "needs 2 more", fits in this, so a column keeps its width as it fills. */
+const PHASE_WIDTH = 6.92;
 
 /** A column for each phase of each ballot in one slot, for its decision, and for each fault. */
 export function buildBallotColumns(
@@ -116,7 +127,7 @@ function getKey(
   const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
     [namesSlot, `${terms.position} ${contest.slot}`],
     [true, '▸ proposer'],
-    [marks.some(({ kind }) => kind === 'accepted'), `amber: ${terms.accepted}`],
+    [marks.some(({ kind }) => kind === 'accepted'), `outlined value: ${terms.accepted}`],
     [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
     [marks.some(({ kind }) => kind === 'lost'), '✕ lost'],
     [marks.some(({ reply }) => reply === 'lost'), 'small ✕: only the reply was lost'],
@@ -150,7 +161,11 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   const detail: Detail =
     origin === null ? describeValue(context, phase) : { word: lateness, isKeyWord: true, value };
   const detailLabel = formatDetail(detail);
-  const { footer, briefFooter = footer } = describeResult(context, entry, position);
+  const responsesSoFar = context.entries
+    .slice(0, position + 1)
+    .flatMap((one) => (one.kind === 'phase' && one.phase === phase ? one.responses : []));
+  const tally = getPhaseTally(context, context.contest, phase, responsesSoFar);
+  const { footer, briefFooter = footer } = describeResult(context, entry, responsesSoFar, tally);
   const marks = [
     ...responses.filter(isShown).flatMap((one) => getMark(context, entry, one) ?? []),
     ...delayed.filter(isShown).map((one) => getDelayedMark(context, one)),
@@ -173,8 +188,9 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     heading: [title, detailLabel],
     marks: marks.sort((a, b) => a.lane - b.lane),
     footer: footer.length > 0 ? footer : undefined,
+    tally: footer.length > 0 ? tally : undefined,
     brief: abbreviate(title, detail, briefFooter),
-    line: { kind: 'solid', tone },
+    line: { kind: 'solid', tone, ...(value[0] && { styleIndex: value[0].styleIndex ?? null }) },
     proposer: origin === null ? ballot.ballot.server : undefined,
     group: ballotName,
     importance: isTooLate ? undefined : getImportance(context, ballot),
@@ -257,29 +273,26 @@ function describeValue(context: Context, { kind, ballot }: BallotPhase): Detail 
 function describeResult(
   context: Context,
   { phase, responses }: PhaseEntry,
-  position: number,
+  responsesSoFar: readonly AcceptorResponse[],
+  tally: Tally,
 ): { readonly footer: Label; readonly briefFooter?: Label } {
-  const { kind, majority, acceptorCount, ballot } = phase;
-  const agrees = (one: AcceptorResponse): boolean =>
-    kind === 'prepare' ? isCountedPromise(one) : one.result === 'accepted';
-  const agreed = context.entries
-    .slice(0, position + 1)
-    .flatMap((entry) => (entry.kind === 'phase' && entry.phase === phase ? entry.responses : []))
-    .filter(agrees);
-  const agreedBefore = agreed.length - responses.filter(agrees).length;
-  const tally: Label = [{ text: `${agreed.length} of ${acceptorCount}` }];
+  const { kind, majority, acceptorCount } = phase;
+  const agreed = responsesSoFar.filter((one) => agrees(phase, one));
+  const agreedBefore = agreed.length - responses.filter((one) => agrees(phase, one)).length;
+  const count: Label = [{ text: `${agreed.length} of ${acceptorCount}` }];
   if (agreedBefore >= majority) return { footer: [] };
   if (agreed.length >= majority) {
     if (kind === 'prepare') return { footer: [{ text: 'majority', tone: 'phase-1' }] };
-    if (context.hidesChosen) return { footer: tally };
+    if (context.hidesChosen) return { footer: count };
     const footer = describeChoice(context, phase, agreedBefore > 0 ? agreed : []);
     return { footer, briefFooter: [{ text: '★', tone: 'chosen' }] };
   }
-  const higher = responses.flatMap(({ higherBallot }) =>
-    higherBallot && compareBallots(higherBallot, ballot.ballot) > 0 ? higherBallot : [],
-  );
-  const highest = greatest(higher, compareBallots);
-  if (!highest) return { footer: tally };
+  if (tally.isInProgress && !context.hidesChosen) {
+    const missing = countMissing(tally);
+    return { footer: describeShortfall(missing), briefFooter: describeBriefShortfall(missing) };
+  }
+  const highest = findHigherBallot(phase, responses);
+  if (!highest) return { footer: count };
   return {
     footer: [{ text: `${formatBallot(highest)} is higher`, tone: 'fault' }],
     briefFooter: [{ text: 'too low', tone: 'fault' }],
@@ -321,7 +334,12 @@ function getMark(
   const deed = `${formatAddress(lane)} ${verb}`;
   if (request) {
     const description = hasAnswered ? `${deed}${report}${reply}` : '';
-    return { ...look, lane, message: getColumnMessage(context, request, description) };
+    const message = getColumnMessage(context, request, description);
+    const answer =
+      response.reply && !context.isHidden?.(response.reply)
+        ? getJourney(response.reply, context)
+        : undefined;
+    return { ...look, lane, message, request: getJourney(request, context), answer };
   }
   const name = `${deed} its own ${phase.kind} ${formatBallot(phase.ballot.ballot)}${report}`;
   return { ...look, lane, own: { name, step: eventIndex } };
@@ -411,7 +429,13 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
   const learned = decisions.map(({ server: lane, causeId, eventIndex: step }): ColumnMark => {
     const cause = trace.messages[(causeId ?? 0) - 1];
     if (cause && isAnnouncement(cause))
-      return { lane, kind: 'learned', label, message: getColumnMessage(context, cause) };
+      return {
+        lane,
+        kind: 'learned',
+        label,
+        message: getColumnMessage(context, cause),
+        request: getJourney(cause, context),
+      };
     return {
       lane,
       kind: 'learned',
@@ -428,6 +452,7 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
       lane: one.to,
       kind: fate === 'underWay' ? 'pending' : 'lost',
       message: getColumnMessage(context, one),
+      request: getJourney(one, context),
     };
   });
   const marks = [...learned, ...missing].filter(
@@ -442,7 +467,11 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
     lastStep: decisions.at(-1)?.eventIndex ?? first.eventIndex,
     heading: [[{ text: terms.decided, tone: 'decided' }], [getChip(context, first.value)]],
     marks: marks.sort((a, b) => a.lane - b.lane),
-    line: { kind: 'solid', tone: 'decided' },
+    line: {
+      kind: 'solid',
+      tone: 'decided',
+      styleIndex: getChip(context, first.value).styleIndex ?? null,
+    },
     importance: isFirst ? 'kept' : 'minor',
     proposer: announcements[0]?.from,
   };

@@ -21,6 +21,7 @@ import type {
 import { getText } from '../../ui/diagrams/timeline/model';
 import { getFocusLabel, hasRivals } from './focusLabels';
 import type { LabelContext } from './labelParts';
+import { getLaneState } from './laneState';
 import { getSafetyMarkers, labelFirstViolations } from './safetyMarkers';
 import { createArrow, shortenDrop } from './timelineArrows';
 import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
@@ -187,9 +188,10 @@ export function getAllLanes(snapshot: Snapshot): readonly Address[] {
 }
 
 function getLanes(
-  { snapshot, style }: Timeline,
+  { snapshot, style, records, options }: Timeline,
   arrows: readonly TimelineArrow[],
 ): TimelineModel['lanes'] {
+  const last = records.snapshotAt(options.lastStep) ?? snapshot;
   return getAllLanes(snapshot)
     .filter(
       (id) =>
@@ -198,6 +200,7 @@ function getLanes(
     .map((id) => ({
       id,
       name: id === SHARED_CLIENT_LANE ? 'Clients' : formatAddress(id),
+      state: getLaneState(last, id),
       ...(id >= SHARED_CLIENT_LANE && { isClient: true }),
       ...(id in style.laneRoles && { roles: style.laneRoles[id] ?? '' }),
     }));

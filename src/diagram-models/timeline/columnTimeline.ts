@@ -9,6 +9,7 @@ import { type BallotOptions, buildBallotColumns } from '../columns/ballotColumns
 import type { ColumnSource } from '../columns/columnParts';
 import { buildInstanceColumns, type InstanceOptions } from '../columns/instanceColumns';
 import type { TimelineSource } from './buildTimelineModel';
+import { getLaneState } from './laneState';
 
 // The two pictures that consist of columns alone.
 
@@ -68,6 +69,7 @@ function toTimeline(
     lanes: snapshot.world.nodes.map(({ address }) => ({
       id: address,
       name: formatAddress(address),
+      state: getLaneState(snapshot, address),
     })),
     arrows: [],
     notes: [],

@@ -21,7 +21,10 @@ const MAX_VALUE_LENGTH = 14;
 export const truncate = (text: string): string =>
   text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
 
-export function getValuePart(value: Value, { scenario }: LabelContext): LabelPart & ValueBadge {
+export function getValuePart(
+  value: Value,
+  { scenario }: Pick<LabelContext, 'scenario'>,
+): LabelPart & ValueBadge {
   const { text, styleIndex } = getValueBadge(scenario, value);
   return { text: truncate(text), kind: 'value', styleIndex };
 }

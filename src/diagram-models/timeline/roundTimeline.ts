@@ -15,6 +15,7 @@ import {
   type TimelineSource,
 } from './buildTimelineModel';
 import { toColumnSource } from './columnTimeline';
+import { getRoundPhases } from './roundPhases';
 
 /** The round that *Messages* draws as arrows. */
 export interface OpenRound {
@@ -95,9 +96,11 @@ export function buildRoundTimeline(
       focus === 'evidence' || focus === 'pointed' || (focus !== 'past' && isClerk(message.from));
     return !isNeeded && isSentToDownServer(seen, message);
   });
+  const arrows = model.arrows.filter((arrow) => !stubs.includes(arrow));
   return {
     ...model,
-    arrows: model.arrows.filter((arrow) => !stubs.includes(arrow)),
+    arrows,
+    phases: getRoundPhases(seen, slot, arrows),
     stubs,
     namesPhases: true,
     spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],

@@ -1,9 +1,10 @@
-import { isPaxosMessage } from '../../cluster/messages';
+import { getMessageCategory, isPaxosMessage } from '../../cluster/messages';
 import { describeMessage, getPayloadFields } from '../../cluster/presenters';
 import { encodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
 import type { Value } from '../../paxos/value';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
+import { getMessageEndedAt } from '../../session/indexes/traceSelections';
 import { getMessageLabel } from '../../session/narration/messageLabel';
 import {
   getMessageAccessibleName,
@@ -13,7 +14,7 @@ import { formatValueLabel } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
-import type { Label, TimelineArrow } from '../../ui/diagrams/timeline/model';
+import type { Journey, Label, TimelineArrow } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
 import { formatSlots, getValuePart, type LabelContext } from './labelParts';
 
@@ -45,16 +46,20 @@ function findOnlyValue({ message }: TracedMessage): Value | undefined {
   return values.length === 1 ? values[0]?.value : undefined;
 }
 
-export function createArrow(
-  traced: TracedMessage,
-  context: TimelineSource & LabelContext,
-  isVerbose: boolean,
-): TimelineArrow {
-  const { eventIndex, snapshot, vocabulary } = context;
-  const { id, from, to, message, sentEventIndex, endEventIndex } = traced;
+/** A vote or an acknowledgement is about the value of the message that it answers. */
+function findJourneyValue(traced: TracedMessage, source: TimelineSource): Value | undefined {
+  const category = getMessageCategory(traced.message);
+  if (['request', 'accept', 'decided'].includes(category)) return findOnlyValue(traced);
+  if (category !== 'accepted' && category !== 'ack') return undefined;
+  const cause = getMessageEndedAt(source.trace, source.records.eventAt, traced.sentEventIndex);
+  return cause && findOnlyValue(cause);
+}
+
+/** When a message is on its way, and what it carries. Arrows and columns both move their tokens by this. */
+export function getJourney(traced: TracedMessage, source: TimelineSource): Journey {
+  const { eventIndex, snapshot } = source;
+  const { id, message, sentEventIndex, endEventIndex } = traced;
   const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
-  const { category, slots, reports } = describeMessage(message);
-  const fields = getPayloadFields(message, context.terms, slots?.[0] ?? 0);
   const sent = { step: sentEventIndex, time: microsToMs(traced.sentAt) };
   const due = microsToMs(Math.max(traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0));
   // Messages in flight, and those lost as they are sent, end at no event. They get steps of their
@@ -66,6 +71,29 @@ export function createArrow(
       : endEventIndex === null || endEventIndex === sentEventIndex
         ? { step: sentEventIndex + fraction / 2, time: due, label: '' }
         : { step: endEventIndex, time: microsToMs(traced.endedAt ?? 0) };
+  const value = findJourneyValue(traced, source);
+  const { held, delivery } = snapshot.world;
+  return {
+    id,
+    sent,
+    end,
+    status: fate === 'underWay' ? 'pending' : FATES[fate].drop ? 'dropped' : 'delivered',
+    category: getMessageCategory(message),
+    value: value === undefined ? undefined : getValuePart(value, source),
+    isHeld: delivery === 'manual' || held.some((envelope) => envelope.id === id),
+  };
+}
+
+export function createArrow(
+  traced: TracedMessage,
+  context: TimelineSource & LabelContext,
+  isVerbose: boolean,
+): TimelineArrow {
+  const { eventIndex, vocabulary } = context;
+  const { id, from, to, message } = traced;
+  const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
+  const { category, slots, reports } = describeMessage(message);
+  const fields = getPayloadFields(message, context.terms, slots?.[0] ?? 0);
   const { drop } = FATES[fate];
   const { piggyback, showsRequestIds, hiddenSlots } = context.style;
   const [heading = [], ...rest] = getMessageLabel(message, {
@@ -85,13 +113,9 @@ export function createArrow(
   ];
   const isAboutPiggyback = piggyback === 'replaces slot' && lines.at(-1)?.at(-1)?.kind === 'data';
   return {
-    id,
+    ...getJourney(traced, context),
     from,
     to,
-    sent,
-    end,
-    status: fate === 'underWay' ? 'pending' : drop ? 'dropped' : 'delivered',
-    category,
     reportsVotes: reports.length > 0,
     lines: isAboutPiggyback ? omitParts(lines, 'slot') : lines,
     ...(drop && { dropLabel: fate === 'crashed' ? `${formatAddress(to)} is down` : drop }),

@@ -1,16 +1,18 @@
 import { easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
-import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
+import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Snapshot } from '../../scenario/run';
 import {
-  getArrivals,
   getCurrentPhase,
+  getPhaseProgress,
   type SlideTransition,
   type TransitionPhase,
 } from '../../session/lesson/slideTransition';
-import type { TimelineRevealProps } from '../../ui/diagrams/timeline/Timeline';
-import { useSession, useSessionPart } from './useSession';
+import { isClockRunning } from '../../session/playback/playerMachine';
+import { msToMicros } from '../../sim/time';
+import type { TimelineMotion } from '../../ui/diagrams/timeline/motion';
+import { useRenderClock, useSession, useSessionPart } from './useSession';
 
 /** What the cluster and the log draw at this point of a transition. */
 export interface TransitionFrame {
@@ -32,18 +34,28 @@ export function useTransitionFrame(): TransitionFrame {
     : { phase, snapshot: to, before: from };
 }
 
-/** The props with which a timeline uncovers the steps of a transition. */
-export function useTimelineReveal(): TimelineRevealProps {
+/** What moves a timeline's messages, on every screen: the transition if there is one, or else the clock. */
+export function useTimelineMotion(): TimelineMotion {
   const { transition } = useSessionPart('lessonPlayer');
-  const phases = useStore(transition, (now) => now?.phases);
-  return {
-    revealAfter: phases?.[0]?.from,
-    revealProgress: {
-      get: () => transition.getState()?.progress ?? 1,
-      subscribe: transition.subscribe,
-    },
-    revealStops: phases && getArrivals(phases),
-  };
+  const clock = useRenderClock();
+  const hops = useStore(transition, (now) => now?.phases ?? null);
+  const hop = useStore(transition, getCurrentPhase);
+  const speed = useSession((state) => (isClockRunning(state.player) ? state.speed : 0));
+  return useMemo(
+    () => ({
+      hops,
+      hop,
+      speed,
+      getProgress() {
+        // The transition moves on to its next phase just before that is rendered.
+        const isCurrent = getCurrentPhase(transition.getState()) === hop;
+        return isCurrent ? getPhaseProgress(transition.getState()) : 1;
+      },
+      getTime: () => clock.now() / msToMicros(1),
+      subscribe: hop ? transition.subscribe : clock.subscribe,
+    }),
+    [transition, clock, hops, hop, speed],
+  );
 }
 
 /**

@@ -24,7 +24,7 @@ export function ServerInspector({ subject }: { subject: ServerSlot }): ReactElem
   const [isCodeOpen, setCodeOpen] = useState(false);
   return (
     <>
-      <h3 className="subject" style={{ borderInlineStartColor: `var(--server-${server})` }}>
+      <h3 className="subject">
         {formatAddress(server)} · {terms.position} {seq}
         <span className="status" data-status={node?.status}>
           {node?.status}

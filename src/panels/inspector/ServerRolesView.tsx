@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { getPresenter } from '../../cluster/presenters';
 import { useCommand } from '../../page/hooks/useCommand';
 import { useSession } from '../../page/hooks/useSession';
@@ -36,12 +36,7 @@ export function ServerRolesView({ server }: { readonly server: Address }) {
   const { leadership } = getLeaderView(snapshot, server);
   const name = formatAddress(server);
   return (
-    <section
-      ref={bringIntoView}
-      className="server-roles"
-      aria-label={`${name}, role by role`}
-      style={{ '--edge': `var(--server-${server})` } as CSSProperties}
-    >
+    <section ref={bringIntoView} className="server-roles" aria-label={`${name}, role by role`}>
       <header>
         <b>{name}</b> unfolded
         <button type="button" className="button" title={fold.title} onClick={fold.perform}>

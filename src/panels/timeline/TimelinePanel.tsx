@@ -17,7 +17,7 @@ import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
-import { useTimelineReveal } from '../../page/hooks/useTransition';
+import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import type { PictureName } from '../../session/pictures';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
@@ -188,7 +188,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const { view, rows, picture, width, columnCount, onPoint, onPan, onOpenMenu } = props;
   const session = usePageSession();
   const clicks = useTimelineClicks(true);
-  const reveal = useTimelineReveal();
+  const motion = useTimelineMotion();
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
   const { hover, selection } = useHighlights();
@@ -216,13 +216,18 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     hasDetails || view.showsAllSlots || isLesson || zoom !== 1 || spacing === 'time';
   // A column that the user has opened is shown as one round, whatever else is asked for.
   const closesRounds = !showsAllSlots || openSlot !== undefined;
+  // A click on a number of the log shows only that slot's messages.
+  const onlySlot = hasDetails ? null : column;
+  // A new filter would be given a new plan, so it must not change with the caption.
+  const slotFilter = useMemo(
+    () => ({ ...filter, slot: filter.slot ?? onlySlot }),
+    [filter, onlySlot],
+  );
   const options = useMemo(() => {
     const slide = point && at !== undefined ? { point, at } : null;
     const isPresent = lastStep === undefined;
-    // A click on a number of the log shows only that slot's messages.
-    const onlySlot = hasDetails ? null : column;
     return {
-      filter: { ...filter, slot: filter.slot ?? onlySlot },
+      filter: slotFilter,
       lastStep,
       zoom,
       minMessages: closesRounds ? 0 : minMessages,
@@ -234,7 +239,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       openSlot,
     };
   }, [
-    filter,
+    slotFilter,
     lastStep,
     zoom,
     minMessages,
@@ -243,8 +248,6 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     at,
     isPaused,
     milestone,
-    column,
-    hasDetails,
     closesRounds,
     openSlot,
   ]);
@@ -287,7 +290,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
         rows={rows}
         {...clicks}
         getAction={getAction}
-        {...reveal}
+        motion={motion}
         onPoint={onPoint}
         onArrowSelect={(id) => session.select({ kind: 'message', id })}
         onStepClick={onStepClick}

@@ -9,6 +9,7 @@ import {
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { useSession } from '../../page/hooks/useSession';
+import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { useColumnClicks } from '../../panels/timeline/useColumnClicks';
 import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
@@ -125,6 +126,7 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   );
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
   const clicks = useTimelineClicks();
+  const motion = useTimelineMotion();
   const getColumnAction = useColumnClicks(view, picture);
   // Home has no switch that would lead back from another picture, so its folds take no clicks.
   const getAction = (target: TimelineTarget): TimelineAction | null =>
@@ -137,6 +139,7 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
         density="compact"
         name={TIMELINE_NAME}
         rows={rows}
+        motion={motion}
         {...clicks}
         getAction={getAction}
         onPoint={(target) => run.setPointing(target?.kind === 'arrow' || target?.kind === 'column')}

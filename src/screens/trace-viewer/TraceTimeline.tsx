@@ -63,6 +63,7 @@ export function TraceTimeline({
       style={{ minHeight: VERTICAL_PADDING + lanes.length * LANE_HEIGHT }}
     >
       <Timeline
+        hidesTokens
         model={model}
         density="compact"
         name={`Messages between ${trace.names.join(', ')}`}

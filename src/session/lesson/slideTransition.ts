@@ -111,14 +111,6 @@ function getPhases(
   });
 }
 
-/** The progress at which the effects of each hop show, and the hop's last event. */
-export const getArrivals = (
-  phases: readonly TransitionPhase[],
-): [progress: number, step: number][] =>
-  phases.flatMap(({ kind, to }, i) =>
-    i > 0 && kind === 'leaving' ? [[i / phases.length, to]] : [],
-  );
-
 /** The same object throughout a phase. Null at rest. */
 export const getCurrentPhase = (transition: SlideTransition | null): TransitionPhase | null =>
   transition?.phases[Math.floor(transition.progress * transition.phases.length)] ?? null;

@@ -24,6 +24,8 @@ const GOOD_TIMELINE_WIDTH = 37;
 export const SANDBOX_ROOM = { timelineWidth: 68, columnsWidth: 56, usedColumns: 3 } as const;
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
+const SPARE_ROW_HEIGHT = 3.8;
+const HEADING_MARGIN = 2.6;
 const MAX_ROW_HEIGHT = 7.5;
 const TEXT_SCALES = [1.25, 1.12];
 /** Keeps a note below the last lane off the axis. */
@@ -69,10 +71,10 @@ export function layoutSharedRows(
 ): { readonly rows: SharedRows; readonly logShare: number } {
   const getBottom = (fontSize: number): number =>
     box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
-  const getRowHeight = (fontSize: number): number =>
+  const getRowHeight = (fontSize: number, topMargin = LANE_MARGIN): number =>
     Math.min(
       (getBottom(fontSize) - log.headHeight) / serverCount,
-      (getBottom(fontSize) - LANE_MARGIN) / (lanes.length - 0.5),
+      (getBottom(fontSize) - topMargin) / (lanes.length - 0.5),
     );
   const fontSize =
     TEXT_SCALES.map((scale) => scale * minFontSize).find(
@@ -80,7 +82,15 @@ export function layoutSharedRows(
         box.width / size >= log.width + timelineWidth && getRowHeight(size) >= GOOD_ROW_HEIGHT,
     ) ?? minFontSize;
 
-  const fitting = Math.max(1, getRowHeight(fontSize));
+  // High rows can spare the room that keeps a phase's heading clear of the client's lane.
+  const belowHeadings = getRowHeight(
+    fontSize,
+    Math.min(HEADING_MARGIN, Math.max(LANE_MARGIN, log.headHeight)),
+  );
+  const fitting = Math.max(
+    1,
+    Math.min(getRowHeight(fontSize), Math.max(belowHeadings, SPARE_ROW_HEIGHT)),
+  );
   const rowHeight = Math.min(fitting, MAX_ROW_HEIGHT);
   const bottom = getBottom(fontSize) - ((fitting - rowHeight) * serverCount) / 2;
   const scale = scaleBand(lanes, [bottom - lanes.length * rowHeight, bottom]);

@@ -3,7 +3,7 @@ import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 
 /** Virtual seconds per real second. */
-const SPEEDS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 20] as const;
+const SPEEDS = [0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 20] as const;
 
 /** A phone has no room for the word. */
 function formatSpeed(speed: number, isBrief: boolean): string {

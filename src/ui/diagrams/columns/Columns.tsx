@@ -1,12 +1,14 @@
-import type { CSSProperties, ReactElement, ReactNode, SVGProps } from 'react';
+import type { ReactElement, ReactNode, SVGProps } from 'react';
 import { formatList } from '../../../paxos/ruleText';
 import { formatAddress } from '../../../sim/address';
 import { memoByValue } from '../../memoByValue';
 import type { TimelineTarget } from '../timeline/findTarget';
 import { getLabelWidth, type LaneLayout } from '../timeline/geometry';
 import { BASELINE, createToPixels, LabelText, type ToPixels } from '../timeline/LabelText';
-import { getText } from '../timeline/model';
+import { getLook, getText } from '../timeline/model';
 import { getCrossPoints } from '../timeline/paths';
+import { TallyDots } from '../timeline/TallyDots';
+import { DOT_SPACING, getTallyAt } from '../timeline/tally';
 import { getColumnTarget, getMarkTarget } from './findColumnTarget';
 import {
   ARROWHEAD_WIDTH,
@@ -15,6 +17,7 @@ import {
   type PlacedMark,
   type PlacedText,
 } from './layoutColumns';
+import type { Column } from './model';
 import './columns.css';
 
 /** The role, the name and the tab stop of a part that may take clicks. */
@@ -29,24 +32,29 @@ interface ColumnsProps {
   readonly lanes: LaneLayout;
   readonly fontSize: number;
   readonly getTargetProps: GetTargetProps;
-  /** The styles with which a column waits until a transition has reached it. */
-  getEntryProps?(placed: PlacedColumn): { readonly style?: CSSProperties | undefined } | undefined;
+  /** A transition holds back the columns and replies that come after this step. */
+  readonly shownStep: number;
 }
 
 /** The columns of a timeline, with their folds, value row and key. The lanes draw the stretches. */
 export function Columns(props: ColumnsProps): ReactElement {
-  const { layout, lanes, fontSize, getTargetProps, getEntryProps } = props;
+  const { layout, lanes, fontSize, getTargetProps, shownStep } = props;
   const px = createToPixels(fontSize);
   const { row } = layout;
   const key = layout.texts.find(({ kind }) => kind === 'key');
   return (
     <>
       {layout.delays.map(({ lane, from, x1, x2, y, detourY, tone, to }) => {
-        const end = layout.columns
-          .find(({ x }) => x === x2)
-          ?.marks.find(({ mark }) => mark.lane === lane);
+        const arrival = layout.columns.find(({ x }) => x === x2);
+        const end = arrival?.marks.find(({ mark }) => mark.lane === lane);
         return (
-          <g key={`${lane} ${from} ${to}`} className="column-delay" data-tone={tone}>
+          <g
+            key={`${lane} ${from} ${to}`}
+            className="column-delay"
+            data-tone={tone}
+            data-look={getLineLook(arrival?.column)}
+            data-waiting={(arrival && arrival.column.firstStep > shownStep) || undefined}
+          >
             {renderDelay(x1, (end?.box.x ?? x2) + 0.1, y, detourY, px)}
           </g>
         );
@@ -63,9 +71,14 @@ export function Columns(props: ColumnsProps): ReactElement {
         </g>
       ))}
       {layout.columns.map((placed) => (
-        <g key={placed.column.key} className="column" {...getEntryProps?.(placed)}>
+        <g
+          key={placed.column.key}
+          className="column"
+          data-waiting={placed.column.firstStep > shownStep || undefined}
+        >
+          {renderTally(placed, shownStep, px)}
           <ColumnView
-            placed={placed}
+            placed={holdBackFooter(placed, shownStep)}
             proposerY={
               placed.column.proposer === undefined ? null : lanes.yOf(placed.column.proposer)
             }
@@ -90,6 +103,52 @@ export function Columns(props: ColumnsProps): ReactElement {
       </g>
     </>
   );
+}
+
+function getLineLook(column: Column | undefined): number | 'none' | undefined {
+  const styleIndex = column?.line?.styleIndex;
+  return styleIndex === null ? 'none' : styleIndex;
+}
+
+/** In em. Dots that are closer together could not be counted. */
+const MIN_DOT_SPACING = 0.5;
+const TINT_PADDING = 0.3;
+
+/** The dots of a phase, and its tint while it is in progress. */
+function renderTally(placed: PlacedColumn, shownStep: number, px: ToPixels): ReactNode {
+  const { column, x, x1, x2, texts, tallyY, bottom } = placed;
+  if (!column.tally) return null;
+  const tally = getTallyAt(column.tally, shownStep);
+  const spacing = Math.min(DOT_SPACING, (x2 - x1) / tally.size);
+  const top = Math.max(0, Math.min(...texts.map(({ box }) => box.y)) - TINT_PADDING);
+  const end = Math.max(bottom, ...texts.map(({ box }) => box.y + box.height));
+  return (
+    <>
+      {tally.isInProgress && (
+        <rect
+          className="timeline-tint"
+          data-look={getLook(tally.value)}
+          x={px(x1 - TINT_PADDING)}
+          y={px(top)}
+          width={px(x2 - x1 + 2 * TINT_PADDING)}
+          height={px(end - top)}
+          rx={px(0.6)}
+        />
+      )}
+      {tallyY !== null && spacing >= MIN_DOT_SPACING && (
+        <TallyDots {...{ tally, x, spacing, px }} y={tallyY} />
+      )}
+    </>
+  );
+}
+
+/** A footer states the result, so it waits for the replies that bring it about. */
+function holdBackFooter(placed: PlacedColumn, shownStep: number): PlacedColumn {
+  const { tally, lastStep } = placed.column;
+  if (!tally) return placed;
+  const resultStep = tally.steps[tally.majority - 1] ?? Math.max(lastStep, ...tally.steps);
+  if (resultStep <= shownStep) return placed;
+  return { ...placed, texts: placed.texts.filter(({ kind }) => kind !== 'footer') };
 }
 
 /** The props of the parts of a column that have an accessible name. */
@@ -133,6 +192,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
       className="column-mark"
       data-kind={mark.kind}
       data-lane={mark.lane}
+      data-look={getLineLook(column)}
       data-reply={mark.reply}
       data-emphasized={mark.isEmphasized || undefined}
       transform={`translate(${px(box.x)} ${px(box.y)})`}
@@ -141,6 +201,14 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
       {renderMarkShape({ mark, box }, fontSize)}
     </g>
   );
+  // The line is solid as far as the broadcast has come, and dotted where it is still to go.
+  const isAhead = ({ mark }: PlacedMark): boolean =>
+    mark.kind === 'pending' && mark.request !== undefined;
+  const getMiddle = ({ box }: PlacedMark): number => box.y + box.height / 2;
+  const hasFlights = proposerY !== null && marks.some(isAhead);
+  const reached = marks.filter((one) => !isAhead(one)).map(getMiddle);
+  const solidYs = hasFlights ? [proposerY, ...reached] : [top, bottom];
+  const lineProps = { 'data-tone': line?.tone, 'data-look': getLineLook(column) };
   const isNamed = (_: PlacedMark, i: number): boolean => roles.marks[i]?.role !== undefined;
   return (
     <>
@@ -150,9 +218,15 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
           <path
             className="column-line"
             data-kind={line.kind}
-            data-tone={line.tone}
-            data-look={line.styleIndex === undefined ? undefined : (line.styleIndex ?? 'none')}
-            d={`M${px(x)} ${px(top)}V${px(bottom)}`}
+            {...lineProps}
+            d={`M${px(x)} ${px(Math.min(...solidYs))}V${px(Math.max(...solidYs))}`}
+          />
+        )}
+        {hasFlights && (
+          <path
+            className="column-way"
+            {...lineProps}
+            d={`M${px(x)} ${px(getMiddle(marks[0] as PlacedMark))}V${px(bottom)}`}
           />
         )}
         {proposerY !== null && (
@@ -209,7 +283,7 @@ function renderMarkShape({ mark, box }: PlacedMark, fontSize: number): ReactElem
     return (
       <>
         {kind !== 'decided' && (
-          <rect className="column-box" width={px(width)} height={px(height)} rx={px(0.35)} />
+          <rect className="column-box" width={px(width)} height={px(height)} rx={px(0.45)} />
         )}
         {kind === 'decided' && mark.isEmphasized && (
           <rect
@@ -311,6 +385,7 @@ function renderQuorum({ column, marks }: PlacedColumn, px: ToPixels): ReactNode 
         key={mark.lane}
         className="column-quorum"
         data-tone={column.line?.tone}
+        data-look={getLineLook(column)}
         x={px(left)}
         y={px(box.y - margin)}
         width={px(right - left)}

@@ -54,6 +54,8 @@ export interface PlacedColumn extends Extent {
   /** The ends of its line. */
   readonly top: number;
   readonly bottom: number;
+  /** The middle of the row of tallies. Null if the picture is too low for one. */
+  readonly tallyY: number | null;
 }
 
 export interface PlacedMark {
@@ -88,7 +90,7 @@ const GAP = 0.7;
 const MAX_EXTRA_GAP = 1.6;
 const MARK_HEIGHT = 1.5;
 const MARK_PADDING = 0.25;
-const SYMBOL_SIZE = 1.1;
+export const SYMBOL_SIZE = 1.1;
 /** The proposer's arrowhead, to the left of its mark. */
 export const ARROWHEAD_WIDTH = 0.6;
 const FOLD_WIDTH = 5;
@@ -97,6 +99,8 @@ export const NARROW_PLOT = 30;
 const NARROW_FOLD_WIDTH = 2;
 const NARROW_GAP = 0.4;
 const TEXT_OFFSET = 0.2;
+/** The row of tallies, with the distance that keeps it from being read as part of the last lane. */
+export const TALLY_ROOM = 1.4;
 /** The room that the headings need above the first lane, and a footer below the last. */
 export const HEADING_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + 2 * LINE_HEIGHT;
 export const FOOTER_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + LINE_HEIGHT;
@@ -159,16 +163,21 @@ interface Rows {
   readonly lastLane: number;
   readonly headingBottom: number;
   readonly headingCount: number;
+  readonly tallyY: number | null;
   readonly footerTop: number;
 }
 
-function getRows(lanes: LaneLayout, servers: readonly number[]): Rows {
+function getRows(model: ColumnsModel, lanes: LaneLayout, { servers, height }: ColumnsRoom): Rows {
   const markHeight = Math.min(MARK_HEIGHT, lanes.gap - 0.15);
   const firstLane = lanes.yOf(servers[0] ?? 0);
   const lastLane = lanes.yOf(servers.at(-1) ?? 0);
   const roomAbove = firstLane - markHeight / 2 - TEXT_OFFSET;
   // The headings stand a little further from the marks if that costs them no row.
   const headingBottom = roomAbove - Math.min(0.3, (roomAbove + 0.01) % LINE_HEIGHT);
+  const belowMarks = lastLane + markHeight / 2 + TEXT_OFFSET;
+  // The footers and the key matter more than the dots.
+  const hasRoomForTallies = belowMarks + TALLY_ROOM + 2 * LINE_HEIGHT <= height + 0.01;
+  const hasTallies = hasRoomForTallies && model.columns.some(({ tally }) => tally);
   return {
     lanes,
     markHeight,
@@ -176,7 +185,8 @@ function getRows(lanes: LaneLayout, servers: readonly number[]): Rows {
     lastLane,
     headingBottom,
     headingCount: Math.max(1, Math.floor(headingBottom / LINE_HEIGHT + 0.01)),
-    footerTop: lastLane + markHeight / 2 + TEXT_OFFSET,
+    tallyY: hasTallies ? belowMarks + TALLY_ROOM - 0.45 : null,
+    footerTop: hasTallies ? belowMarks + TALLY_ROOM : belowMarks,
   };
 }
 
@@ -187,7 +197,7 @@ export function layoutColumns(
   room: ColumnsRoom,
 ): ColumnsLayout | null {
   if (model.columns.length === 0) return null;
-  const rows = getRows(lanes, room.servers);
+  const rows = getRows(model, lanes, room);
   const isNarrow = room.plotWidth < NARROW_PLOT;
   const gap = isNarrow ? NARROW_GAP : GAP;
   const widths = getWidths(model, rows.headingCount, gap);
@@ -296,7 +306,7 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
   const ys = [...column.marks.map(({ lane }) => lane), column.proposer ?? []].flat().map(lanes.yOf);
   const isDivider = column.line?.kind === 'divider';
   const bottom = isDivider ? rows.footerTop : Math.max(rows.headingBottom, ...ys);
-  return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom };
+  return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom, tallyY: rows.tallyY };
 }
 
 function placeFold(

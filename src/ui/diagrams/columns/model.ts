@@ -1,4 +1,4 @@
-import type { Label, Tone } from '../timeline/model';
+import type { Journey, Label, Tally, Tone } from '../timeline/model';
 
 /**
  * Columns on a timeline's lanes, as plain data. A column has a heading, at most one mark on each
@@ -33,6 +33,8 @@ export interface Column {
   readonly heading: readonly Label[];
   readonly marks: readonly ColumnMark[];
   readonly footer?: Label | undefined;
+  /** Its dots stand above the footer, where there is room. */
+  readonly tally?: Tally | undefined;
   /** For a picture in which not all columns fit. This heading may have three rows. */
   readonly brief?: Pick<Column, 'heading' | 'footer'> | undefined;
   readonly line?: ColumnLine | undefined;
@@ -86,6 +88,9 @@ export interface ColumnMark {
   readonly reply?: 'inFlight' | 'late' | 'lost' | undefined;
   /** A click on the mark acts on this message. */
   readonly message?: ColumnMessage | undefined;
+  /** The message that travels from the proposer to this lane, and the reply that travels back. */
+  readonly request?: Journey | undefined;
+  readonly answer?: Journey | undefined;
   /** For what a proposer did without a message: the accessible name, and the event. */
   readonly own?: { readonly name: string; readonly step: number } | undefined;
   readonly isEmphasized?: boolean | undefined;

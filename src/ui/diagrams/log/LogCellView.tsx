@@ -26,6 +26,7 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       data-server={row}
       data-seq={slot}
       data-state={kind}
+      data-look={value ? (value.styleIndex ?? 'none') : undefined}
       data-hole={cell.isHole || undefined}
       data-majority={cell.majority}
       data-boundary={cell.isBoundary || undefined}

@@ -1,7 +1,7 @@
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
 import type { ToPixels } from './LabelText';
 import type { TimelineLayout } from './layout';
-import { getArrowTone } from './model';
+import { getArrowLook, getArrowTone } from './model';
 import { getArrowPoints } from './paths';
 
 interface ClosingRoundProps {
@@ -49,6 +49,7 @@ export function ClosingRound({ layout, px }: ClosingRoundProps): ReactElement | 
           <polyline
             key={placed.arrow.id}
             data-tone={getArrowTone(placed.arrow)}
+            data-look={getArrowLook(placed.arrow)}
             points={getArrowPoints(placed, from.lanes, px).line}
           />
         ))}

@@ -13,7 +13,7 @@ export const createToPixels =
 
 /** The shape of `.value-chip`. */
 const CHIP_HEIGHT = 1.24;
-const CHIP_RADIUS = 0.33;
+const CHIP_RADIUS = 0.4;
 /** From the middle of a line down to its baseline. */
 export const BASELINE = 0.35;
 

@@ -1,7 +1,8 @@
 import { getTextWidth } from '../textWidth';
-import { BASELINE, type ToPixels } from './LabelText';
+import { BASELINE, createToPixels } from './LabelText';
+import { LaneName } from './LaneName';
 import type { TimelineLayout } from './layout';
-import { getArrowTone, type TimelineLane } from './model';
+import type { TimelineLane } from './model';
 import { getCrossPoints } from './paths';
 
 interface LanesProps {
@@ -9,22 +10,27 @@ interface LanesProps {
   /** The widths of the plot and of the names left of it, in em. */
   readonly width: number;
   readonly nameWidth: number;
-  /** Later steps are being uncovered. */
-  readonly revealAfter: number | undefined;
-  readonly px: ToPixels;
+  /** A transition holds back what comes after this step. */
+  readonly shownStep: number;
+  readonly fontSize: number;
 }
 
 /** Without a label, a shorter bar would not be recognized. */
 const MIN_PAST_WAIT_WIDTH = 2;
-const WAIT_HEIGHT = 0.6;
+const WAIT_HEIGHT = 0.45;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
 /** A stub goes this share of the way to the next lane, and is steeper than any arrow. */
 const STUB_SHARE = 0.42;
 const STUB_WIDTH = 0.15;
+const STUB_CROSS = 0.17;
 
 /** Everything behind the messages: lanes, spans, stubs, waits, markers and the axis. */
-export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesProps) {
+export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesProps) {
+  const px = createToPixels(fontSize);
+  const getWaiting = (step: number) => ({
+    'data-waiting': Math.floor(step) > shownStep || undefined,
+  });
   const { model, lanes, ticks, columns, left, gutter, title, xOf } = layout;
   const line = (lane: number, from: number, to: number) =>
     `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
@@ -34,20 +40,24 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
   );
   const axisY = px(lanes.bottom + 0.6 + BASELINE);
   const hasTicks = ticks.length > 0;
-  const caption = [hasTicks || model.hasOnlyColumns ? '' : 'time →', model.footnote]
-    .filter(Boolean)
-    .join(' · ');
+  const axisName = hasTicks || model.hasOnlyColumns ? '' : 'time →';
+  const hasTalliesOnAxis = layout.phases.some(({ tally }) => tally.y + tally.height > lanes.bottom);
+  const caption = hasTalliesOnAxis ? '' : [axisName, model.footnote].filter(Boolean).join(' · ');
   const hasOpenRound = columns !== null && !model.hasOnlyColumns;
   const getLaneStart = ({ isClient }: TimelineLane): number =>
     isClient && hasOpenRound ? left : 0;
+  const shownEdge = Number.isFinite(shownStep) ? layout.getEdgeAfter(shownStep) : width;
   const spans = [
-    ...(columns?.stretches ?? []).map((stretch) => ({ ...stretch, isEarlier: true })),
+    ...(columns?.stretches ?? []).map((stretch) => ({
+      ...stretch,
+      isWaiting: stretch.x1 > shownEdge,
+    })),
     ...model.spans.map(({ lane, kind, from, to }) => ({
       lane,
       kind,
       x1: xOf(from.step),
       x2: to ? xOf(to.step) : width,
-      isEarlier: from.step <= revealAfter && !to,
+      isWaiting: from.step > shownStep,
     })),
   ];
   const isCaptionAtEnd = hasTicks || hasOpenRound;
@@ -55,13 +65,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
   return (
     <>
       {hasOpenRound && (
-        <rect
-          className="timeline-round"
-          x={px(left - gutter)}
-          width={px(width - left + gutter)}
-          height={px(lanes.bottom)}
-          rx={px(0.5)}
-        />
+        <path className="timeline-round" d={`M${px(left - gutter)} 0V${px(lanes.bottom)}`} />
       )}
       {title && (
         <text
@@ -76,13 +80,13 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
         className="timeline-lane"
         d={model.lanes.map((lane) => line(lane.id, getLaneStart(lane), width)).join('')}
       />
-      {spans.map(({ lane, kind, x1, x2, isEarlier }, i) => (
+      {spans.map(({ lane, kind, x1, x2, isWaiting }, i) => (
         <g
           // biome-ignore lint/suspicious/noArrayIndexKey: spans have no identity
           key={i}
           className="timeline-span"
           data-kind={kind}
-          data-earlier={isEarlier || undefined}
+          data-waiting={isWaiting || undefined}
         >
           <path d={line(lane, x1, x2)} />
           {(kind === 'crashed' || kind === 'paused') && <path d={line(lane, x1, x2)} />}
@@ -93,13 +97,15 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
         const y = lanes.yOf(stub.from);
         const length = Math.sign(lanes.yOf(stub.to) - y) * STUB_SHARE * lanes.gap;
         return (
-          <path
+          <g
             key={stub.id}
             className="timeline-stub"
-            data-tone={getArrowTone(stub)}
+            {...getWaiting(stub.sent.step)}
             {...{ role: 'img', 'aria-label': stub.name }}
-            d={`M${px(x)} ${px(y)}l${px(STUB_WIDTH)} ${px(length)}`}
-          />
+          >
+            <path d={`M${px(x)} ${px(y)}l${px(STUB_WIDTH)} ${px(length)}`} />
+            <polyline points={getCrossPoints(px(x + STUB_WIDTH), px(y + length), px(STUB_CROSS))} />
+          </g>
         );
       })}
       {waits?.map((wait, i) => (
@@ -107,9 +113,9 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           // biome-ignore lint/suspicious/noArrayIndexKey: waits have no identity
           key={i}
           className="timeline-wait"
-          data-status={wait.status}
+          data-status={wait.to.step > shownStep ? 'running' : wait.status}
           data-past={wait.isPast || undefined}
-          data-earlier={wait.from.step <= revealAfter || undefined}
+          {...getWaiting(wait.from.step)}
           x={px(xOf(wait.from.step) + WAIT_INSET)}
           y={px(lanes.yOf(wait.lane) - WAIT_HEIGHT / 2)}
           width={px(Math.max(0, xOf(wait.to.step) - xOf(wait.from.step) - 2 * WAIT_INSET))}
@@ -126,16 +132,16 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           )
           .join('')}
       />
-      {model.lanes.map(({ id, name, roles, isClient }) => (
-        <text
-          key={id}
-          className="timeline-name"
-          x={px(isClient && hasOpenRound ? left - gutter + 0.4 : 0.2 - nameWidth)}
-          y={px(lanes.yOf(id) + 0.42)}
-        >
-          {name}
-          {roles && <tspan className="timeline-roles">{` ${roles}`}</tspan>}
-        </text>
+      {model.lanes.map((lane) => (
+        <LaneName
+          key={lane.id}
+          lane={lane}
+          x={lane.isClient && hasOpenRound ? left - gutter : -nameWidth}
+          y={lanes.yOf(lane.id)}
+          width={nameWidth}
+          gap={lanes.gap}
+          fontSize={fontSize}
+        />
       ))}
       {model.markers.map(({ kind, at, tooltip }) => (
         <path
@@ -143,6 +149,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           className="timeline-marker"
           data-kind={kind}
           data-step={at.step}
+          {...getWaiting(at.step)}
           d={`M${px(xOf(at.step))} 0V${px(lanes.bottom)}`}
         >
           {tooltip && <title>{tooltip}</title>}
@@ -161,6 +168,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
             key={key}
             className="timeline-cross"
             data-step={at.step}
+            {...getWaiting(at.step)}
             points={getCrossPoints(x, y, px(0.42))}
           />
         ) : (
@@ -168,6 +176,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
             key={key}
             className="timeline-dot"
             data-step={at.step}
+            {...getWaiting(at.step)}
             cx={x}
             cy={y}
             r={px(0.22)}

@@ -2,6 +2,7 @@ import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import { Columns, type GetTargetProps } from '../columns/Columns';
+import { holdBackColumns } from '../columns/holdBackColumns';
 import type { SharedRows } from '../rowScale';
 import { ArrowView } from './ArrowView';
 import { ClosingRound } from './ClosingRound';
@@ -9,10 +10,20 @@ import { getTargetKey, listTargets, type TimelineTarget } from './findTarget';
 import { END_MARGIN, measurePlot } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
+import type { LabelRequest } from './labelRequests';
 import { layoutTimeline, type Spacing } from './layout';
-import { getArrowTone, getText, type TimelineArrow, type TimelineModel } from './model';
+import {
+  getArrowLook,
+  getArrowTone,
+  getText,
+  type TimelineArrow,
+  type TimelineModel,
+} from './model';
+import { getShownStep, getTravelState, type Hop, type TimelineMotion } from './motion';
+import { PhaseView } from './PhaseView';
 import { getArrowPoints } from './paths';
-import { type RevealProgress, type RevealStop, useReveal } from './useReveal';
+import { placeTokens } from './placeTokens';
+import { Tokens, type TokensHandle } from './Tokens';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
 import { findTargetKey, useTimelinePointer } from './useTimelinePointer';
@@ -24,16 +35,12 @@ export interface TimelineClickProps extends TimelinePointerProps {
   renderLaneControls?(lane: number): ReactNode;
 }
 
-export interface TimelineRevealProps {
-  /** Later steps are uncovered from left to right, as `revealProgress` goes to 1. */
-  readonly revealAfter?: number | undefined;
-  readonly revealProgress?: RevealProgress;
-  /** The steps that must be uncovered by then, to keep pace with another diagram. */
-  readonly revealStops?: readonly RevealStop[] | undefined;
-}
-
-interface TimelineProps extends TimelineClickProps, TimelineRevealProps {
+interface TimelineProps extends TimelineClickProps {
   readonly model: TimelineModel;
+  /** Moves the messages in flight. Without it they rest. */
+  readonly motion?: TimelineMotion;
+  /** In an imported trace, a pending message is not in flight but logged at one end only. */
+  readonly hidesTokens?: boolean;
   /** Puts the lanes on the rows of a log to the right, into which they run. */
   readonly rows?: SharedRows | undefined;
   readonly density: 'presentation' | 'compact';
@@ -56,6 +63,14 @@ const PROBE_WIDTH_EM = 10;
 const MAX_STRETCH = 4;
 /** One for the hovered message and one for the selected. More would cover the diagram. */
 const MAX_EXTRA_LABELS = 2;
+
+/** A message is named while it travels, and a timer while it runs. All else waits for its event. */
+function isWaiting({ kind, arrow, wait, step }: LabelRequest, hop: Hop | null): boolean {
+  if (kind === 'arrow' && arrow) return getTravelState(arrow, hop) === 'unsent';
+  if (kind === 'drop' && arrow) return getTravelState(arrow, hop) !== 'ended';
+  const start = wait?.status === 'running' ? wait.from.step : Math.floor(step);
+  return start > getShownStep(hop);
+}
 
 /** A sequence diagram that fills its container: a lane per server, with arrows, columns or both. */
 export const Timeline = memo(function Timeline(props: TimelineProps) {
@@ -90,14 +105,21 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       }),
     [model, plotWidth, nameWidth, height, fontSize, spacing, zoom, timeRange, laneScale],
   );
-  const layout = useSlidingLayout(target, model.plan);
+  const { motion, hidesTokens } = props;
+  const layout = useSlidingLayout(target, model.plan, motion?.hops ?? null);
+  const hop = motion?.hop ?? null;
+  const shownStep = getShownStep(hop);
+  const { tokens, labels } = useMemo(
+    () => (hidesTokens ? { tokens: [], labels: layout.labels } : placeTokens(layout, hop)),
+    [layout, hop, hidesTokens],
+  );
+  const tokensRef = useRef<TokensHandle>(null);
   const px = createToPixels(fontSize);
 
   const arrowKeys = useRecycledKeys(
     layout.arrows.map(({ arrow }) => arrow.id),
     svgRef,
   );
-  const { labels } = layout;
   const labelKeys = useRecycledKeys(
     labels.map(({ request }) => request.key),
     svgRef,
@@ -113,6 +135,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const pointer = useTimelinePointer(props, {
     layout,
     svg: svgRef,
+    tokens: tokensRef,
     fontSize,
     nameWidth,
     plotWidth,
@@ -153,15 +176,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     'data-clickable': isArrowClickable(arrow) || undefined,
   });
 
-  const { revealAfter, revealProgress, revealStops } = props;
-  const reveal = useReveal(layout, plotWidth, px, revealAfter, revealProgress, revealStops);
-
   return (
     <div
       ref={containerRef}
       className="timeline"
       data-density={density}
-      data-open-round={(layout.columns && !model.hasOnlyColumns) || undefined}
       translate="no"
       {...pointer.containerProps}
     >
@@ -180,39 +199,36 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         {...pointer.svgProps}
         onFocus={({ target }) => setFocusedKey(findTargetKey(target) ?? focusedKey)}
       >
-        <g transform={`translate(${px(nameWidth)})`} {...reveal?.groupProps}>
+        <g transform={`translate(${px(nameWidth)})`} data-moving={hop ? true : undefined}>
+          {layout.phases.map((placed) => (
+            <PhaseView key={placed.phase.key} {...{ placed, shownStep, fontSize }} />
+          ))}
           <Lanes
             layout={layout}
             width={plotWidth + END_MARGIN}
             nameWidth={nameWidth}
-            revealAfter={revealAfter}
-            px={px}
+            shownStep={shownStep}
+            fontSize={fontSize}
           />
           {layout.columns && (
             <Columns
-              layout={layout.columns}
+              layout={hop ? holdBackColumns(layout.columns, hop) : layout.columns}
               lanes={layout.lanes}
               fontSize={fontSize}
               getTargetProps={getTargetProps}
-              getEntryProps={({ column, x1 }) => reveal?.getColumnProps(column.firstStep, x1)}
+              shownStep={shownStep}
             />
           )}
           <ClosingRound layout={target} px={px} />
-          {/* What was in flight stays dotted until the sweep has filled it in. */}
-          {reveal?.trails.map((placed) => (
-            <polyline
-              key={placed.arrow.id}
-              className="timeline-line timeline-trail"
-              {...reveal.getArrowProps(placed)}
-              data-tone={getArrowTone(placed.arrow)}
-              points={getArrowPoints(placed, layout.lanes, px).line}
-            />
-          ))}
           {layout.arrows.map((placed, i) => {
-            const { arrow } = placed;
+            const travel = getTravelState(placed.arrow, hop);
+            // A message that a transition has yet to deliver is drawn as it was in flight.
+            const arrow: TimelineArrow =
+              travel === 'travelling' ? { ...placed.arrow, status: 'pending' } : placed.arrow;
             const groupProps = {
               'data-message': arrow.id,
-              ...reveal?.getArrowProps(placed),
+              'data-waiting': travel === 'unsent' || undefined,
+              'data-look': getArrowLook(arrow),
               'data-past': arrow.focus === 'past' || undefined,
               'data-tone': getArrowTone(arrow),
               ...getArrowProps(arrow),
@@ -221,7 +237,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             return (
               <ArrowView
                 key={arrowKeys[i]}
-                {...getArrowPoints(placed, layout.lanes, px)}
+                {...getArrowPoints({ ...placed, arrow }, layout.lanes, px)}
                 tooltip={arrow.tooltip}
                 isDropped={arrow.status === 'dropped'}
                 isClickable={isArrowClickable(arrow)}
@@ -237,7 +253,8 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 className="timeline-label"
                 // Unlike new coordinates, a translation needs no new layout of the text.
                 transform={`translate(${px(label.box.x)} ${px(label.box.y)})`}
-                {...reveal?.getLabelProps(label)}
+                data-waiting={isWaiting(label.request, hop) || undefined}
+                data-look={kind === 'arrow' && arrow ? getArrowLook(arrow) : undefined}
                 data-kind={kind}
                 data-tone={tone}
                 {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}
@@ -248,6 +265,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               </g>
             );
           })}
+          <Tokens ref={tokensRef} {...{ tokens, layout, motion, px }} />
           {extraLabels.map(({ request: { key, tone, rows }, box }) => (
             <g
               key={key}

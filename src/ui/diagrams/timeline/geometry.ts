@@ -52,6 +52,9 @@ function getTextScale({ width, height }: Size, laneCount: number, max: number): 
 }
 
 const NAME_SCALE = 1.15;
+/** A plot of this width can spare the room for larger discs. */
+const WIDE_PLOT = 60;
+const NAME_MARGIN = { narrow: 0.8, wide: 1.5 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
 /** Keeps the last arrow clear of the edge, or of the log. */
 export const END_MARGIN = 0.5;
@@ -69,8 +72,9 @@ export function measurePlot(
   const size = { width: box.width / box.em, height: box.height / box.em };
   const fontSize =
     fixedFontSize ?? box.em * getTextScale(size, lanes.length, MAX_TEXT_SCALE[density]);
-  const nameWidth =
-    NAME_SCALE * Math.max(...lanes.map(({ name, roles = '' }) => getTextWidth(name + roles))) + 0.8;
+  const longestName = Math.max(...lanes.map(({ name, roles = '' }) => getTextWidth(name + roles)));
+  const isWide = box.width / fontSize >= WIDE_PLOT;
+  const nameWidth = NAME_SCALE * longestName + (isWide ? NAME_MARGIN.wide : NAME_MARGIN.narrow);
   return {
     fontSize,
     nameWidth,

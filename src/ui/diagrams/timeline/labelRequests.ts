@@ -201,7 +201,7 @@ function getNoteRequest(
 const WAIT_TONES: Readonly<Record<TimelineWait['status'], Tone>> = {
   running: 'strong',
   cancelled: 'plain',
-  expired: 'fault',
+  expired: 'strong',
 };
 
 function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
@@ -219,7 +219,7 @@ function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
   };
 }
 
-/** The colour and place of a message that carries nothing of its own say enough about it. */
+/** The place of a message that carries nothing of its own says enough about it. */
 function getImportance({ focus, status, category, lines }: TimelineArrow): Importance {
   if (focus === 'evidence' && status !== 'dropped') return 'evidence';
   if (focus === 'pointed') return 'essential';

@@ -46,6 +46,7 @@ import {
   placeArrow,
   placeLabels,
 } from './placement';
+import { isReplacedByHeading, movePhase, type PlacedPhase, placePhases } from './placePhases';
 import { cutBefore, getAllMoments, getMoments } from './window';
 
 /** `even` gives each event the room that its labels need; `time` is to scale. */
@@ -75,6 +76,10 @@ export interface TimelineLayout {
   readonly arrows: readonly PlacedArrow[];
   readonly labels: readonly PlacedLabel[];
   readonly ticks: readonly Tick[];
+  /** Empty if the round has no headings. */
+  readonly phases: readonly PlacedPhase[];
+  /** The width of the plot. */
+  readonly width: number;
   /** Null if the model has none, or if the arrows leave no room for them. */
   readonly columns: ColumnsLayout | null;
   /** Where the arrows begin. */
@@ -123,16 +128,21 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const drawnXOf =
     options.spacing === 'even' ? moveCrosses(fit, lanes, options.width - left) : fit.xOf;
   const unmoved = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
+  const headingRoom = { x1: title?.width ?? 0, x2: options.width - left };
+  const phases = options.spacing === 'even' ? placePhases(fit, lanes, headingRoom) : [];
+  const phaseTexts = phases.flatMap(({ heading, tally }) => [heading, tally]);
   const area = {
     arrows: unmoved,
     markerXs: model.markers.map(({ at }) => fit.xOf(at.step)),
-    blocked: title ? [{ ...title, x: title.x - left }] : [],
+    blocked: title ? [{ ...title, x: title.x - left }, ...phaseTexts] : phaseTexts,
     width: options.width - left + 0.01,
     height: lanes.bottom,
     avoidsNeighbours: true,
     hasFocus: model.focusStep !== undefined,
   };
-  const labels = placeLabels(fit.requests, fit.reserved, drawnXOf, area);
+  const requests = fit.requests.filter((request) => !isReplacedByHeading(request, phases));
+  const reserved = fit.reserved.filter(({ request }) => !isReplacedByHeading(request, phases));
+  const labels = placeLabels(requests, reserved, drawnXOf, area);
   const move = (label: PlacedLabel): PlacedLabel => ({
     ...label,
     box: { ...label.box, x: label.box.x + left },
@@ -145,6 +155,8 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     arrows: unmoved.map((placed) => ({ ...placed, x1: placed.x1 + left, x2: placed.x2 + left })),
     labels: labels.map(move),
     ticks: options.spacing === 'time' ? getTimeTicks(model, options) : getStepTicks(model, xOf),
+    phases: phases.map((placed) => movePhase(placed, (x) => x + left)),
+    width: options.width,
     columns,
     left,
     gutter,

@@ -43,6 +43,51 @@ export interface TimelineModel {
   readonly openSlot?: number | null;
   readonly title?: string | undefined;
   readonly stubs?: readonly TimelineStub[];
+  /** The phases of a round that has one proposer. They get headings if there is room for all. */
+  readonly phases?: readonly TimelinePhase[] | undefined;
+}
+
+/** One broadcast of a ballot, with its resends and replies. */
+export interface TimelinePhase {
+  /** Stays the same while the phase goes on. */
+  readonly key: string;
+  readonly firstStep: number;
+  readonly broadcastIds: readonly number[];
+  /** The broadcast's ids too. */
+  readonly messageIds: readonly number[];
+  readonly heading: Label;
+  readonly briefHeading: Label;
+  readonly tally: Tally;
+  /** What the tally comes to, such as "majority". */
+  readonly result: Label;
+  readonly briefResult: Label;
+}
+
+/** A dot for each acceptor, which is filled once its promise or vote counts. */
+export interface Tally {
+  readonly size: number;
+  readonly majority: number;
+  /** The step at which each dot was filled, in order. */
+  readonly steps: readonly number[];
+  /** The value that the votes are for. Promises have none. */
+  readonly value: LabelPart | undefined;
+  /** Its proposer is still waiting for a majority. */
+  readonly isInProgress: boolean;
+}
+
+/** When a message is on its way, and what it carries. */
+export interface Journey {
+  readonly id: number;
+  readonly sent: Moment;
+  /** When it arrived, was dropped or is expected. */
+  readonly end: Moment;
+  /** `pending` is in flight or, in an imported trace, logged at one end only. */
+  readonly status: 'delivered' | 'dropped' | 'pending';
+  readonly category: MessageCategory;
+  /** The value that it carries, or that it is a vote for. */
+  readonly value?: LabelPart | undefined;
+  /** It waits for the user or the script, so time does not bring it any closer. */
+  readonly isHeld?: boolean | undefined;
 }
 
 /** A message to a server that was already down. It takes no room, and stops short of the next lane. */
@@ -64,6 +109,8 @@ export interface TimelineLane {
   readonly roles?: string;
   /** A client has no marks, so its lane begins where the columns end. */
   readonly isClient?: boolean;
+  /** An `active` server proposes or leads. */
+  readonly state?: 'active' | 'crashed' | undefined;
 }
 
 export type Tone =
@@ -88,16 +135,9 @@ export interface LabelPart extends Partial<MessageLabelPart> {
 
 export type Label = readonly LabelPart[];
 
-export interface TimelineArrow {
-  readonly id: number;
+export interface TimelineArrow extends Journey {
   readonly from: number;
   readonly to: number;
-  readonly sent: Moment;
-  /** When it arrived, was dropped or is expected. */
-  readonly end: Moment;
-  /** `pending` is in flight or, in an imported trace, logged at one end only. */
-  readonly status: 'delivered' | 'dropped' | 'pending';
-  readonly category: MessageCategory;
   /** Its lines, which share a row if there is room. */
   readonly lines: readonly Label[];
   /** It is a promise that reports at least one vote. */
@@ -183,6 +223,15 @@ const CATEGORY_TONES: Partial<Record<MessageCategory, Tone>> = {
   request: 'strong',
   reply: 'strong',
 };
+
+/** The value of `data-look` that selects a value's colour. */
+export const getLook = (value: LabelPart | undefined): number | 'none' | undefined =>
+  value && (value.styleIndex ?? 'none');
+
+/** Phase 2 and decisions have the colour of their value. All other messages are grey or ink. */
+export function getArrowLook({ category, value }: Journey): ReturnType<typeof getLook> {
+  return category === 'request' ? undefined : getLook(value);
+}
 
 export const getArrowTone = ({ category }: Pick<TimelineArrow, 'category'>): Tone =>
   CATEGORY_TONES[category] ?? 'plain';

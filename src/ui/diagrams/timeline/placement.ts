@@ -212,7 +212,7 @@ function getTurn({ importance, isOptional, arrow, kind, rows }: LabelRequest): n
   if (isOptional) return 4;
   const isPointedAt = kind === 'arrow' && arrow?.focus === 'pointed';
   if (importance !== 'evidence' && !isPointedAt) return importance === 'essential' ? 2 : 3;
-  // An arrow's colour tells its phase, but only its label tells its value.
+  // An arrow's place tells its phase, but only its label names its value.
   return getParts(rows).some((part) => part.kind === 'value') ? 0 : 1;
 }
 

@@ -4,25 +4,41 @@ import { scaleLinear } from 'd3-scale';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { TimelineLayout } from './layout';
 import type { TimelineModel } from './model';
+import type { Hop } from './motion';
+import { movePhase } from './placePhases';
 
 const SLIDE_MS = 400;
 
+/** An arrow that is nearer than this to its old place, in em, has not moved. */
+const TOLERANCE = 0.3;
+
 interface Slide {
   readonly plan: TimelineModel | undefined;
+  readonly hops: readonly Hop[] | null;
   readonly from: TimelineLayout | null;
   readonly progress: number;
 }
 
-/** When the model gets another plan, what is already drawn slides to its new place. */
+function hasMoved(from: TimelineLayout, to: TimelineLayout): boolean {
+  return to.arrows.some(({ arrow, x1, x2 }) => {
+    const old = from.arrows.find((one) => one.arrow.id === arrow.id);
+    return old !== undefined && Math.abs(old.x1 - x1) + Math.abs(old.x2 - x2) > TOLERANCE;
+  });
+}
+
+/** When the model gets another plan or a transition begins, what is already drawn slides to its new place. */
 export function useSlidingLayout(
   layout: TimelineLayout,
   plan: TimelineModel | undefined,
+  hops: readonly Hop[] | null,
 ): TimelineLayout {
   const shown = useRef(layout);
-  const [slide, setSlide] = useState<Slide>({ plan, from: null, progress: 1 });
-  if (slide.plan !== plan) {
-    const slides = plan !== undefined && !matchMedia('(prefers-reduced-motion: reduce)').matches;
-    setSlide({ plan, from: slides ? shown.current : null, progress: 0 });
+  const [slide, setSlide] = useState<Slide>({ plan, hops, from: null, progress: 1 });
+  if (slide.plan !== plan || slide.hops !== hops) {
+    const hasNewPlan = plan !== undefined && slide.plan !== plan;
+    const mayMove = !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const slides = (hasNewPlan || hops !== null) && mayMove && hasMoved(shown.current, layout);
+    setSlide({ plan, hops, from: slides ? shown.current : null, progress: 0 });
   }
   const { from, progress } = slide;
   useEffect(() => {
@@ -65,6 +81,7 @@ export function blendLayouts(
     ...to,
     xOf: (step) => move(to.xOf(step)),
     arrows: to.arrows.map((placed) => ({ ...placed, x1: move(placed.x1), x2: move(placed.x2) })),
+    phases: to.phases.map((placed) => movePhase(placed, move)),
     labels: to.labels.map((label) => {
       const { x, width } = label.box;
       // A wide label that starts where a narrow event was would cover its lane's name.

@@ -17,6 +17,7 @@ import { getTextWidth } from '../textWidth';
 import type { Pointer, TimelineTarget } from './findTarget';
 import { findTarget, getTargetKey, getTargetPoint } from './findTarget';
 import type { TimelineLayout } from './layout';
+import type { TokensHandle } from './Tokens';
 import { getMoments } from './window';
 import '../../clickLabel.css';
 
@@ -42,6 +43,7 @@ export interface TimelinePointerProps {
 interface Plot {
   readonly layout: TimelineLayout;
   readonly svg: RefObject<SVGSVGElement | null>;
+  readonly tokens: RefObject<TokensHandle | null>;
   /** The size of an em in px, and the widths of the names and of the plot in em. */
   readonly fontSize: number;
   readonly nameWidth: number;
@@ -88,8 +90,16 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
   const [aim] = useState(() => createStore<Aim>(() => null));
   const press = useRef({ x: 0, y: 0, isTouch: false });
 
-  const findTargetAt = (at: Pointer): TimelineTarget | null =>
-    findTarget(layout, at, (id) => clickable.some((one) => one.kind === 'arrow' && one.id === id));
+  const isClickable = (id: number): boolean =>
+    clickable.some((one) => one.kind === 'arrow' && one.id === id);
+
+  /** A token lies on top of everything, and takes the click of its message. */
+  function findTargetAt(at: Pointer): TimelineTarget | null {
+    const id = plot.tokens.current?.findAt(at) ?? null;
+    const hasAction =
+      id !== null && Boolean(isClickable(id) || props.getAction?.({ kind: 'arrow', id }));
+    return hasAction ? { kind: 'arrow', id } : findTarget(layout, at, isClickable);
+  }
 
   /** The target whose element an event happened on. */
   function findClickable(element: EventTarget): TimelineTarget | null {

@@ -86,6 +86,7 @@ function Cell({ cell, onPick }: { readonly cell: VoteCell; onPick(): void }): Re
   const look = {
     className: 'votes-cell',
     'data-state': state,
+    'data-look': value ? (value.styleIndex ?? 'none') : undefined,
     'data-promised': hasPromised || undefined,
     'data-lit': isLit || undefined,
   };

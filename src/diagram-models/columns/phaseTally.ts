@@ -1,0 +1,82 @@
+import { greatest } from 'd3-array';
+import { isProposing, isProposingInSlot } from '../../cluster/serverQueries';
+import { type Ballot, compareBallots } from '../../paxos/ballot';
+import { getProtocol } from '../../protocols/registry';
+import type { Contest } from '../../session/explanation/contest';
+import {
+  type AcceptorResponse,
+  type BallotPhase,
+  isCountedPromise,
+} from '../../session/explanation/phases';
+import { countSlotEvents } from '../../session/indexes/slotTrace';
+import type { Tally } from '../../ui/diagrams/timeline/model';
+import type { TimelineSource } from '../timeline/buildTimelineModel';
+import { getValuePart } from '../timeline/labelParts';
+
+// *Messages* and *Ballots* count a phase in the same way.
+
+/** A promise counts once its proposer has it, and a vote as soon as it is cast. */
+export function agrees({ kind }: BallotPhase, response: AcceptorResponse): boolean {
+  return kind === 'prepare' ? isCountedPromise(response) : response.result === 'accepted';
+}
+
+/** The highest ballot for which one of these acceptors has rejected the phase. */
+export function findHigherBallot(
+  { ballot }: BallotPhase,
+  responses: readonly AcceptorResponse[],
+): Ballot | undefined {
+  const higher = responses.flatMap(({ higherBallot }) =>
+    higherBallot && compareBallots(higherBallot, ballot.ballot) > 0 ? higherBallot : [],
+  );
+  return greatest(higher, compareBallots);
+}
+
+/** Whether the proposer has given up this phase, has gone on, or has crashed since it began. */
+function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhase): boolean {
+  const { trace, eventIndex, snapshot } = source;
+  const { ballot, proposal, supersededAt, abandonedAt } = phase.ballot;
+  const hasGoneOn = phase.kind === 'prepare' && proposal !== null;
+  if (hasGoneOn || supersededAt !== null || abandonedAt !== null) return true;
+  if (findHigherBallot(phase, phase.responses)) return true;
+
+  const state = snapshot.world.nodes[ballot.server - 1]?.state;
+  if (!state) return true;
+  const isElection = phase.kind === 'prepare' && getProtocol(snapshot.protocol).hasLeader;
+  const isAtWork = isProposing(state) && (isElection || isProposingInSlot(state, contest.slot));
+  const eventsSince = trace.slotEvents.slice(
+    countSlotEvents(trace.slotEvents, phase.startedAt),
+    countSlotEvents(trace.slotEvents, eventIndex),
+  );
+  const hasCrashed = eventsSince.some(
+    (event) => event.kind === 'crash' && event.server === ballot.server,
+  );
+  return !isAtWork || hasCrashed;
+}
+
+/** @param responses those of the phase that are counted, which in *Ballots* are the ones up to a column */
+export function getPhaseTally(
+  source: TimelineSource,
+  contest: Contest,
+  phase: BallotPhase,
+  responses: readonly AcceptorResponse[],
+): Tally {
+  const { kind, ballot, majority, acceptorCount } = phase;
+  const getCountingStep = ({ reply, eventIndex }: AcceptorResponse): number =>
+    kind === 'prepare' ? (reply?.endEventIndex ?? eventIndex) : eventIndex;
+  const steps = responses
+    .filter((response) => agrees(phase, response))
+    .map(getCountingStep)
+    .sort((a, b) => a - b);
+  const hasMajority = phase.responses.filter((one) => agrees(phase, one)).length >= majority;
+  const isComplete = phase.responses.every((one) => !agrees(phase, one) || responses.includes(one));
+  return {
+    size: acceptorCount,
+    majority,
+    steps,
+    value:
+      kind === 'accept' && ballot.proposal
+        ? getValuePart(ballot.proposal.value, source)
+        : undefined,
+    isInProgress: !hasMajority && isComplete && !isAbandoned(source, contest, phase),
+  };
+}

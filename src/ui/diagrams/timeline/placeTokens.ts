@@ -1,0 +1,158 @@
+import { type Box, boxesOverlap, type Point } from '../../../lib/geometry';
+import { getLabelWidth, getPartWidth, type Segment } from './geometry';
+import type { TimelineLayout } from './layout';
+import type { Journey, LabelPart } from './model';
+import { getTravelState, type Hop } from './motion';
+import type { PlacedLabel } from './placement';
+
+/** A message's way through the picture, from its sender to its receiver or its cross. */
+export interface Route extends Segment {
+  readonly journey: Journey;
+  readonly isPale: boolean;
+  /** In a column the way is the column's line, so a token leaves no trail of its own on the way back. */
+  readonly hasTrail: boolean;
+}
+
+/** A message in flight. It is its value's chip, or else a dot. */
+export interface PlacedToken extends Route {
+  readonly chip: LabelPart | null;
+  /** The share of its way at which it stands while nothing moves. */
+  readonly rest: number;
+}
+
+export const CHIP_HEIGHT = 1.45;
+const DOT_SIZE = 0.7;
+/** With more servers or closer lanes, the chips of one broadcast would cover each other. */
+const MAX_SERVERS_WITH_CHIPS = 5;
+const MIN_GAP_FOR_CHIPS = 2.6;
+/** In em. On a shorter way, a token would hide its whole arrow. */
+const MIN_LENGTH = 1.8;
+/** A token rests at the first of these shares of its way at which it covers nothing. */
+const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3] as const;
+const CLEARANCE = 0.08;
+
+export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
+  return { x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share };
+}
+
+export function getTokenBox(token: Omit<PlacedToken, 'rest'>, share: number): Box {
+  const { x, y } = getPointOnRoute(token, share);
+  const width = token.chip ? getPartWidth(token.chip) : DOT_SIZE;
+  const height = token.chip ? CHIP_HEIGHT : DOT_SIZE;
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+/** The ways of the arrows, and of the messages in columns. */
+export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly Route[] {
+  const routes = arrows.map(
+    ({ arrow, ...ends }): Route => ({
+      ...ends,
+      journey: arrow,
+      isPale: arrow.focus === 'past',
+      hasTrail: true,
+    }),
+  );
+  for (const { column, x } of columns?.columns ?? []) {
+    if (column.proposer === undefined) continue;
+    const proposerY = lanes.yOf(column.proposer);
+    for (const { lane, request, answer } of column.marks) {
+      const y = lanes.yOf(lane);
+      const line = { x1: x, x2: x, isPale: false };
+      if (request) routes.push({ ...line, y1: proposerY, y2: y, journey: request, hasTrail: true });
+      if (answer) routes.push({ ...line, y1: y, y2: proposerY, journey: answer, hasTrail: false });
+    }
+  }
+  return routes;
+}
+
+function hasToken({ journey, x1, y1, x2, y2 }: Route, hop: Hop | null): boolean {
+  const isToItself = y1 === y2;
+  const isTooShort = Math.hypot(x2 - x1, y2 - y1) < MIN_LENGTH;
+  return !isToItself && !isTooShort && getTravelState(journey, hop) === 'travelling';
+}
+
+function getChip({ journey, isPale }: Route, { model, lanes }: TimelineLayout): LabelPart | null {
+  const serverCount = model.lanes.filter(({ isClient }) => !isClient).length;
+  const hasRoom = serverCount <= MAX_SERVERS_WITH_CHIPS && lanes.gap >= MIN_GAP_FOR_CHIPS;
+  const carriesValue = ['request', 'accept', 'decided'].includes(journey.category);
+  return hasRoom && carriesValue && !isPale ? (journey.value ?? null) : null;
+}
+
+/** The label without the chip that its token shows. The words step away from the arrow to make room. */
+function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabel {
+  const { request, box } = label;
+  const isChip = ({ kind, text }: LabelPart): boolean => kind === 'value' && text === chip.text;
+  const values = request.rows.flat().filter(({ kind }) => kind === 'value');
+  // A label that lists several values stands for several messages.
+  if (values.length !== 1 || !values.every(isChip)) return label;
+  const rows = request.rows
+    .map((row) => row.filter((part) => !isChip(part)))
+    .filter((row) => row.length > 0);
+  if (rows.length === 0) return label;
+  const width = Math.max(...rows.map(getLabelWidth));
+  const height = (box.height * rows.length) / request.rows.length;
+  const isRightOfArrow = box.x + box.width / 2 > (route.x1 + route.x2) / 2;
+  const x = isRightOfArrow ? box.x + (box.width - width) / 2 : box.x;
+  return { ...label, request: { ...request, rows }, box: { ...box, x, width, height } };
+}
+
+interface Tokens {
+  readonly tokens: readonly PlacedToken[];
+  /** The layout's labels, without the chips that tokens show. */
+  readonly labels: readonly PlacedLabel[];
+}
+
+/**
+ * Gives each message in flight a token. Labels never move for a token, so a chip that finds no
+ * free place to rest becomes a dot, and its label keeps the value.
+ */
+export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
+  const routes = listRoutes(layout).filter((route) => hasToken(route, hop));
+  const taken = (layout.columns?.columns ?? [])
+    .flatMap(({ marks, texts }) => [...marks, ...texts])
+    .map(({ box }) => box);
+  const tokens: PlacedToken[] = [];
+  let { labels } = layout;
+
+  function findRest(
+    token: Omit<PlacedToken, 'rest'>,
+    others: readonly PlacedLabel[],
+  ): number | undefined {
+    const boxes = [...taken, ...others.map(({ box }) => box)];
+    return RESTS.find((share) => {
+      const box = getTokenBox(token, share);
+      const isInPlot = box.x >= 0 && box.x + box.width <= layout.width;
+      return isInPlot && !boxes.some((other) => boxesOverlap(box, other, CLEARANCE));
+    });
+  }
+
+  function placeToken(route: Route): PlacedToken {
+    const chip = getChip(route, layout);
+    // A transition ends this flight, so it only passes by.
+    if (route.journey.status !== 'pending') return { ...route, chip, rest: RESTS[0] };
+    if (chip) {
+      const shortened = labels.map((label) =>
+        isLabelOf(route, label) ? omitChip(label, route, chip) : label,
+      );
+      const rest = findRest({ ...route, chip }, shortened);
+      if (rest !== undefined) {
+        labels = shortened;
+        return { ...route, chip, rest };
+      }
+    }
+    const dot = { ...route, chip: null };
+    return { ...dot, rest: findRest(dot, labels) ?? RESTS[0] };
+  }
+
+  // A labelled message goes first, because its shorter label makes room for the other copies.
+  const labelled = routes.filter((route) => labels.some((label) => isLabelOf(route, label)));
+  for (const route of new Set([...labelled, ...routes])) {
+    const token = placeToken(route);
+    tokens.push(token);
+    if (route.journey.status === 'pending') taken.push(getTokenBox(token, token.rest));
+  }
+  return { tokens, labels };
+}
+
+const isLabelOf = ({ journey }: Route, { request }: PlacedLabel): boolean =>
+  request.kind === 'arrow' && request.arrow?.id === journey.id;
