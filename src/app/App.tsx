@@ -3,11 +3,13 @@ import { ScenarioLibrary } from '../dialogs/library/ScenarioLibrary';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
 import { useDownload, usePrefetch } from '../page/hooks/useDownload';
 import { useEmbeddedIn } from '../page/hooks/useEmbeddedIn';
+import { useMayExplain } from '../page/hooks/useMayExplain';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { usePreferredTheme } from '../page/hooks/useTheme';
 import { UpdateOffer } from '../page/offline/UpdateOffer';
 import { recoverLostFocus } from '../ui/focusRecovery';
 import { ignoreMenuClicksOnDiagrams } from '../ui/popups';
+import { ReasonCard } from '../ui/ReasonCard';
 import { AppHeader } from './AppHeader';
 import { CheckProgressToast } from './notices/CheckProgressToast';
 import { FileDropTarget } from './notices/FileDropTarget';
@@ -32,10 +34,12 @@ export function App() {
   usePrefetch(loadQrCodeDialog);
   const isEmbedded = useEmbeddedIn() !== null;
   const screen = useScreenName();
+  const mayExplain = useMayExplain() && screen !== 'practice';
   return (
     <div className="app" data-screen={screen} data-embedded={isEmbedded || undefined}>
       {!isEmbedded && <AppHeader />}
       <Screen />
+      {mayExplain && <ReasonCard />}
       <ErrorBoundary name="The list of scenarios">
         <ScenarioLibrary />
       </ErrorBoundary>

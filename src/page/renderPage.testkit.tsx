@@ -91,8 +91,8 @@ export function pressKey(key: string, more: KeyboardEventInit = {}): void {
 
 /** The page's visible text plus its accessible text. */
 export const getAllPageText = (page: HTMLElement): string =>
-  [...page.querySelectorAll('[title], [aria-label]')]
-    .flatMap((one) => [one.getAttribute('title'), one.getAttribute('aria-label')])
+  [...page.querySelectorAll('[title], [aria-label], [data-reason]')]
+    .flatMap((one) => ['title', 'aria-label', 'data-reason'].map((name) => one.getAttribute(name)))
     .concat(page.textContent)
     .join('\n');
 

@@ -45,7 +45,7 @@ import {
   getStatusColumn,
   getStatusStretches,
 } from './columnParts';
-import { agrees, findHigherBallot, getPhaseTally } from './phaseTally';
+import { agrees, explainBallotName, findHigherBallot, getPhaseTally } from './phaseTally';
 
 export interface BallotOptions {
   readonly pannedBy?: number | undefined;
@@ -186,6 +186,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     firstStep,
     lastStep: Math.max(firstStep, ...steps),
     heading: [title, detailLabel],
+    reason: explainBallotName(ballot.ballot),
     marks: marks.sort((a, b) => a.lane - b.lane),
     footer: footer.length > 0 ? footer : undefined,
     tally: footer.length > 0 ? tally : undefined,

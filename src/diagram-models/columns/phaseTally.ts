@@ -1,6 +1,6 @@
 import { greatest } from 'd3-array';
 import { isProposing, isProposingInSlot } from '../../cluster/serverQueries';
-import { type Ballot, compareBallots } from '../../paxos/ballot';
+import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
 import { getProtocol } from '../../protocols/registry';
 import type { Contest } from '../../session/explanation/contest';
 import {
@@ -9,11 +9,15 @@ import {
   isCountedPromise,
 } from '../../session/explanation/phases';
 import { countSlotEvents } from '../../session/indexes/slotTrace';
+import { formatAddress } from '../../sim/address';
 import type { Tally } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from '../timeline/buildTimelineModel';
 import { getValuePart } from '../timeline/labelParts';
 
-// *Messages* and *Ballots* count a phase in the same way.
+// *Messages* and *Ballots* name and count a phase in the same way.
+
+export const explainBallotName = (ballot: Ballot): string =>
+  `Ballot ${formatBallot(ballot)} is ${formatAddress(ballot.server)}’s round ${ballot.round}. The higher round wins, and the server’s number breaks a tie.`;
 
 /** A promise counts once its proposer has it, and a vote as soon as it is cast. */
 export function agrees({ kind }: BallotPhase, response: AcceptorResponse): boolean {

@@ -11,6 +11,7 @@ import { getProposalWindow } from '../../session/queries/logMarkers';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { microsToMs } from '../../sim/time';
 import type { LogCell, LogChosen, LogColumn } from '../../ui/diagrams/log/model';
+import { explainCell } from './cellReason';
 import { formatAcceptors, getSlotMembership, type SlotMembership } from './logMembership';
 import type { LogSource } from './logSource';
 import { truncateLongValue } from './truncateLongValue';
@@ -101,6 +102,7 @@ function buildCell(
     accessibleName: [name, remark, majority && `in a ${majority}`, differs && 'differs']
       .filter(Boolean)
       .join(', '),
+    reason: explainCell(kind, state, labels),
     value: value === null ? null : getValueBadge(scenario, value),
     detail,
     status: differs ? `≠ ${label}` : label,

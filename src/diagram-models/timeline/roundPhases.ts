@@ -5,7 +5,7 @@ import { type BallotPhase, listPhases } from '../../session/explanation/phases';
 import type { TracedMessage } from '../../session/indexes/runTrace';
 import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../ui/diagrams/timeline/model';
 import type { ColumnSource } from '../columns/columnParts';
-import { findHigherBallot, getPhaseTally } from '../columns/phaseTally';
+import { explainBallotName, findHigherBallot, getPhaseTally } from '../columns/phaseTally';
 
 const REPLIES = { prepare: 'promise', accept: 'accepted' } as const;
 
@@ -56,6 +56,7 @@ function describePhase(
     broadcastIds,
     messageIds: [...own, ...rejections].map(({ id }) => id),
     heading: [name, { text: ballotName }, ...value],
+    reason: explainBallotName(ballot.ballot),
     briefHeading: [name, ...value],
     tally,
     ...describeResult(source, phase, tally),

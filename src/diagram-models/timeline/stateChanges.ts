@@ -216,7 +216,7 @@ function describeDecision({ rule, because }: Explanation): Label[] {
     'replica.fillHole': 'timed out',
   };
   const text = texts[rule as keyof typeof texts];
-  return text ? [createLabel([text], rule === 'replica.fillHole' ? 'fault' : 'strong')] : [];
+  return text ? [createLabel([text], 'strong')] : [];
 }
 
 /**

@@ -1,9 +1,11 @@
 import { useContext } from 'react';
 import { clamp } from '../../lib/geometry';
 import { getMessageFateAt } from '../../session/indexes/runTrace';
+import { explainEvent, explainMessage } from '../../session/narration/pointingReasons';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import type { TimelineClickProps } from '../../ui/diagrams/timeline/Timeline';
+import { useMayExplain } from '../hooks/useMayExplain';
 import { usePageSession, useSession } from '../hooks/useSession';
 import { ServerClickAction } from './ClickActionButton';
 import type { ClickAction } from './clickActions';
@@ -19,6 +21,16 @@ export function useTimelineClicks(canSelect = false): TimelineClickProps {
   const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
   const { messages } = useSession((state) => state.trace);
+
+  const vocabulary = useSession((state) => state.preferences.words);
+  const mayExplain = useMayExplain();
+
+  function getReason(target: TimelineTarget): string | null {
+    if (!mayExplain) return null;
+    if (target.kind === 'ownMark') return explainEvent(session.record, target.step, vocabulary);
+    const message = target.kind === 'arrow' ? messages[target.id - 1] : undefined;
+    return message ? explainMessage(session.record, message, eventIndex, vocabulary) : null;
+  }
 
   function findAction(target: TimelineTarget): ClickAction | null | undefined {
     if (target.kind === 'column' || target.kind === 'fold') return null;
@@ -44,6 +56,7 @@ export function useTimelineClicks(canSelect = false): TimelineClickProps {
   }
 
   return {
+    getReason,
     getAction(target) {
       const label = findAction(target)?.label;
       return label ? { label, perform: () => findAction(target)?.perform(session) } : null;

@@ -9,7 +9,7 @@ const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] =>
     of: 'firstKept',
     name: 'Min',
     label: 'Min',
-    title: `Min: every ${slot} below it is garbage-collected here`,
+    title: `Min is one more than the lowest Done that this server has heard. It has garbage-collected every ${slot} below.`,
   },
   {
     of: 'lastHeard',
@@ -21,7 +21,7 @@ const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] =>
     of: 'done',
     name: 'Done',
     label: 'Done',
-    title: 'Done: this server’s application needs nothing up to here',
+    title: `Done is the highest ${slot} that this server’s application no longer needs.`,
   },
 ];
 

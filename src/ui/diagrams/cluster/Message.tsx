@@ -10,6 +10,7 @@ import {
   toSvgPath,
 } from './geometry';
 import { getPointStyle, Line } from './Line';
+import type { MessageModel } from './model';
 import type { PlacedMessage } from './placeMessages';
 import { ARROWHEAD_LENGTH } from './routeArrow';
 
@@ -20,6 +21,12 @@ interface MessageProps {
   readonly hasDot: boolean;
   /** Makes the label a button, and the arrow clickable. */
   readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
+}
+
+/** A message that names one value has that value's colour. The stylesheet keeps phase 1 grey. */
+function getValueLook({ lines }: MessageModel): number | 'none' | undefined {
+  const [value, ...others] = lines.flat().filter(({ kind }) => kind === 'value');
+  return value && others.length === 0 ? (value.styleIndex ?? 'none') : undefined;
 }
 
 /** The arrow from sender to receiver. That of a dropped message ends in a cross instead. */
@@ -47,6 +54,7 @@ export function MessageArrow({
     <g
       className="cluster-arrow"
       data-category={message.category}
+      data-look={getValueLook(message)}
       data-state={message.state}
       data-faint={message.isFaint || undefined}
       data-minor={message.isMinor || undefined}
@@ -108,6 +116,7 @@ export function MessageLabel(props: MessageLabelProps) {
         aria-label={message.accessibleName}
         aria-description={message.lines.flatMap((line) => line.map(({ text }) => text)).join(' ')}
         data-category={message.category}
+        data-look={getValueLook(message)}
         data-state={message.state}
         data-faint={message.isFaint || undefined}
         data-light={isHighlighted ? 'lit' : undefined}

@@ -235,7 +235,11 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
             points={getArrowhead(proposerLeft - 0.08, proposerY, px)}
           />
         )}
-        <Texts texts={roles.request ? texts.slice(1) : texts} fontSize={fontSize} />
+        <Texts
+          texts={roles.request ? texts.slice(1) : texts}
+          fontSize={fontSize}
+          reason={column.reason}
+        />
         {marks.map((one, i) => !isNamed(one, i) && renderMark(one, i))}
       </g>
       {roles.request && (
@@ -251,9 +255,11 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
 interface TextsProps {
   readonly texts: readonly PlacedText[];
   readonly fontSize: number;
+  /** Explains the heading. */
+  readonly reason?: string | undefined;
 }
 
-const Texts = memoByValue(function Texts({ texts, fontSize }: TextsProps): ReactNode {
+const Texts = memoByValue(function Texts({ texts, fontSize, reason }: TextsProps): ReactNode {
   const px = createToPixels(fontSize);
   return texts.map(({ kind, label, box }, i) => (
     <g
@@ -261,6 +267,7 @@ const Texts = memoByValue(function Texts({ texts, fontSize }: TextsProps): React
       key={i}
       className="column-text"
       data-kind={kind}
+      data-reason={kind === 'heading' ? reason : undefined}
       data-tone="plain"
       transform={`translate(${px(box.x)} ${px(box.y)})`}
     >

@@ -31,6 +31,8 @@ export interface Column {
   readonly lastStep: number;
   /** At most two rows. */
   readonly heading: readonly Label[];
+  /** Explains the heading to whoever points at it. */
+  readonly reason?: string | undefined;
   readonly marks: readonly ColumnMark[];
   readonly footer?: Label | undefined;
   /** Its dots stand above the footer, where there is room. */

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { memoByValue } from '../../memoByValue';
+import { getReasonProps } from '../../reasonProps';
 import { ValueChip } from '../../ValueChip';
 import type { LogCell } from './model';
 import type { GridCellProps } from './useGridFocus';
@@ -20,7 +21,8 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: the role is in gridProps
     <div
       className="log-cell"
-      title={accessibleName}
+      title={cell.reason ? undefined : accessibleName}
+      {...getReasonProps(cell.reason)}
       aria-label={cell.highlight === 'difference' ? `${accessibleName}, differs` : accessibleName}
       aria-selected={cell.isSelected}
       data-server={row}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { getReasonProps, STAR_REASON } from '../../reasonProps';
 import { ValueChip } from '../../ValueChip';
 import { getTextWidth } from '../textWidth';
 import { getRowProps, named, type RowContext } from './LogRows';
@@ -56,7 +57,7 @@ function renderHeadings(context: RowContext): ReactNode {
         <div
           key={field.id}
           className={isShown && !layout.hasFieldsBelow ? 'log-heading' : 'visually-hidden'}
-          title={field.description}
+          {...getReasonProps(field.description)}
           data-field-heading={field.id}
           data-reserved={field.isReserved || undefined}
           {...named(field.accessibleName)}
@@ -133,7 +134,7 @@ function renderChosenRow(context: RowContext): ReactNode {
     <div className="log-row log-chosen" {...getRowProps(1)}>
       <div
         className="log-row-heading"
-        title="Accepted by a majority in one ballot. No server sees this directly."
+        {...getReasonProps(STAR_REASON)}
         {...named(chosenHeading)}
         {...getCellProps(1, 0, 'rowheader')}
       >
@@ -147,7 +148,9 @@ function renderChosenRow(context: RowContext): ReactNode {
         <div
           key={columnKeys[i]}
           className="log-content"
-          title={chosen?.accessibleName}
+          {...getReasonProps(
+            chosen?.values.length === 1 && !chosen.isHidden ? STAR_REASON : undefined,
+          )}
           data-seq={slot}
           data-violation={(chosen && chosen.values.length > 1) || undefined}
           data-lit={chosen?.highlight}

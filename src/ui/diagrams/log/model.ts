@@ -153,6 +153,8 @@ export type LogCellKind =
 export interface LogCell {
   readonly kind: LogCellKind;
   readonly accessibleName: string;
+  /** One sentence on what the state means, for whoever points at the cell. */
+  readonly reason?: string | undefined;
   readonly value: LogValue | null;
   /** Follows the value: a ballot or a request id. */
   readonly detail: string;

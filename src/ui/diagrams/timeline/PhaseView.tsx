@@ -52,6 +52,7 @@ export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): Reac
       <g
         className="timeline-label"
         data-kind="heading"
+        data-reason={phase.reason}
         data-tone="strong"
         transform={`translate(${px(heading.x)} ${px(heading.y)})`}
       >

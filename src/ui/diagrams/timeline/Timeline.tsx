@@ -1,4 +1,5 @@
 import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
+import { STAR_REASON } from '../../reasonProps';
 import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import { Columns, type GetTargetProps } from '../columns/Columns';
@@ -63,6 +64,11 @@ const PROBE_WIDTH_EM = 10;
 const MAX_STRETCH = 4;
 /** One for the hovered message and one for the selected. More would cover the diagram. */
 const MAX_EXTRA_LABELS = 2;
+
+const LANE_REASONS = {
+  active: 'has a ring, because it is proposing or acting as the leader.',
+  crashed: 'has crashed, so messages to it are lost. Only what is on its disk survives.',
+} as const;
 
 /** A message is named while it travels, and a timer while it runs. All else waits for its event. */
 function isWaiting({ kind, arrow, wait, step }: LabelRequest, hop: Hop | null): boolean {
@@ -168,6 +174,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       arrow.name,
       [getText(arrow.lines), arrow.tooltip].filter(Boolean).join('. '),
     );
+  /** A browser's tooltip would lie on the card that gives the reason. */
+  const getTooltip = ({ tooltip }: TimelineArrow): string | undefined =>
+    props.getReason ? undefined : tooltip;
   const getArrowProps = (arrow: TimelineArrow) => ({
     'data-arrow': arrow.id,
     'data-target': getArrowKey(arrow),
@@ -238,7 +247,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               <ArrowView
                 key={arrowKeys[i]}
                 {...getArrowPoints({ ...placed, arrow }, layout.lanes, px)}
-                tooltip={arrow.tooltip}
+                tooltip={getTooltip(arrow)}
                 isDropped={arrow.status === 'dropped'}
                 isClickable={isArrowClickable(arrow)}
                 groupProps={groupProps}
@@ -256,11 +265,12 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 data-waiting={isWaiting(label.request, hop) || undefined}
                 data-look={kind === 'arrow' && arrow ? getArrowLook(arrow) : undefined}
                 data-kind={kind}
+                data-reason={label.request.note?.kinds.includes('chosen') ? STAR_REASON : undefined}
                 data-tone={tone}
                 {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}
                 {...(arrow && kind === 'arrow' && getRole(arrow))}
               >
-                {arrow?.tooltip && <title>{arrow.tooltip}</title>}
+                {arrow && getTooltip(arrow) && <title>{arrow.tooltip}</title>}
                 <LabelText rows={rows} align={label.box.align ?? 0.5} fontSize={fontSize} />
               </g>
             );
@@ -280,11 +290,12 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         </g>
       </svg>
       {props.renderLaneControls &&
-        model.lanes.map(({ id }) => (
+        model.lanes.map(({ id, name, state }) => (
           <div
             key={id}
             className="timeline-lane-controls"
             data-lane={id}
+            data-reason={state && `${name} ${LANE_REASONS[state]}`}
             style={{
               top: px(layout.lanes.yOf(id) - 1),
               width: px(nameWidth),

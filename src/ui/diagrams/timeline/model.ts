@@ -56,6 +56,8 @@ export interface TimelinePhase {
   /** The broadcast's ids too. */
   readonly messageIds: readonly number[];
   readonly heading: Label;
+  /** Explains the ballot's name. */
+  readonly reason: string;
   readonly briefHeading: Label;
   readonly tally: Tally;
   /** What the tally comes to, such as "majority". */

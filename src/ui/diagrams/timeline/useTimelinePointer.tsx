@@ -1,25 +1,15 @@
-import type {
-  FocusEvent,
-  KeyboardEvent,
-  MouseEvent,
-  PointerEvent,
-  ReactNode,
-  RefObject,
-} from 'react';
-import { useLayoutEffect, useRef, useState } from 'react';
-import type { StoreApi } from 'zustand';
-import { createStore, useStore } from 'zustand';
+import type { FocusEvent, KeyboardEvent, MouseEvent, PointerEvent, RefObject } from 'react';
+import { useRef, useState } from 'react';
+import { createStore } from 'zustand';
 import { isJsonEqual } from '../../../lib/json';
 import { isTouch } from '../../isTouch';
-import { usePressOutside } from '../../usePressOutside';
 import { useWindowKeys } from '../../useWindowKeys';
-import { getTextWidth } from '../textWidth';
 import type { Pointer, TimelineTarget } from './findTarget';
-import { findTarget, getTargetKey, getTargetPoint } from './findTarget';
+import { findTarget, getTargetKey } from './findTarget';
 import type { TimelineLayout } from './layout';
+import { PointerLabel } from './PointerLabel';
 import type { TokensHandle } from './Tokens';
 import { getMoments } from './window';
-import '../../clickLabel.css';
 
 /** What a click will do, and the label that says so beforehand. */
 export interface TimelineAction {
@@ -29,6 +19,8 @@ export interface TimelineAction {
 
 export interface TimelinePointerProps {
   getAction?(target: TimelineTarget): TimelineAction | null;
+  /** One sentence on what happened there, and why. */
+  getReason?(target: TimelineTarget): string | null;
   /** A click on an arrow that has no action, or with Shift. */
   onArrowSelect?(id: number): void;
   /** Likewise on a note or marker, with Shift on a lane, or with null on the background. */
@@ -40,7 +32,7 @@ export interface TimelinePointerProps {
   onLeaveView?(direction: -1 | 1): void;
 }
 
-interface Plot {
+export interface Plot {
   readonly layout: TimelineLayout;
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly tokens: RefObject<TokensHandle | null>;
@@ -56,7 +48,7 @@ interface Plot {
  * What the next click acts on. A mouse aims at a position, because the picture may change beneath
  * it. A finger has left the screen by then, so it aims at what it has tapped, as the keyboard does.
  */
-type Aim =
+export type Aim =
   | { readonly by: 'mouse'; readonly at: Pointer }
   | { readonly by: 'tap'; readonly at: Pointer; readonly target: TimelineTarget }
   | { readonly by: 'keyboard'; readonly target: TimelineTarget }
@@ -64,7 +56,6 @@ type Aim =
 
 /** In em. */
 const REACH = { mouse: 0.45, touch: 0.9 };
-const LABEL_ROOM = { above: 2.6, beside: 1 };
 /** A longer movement, in px, is a drag. */
 const MAX_CLICK_DISTANCE = 5;
 
@@ -227,6 +218,7 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
         {...{ aim, plot, resolve, findTargetAt, activate }}
         onCancel={() => point(null)}
         getAction={props.getAction}
+        getReason={props.getReason}
       />
     ),
     containerProps: {
@@ -262,68 +254,4 @@ function confirms(aim: Aim, click: Pointer, clicked: TimelineTarget | null): boo
   if (aim.by === 'mouse') return isNear;
   if (aim.target.kind !== 'lane') return isJsonEqual(aim.target, clicked);
   return isNear && clicked?.kind === 'lane' && clicked.lane === aim.target.lane;
-}
-
-interface PointerLabelProps {
-  findTargetAt(at: Pointer): TimelineTarget | null;
-  activate(target: TimelineTarget, event: MouseEvent): void;
-  onCancel(): void;
-  readonly aim: StoreApi<Aim>;
-  readonly plot: Plot;
-  resolve(aim: Aim): TimelineTarget | null;
-  readonly getAction: TimelinePointerProps['getAction'];
-}
-
-/** The only part that renders while the pointer moves. */
-function PointerLabel(props: PointerLabelProps): ReactNode {
-  const { aim, plot, resolve, findTargetAt, getAction } = props;
-  const { layout, svg, fontSize, nameWidth, plotWidth } = plot;
-  const shown = useStore(aim);
-  const target = resolve(shown);
-  const action = target && getAction?.(target);
-  const key = target && getTargetKey(target);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new layout gives the elements to other arrows
-  useLayoutEffect(() => {
-    const parts =
-      key === null ? [] : [...(svg.current?.querySelectorAll(`[data-target="${key}"]`) ?? [])];
-    for (const part of parts) part.toggleAttribute('data-pointed', true);
-    return () => {
-      for (const part of parts) part.removeAttribute('data-pointed');
-    };
-  }, [svg, key, layout]);
-  usePressOutside('.timeline > svg, .timeline-pointer', shown?.by === 'tap', props.onCancel);
-  if (!shown || !target || !action) return null;
-  // A tapped message takes its label along when the picture changes.
-  const isUnderPointer =
-    shown.by === 'mouse' || (shown.by === 'tap' && isJsonEqual(findTargetAt(shown.at), target));
-  const at = isUnderPointer ? shown.at : getTargetPoint(layout, target);
-  if (!at) return null;
-  const isAnnounced = shown.by === 'keyboard' && target.kind === 'lane';
-  const halfWidth = getTextWidth(action.label) / 2 + LABEL_ROOM.beside;
-  const y = target.kind === 'lane' ? layout.lanes.yOf(target.lane) : at.y;
-  return (
-    <span
-      className="timeline-pointer"
-      data-kind={target.kind}
-      data-below={y < LABEL_ROOM.above || undefined}
-      data-at-start={at.x + nameWidth < halfWidth || undefined}
-      data-at-end={at.x > plotWidth - halfWidth || undefined}
-      style={{ fontSize, translate: `${at.x + nameWidth}em ${y}em` }}
-    >
-      {shown.by === 'tap' ? (
-        <button
-          type="button"
-          className="click-label"
-          onClick={(event) => props.activate(target, event)}
-        >
-          {action.label}
-        </button>
-      ) : (
-        <span className="click-label" role={isAnnounced ? 'alert' : undefined}>
-          {action.label}
-          {isAnnounced && <span className="visually-hidden">, after event {target.step}</span>}
-        </span>
-      )}
-    </span>
-  );
 }

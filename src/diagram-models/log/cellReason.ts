@@ -1,0 +1,39 @@
+import { formatBallot } from '../../paxos/ballot';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { LogCellState } from '../../paxos/viewModels';
+import { formatValueLabel } from '../../session/queries/valueBadges';
+import { formatAddress } from '../../sim/address';
+import type { LogCell } from '../../ui/diagrams/log/model';
+
+/** What a cell's state means, in one sentence. It says only what this server knows. */
+export function explainCell(
+  kind: LogCell['kind'],
+  cell: LogCellState,
+  labels: ProtocolLabels,
+): string | undefined {
+  const server = formatAddress(cell.server);
+  const slot = `${labels.position} ${cell.seq}`;
+  const value = formatValueLabel(cell.value ?? '');
+  const ballot = formatBallot(cell.ballot);
+  const hole = `This is a hole: ${server} knows a later ${labels.position}’s decision, but not this one’s`;
+  switch (kind) {
+    case 'empty':
+      return cell.hole ? `${hole}.` : undefined;
+    case 'promised':
+      return cell.hole
+        ? `${hole}, where it has only ${labels.promised} ${ballot}.`
+        : `${server} has ${labels.promised} to take no ballot below ${ballot}, and holds no value for ${slot}.`;
+    case 'accepted':
+      return `${server} has ${labels.accepted} ${value} in ballot ${ballot}, but does not know the decision for ${slot}.`;
+    case 'decided':
+      return `${server} knows that ${slot} holds ${value}.`;
+    case 'applied':
+      return `${server} knows that ${slot} holds ${value}, and has ${labels.applied} it in log order.`;
+    case 'skipped':
+      return `${server} has skipped ${value} in ${slot}, because it had ${labels.applied} that request before.`;
+    case 'forgotten':
+      return `${server} has ${labels.forgotten} ${slot} to free its memory.`;
+    default:
+      return undefined;
+  }
+}
