@@ -1,6 +1,7 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { ScenarioLibrary } from '../dialogs/library/ScenarioLibrary';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
+import { HeaderToolsContext } from '../page/components/HeaderTools';
 import { useDownload, usePrefetch } from '../page/hooks/useDownload';
 import { useEmbeddedIn } from '../page/hooks/useEmbeddedIn';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
@@ -32,10 +33,13 @@ export function App() {
   usePrefetch(loadQrCodeDialog);
   const isEmbedded = useEmbeddedIn() !== null;
   const screen = useScreenName();
+  const [headerTools, setHeaderTools] = useState<HTMLElement | null>(null);
   return (
     <div className="app" data-screen={screen} data-embedded={isEmbedded || undefined}>
-      {!isEmbedded && <AppHeader />}
-      <Screen />
+      {!isEmbedded && <AppHeader toolsRef={setHeaderTools} />}
+      <HeaderToolsContext value={headerTools}>
+        <Screen />
+      </HeaderToolsContext>
       <ErrorBoundary name="The list of scenarios">
         <ScenarioLibrary />
       </ErrorBoundary>

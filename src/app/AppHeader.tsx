@@ -1,5 +1,5 @@
 import { CircleHelp, type LucideIcon, Search, Share2 } from 'lucide-react';
-import type { ReactElement } from 'react';
+import type { ReactElement, Ref } from 'react';
 import { useStore } from 'zustand';
 import { WayBackButton } from '../page/course/WayBackButton';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
@@ -9,14 +9,20 @@ import { onPlainClick } from '../ui/onPlainClick';
 import { type ScreenName, useScreenName } from './Screen';
 import './appHeader.css';
 
+interface AppHeaderProps {
+  /** Receives the element that a screen puts its own tools in. */
+  readonly toolsRef: Ref<HTMLDivElement>;
+}
+
 /** The header of every screen: the name, the parts of the product, and Search, Share and Help. */
-export function AppHeader(): ReactElement {
+export function AppHeader({ toolsRef }: AppHeaderProps): ReactElement {
   const layout = useSessionPart('layout');
   const imported = useSessionPart('imported');
   const openForm = useSessionPart('openForm');
   const { showHome, showPractice, showSandbox, showCheck } = useSessionPart('screens');
   const hasImported = useStore(imported) !== null;
   const screen = useScreenName();
+  const isEditing = useStore(layout, ({ view }) => view === 'write') && screen === 'sandbox';
   // Home, Practice and the presentation have headings of their own.
   const Name = screen === 'sandbox' || screen === 'check' ? 'h1' : 'div';
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
@@ -67,7 +73,8 @@ export function AppHeader(): ReactElement {
           Check your lab
         </a>
       </nav>
-      {screen === 'sandbox' && <WayBackButton />}
+      {isEditing && <WayBackButton />}
+      <div ref={toolsRef} className="header-tools" />
       <HeaderButton
         icon={Search}
         label="Search"
@@ -85,18 +92,17 @@ interface HeaderButtonProps {
   onClick(): void;
 }
 
-/** Shows its label, or its icon on a narrow screen. */
 function HeaderButton({ icon: Icon, label, onClick }: HeaderButtonProps): ReactElement {
   return (
     <button
       type="button"
-      className="button button-plain"
+      className="button button-plain header-icon"
       aria-label={label}
+      title={label}
       aria-haspopup="dialog"
       onClick={onClick}
     >
       <Icon size={18} aria-hidden="true" />
-      <span>{label}</span>
     </button>
   );
 }

@@ -132,6 +132,16 @@ export function showsOnePicture({ view, columns, full, hidden, embeddedIn }: Pag
   return view === 'sandbox' && embeddedIn === null && !isArranged && hasBothDiagrams;
 }
 
+/**
+ * Whether the dock sends the requests, and not the Key/value panel. Details leaves them in the dock,
+ * but a link to the 'bench' view has the panel, because browser scripts expect it.
+ */
+export function hasRequestsInDock(layout: PageLayout): boolean {
+  const isOpenedDetails = layout.view === 'bench' && layout.hasSideTabs;
+  const withoutDetails: PageLayout = isOpenedDetails ? { ...layout, view: 'sandbox' } : layout;
+  return showsOnePicture(withoutDetails) && !layout.hidden.includes('Key/value');
+}
+
 /** The panel to show when only one of these fits. */
 export function getFrontPanel(
   { front }: PageLayout,

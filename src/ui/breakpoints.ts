@@ -8,6 +8,7 @@ export const BREAKPOINTS = {
   narrow: '(max-width: 760px)',
   medium: '(max-width: 900px)',
   wide: '(min-width: 1100px)',
+  'one-row-header': '(min-width: 1260px)',
   short: '(max-height: 560px)',
   tall: '(min-height: 841px)',
   portrait: '(max-aspect-ratio: 3 / 4)',

@@ -4,7 +4,7 @@ const CONTROL = 'button, select, input, textarea, summary, a[href], [tabindex="0
 const DIALOG = 'dialog, [role="dialog"]';
 /** A control in a caption, a notice or a slide's bar is followed by Next or Play, not by a neighbour. */
 const PROMPT = '.slide-heading, .hold-up, .notices, .presentation-controls';
-const MAIN_CONTROL = '.presentation-next, .playback-buttons .button-primary';
+const MAIN_CONTROL = '.presentation-next, .dock [data-command="next-phase"]';
 const ACTION_KEYS = ['Enter', ' ', 'Escape', 'Delete'];
 
 /** Where a control was, recorded while it is still in the page. */

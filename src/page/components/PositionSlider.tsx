@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { type CSSProperties, useRef, useState } from 'react';
 import { getMainViolationPerStep } from '../../check/mainViolation';
 import { useSession, useSessionPart } from '../hooks/useSession';
 import { useBranchViolations } from '../hooks/useViolations';
@@ -22,8 +22,9 @@ export function PositionSlider() {
   /** The thumb's position during a drag. It follows the pointer at once, even if rendering lags. */
   const [dragValue, setDragValue] = useState(eventIndex);
   const isDragging = slider.current?.matches(':active') === true;
+  const value = isDragging ? dragValue : eventIndex;
   return (
-    <span className="playback-track">
+    <span className="playback-track" style={{ '--progress': value / max } as CSSProperties}>
       <input
         ref={slider}
         type="range"
@@ -33,7 +34,7 @@ export function PositionSlider() {
         min={0}
         max={max}
         step={1}
-        value={isDragging ? dragValue : eventIndex}
+        value={value}
         onPointerDown={() => setDragValue(eventIndex)}
         onChange={({ target }) => {
           const wanted = Number(target.value);

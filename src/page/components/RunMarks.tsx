@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react';
-import { useMemo } from 'react';
+import { Fragment, useMemo } from 'react';
 import { layoutRunMarks } from '../../diagram-models/timeline/runMarks';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { useElementSize } from '../../ui/useElementSize';
-import { ValueChip } from '../../ui/ValueChip';
 import { usePageSession, useSession } from '../hooks/useSession';
+import '../../ui/badges.css';
 
-/** The run's requests, faults and repairs along the slider. A click goes to a request's outcome, or to the action. */
+/** The run's requests, faults and repairs along the slider, as dots with words. A click goes to a request's outcome, or to the action. */
 export function RunMarks(): ReactElement {
   const { playback, record: records } = usePageSession();
   const [ref, size] = useElementSize<HTMLSpanElement>();
@@ -23,26 +23,31 @@ export function RunMarks(): ReactElement {
     <span ref={ref} className="run-marks" translate="no">
       {marks.map((mark) => {
         const { kind, text, name, eventIndex, request } = mark;
+        const isRequest = request !== undefined && kind === 'request';
+        const badge = isRequest ? getValueBadge(scenario, request.value) : null;
         return (
-          <button
-            key={eventIndex}
-            type="button"
-            aria-label={name}
-            title={name}
-            data-kind={kind}
-            style={{ left: `${mark.left.toFixed(1)}em`, width: `${mark.width.toFixed(1)}em` }}
-            onClick={() =>
-              request
-                ? playback.goToOutcome(request)
-                : playback.seek(eventIndex, playback.showPhaseCaption)
-            }
-          >
-            {request && kind === 'request' ? (
-              <ValueChip {...getValueBadge(scenario, request.value)} />
-            ) : (
-              <b>{text}</b>
-            )}
-          </button>
+          <Fragment key={eventIndex}>
+            <span
+              className="run-mark-dot"
+              data-fault={kind === 'fault'}
+              data-look={badge?.styleIndex ?? 'none'}
+              style={{ left: `${((100 * eventIndex) / length).toFixed(1)}%` }}
+            />
+            <button
+              type="button"
+              aria-label={name}
+              title={name}
+              data-kind={kind}
+              style={{ left: `${mark.left.toFixed(1)}em`, width: `${mark.width.toFixed(1)}em` }}
+              onClick={() =>
+                request
+                  ? playback.goToOutcome(request)
+                  : playback.seek(eventIndex, playback.showPhaseCaption)
+              }
+            >
+              {text}
+            </button>
+          </Fragment>
         );
       })}
     </span>

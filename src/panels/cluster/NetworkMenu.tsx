@@ -1,4 +1,4 @@
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { NETWORK_COMMANDS } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
 import { formatKey } from '../../page/commands/keyLabels';
@@ -8,22 +8,25 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { NetworkConditions } from '../../sim/world';
 import { MenuItem } from '../../ui/Menu';
 
-/** The commands that affect the whole network, beside its current faults. */
+/** The commands that affect the whole network. */
 export function NetworkMenu(): ReactElement {
-  const faultSummary = useSession(({ snapshot }) => describeNetworkFaults(snapshot.world.weather));
   return (
-    <>
-      {faultSummary && (
-        <span className="cluster-faults" title={faultSummary}>
-          {faultSummary}
-        </span>
-      )}
-      <PanelMenu label="Network">
-        {NETWORK_COMMANDS.map((command) => (
-          <NetworkMenuItem key={command.id} command={command} />
-        ))}
-      </PanelMenu>
-    </>
+    <PanelMenu label="Network">
+      {NETWORK_COMMANDS.map((command) => (
+        <NetworkMenuItem key={command.id} command={command} />
+      ))}
+    </PanelMenu>
+  );
+}
+
+/** Says how unreliable the network is, if it is. */
+export function NetworkFaults(): ReactNode {
+  const summary = useSession(({ snapshot }) => describeNetworkFaults(snapshot.world.weather));
+  if (!summary) return null;
+  return (
+    <span className="cluster-faults" title={summary}>
+      {summary}
+    </span>
   );
 }
 

@@ -1,5 +1,6 @@
 import { type FormEvent, type ReactElement, type ReactNode, useState } from 'react';
 import { createKeptState } from '../../page/hooks/createKeptState';
+import { useIsNewRun } from '../../page/hooks/useIsNewRun';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { OperationKind } from '../../paxos/kv';
 import { formatAddress } from '../../sim/address';
@@ -31,6 +32,7 @@ export function ClientCallForm({ children }: ClientCallFormProps): ReactElement 
   const clients = useSession((state) => state.snapshot.world.clerks);
   const [typed, setTyped] = useTypedFields(session.store);
   const suggested = useSession(({ snapshot }) => suggestRequestValue(snapshot));
+  const isNewRun = useIsNewRun();
   const [error, setError] = useState<string | null>(null);
 
   function onSubmit(event: FormEvent<HTMLFormElement>): void {
@@ -70,7 +72,12 @@ export function ClientCallForm({ children }: ClientCallFormProps): ReactElement 
       </div>
       <div className="key-value-row">
         {OPERATIONS.map(({ op, label }) => (
-          <button key={op} type="submit" className="button button-primary" data-op={op}>
+          <button
+            key={op}
+            type="submit"
+            className={isNewRun && op === 'put' ? 'button button-primary' : 'button'}
+            data-op={op}
+          >
             {label}
           </button>
         ))}

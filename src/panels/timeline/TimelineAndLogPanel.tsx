@@ -1,4 +1,4 @@
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
@@ -12,8 +12,13 @@ import { TimelinePanel } from './TimelinePanel';
 import { useShownPicture } from './useShownPicture';
 import './timelineAndLogPanel.css';
 
+interface PictureProps {
+  /** Follows the timeline in its grid, so that it can be placed on the lanes. */
+  readonly overlay?: ReactNode;
+}
+
 /** The sandbox's main picture. Its two regions take turns to render while the run moves fast. */
-export function TimelineAndLogPanel(): ReactElement {
+export function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
   const allLanes = useSession(useShallow(getFocusedLanes));
   // Columns have no clients' lanes. The first client's room goes to their headings.
   const picture = useShownPicture(false);
@@ -27,7 +32,12 @@ export function TimelineAndLogPanel(): ReactElement {
         serverCount={serverCount}
         log={useLogMeasures(SANDBOX_ROOM.usedColumns, picture)}
         timelineWidth={hasArrows ? SANDBOX_ROOM.timelineWidth : SANDBOX_ROOM.columnsWidth}
-        renderTimeline={renderTimeline}
+        renderTimeline={(rows) => (
+          <>
+            {renderTimeline(rows)}
+            {overlay}
+          </>
+        )}
         renderLog={renderLog}
       />
     </div>
@@ -35,10 +45,14 @@ export function TimelineAndLogPanel(): ReactElement {
 }
 
 /** The same picture without headings, for a screen that has the tools itself. */
-export function BareTimelineAndLog({ isStacked }: { readonly isStacked: boolean }): ReactElement {
+export function BareTimelineAndLog({
+  isStacked,
+  overlay,
+}: PictureProps & { readonly isStacked: boolean }): ReactElement {
   return (
     <BarePanelsContext value={true}>
-      {isStacked ? renderTimeline() : <TimelineAndLogPanel />}
+      {isStacked ? renderTimeline() : <TimelineAndLogPanel overlay={overlay} />}
+      {isStacked && overlay}
       {isStacked && renderLog()}
     </BarePanelsContext>
   );

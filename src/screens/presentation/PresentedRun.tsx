@@ -8,7 +8,7 @@ import { RichText } from '../../page/components/RichText';
 import { RunCaption } from '../../page/components/RunCaption';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
-import { NetworkMenu } from '../../panels/cluster/NetworkMenu';
+import { NetworkFaults, NetworkMenu } from '../../panels/cluster/NetworkMenu';
 import { ClientCallForm } from '../../panels/key-value/ClientCallForm';
 import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
 import { BareTimelineAndLog } from '../../panels/timeline/TimelineAndLogPanel';
@@ -77,6 +77,7 @@ export function RunControls({
           Undo
         </button>
         <PictureSwitch offersCluster />
+        <NetworkFaults />
         <NetworkMenu />
         <MachinesToggle ui={presentation.ui} />
       </div>

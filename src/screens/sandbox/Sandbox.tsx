@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
+import { HeaderTools } from '../../page/components/HeaderTools';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
@@ -10,46 +11,51 @@ import { ActiveBugsBanner } from '../../panels/safety/bugs/ActiveBugsBanner';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { LessonEditor } from '../editor/LessonEditor';
 import { ActiveDialog } from './ActiveDialog';
+import { CaptionTools } from './caption/CaptionTools';
 import { LessonCaption } from './caption/LessonCaption';
 import { NarrationBar } from './caption/NarrationBar';
 import { PrintLayout } from './layout/PrintLayout';
 import { loadPanelLayout } from './loadPanelLayout';
+import type { PictureFit } from './picture/fitPicture';
 import { SandboxPicture } from './picture/SandboxPicture';
+import { usePictureFit } from './picture/usePictureFit';
 import { NextActionHint } from './playback/NextActionHint';
 import { PlaybackBar } from './playback/PlaybackBar';
 import { MoreMenu } from './toolbar/MoreMenu';
-import { RunSettings } from './toolbar/RunSettings';
 import { Toolbar } from './toolbar/Toolbar';
-import { useShowsOnePicture, useShowsPhonePicture } from './useShowsOnePicture';
+import { useShowsOnePicture } from './useShowsOnePicture';
 import './sandbox.css';
 
-/** The sandbox screen: toolbar, caption, picture or panels, and playback bar. */
+/** The sandbox screen: the header's tools, the caption, the picture or panels, and the dock. */
 export function Sandbox(): ReactElement {
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
   const isPrinted = useMediaQuery('print');
   const view = useStore(session.layout, (layout) => layout.view);
   const isEditing = view === 'write';
-  const hasHint = useShowsPhonePicture();
+  const [panels, fit] = usePictureFit();
   useKeyboardShortcuts();
   return (
     <>
       <main className="sandbox">
+        {isEmbedded && !isEditing && <h1 className="visually-hidden">Paxoscope</h1>}
         {!isEditing && (
-          <div className="sandbox-top">
-            <ThrottledRender pace="legible">
+          <ThrottledRender pace="legible">
+            <HeaderTools>
               <ErrorBoundary name="The toolbar">
                 <Toolbar />
               </ErrorBoundary>
-              <ErrorBoundary name="The caption">
-                <div className="sandbox-caption" data-hint={hasHint}>
+            </HeaderTools>
+            <ErrorBoundary name="The caption">
+              <div className="sandbox-top">
+                <div className="sandbox-caption">
                   <NarrationBar />
-                  {hasHint && <NextActionHint />}
-                  {view !== 'sandbox' && !isEmbedded && <RunSettings />}
+                  <NextActionHint />
                 </div>
-              </ErrorBoundary>
-            </ThrottledRender>
-          </div>
+                <CaptionTools offersCluster={!fit?.hasClusterBelow} />
+              </div>
+            </ErrorBoundary>
+          </ThrottledRender>
         )}
         <ErrorBoundary name="The caption">
           <ActiveBugsBanner />
@@ -59,9 +65,13 @@ export function Sandbox(): ReactElement {
             </ThrottledRender>
           )}
         </ErrorBoundary>
-        <div className="sandbox-panels">
+        <div ref={panels} className="sandbox-panels">
           <ErrorBoundary key={String(isEditing)} name="The layout">
-            {isEditing ? <LessonEditor menu={!isEmbedded && <MoreMenu />} /> : <RunView />}
+            {isEditing ? (
+              <LessonEditor menu={!isEmbedded && <MoreMenu />} />
+            ) : (
+              <RunView fit={fit} />
+            )}
           </ErrorBoundary>
         </div>
         {isPrinted && <PrintLayout />}
@@ -81,12 +91,12 @@ export function Sandbox(): ReactElement {
 }
 
 /** If the panels cannot be downloaded, Details closes again. */
-function RunView(): ReactNode {
+function RunView({ fit }: { readonly fit: PictureFit | null }): ReactNode {
   const { layout } = usePageSession();
   const showsOnePicture = useShowsOnePicture();
   const panels = useDownload(showsOnePicture ? null : loadPanelLayout, () =>
     layout.setState({ view: 'sandbox', columns: null, full: null }),
   );
   usePrefetch(loadPanelLayout);
-  return showsOnePicture ? <SandboxPicture /> : panels && <panels.PanelLayout />;
+  return showsOnePicture ? fit && <SandboxPicture fit={fit} /> : panels && <panels.PanelLayout />;
 }

@@ -15,6 +15,8 @@ import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder';
 /** A short scenario with captions, written for the protocol and number of servers in use. */
 export interface Experiment {
   readonly title: string;
+  /** One sentence on what it shows. */
+  readonly summary: string;
   /** The diagram to watch. */
   readonly panel: 'Timeline' | 'Log';
   readonly needsLeader?: true;
@@ -25,18 +27,32 @@ export interface Experiment {
 const EXPERIMENTS: readonly Experiment[] = [
   {
     title: 'Race two proposers',
+    summary: 'Two servers compete, and only one value wins.',
     panel: 'Timeline',
     adjustCluster: (cluster) => ({ ...cluster, clerks: 2 }),
     write: writeRace,
   },
-  { title: 'Make a hole', panel: 'Log', adjustCluster: withClientsForHole, write: writeHole },
+  {
+    title: 'Make a hole',
+    summary: 'A crash leaves a gap in the log, and a no-op fills it.',
+    panel: 'Log',
+    adjustCluster: withClientsForHole,
+    write: writeHole,
+  },
   {
     title: 'Block garbage collection',
+    summary: 'One server is down, so nobody may forget.',
     panel: 'Log',
     adjustCluster: withBlockableGarbageCollection,
     write: writeBlockedGarbageCollection,
   },
-  { title: 'Crash the leader', panel: 'Timeline', needsLeader: true, write: writeLeaderCrash },
+  {
+    title: 'Crash the leader',
+    summary: 'Another server notices, and takes over.',
+    panel: 'Timeline',
+    needsLeader: true,
+    write: writeLeaderCrash,
+  },
 ];
 
 /** Fewer servers cannot go on without one of them. */

@@ -5,7 +5,12 @@ import type { Size } from '../../../lib/geometry';
 import { panelSizeStorage } from '../../../page/browser';
 import { InViewContext } from '../../../page/components/ThrottledRender';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { getShownPanels, type PanelGroup, type PanelName } from '../../../page/layout';
+import {
+  getShownPanels,
+  hasRequestsInDock,
+  type PanelGroup,
+  type PanelName,
+} from '../../../page/layout';
 import { useIsOnScreen } from '../../../ui/useIsOnScreen';
 import type { ScreenShape } from './arrangePanels';
 import { arrangeColumns, arrangePanels, DEFAULT_DETAILS_WIDTH, listPanels } from './arrangePanels';
@@ -24,7 +29,7 @@ export function PanelLayout(): ReactElement {
   const [detailsWidth] = useState(loadDetailsWidth);
   const picture = usePictureSize(shape);
   if (layout.full) return <TabbedPanels panels={[layout.full]} />;
-  const shown = getShownPanels(layout, hasClerks);
+  const shown = getShownPanels(layout, hasClerks && !hasRequestsInDock(layout));
   if (shape === 'narrow') return <PanelList shown={shown} />;
   const split = layout.columns
     ? arrangeColumns(layout.columns, shown)

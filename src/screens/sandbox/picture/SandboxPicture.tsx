@@ -1,51 +1,40 @@
 import { type CSSProperties, type ReactElement, useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Size } from '../../../lib/geometry';
 import { BarePanelsContext } from '../../../page/components/Panel';
 import { ThrottledRender } from '../../../page/components/ThrottledRender';
+import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { ClusterPanel } from '../../../panels/cluster/ClusterPanel';
 import { SandboxMachineStrip } from '../../../panels/state-machines/SandboxMachineStrip';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
-import { useElementSize } from '../../../ui/useElementSize';
 import { PANEL_COMPONENTS } from '../layout/panelComponents';
-import { useTextScale } from '../layout/useScreenShape';
-import { fitPicture } from './fitPicture';
-import { PictureToolbar } from './PictureToolbar';
+import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
+import type { PictureFit } from './fitPicture';
+import { countRows } from './usePictureFit';
 import './sandboxPicture.css';
 
-/** The sandbox without Details: the timeline and the log in one card, above the machines' strip. */
-export function SandboxPicture(): ReactElement {
-  const [ref, size] = useElementSize<HTMLDivElement>();
-  const scale = useTextScale();
-  const room: Size = { width: size.width / scale, height: size.height / scale };
-  return (
-    <div ref={ref} className="sandbox-picture">
-      {size.width > 0 && <FittedPicture room={room} />}
-    </div>
-  );
-}
-
-function FittedPicture({ room }: { readonly room: Size }): ReactElement {
+/** The sandbox without Details: the timeline and the log, above the machines' strip. */
+export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElement {
   const hidden = useStore(useSessionPart('layout'), (layout) => layout.hidden);
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
-  const clientCount = useSession(({ snapshot }) => snapshot.world.clerks.length);
+  const rowCount = useSession(countRows);
   const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
+  const isNewRun = useIsNewRun();
   useClusterForRoles();
-  const rowCount = serverCount + Math.max(0, clientCount - 1);
-  const fit = fitPicture(room, rowCount);
-  const hasClusterBelow = fit.hasClusterBelow && !hidden.includes('Cluster');
-  const showsCluster = isClusterChosen && !hasClusterBelow;
+  const showsCluster = isClusterChosen && !fit.hasClusterBelow;
   const counts = { '--rows': rowCount, '--servers': serverCount } as CSSProperties;
   return (
-    <>
+    <div className="sandbox-picture">
       <div className="picture-card" data-stacked={fit.isStacked} style={counts}>
-        <ThrottledRender pace="legible">
-          <PictureToolbar offersCluster={!hasClusterBelow} />
-        </ThrottledRender>
         <div className="picture-diagrams">
-          {showsCluster ? <ClusterAndLog /> : <BareTimelineAndLog isStacked={fit.isStacked} />}
+          {showsCluster ? (
+            <ClusterAndLog />
+          ) : (
+            <BareTimelineAndLog
+              isStacked={fit.isStacked}
+              overlay={isNewRun && <ExperimentCards />}
+            />
+          )}
         </div>
         {!hidden.includes('State machines') && (
           <ThrottledRender pace="legible">
@@ -53,8 +42,8 @@ function FittedPicture({ room }: { readonly room: Size }): ReactElement {
           </ThrottledRender>
         )}
       </div>
-      {hasClusterBelow && <Cluster />}
-    </>
+      {fit.hasClusterBelow && <PANEL_COMPONENTS.Cluster />}
+    </div>
   );
 }
 
@@ -70,18 +59,10 @@ function useClusterForRoles(): void {
 function ClusterAndLog(): ReactElement {
   return (
     <>
-      <Cluster />
+      <PANEL_COMPONENTS.Cluster />
       <BarePanelsContext value={true}>
         <PANEL_COMPONENTS.Log />
       </BarePanelsContext>
     </>
-  );
-}
-
-function Cluster(): ReactElement {
-  return (
-    <ThrottledRender pace="close">
-      <ClusterPanel hasNetworkMenu={false} />
-    </ThrottledRender>
   );
 }

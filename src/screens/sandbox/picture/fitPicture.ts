@@ -14,10 +14,10 @@ export interface PictureFit {
 const MIN_JOINED_WIDTH = 960;
 /** A window that is too low for two diagrams joins them down to this width. */
 const MIN_LOW_JOINED_WIDTH = 680;
-const MIN_STACKED_HEIGHT = 400;
+const MIN_STACKED_HEIGHT = 366;
 
-/** The toolbar, the log's head and footer, and the whole strip. */
-const FIXED_HEIGHT = 200;
+/** The log's head and footer, and the whole strip. */
+const FIXED_HEIGHT = 166;
 const MIN_ROW_HEIGHT = 65;
 const AMPLE_ROW_HEIGHT = 100;
 const MIN_CLUSTER_HEIGHT = 260;

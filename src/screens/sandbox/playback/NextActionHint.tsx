@@ -1,15 +1,21 @@
-import type { ReactElement } from 'react';
-import { useSession } from '../../../page/hooks/useSession';
+import type { ReactNode } from 'react';
+import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
+import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
+import { useHasDetails, useSession } from '../../../page/hooks/useSession';
 import { useShownPicture } from '../../../panels/timeline/useShownPicture';
 import type { PictureName } from '../../../session/pictures';
 import type { SessionState } from '../../../session/state';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 
-/** Suggests what to try next in the sandbox. */
-export function NextActionHint(): ReactElement {
+/** Suggests what to try next. A new run has its cards instead, and Details needs no hint. */
+export function NextActionHint(): ReactNode {
   const isTouch = useMediaQuery('(pointer: coarse)');
   const picture = useShownPicture(true);
   const hint = useSession((state) => getHint(state, picture, isTouch));
+  const isNewRun = useIsNewRun();
+  const hasDetails = useHasDetails();
+  const isEmbedded = useEmbeddedIn() !== null;
+  if (isNewRun || hasDetails || isEmbedded) return null;
   return <p className="playback-hint">{hint}</p>;
 }
 

@@ -1,85 +1,95 @@
-import { ArrowLeft, ArrowRight, ChevronFirst, ChevronLast, StepBack } from 'lucide-react';
-import type { ReactElement } from 'react';
-import { useMemo } from 'react';
+import {
+  ChevronFirst,
+  ChevronLast,
+  ChevronLeft,
+  ChevronRight,
+  Pause,
+  Play,
+  StepBack,
+  StepForward,
+} from 'lucide-react';
+import { type ReactElement, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
-import { CountersBar } from '../../../dialogs/compare/CountersBar';
+import { CommandButton } from '../../../page/components/CommandButton';
+import { Dock } from '../../../page/components/Dock';
 import { PositionSlider } from '../../../page/components/PositionSlider';
+import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import {
   useHasDetails,
   usePageSession,
   useSession,
   useSessionPart,
 } from '../../../page/hooks/useSession';
-import { showsOnePicture } from '../../../page/layout';
+import { hasRequestsInDock } from '../../../page/layout';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
 import { findNextStop } from '../../../session/playback/stops';
-import { useShowsPhonePicture } from '../useShowsOnePicture';
-import { NextActionHint } from './NextActionHint';
+import { DetailsRow } from './DetailsRow';
 import { PlaybackButton } from './PlaybackButton';
-import { PlaybackClock } from './PlaybackClock';
-import { RunUntilMenu } from './RunUntilMenu';
 import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
 import './playbackBar.css';
 
-/**
- * The controls never move. Beside them are the requests or, where those have a panel, a hint.
- * With Details open, the counters and the clock are there instead.
- */
+/** The sandbox's dock. Details adds its row above it, so that no control moves. */
 export function PlaybackBar(): ReactElement {
-  const playing = useSession((state) => state.playing);
+  const layout = useSessionPart('layout');
   const hasDetails = useHasDetails();
-  const hasRequests = useHasRequestBar();
-  const hasStatus = !useShowsPhonePicture();
-  return (
-    <div className="playback" role="toolbar" aria-label="Playback" data-quiet={!hasDetails}>
-      <div className="playback-info">
-        {hasRequests && <RequestBar />}
-        {hasDetails && <CountersBar />}
-        {hasStatus && <PlaybackStatus hasDetails={hasDetails} />}
-      </div>
-      <div className="playback-buttons">
-        <PlaybackButton command="previous-phase" text="Previous" icon={<ArrowLeft />} />
-        <NextPhaseButton />
-        <PlaybackButton command={playing ? 'pause' : 'play'} text={playing ? 'Pause' : 'Play'} />
-        <PlaybackButton command="step-back" text="Step back" icon={<StepBack />} />
-        <PlaybackButton command="step" text="Step" />
-      </div>
-      <div className="playback-position-row">
-        <SlideControls />
-        <PlaybackButton command="start" icon={<ChevronFirst />} />
-        <PositionSlider />
-        <PlaybackButton command="end" icon={<ChevronLast />} />
-      </div>
-      <SpeedSelect />
-    </div>
-  );
-}
-
-function PlaybackStatus({ hasDetails }: { readonly hasDetails: boolean }): ReactElement {
-  return (
-    <div className="playback-status">
-      {!hasDetails && <NextActionHint />}
-      <BranchesPopover />
-      {hasDetails && (
-        <>
-          <RunUntilMenu />
-          <PlaybackClock />
-        </>
-      )}
-    </div>
-  );
-}
-
-function useHasRequestBar(): boolean {
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const isOffered = useStore(
-    useSessionPart('layout'),
-    (layout) => showsOnePicture(layout) && !layout.hidden.includes('Key/value'),
+  const hasRequests = useStore(layout, hasRequestsInDock) && hasClients;
+  // The editor has an Undo button of its own.
+  const isEditing = useStore(layout, ({ view }) => view === 'write');
+  return (
+    <div className="playback" role="toolbar" aria-label="Playback">
+      {hasDetails && <DetailsRow />}
+      <Dock
+        requests={hasRequests && <RequestBar />}
+        transport={
+          <>
+            <PlaybackButton command="previous-phase" shape="words">
+              <ChevronLeft /> Previous
+            </PlaybackButton>
+            <PlayButton />
+            <NextPhaseButton />
+          </>
+        }
+        position={
+          <>
+            <SlideControls />
+            <PlaybackButton command="start">
+              <ChevronFirst />
+            </PlaybackButton>
+            <PositionSlider />
+            <PlaybackButton command="end">
+              <ChevronLast />
+            </PlaybackButton>
+          </>
+        }
+        extras={
+          <>
+            <PlaybackButton command="step-back">
+              <StepBack />
+            </PlaybackButton>
+            <PlaybackButton command="step">
+              <StepForward />
+            </PlaybackButton>
+            <SpeedSelect />
+            {!isEditing && <CommandButton command="undo">Undo</CommandButton>}
+          </>
+        }
+      />
+    </div>
   );
-  return hasClients && isOffered;
+}
+
+/** It becomes the black button once there is something to play. Until then, Put is. */
+function PlayButton(): ReactElement {
+  const isPlaying = useSession((state) => state.playing);
+  const isNewRun = useIsNewRun();
+  return (
+    <PlaybackButton command={isPlaying ? 'pause' : 'play'} shape="round" isPrimary={!isNewRun}>
+      {isPlaying ? <Pause /> : <Play />}
+    </PlaybackButton>
+  );
 }
 
 /** A press while it is disabled says why, as the clicker's key does. */
@@ -97,12 +107,8 @@ function NextPhaseButton(): ReactElement {
   );
   const obstacle = isOver ? NOTHING_WILL_CHANGE : undefined;
   return (
-    <PlaybackButton
-      command="next-phase"
-      text="Next phase"
-      icon={<ArrowRight />}
-      primary
-      obstacle={obstacle}
-    />
+    <PlaybackButton command="next-phase" shape="words" obstacle={obstacle}>
+      Next phase <ChevronRight />
+    </PlaybackButton>
   );
 }

@@ -1,42 +1,41 @@
 import type { ReactElement, ReactNode } from 'react';
 import type { PageCommandId } from '../../../page/commands/pageCommands';
+import { DockButton } from '../../../page/components/DockButton';
 import { useCommand } from '../../../page/hooks/useCommand';
 
 interface PlaybackButtonProps {
   readonly command: PageCommandId;
-  /** A button has an icon, a text or both. Where it has both, a narrow bar leaves one out. */
-  readonly icon?: ReactNode;
-  readonly text?: string;
-  readonly primary?: boolean;
+  readonly shape?: 'words' | 'icon' | 'round';
+  readonly isPrimary?: boolean;
   /** For toggle buttons. */
-  readonly pressed?: boolean;
+  readonly isPressed?: boolean;
   /** Disables the button, and replaces its tooltip. */
   readonly obstacle?: string | undefined;
+  readonly children: ReactNode;
 }
 
-/** Uses `aria-disabled`, so that the button keeps focus at either end of the run. */
+/** A button of the dock for one of the page's commands. */
 export function PlaybackButton({
   command,
-  icon,
-  text,
-  primary,
-  pressed,
+  shape = 'icon',
+  isPrimary = false,
+  isPressed,
   obstacle,
+  children,
 }: PlaybackButtonProps): ReactElement {
   const { label, title, isPossible, perform } = useCommand(command);
   return (
-    <button
-      type="button"
-      className={`button${text ? '' : ' button-plain playback-icon'}${primary ? ' button-primary' : ''}`}
+    <DockButton
+      shape={shape}
+      isPrimary={isPrimary}
       data-command={command}
       aria-label={label}
       aria-disabled={!isPossible || obstacle !== undefined}
-      aria-pressed={pressed}
+      aria-pressed={isPressed}
       title={obstacle ?? title}
-      onClick={() => isPossible && perform()}
+      onPress={() => isPossible && perform()}
     >
-      {icon}
-      {text && <span>{text}</span>}
-    </button>
+      {children}
+    </DockButton>
   );
 }

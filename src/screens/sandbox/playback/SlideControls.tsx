@@ -27,12 +27,18 @@ export function SlideControls() {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a group of buttons, not a form fieldset
     <div className="slide-controls" role="group" aria-label="Slides">
-      <PlaybackButton command="previous-beat" icon={<ChevronLeft />} />
+      <PlaybackButton command="previous-beat">
+        <ChevronLeft />
+      </PlaybackButton>
       <span className="slide-controls-position">
         Slide {number.padStart(String(slides).length, FIGURE_SPACE)} of {slides}
       </span>
-      <PlaybackButton command="next-beat" icon={<ChevronRight />} />
-      <PlaybackButton command="step-by-beats" pressed={stepsBySlide} icon={<Captions />} />
+      <PlaybackButton command="next-beat">
+        <ChevronRight />
+      </PlaybackButton>
+      <PlaybackButton command="step-by-beats" isPressed={stepsBySlide}>
+        <Captions />
+      </PlaybackButton>
     </div>
   );
 }

@@ -1,19 +1,12 @@
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { BREAKPOINTS } from '../../../ui/breakpoints';
-import { useMediaQuery } from '../../../ui/useMediaQuery';
 
 /** Virtual seconds per real second. */
 const SPEEDS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 20] as const;
 
-/** A phone has no room for the word. */
-function formatSpeed(speed: number, isBrief: boolean): string {
-  const factor = speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}×`;
-  if (!isBrief) return `${factor} speed`;
-  return speed < 1 ? `${factor}×` : factor;
-}
+const formatSpeed = (speed: number): string =>
+  speed < 1 ? `1/${Math.round(1 / speed)}×` : `${speed}×`;
 
 export function SpeedSelect() {
-  const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const { setSpeed } = useSessionPart('playback');
   const speed = useSession((state) => state.speed);
   const speeds = SPEEDS.some((known) => known === speed)
@@ -21,15 +14,15 @@ export function SpeedSelect() {
     : [...SPEEDS, speed].sort((a, b) => a - b);
   return (
     <select
-      className="select playback-speed"
+      className="select"
       aria-label="Speed"
-      title="How fast virtual time passes: 1/10 speed shows 100 ms of the cluster's time in a second"
+      title="Speed: 1/10× shows 100 ms of the cluster's time in a second"
       value={speed}
       onChange={(event) => setSpeed(Number(event.target.value))}
     >
       {speeds.map((value) => (
         <option key={value} value={value}>
-          {formatSpeed(value, isPhone)}
+          {formatSpeed(value)}
         </option>
       ))}
     </select>

@@ -1,4 +1,3 @@
-import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { setDetailsOpen, showPanel } from '../../../page/layout';
@@ -9,7 +8,6 @@ export function DetailsToggle(): ReactElement {
   const select = useSessionPart('select');
   const isOpen = useHasDetails();
   const isViolated = useSession(({ snapshot }) => snapshot.violations.length > 0);
-  const Chevron = isOpen ? ChevronLeft : ChevronRight;
 
   function toggle(): void {
     setDetailsOpen(layout, !isOpen);
@@ -21,12 +19,12 @@ export function DetailsToggle(): ReactElement {
   return (
     <button
       type="button"
-      className="button details-toggle"
+      className="button button-plain details-toggle"
       aria-expanded={isOpen}
       title="Inspector, events, safety checks, bugs, Explore and the list of scenarios"
       onClick={toggle}
     >
-      Details <Chevron size={14} aria-hidden="true" />
+      Details
     </button>
   );
 }

@@ -7,7 +7,11 @@ import { OpenFileButton } from '../../../page/components/OpenFileButton';
 import { useCommand, useShortcutLookup } from '../../../page/hooks/useCommand';
 import { useDownload } from '../../../page/hooks/useDownload';
 import { usePageSession } from '../../../page/hooks/useSession';
-import { Menu, MenuItem } from '../../../ui/Menu';
+import { LogFieldToggles } from '../../../panels/log/LogTools';
+import { TimelineToggles } from '../../../panels/timeline/TimelineToolbar';
+import { useTimelineView } from '../../../panels/timeline/useTimelineView';
+import { Menu, MenuHeading, MenuItem } from '../../../ui/Menu';
+import { useShowsOnePicture } from '../useShowsOnePicture';
 import { ViewSettingsDialog } from './ViewSettingsDialog';
 
 const loadComparison = () => import('../../../dialogs/compare/CompareProtocolsDialog');
@@ -22,6 +26,7 @@ const DIALOGS = { compare: DownloadedComparison, view: ViewSettingsDialog };
 /** The sandbox's less common commands. */
 export function MoreMenu(): ReactElement {
   const { openForm, playback } = usePageSession();
+  const showsOnePicture = useShowsOnePicture();
   const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
   // Outside the menu, which closes before a file is chosen.
   const openFile = useRef<HTMLButtonElement>(null);
@@ -36,7 +41,7 @@ export function MoreMenu(): ReactElement {
     <>
       <Menu
         trigger={
-          <button type="button" className="button">
+          <button type="button" className="button button-plain">
             More <ChevronDown size={14} aria-hidden="true" />
           </button>
         }
@@ -47,10 +52,23 @@ export function MoreMenu(): ReactElement {
         <MenuItem label="Compare protocols on this run…" onSelect={compare} />
         <CommandMenuItem command="write" />
         <MenuItem label="View settings…" onSelect={() => setDialog('view')} />
+        {showsOnePicture && <PictureToggles />}
       </Menu>
       <OpenFileButton ref={openFile} hidden />
       {/* Outside the toolbar, whose styles they must not inherit. */}
       {OpenDialog && createPortal(<OpenDialog onClose={() => setDialog(null)} />, document.body)}
+    </>
+  );
+}
+
+/** What the picture shows. Where the diagrams are panels, each has a Show menu for that. */
+function PictureToggles(): ReactElement {
+  return (
+    <>
+      <MenuHeading>Show in the timeline</MenuHeading>
+      <TimelineToggles view={useTimelineView()} />
+      <MenuHeading>Show in the log</MenuHeading>
+      <LogFieldToggles />
     </>
   );
 }

@@ -1,0 +1,29 @@
+import type { ReactElement } from 'react';
+import { Menu } from '../../../../ui/Menu';
+import { BugMenuItems } from './BugMenuItems';
+import { useExperiments } from './useExperiments';
+import './experiments.css';
+
+/** The experiments in one line, for Details. */
+export function ExperimentButtons(): ReactElement {
+  const experiments = useExperiments();
+  return (
+    <div className="experiment-buttons">
+      {experiments.map(({ title, summary, play }) => (
+        <button key={title} type="button" className="button" title={summary} onClick={play}>
+          {title}
+        </button>
+      ))}
+      <Menu
+        side="top"
+        trigger={
+          <button type="button" className="button">
+            See a bug
+          </button>
+        }
+      >
+        <BugMenuItems />
+      </Menu>
+    </div>
+  );
+}
