@@ -1,5 +1,4 @@
 import { ArrowLeft, Pause, Play, Undo2 } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import {
   formatPresentationTooltip,
@@ -21,14 +20,11 @@ import { useSlideProgress } from './useSlideProgress';
 interface PresentationControlsProps {
   readonly presentation: PresentationContext;
   readonly options: SlideOptions;
-  /** A run of the user's own has no slides, and brings its own controls. */
-  readonly children: ReactNode;
 }
 
 /** Back, next, the title and progress, the presenter’s tools and play. */
-export function PresentationControls(props: PresentationControlsProps) {
-  const { presentation, options, children } = props;
-  const { ui, isOwnRun } = presentation;
+export function PresentationControls({ presentation, options }: PresentationControlsProps) {
+  const { ui } = presentation;
   const { back, returnToLesson, toggleSlideshow } = useSessionPart('lessonPlayer');
   const isPlaying = useSession(({ player }) => player === 'slideshow');
   const typedSlide = useStore(ui, (state) => state.typedSlide);
@@ -59,8 +55,8 @@ export function PresentationControls(props: PresentationControlsProps) {
       </button>
       <PresentationNext />
       <div className="presentation-progress">
-        <PresentationTitle isOwnRun={isOwnRun} />
-        {isOwnRun ? null : typedSlide !== null ? (
+        <PresentationTitle />
+        {typedSlide !== null ? (
           <GoToSlideForm typed={typedSlide} onClose={() => ui.setState({ typedSlide: null })} />
         ) : leftAtSlide === null || isExercise ? (
           <SlideDots />
@@ -72,9 +68,8 @@ export function PresentationControls(props: PresentationControlsProps) {
           </div>
         )}
       </div>
-      {isOwnRun && children}
       {/* The tour's captions announce its runs and its click, and its chapter's name needs the room. */}
-      {!isOwnRun && !isTour && <PresentationNote options={options} />}
+      {!isTour && <PresentationNote options={options} />}
       <PresentationTools presentation={presentation} />
       <button
         type="button"

@@ -15,14 +15,12 @@ function getPlaylistTitle(playlist: ActivePlaylist): string {
 }
 
 /** The lesson or playlist title, as a button that opens the list of lessons. */
-export function PresentationTitle({ isOwnRun }: { readonly isOwnRun: boolean }) {
+export function PresentationTitle() {
   const layout = useSessionPart('layout');
   const playlist = useStore(useSessionPart('order'));
   const lesson = useSession((state) => state.scenario.title);
   const title = playlist ? getPlaylistTitle(playlist) : lesson;
   const isEmbedded = useEmbeddedIn() !== null;
-  // The title of one's own run is not drawn, so the keyboard must not stop at it.
-  if (isOwnRun) return <h1>{title}</h1>;
   if (isEmbedded)
     return (
       <h1 className="embed-title">

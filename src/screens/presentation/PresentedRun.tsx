@@ -1,19 +1,16 @@
 import type { CSSProperties, ReactElement } from 'react';
 import { ActiveForm } from '../../dialogs/forms/ActiveForm';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
-import { formatPresentationTooltip } from '../../page/commands/presentationCommands';
 import { HoldUpLine } from '../../page/components/HoldUpLine';
-import { PositionSlider } from '../../page/components/PositionSlider';
 import { RichText } from '../../page/components/RichText';
 import { RunCaption } from '../../page/components/RunCaption';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
-import { NetworkFaults, NetworkMenu } from '../../panels/cluster/NetworkMenu';
-import { ClientCallForm } from '../../panels/key-value/ClientCallForm';
-import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
 import { BareTimelineAndLog } from '../../panels/timeline/TimelineAndLogPanel';
 import { getCaption, isScriptCaption } from '../../session/narration/caption';
-import { MachinesToggle, PresentedMachines } from './PresentedMachines';
+import { PresentedMachines } from './PresentedMachines';
+
+export { RunControls } from './RunControls';
 
 // The parts of the presentation for a run of the user's own. They are the sandbox's, at slide size.
 
@@ -52,36 +49,5 @@ export function RunBody({ ui, isTall }: RunBodyProps): ReactElement {
       <PresentedMachines ui={ui} />
       {form && <ActiveForm form={form} />}
     </main>
-  );
-}
-
-export function RunControls({
-  presentation,
-}: {
-  readonly presentation: PresentationContext;
-}): ReactElement {
-  const { undo } = useSessionPart('actions');
-  const canUndo = useSession(({ undoable }) => undoable > 0);
-  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  return (
-    <>
-      <div className="presented-run-slider">
-        <PositionSlider />
-        <button
-          type="button"
-          className="button button-plain"
-          title={formatPresentationTooltip('undo')}
-          aria-disabled={!canUndo}
-          onClick={() => canUndo && undo()}
-        >
-          Undo
-        </button>
-        <PictureSwitch offersCluster />
-        <NetworkFaults />
-        <NetworkMenu />
-        <MachinesToggle ui={presentation.ui} />
-      </div>
-      {hasClients && <ClientCallForm />}
-    </>
   );
 }

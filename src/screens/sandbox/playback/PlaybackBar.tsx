@@ -8,22 +8,17 @@ import {
   StepBack,
   StepForward,
 } from 'lucide-react';
-import { type ReactElement, useMemo } from 'react';
+import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { CommandButton } from '../../../page/components/CommandButton';
 import { Dock } from '../../../page/components/Dock';
 import { PositionSlider } from '../../../page/components/PositionSlider';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
-import {
-  useHasDetails,
-  usePageSession,
-  useSession,
-  useSessionPart,
-} from '../../../page/hooks/useSession';
+import { useIsRunOver } from '../../../page/hooks/useIsRunOver';
+import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { hasRequestsInDock } from '../../../page/layout';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
-import { findNextStop } from '../../../session/playback/stops';
 import { DetailsRow } from './DetailsRow';
 import { PlaybackButton } from './PlaybackButton';
 import { SlideControls } from './SlideControls';
@@ -94,18 +89,7 @@ function PlayButton(): ReactElement {
 
 /** A press while it is disabled says why, as the clicker's key does. */
 function NextPhaseButton(): ReactElement {
-  const { record, store } = usePageSession();
-  // Only the end of a run can be its last stop. Looking ahead is too slow for every single step.
-  const end = useSession(({ playing, eventIndex, length, captionTopic, lesson, snapshot }) => {
-    const isStep = captionTopic === 'event' && eventIndex > 0;
-    const isAtEnd = !playing && eventIndex === length && lesson.stepping === 'events';
-    return isAtEnd && !isStep ? snapshot : null;
-  });
-  const isOver = useMemo(
-    () => end !== null && findNextStop({ ...record, ...store.getState() }) === null,
-    [end, record, store],
-  );
-  const obstacle = isOver ? NOTHING_WILL_CHANGE : undefined;
+  const obstacle = useIsRunOver() ? NOTHING_WILL_CHANGE : undefined;
   return (
     <PlaybackButton command="next-phase" shape="words" obstacle={obstacle}>
       Next phase <ChevronRight />

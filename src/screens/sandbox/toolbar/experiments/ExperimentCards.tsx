@@ -1,4 +1,5 @@
 import { type ComponentProps, type ReactElement, useId } from 'react';
+import { useSession } from '../../../../page/hooks/useSession';
 import { Menu } from '../../../../ui/Menu';
 import { BugMenuItems } from './BugMenuItems';
 import { useExperiments } from './useExperiments';
@@ -7,8 +8,10 @@ import './experiments.css';
 /** The experiments as cards on a new run's empty lanes. */
 export function ExperimentCards(): ReactElement {
   const experiments = useExperiments();
+  // With a leader, a new run already shows its election.
+  const hasEvents = useSession(({ length }) => length > 0);
   return (
-    <div className="experiment-cards">
+    <div className="experiment-cards" data-brief={hasEvents}>
       <div>
         {experiments.map(({ title, summary, play }) => (
           <Card key={title} name={title} summary={summary} onClick={play} />

@@ -1,0 +1,121 @@
+import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import type { ReactElement } from 'react';
+import {
+  formatPresentationTooltip,
+  type PresentationContext,
+} from '../../page/commands/presentationCommands';
+import { Dock } from '../../page/components/Dock';
+import { DockButton } from '../../page/components/DockButton';
+import { PositionSlider } from '../../page/components/PositionSlider';
+import { useIsNewRun } from '../../page/hooks/useIsNewRun';
+import { useIsRunOver } from '../../page/hooks/useIsRunOver';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { NetworkFaults, NetworkMenu } from '../../panels/cluster/NetworkMenu';
+import { RequestBar } from '../../panels/key-value/RequestBar';
+import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
+import { NOTHING_WILL_CHANGE } from '../../session/playback/playback';
+import { PresentationTools } from './PresentationTools';
+import { MachinesToggle } from './PresentedMachines';
+import { usePointerIdle } from './usePointerIdle';
+
+/** The sandbox's dock below a presented run, with the presenter's tools above it. */
+export function RunControls({
+  presentation,
+}: {
+  readonly presentation: PresentationContext;
+}): ReactElement {
+  const { undo } = useSessionPart('actions');
+  const title = useSession(({ scenario }) => scenario.title);
+  const canUndo = useSession(({ undoable }) => undoable > 0);
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const isIdle = usePointerIdle();
+  return (
+    <footer className="presentation-controls" data-idle={isIdle}>
+      <h1 className="visually-hidden">{title}</h1>
+      <div className="presented-run-tools">
+        <PictureSwitch offersCluster />
+        <NetworkFaults />
+        <PresentationTools presentation={presentation} />
+      </div>
+      <Dock
+        requests={hasClients && <RequestBar />}
+        transport={<Transport />}
+        position={<Position />}
+        extras={
+          <>
+            <NetworkMenu />
+            <MachinesToggle ui={presentation.ui} />
+            <button
+              type="button"
+              className="button"
+              title={formatPresentationTooltip('undo')}
+              aria-disabled={!canUndo}
+              onClick={() => canUndo && undo()}
+            >
+              Undo
+            </button>
+          </>
+        }
+      />
+    </footer>
+  );
+}
+
+/** Next is the black button here, because a talk goes from phase to phase. */
+function Transport(): ReactElement {
+  const { back, next, toggleSlideshow } = useSessionPart('lessonPlayer');
+  const isPlaying = useSession(({ player }) => player === 'slideshow');
+  const isAtStart = useSession(({ eventIndex }) => eventIndex === 0);
+  const isNewRun = useIsNewRun();
+  const isOver = useIsRunOver();
+  return (
+    <>
+      <DockButton
+        shape="words"
+        title={formatPresentationTooltip('back')}
+        isDisabled={isAtStart}
+        onPress={back}
+      >
+        <ChevronLeft /> Back
+      </DockButton>
+      <DockButton shape="round" aria-label={isPlaying ? 'Pause' : 'Play'} onPress={toggleSlideshow}>
+        {isPlaying ? <Pause /> : <Play />}
+      </DockButton>
+      <DockButton
+        shape="words"
+        isPrimary={!isNewRun}
+        data-command="next-phase"
+        title={isOver ? NOTHING_WILL_CHANGE : undefined}
+        aria-disabled={isOver}
+        onPress={next}
+      >
+        Next <ChevronRight />
+      </DockButton>
+    </>
+  );
+}
+
+function Position(): ReactElement {
+  const { goToSlide } = useSessionPart('lessonPlayer');
+  return (
+    <>
+      <DockButton
+        shape="icon"
+        aria-label="Go to start"
+        title="Go to start (Home)"
+        onPress={() => goToSlide(0)}
+      >
+        <ChevronFirst />
+      </DockButton>
+      <PositionSlider />
+      <DockButton
+        shape="icon"
+        aria-label="Go to end"
+        title="Go to end (End)"
+        onPress={() => goToSlide(Number.POSITIVE_INFINITY)}
+      >
+        <ChevronLast />
+      </DockButton>
+    </>
+  );
+}
