@@ -11,10 +11,11 @@ async function openSandbox(page: Page, input: Visitor['input'], options = ''): P
   return user;
 }
 
-/** On a phone the experiments are folded away. */
+/** A phone has no room for the cards, so it has the experiments only in their menu. */
 async function start(user: Visitor, experiment: string): Promise<void> {
-  if (await user.button('Try').isVisible()) await user.activate(user.button('Try'));
-  await user.activate(user.button(experiment));
+  if (user.input === 'mouse') return user.activate(user.button(experiment));
+  await user.activate(user.button('Experiments'));
+  await user.page.getByRole('menuitem', { name: experiment }).press('Enter');
 }
 
 const caption = (user: Visitor, text: string | RegExp): Locator =>
@@ -37,7 +38,7 @@ for (const [size, input, viewport] of [
       await user.playUntil(caption(user, 'Instance 0 is a hole'));
       expect(await user.position.boundingBox()).toEqual(slider);
       await expect(user.panel('Log')).toBeInViewport({ ratio: 0.99 });
-      await expect(user.button('Make a hole')).toBeVisible({ visible: size === 'a laptop' });
+      await expect(user.button('Make a hole')).toBeHidden();
       await user.playUntil(caption(user, 'a no-op filled the hole'));
       await user.playUntil(user.cell('S2, instance 0, decided: no-op'));
       await user.playUntil(user.request('a=x ok'));
@@ -50,7 +51,7 @@ for (const [size, input, viewport] of [
       await expect(user.narration).toBeInViewport();
       await user.playUntil(user.button('Play'));
       await expect(user.cell(/^S\d, key\/value store: (a: x, b: y|b: y, a: x)$/)).toHaveCount(3);
-      await expect(user.button('Details')).toHaveAttribute('aria-expanded', 'false');
+      await expect(page.locator('.details-toggle')).toHaveAttribute('aria-expanded', 'false');
       await user.send('Put', 'a=z ok');
       await user.playUntil(caption(user, /a=z is answered|C1 got its answer|was served once/));
     });
@@ -86,7 +87,7 @@ test('Servers and Protocol keep the client and the speed, and a leader can be cr
 test('two clicks show the harm of a bug, and Undo brings the run back', async ({ page }) => {
   const user = await openSandbox(page, 'mouse');
   await user.send('Put', 'a=x ok');
-  await user.choose('See a bug', 'The proposer keeps its own value');
+  await user.choose('Experiments', 'The proposer keeps its own value');
   await expect(user.button('Pause')).toBeVisible();
   await user.playUntil(page.getByText('Safety violated').first());
   await user.activate(user.button('Undo'));

@@ -70,9 +70,11 @@ async function getBoxes(locators: readonly Locator[]): Promise<unknown[]> {
 }
 
 async function put(scope: Paxoscope, key: string): Promise<void> {
+  await scope.withControls(async () => {
   await scope.page.getByRole('textbox', { name: 'Key' }).fill(key);
   await scope.button('Put').click();
   await scope.button('Go to end').click();
+  });
   await expect(scope.narration).toContainText(new RegExp(`${key}=. is answered`));
 }
 
@@ -118,11 +120,6 @@ async function openSandbox(page: Page, options = ''): Promise<Paxoscope> {
   return scope;
 }
 
-/** A phone folds the experiments and the cluster's settings away. */
-async function unfoldToolbar(scope: Paxoscope): Promise<void> {
-  if (await scope.button('Try').isVisible()) await scope.button('Try').click();
-}
-
 const INTERFERENCES: Record<string, (scope: Paxoscope) => Promise<void>> = {
   'left alone': async () => {},
   'with a crash': (scope) =>
@@ -148,8 +145,7 @@ for (const viewport of [WINDOWS[0], WINDOWS.at(-1)])
       const scope = await openSandbox(page, `&protocol=${protocol}`);
       for (const { title } of getExperiments(protocol))
         for (const [name, interfere] of Object.entries(INTERFERENCES)) {
-          await unfoldToolbar(scope);
-          await scope.button(title).click();
+          await scope.choose('Experiments', title);
           await scope.button('Next phase').click();
           await scope.button('Next phase').click();
           await interfere(scope);
@@ -172,7 +168,7 @@ test('a bug’s run fits a laptop, and Start over brings the requests back', asy
   await waitForLayout(page);
   const texts = await findDrawnTexts(page, '.sandbox');
   expect(texts.filter(({ problem }) => problem !== null)).toEqual([]);
-  await scope.button('Start over').click();
+  await scope.choose('Experiments', 'Start over');
   await put(scope, 'a');
   await expect(page.getByText('Bugs enabled')).toBeHidden();
 });
@@ -243,15 +239,15 @@ for (const viewport of WINDOWS)
 
     test('five servers and two clients fit', async ({ page }) => {
       const scope = await openSandbox(page);
-      await unfoldToolbar(scope);
-      await page.getByRole('combobox', { name: 'Servers' }).selectOption('5');
+      await scope.select('Servers', '5');
+ await scope.withControls(async () => {
       await scope.button('C1 Requests and clients').click();
       await scope.button('+ Client').click();
-      const client = page.getByRole('combobox', { name: 'Client' });
-      await expect(client).toBeVisible();
+      await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
       await page.keyboard.press('Escape');
+});
       await put(scope, 'a');
-      await client.selectOption('C2');
+      await scope.select('Client', 'C2');
       await put(scope, 'b');
       expect.soft(await findDamagedTexts(page)).toEqual([]);
       expect(await findLayoutProblems(page)).toEqual([]);
@@ -259,7 +255,8 @@ for (const viewport of WINDOWS)
 
     test('Present shows a whole request, and holds still', async ({ page }) => {
       const scope = await openSandbox(page);
-      await scope.button('Present').click();
+      if (viewport.width < 540) await scope.button('Controls').click();
+await scope.button('Present').click();
       await expect(scope.button('Next')).toBeVisible();
       await checkRequest(scope, scope.button('Next'), page.locator('.presentation-caption'));
       const controls = await page.locator('.presentation-controls').boundingBox();
@@ -295,6 +292,7 @@ test('on a phone, the requests take one row, and their options are one press awa
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const scope = await openSandbox(page);
+  await scope.button('Controls').click();
   await put(scope, 'a');
   const key = await page.getByRole('textbox', { name: 'Key' }).boundingBox();
   expect((await scope.button('Get').boundingBox()).y).toBeLessThan(key.y + key.height);
@@ -312,24 +310,88 @@ test('the empty sandbox asks for a request once, and Details explains each empty
   await expect(scope.cell('S3, key/value store')).toBeVisible();
   await expect(notes).toHaveCount(0);
   await scope.button('Details').click();
+  await expect(notes).toHaveCount(2);
+  await scope.button('C1 Requests and clients').click();
   await expect(notes).toHaveCount(3);
 });
 
-test('on a laptop, the bar is used to its end, and frames only the steps by phase', async ({
-  page,
-}) => {
+test('on a laptop, the header and the dock take one row each, with one black button', async ({ page }) => {
   await page.setViewportSize(WINDOWS[0]);
   const scope = await openSandbox(page);
-  const hint = await page.locator('.playback-hint:visible').boundingBox();
-  expect(hint.y).toBeGreaterThan((await scope.position.boundingBox()).y);
-  expect(hint.x + hint.width).toBeGreaterThan(WINDOWS[0].width - 20);
-  const transparent = 'rgba(0, 0, 0, 0)';
-  for (const name of ['Previous phase', 'Next phase'])
-    await expect(scope.button(name)).not.toHaveCSS('border-top-color', transparent);
-  for (const name of ['Play', 'Step back', 'Step'])
-    await expect(scope.button(name)).toHaveCSS('border-top-color', transparent);
+  await scope.stopClock();
+  for (const width of [1366, 1280]) {
+    await page.setViewportSize({ width, height: 650 });
+    expect((await page.getByRole('banner').boundingBox()).height).toBeLessThan(50);
+    expect((await page.getByRole('contentinfo').boundingBox()).height).toBeLessThan(64);
+  }
+  const black = page.locator('.button-primary');
+  await expect(black).toHaveAccessibleName('Put');
+  await scope.button('Put').click();
+  await scope.playUntil(scope.button('Pause'));
+  await expect(black).toHaveAccessibleName('Pause');
+});
+
+for (const protocol of PROTOCOL_NAMES)
+  test(`a new run offers its experiments on the lanes, until the first action: ${protocol}`, async ({ page }) => {
+    const scope = await openSandbox(page, `&protocol=${protocol}`);
+    for (const viewport of WINDOWS.slice(0, -1)) {
+      await page.setViewportSize(viewport);
+      for (const { title, summary } of getExperiments(protocol)) {
+        await expect(scope.button(title)).toBeInViewport({ ratio: 1 });
+        await expect(scope.button(title)).toHaveAccessibleDescription(summary);
+      }
+      expect.soft(await findDamagedTexts(page), `${viewport.width} px`).toEqual([]);
+      expect.soft(await findLayoutProblems(page)).toEqual([]);
+    }
+    await scope.lane('S3').click();
+    await expect(scope.button('Make a hole')).toBeHidden();
+    await scope.choose('Experiments', 'Start over');
+    await expect(scope.button('Make a hole')).toBeVisible();
+  });
+
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 360, height: 600 },
+  { width: 750, height: 340 },
+  { width: 683, height: 325 },
+])
+  test(`at ${viewport.width}×${viewport.height} the picture gets half the screen, and the verdict is in sight`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    const scope = await openSandbox(page);
+    await waitForLayout(page);
+    const controls = page.locator('header, .sandbox-top, footer').locator('a, button, select, input:not([type="radio"]), [role="radiogroup"]');
+    expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(20);
+    await put(scope, 'a');
+    const picture = page.locator('.sandbox-picture');
+    await expect(picture).toBeInViewport({ ratio: 1 });
+    expect((await picture.boundingBox()).height).toBeGreaterThanOrEqual(viewport.height / 2);
+    const first = await scope.lane('S1').boundingBox();
+    const second = await scope.lane('S2').boundingBox();
+    expect(second.y - first.y).toBeGreaterThanOrEqual(24);
+    await expect(scope.lane('S3')).toBeInViewport({ ratio: 1 });
+    expect.soft(await findDamagedTexts(page)).toEqual([]);
+    expect.soft(await findLayoutProblems(page)).toEqual([]);
+
+    await scope.choose('Experiments', 'The proposer keeps its own value');
+    await expect(scope.button('Put')).toBeHidden();
+    await scope.toEnd();
+    await expect(page.locator('.safety-status')).toContainText('Safety violated');
+    await expect(page.locator('.safety-status')).toBeInViewport({ ratio: 1 });
+  });
+
+test('a run that was shared with Details open shows a phone the picture', async ({ page }) => {
+  const scope = await openSandbox(page);
+  await put(scope, 'a');
   await scope.button('Details').click();
-  await expect(scope.button('Step')).not.toHaveCSS('border-top-color', transparent);
+  await scope.button('Share').click();
+  const field = page.getByRole('textbox', { name: 'Link to this moment' });
+  await expect(field).toHaveValue(/view=bench/);
+  const link = await field.inputValue();
+  await page.goto('about:blank');
+  await page.setViewportSize(WINDOWS.at(-1));
+  await page.goto(link);
+  await expect(scope.cell('S3, key/value store: a: x')).toBeInViewport({ ratio: 1 });
+  await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
 });
 
 test('on a phone, the bar keeps three rows with an answer, a branch and two clients', async ({
@@ -337,12 +399,13 @@ test('on a phone, the bar keeps three rows with an answer, a branch and two clie
 }) => {
   await page.setViewportSize(WINDOWS.at(-1));
   const scope = await openSandbox(page);
+  await scope.button('Controls').click();
   const bar = page.getByRole('toolbar', { name: 'Playback' });
   const box = await bar.boundingBox();
   expect(box.height).toBeLessThan(120);
-  await expect(page.locator('.playback-hint:visible')).toBeInViewport({ ratio: 1 });
   await scope.button('Get').click();
   await scope.toEnd();
+  await expect(page.locator('.playback-hint:visible')).toBeInViewport({ ratio: 1 });
   const answer = bar.getByText('no such key');
   await expect(answer).toBeInViewport({ ratio: 1 });
   expect(await answer.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(2);
@@ -351,8 +414,7 @@ test('on a phone, the bar keeps three rows with an answer, a branch and two clie
   await expect(page.getByRole('button', { name: /^Branches 2/ })).toBeVisible();
   expect(await bar.boundingBox()).toEqual(box);
 
-  await scope.button('Try').click();
-  await scope.button('Race two proposers').click();
+  await scope.choose('Experiments', 'Race two proposers');
   await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
   expect(await bar.boundingBox()).toEqual(box);
   for (const name of ['Key', 'Value']) {
@@ -373,6 +435,7 @@ test('on a phone, the way back to a slide takes no height', async ({ page }) => 
   await expect.poll(() => scope.panel('Timeline').boundingBox()).toEqual(box);
   expect(await findLayoutProblems(page)).toEqual([]);
   const wayBack = scope.button('Back to slide 1');
+  await scope.button('Controls').click();
   const toggle = await scope.button('Details').boundingBox();
   await scope.button('Details').click();
   await expect(scope.panel('Inspector')).toBeVisible();
@@ -395,8 +458,7 @@ for (const width of [1280, 390])
 test('on a phone, a hole looks empty beside the decision that it blocks', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const scope = await openSandbox(page);
-  await scope.button('Try').click();
-  await scope.button('Make a hole').click();
+  await scope.choose('Experiments', 'Make a hole');
   const hole = page.locator('.log-cell[data-hole][data-state="promised"]').first();
   await expect(async () => {
     await scope.button('Next phase').click();
@@ -409,7 +471,7 @@ test('on a phone, a hole looks empty beside the decision that it blocks', async 
     .evaluate((one) => getComputedStyle(one).backgroundColor);
   await expect(hole).toHaveCSS('background-color', fill);
 
-  await scope.button('Go to end').click();
+  await scope.toEnd();
   await expect(scope.cell(/^S2, instance 0/)).toContainText('no-op');
   expect(await findDamagedTexts(page, '.log')).toEqual([]);
 });

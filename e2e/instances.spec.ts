@@ -160,7 +160,7 @@ test('a reload and a link keep the picture, and a new run does not', async ({ pa
   const other = new Paxoscope(await page.context().newPage());
   await other.page.goto(await link.inputValue());
   await expect(other.pictureChoice('Instances')).toBeChecked();
-  await other.button('Start over').click();
+  await other.choose('Experiments', 'Start over');
   await expect(other.pictureChoice('Messages')).toBeChecked();
   await expect(other.page).not.toHaveURL(/picture=/);
 });

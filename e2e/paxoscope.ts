@@ -41,6 +41,21 @@ export class Paxoscope {
     await expect(this.page.getByRole('menu')).toHaveCount(0);
   }
 
+  /** Uses controls that a phone folds away, and folds them again, so that the picture keeps its usual size. */
+  async withControls(use: () => Promise<unknown>): Promise<void> {
+    await expect(this.position).toBeVisible();
+    const toggle = this.button('Controls');
+    const isFolded = await toggle.and(this.page.locator('[aria-expanded="false"]')).isVisible();
+    if (isFolded) await toggle.click();
+    await use();
+    if (isFolded) await toggle.click();
+  }
+
+  /** Chooses an option of one of the sandbox's lists, such as Servers or Speed. */
+  async select(list: string, value: string): Promise<void> {
+    await this.withControls(() => this.page.getByRole('combobox', { name: list, exact: true }).selectOption(value));
+  }
+
   /** Stops the page's clock, which must have been installed before the page was opened. */
   async stopClock(): Promise<void> {
     await this.page.clock.pauseAt((await this.page.evaluate(() => Date.now())) + 60_000);
@@ -133,7 +148,7 @@ export class Paxoscope {
   }
 
   async toEnd(): Promise<void> {
-    await this.button('Go to end').click();
+    await this.withControls(() => this.button('Go to end').click());
     await this.arrived();
   }
 

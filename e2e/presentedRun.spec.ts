@@ -256,3 +256,19 @@ for (const viewport of [
     await expect(talk.server('S3, up')).toBeVisible();
     await expect(talk.button('Network')).toHaveCount(1);
   });
+
+test('the dock adds a client and goes to the end, where Next is disabled', async ({ page }) => {
+  const talk = new Lecturer(page);
+  await talk.present();
+  await talk.button('C1 Requests and clients').click();
+  await talk.button('+ Client').click();
+  const client = page.getByRole('combobox', { name: 'Client' });
+  await expect(client).toBeVisible();
+  await page.keyboard.press('Escape');
+  await client.selectOption('C2');
+  await talk.send('Put');
+  await expect(talk.button('Next')).toBeEnabled();
+  await talk.toEnd();
+  await expect(talk.caption).toContainText('C2 gets a reply');
+  await expect(talk.button('Next')).toBeDisabled();
+});

@@ -10,7 +10,7 @@ const DEVICES = [
 
 /** Fewer frames then have to be drawn. */
 async function speedUp(page: Page): Promise<void> {
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.1');
+  await new Paxoscope(page).select('Speed', '0.1');
 }
 
 for (const { input, viewport } of DEVICES)
@@ -74,7 +74,10 @@ async function getFixedBoxes(scope: Paxoscope): Promise<unknown[]> {
   const { page } = scope;
   const buttons = [
     'Share',
-    'Make a hole',
+    'Experiments',
+    'Network',
+    'Present',
+    'Put',
     'Undo',
     'More',
     'Details',
@@ -103,7 +106,7 @@ for (const [width, height, protocol] of [
   test(`Details and More move no control: ${width}x${height}, ${protocol}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const scope = await openSandbox(page, `&protocol=${protocol}`);
-    if (width === 390) await scope.button('Try').click();
+    if (width === 390) await scope.button('Controls').click();
     const before = await getFixedBoxes(scope);
     await expect(scope.panel('Inspector')).toHaveCount(0);
     await scope.button('Details').click();
@@ -167,7 +170,7 @@ test('the picture fills the window, with the cluster below it where both have ro
     for (const name of PLAIN_PANELS) await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
     await expect(scope.panel('Cluster')).toHaveCount(lowest === 'Cluster' ? 1 : 0);
     await expect(scope.pictureChoice('Cluster')).toHaveCount(lowest === 'Cluster' ? 0 : 1);
-    for (const name of ['Network', 'Show', 'Start over'])
+    for (const name of ['Network', 'More', 'Experiments'])
       await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
     const last = await scope.panel(lowest).boundingBox();
     const footer = await page.getByRole('contentinfo').boundingBox();
@@ -185,7 +188,8 @@ test('on a laptop the lanes are 65 px apart, and the strip gives way before they
   const states = user.panel('State machines').getByRole('listitem');
   for (const [servers, stateCount] of [
     [3, 9],
-    [4, 3],
+    [4, 9],
+    [5, 3],
   ]) {
     await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
     await user.send('Put', 'ok');
@@ -206,7 +210,7 @@ test('the cluster takes the timeline’s place, and Start over can be undone', a
   await expect(user.cell('S3, key/value store: a: x')).toBeInViewport({ ratio: 1 });
   await user.expectAccessible();
 
-  await user.button('Start over').click();
+  await user.choose('Experiments', 'Start over');
   await user.playUntil(user.cell('S3, key/value store: empty'));
   await user.button('Undo').click();
   await user.playUntil(user.request('a=x ok'));
@@ -302,6 +306,7 @@ test.describe('on a touch screen', () => {
 
   test('the hint says “Tap”, and the timeline and the log are in view', async ({ page }) => {
     const scope = await openSandbox(page);
+    await scope.send('Put', 'ok');
     await expect(page.locator('.playback-hint:visible')).toHaveText(/^Tap twice to drop an arrow/);
     for (const shown of [scope.panel('Timeline'), scope.cell('S3, key/value store')])
       await expect(shown).toBeInViewport({ ratio: 1 });

@@ -31,6 +31,7 @@ import {
   browserPlaylistStorage,
   browserSessionStorage,
 } from './browserSessionStorage';
+import { fitLinkToScreen } from './fitLinkToScreen';
 import { createPageSession } from './createPageSession';
 import './first-picture/pageLoading.css';
 import { mountApp, mountEmbed, mountStartupError, preloadView, whenViewPreloaded } from './mount';
@@ -66,7 +67,7 @@ async function main(root: HTMLElement): Promise<void> {
     isMemoryTight: isBrowserMemoryTight,
     layoutStorage: browserLayoutStorage,
     playlistStorage: browserPlaylistStorage,
-    link: parseUrlOptions(isEmbedded ? getFullPageHash(location.hash) : location.hash),
+    link: isEmbedded ? parseUrlOptions(getFullPageHash(location.hash)) : fitLinkToScreen(parseUrlOptions(location.hash)),
     isEmbedded,
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),

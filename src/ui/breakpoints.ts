@@ -9,6 +9,7 @@ export const BREAKPOINTS = {
   medium: '(max-width: 900px)',
   wide: '(min-width: 1100px)',
   'one-row-header': '(min-width: 1260px)',
+  low: '(max-height: 419px)',
   short: '(max-height: 560px)',
   tall: '(min-height: 841px)',
   portrait: '(max-aspect-ratio: 3 / 4)',

@@ -13,7 +13,7 @@ export interface PictureFit {
 /** All sizes are in pixels, at the usual size of text. */
 const MIN_JOINED_WIDTH = 960;
 /** A window that is too low for two diagrams joins them down to this width. */
-const MIN_LOW_JOINED_WIDTH = 680;
+const MIN_LOW_JOINED_WIDTH = 600;
 const MIN_STACKED_HEIGHT = 366;
 
 /** The log's head and footer, and the whole strip. */

@@ -6,12 +6,14 @@ import { DetailsToggle } from './DetailsToggle';
 import { ClusterPickers } from './experiments/ClusterPickers';
 import { ExperimentsMenu } from './experiments/ExperimentsMenu';
 import { MoreMenu } from './MoreMenu';
+import './foldedControls.css';
 import './toolbar.css';
 
 /** The sandbox's part of the header: what to run, and the commands for the whole run. */
 export function Toolbar(): ReactElement {
   const layout = useSessionPart('layout');
-  // Only a phone folds anything. A link to 'bench' starts unfolded, because browser scripts expect the selectors.
+  // Only a phone folds anything, upright or sideways.
+ // A link to 'bench' starts unfolded, because browser scripts expect every control.
   const [isFolded, setFolded] = useState(() => {
     const { view, hasSideTabs } = layout.getState();
     return view !== 'bench' || hasSideTabs;
@@ -20,14 +22,14 @@ export function Toolbar(): ReactElement {
     <div className="sandbox-toolbar">
       <button
         type="button"
-        className="button button-plain setup-toggle"
-        title="Servers and protocol"
+        className="button button-plain controls-toggle"
+        title="Show or hide the less common controls"
         aria-expanded={!isFolded}
         onClick={() => setFolded(!isFolded)}
       >
-        Setup
+        Controls
       </button>
-      <div className="sandbox-pickers" data-folded={isFolded}>
+      <div className="sandbox-pickers">
         <ClusterPickers />
       </div>
       <ExperimentsMenu />

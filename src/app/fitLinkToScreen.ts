@@ -1,0 +1,10 @@
+import type { UrlOptions } from '../page/url/urlHash';
+import { BREAKPOINTS } from '../ui/breakpoints';
+
+/** A run that was shared with Details open shows a phone its picture, for which Details would leave no room. */
+export function fitLinkToScreen(link: UrlOptions): UrlOptions {
+  const isSharedWithDetails = link.view === 'bench' && link.run !== null;
+  const namesPanels = link.regions !== null || link.full !== null;
+  const isPhone = matchMedia(`${BREAKPOINTS.phone}, ${BREAKPOINTS.low}`).matches;
+  return isSharedWithDetails && !namesPanels && isPhone ? { ...link, view: 'sandbox' } : link;
+}
