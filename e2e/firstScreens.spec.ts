@@ -71,9 +71,9 @@ async function getBoxes(locators: readonly Locator[]): Promise<unknown[]> {
 
 async function put(scope: Paxoscope, key: string): Promise<void> {
   await scope.withControls(async () => {
-  await scope.page.getByRole('textbox', { name: 'Key' }).fill(key);
-  await scope.button('Put').click();
-  await scope.button('Go to end').click();
+    await scope.page.getByRole('textbox', { name: 'Key' }).fill(key);
+    await scope.button('Put').click();
+    await scope.button('Go to end').click();
   });
   await expect(scope.narration).toContainText(new RegExp(`${key}=. is answered`));
 }
@@ -240,12 +240,12 @@ for (const viewport of WINDOWS)
     test('five servers and two clients fit', async ({ page }) => {
       const scope = await openSandbox(page);
       await scope.select('Servers', '5');
- await scope.withControls(async () => {
-      await scope.button('C1 Requests and clients').click();
-      await scope.button('+ Client').click();
-      await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
-      await page.keyboard.press('Escape');
-});
+      await scope.withControls(async () => {
+        await scope.button('C1 Requests and clients').click();
+        await scope.button('+ Client').click();
+        await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
+        await page.keyboard.press('Escape');
+      });
       await put(scope, 'a');
       await scope.select('Client', 'C2');
       await put(scope, 'b');
@@ -256,7 +256,7 @@ for (const viewport of WINDOWS)
     test('Present shows a whole request, and holds still', async ({ page }) => {
       const scope = await openSandbox(page);
       if (viewport.width < 540) await scope.button('Controls').click();
-await scope.button('Present').click();
+      await scope.button('Present').click();
       await expect(scope.button('Next')).toBeVisible();
       await checkRequest(scope, scope.button('Next'), page.locator('.presentation-caption'));
       const controls = await page.locator('.presentation-controls').boundingBox();
@@ -315,7 +315,9 @@ test('the empty sandbox asks for a request once, and Details explains each empty
   await expect(notes).toHaveCount(3);
 });
 
-test('on a laptop, the header and the dock take one row each, with one black button', async ({ page }) => {
+test('on a laptop, the header and the dock take one row each, with one black button', async ({
+  page,
+}) => {
   await page.setViewportSize(WINDOWS[0]);
   const scope = await openSandbox(page);
   await scope.stopClock();
@@ -332,7 +334,9 @@ test('on a laptop, the header and the dock take one row each, with one black but
 });
 
 for (const protocol of PROTOCOL_NAMES)
-  test(`a new run offers its experiments on the lanes, until the first action: ${protocol}`, async ({ page }) => {
+  test(`a new run offers its experiments on the lanes, until the first action: ${protocol}`, async ({
+    page,
+  }) => {
     const scope = await openSandbox(page, `&protocol=${protocol}`);
     for (const viewport of WINDOWS.slice(0, -1)) {
       await page.setViewportSize(viewport);
@@ -355,11 +359,15 @@ for (const viewport of [
   { width: 750, height: 340 },
   { width: 683, height: 325 },
 ])
-  test(`at ${viewport.width}×${viewport.height} the picture gets half the screen, and the verdict is in sight`, async ({ page }) => {
+  test(`at ${viewport.width}×${viewport.height} the picture gets half the screen, and the verdict is in sight`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport);
     const scope = await openSandbox(page);
     await waitForLayout(page);
-    const controls = page.locator('header, .sandbox-top, footer').locator('a, button, select, input:not([type="radio"]), [role="radiogroup"]');
+    const controls = page
+      .locator('header, .sandbox-top, footer')
+      .locator('a, button, select, input:not([type="radio"]), [role="radiogroup"]');
     expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(20);
     await put(scope, 'a');
     const picture = page.locator('.sandbox-picture');

@@ -17,7 +17,7 @@ class Sandbox extends Paxoscope {
   }
 
   async finish() {
-    await this.button('Go to end').click();
+    await this.withControls(() => this.button('Go to end').click());
     await this.playUntil(
       this.button('Next phase').and(this.page.locator(':disabled, [aria-disabled="true"]')),
     );

@@ -110,11 +110,16 @@ test('the editor asks the browser to keep drafts, and warns that it may not', as
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
+async function openSandboxControls(page: Page): Promise<void> {
+  await page.goto('./#view=sandbox');
+  await page.getByRole('button', { name: 'Controls', exact: true }).click();
+}
+
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
   for (const [name, open] of [
-    ['the sandbox', (page: Page) => page.goto('./#view=sandbox')],
+    ['the sandbox', openSandboxControls],
     ['the lesson editor', openEditor],
   ] as const)
     test(`no field has text under 16 px, which makes iOS zoom in: ${name}`, async ({ page }) => {

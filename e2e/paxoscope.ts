@@ -53,7 +53,9 @@ export class Paxoscope {
 
   /** Chooses an option of one of the sandbox's lists, such as Servers or Speed. */
   async select(list: string, value: string): Promise<void> {
-    await this.withControls(() => this.page.getByRole('combobox', { name: list, exact: true }).selectOption(value));
+    await this.withControls(() =>
+      this.page.getByRole('combobox', { name: list, exact: true }).selectOption(value),
+    );
   }
 
   /** Stops the page's clock, which must have been installed before the page was opened. */

@@ -31,8 +31,8 @@ import {
   browserPlaylistStorage,
   browserSessionStorage,
 } from './browserSessionStorage';
-import { fitLinkToScreen } from './fitLinkToScreen';
 import { createPageSession } from './createPageSession';
+import { fitLinkToScreen } from './fitLinkToScreen';
 import './first-picture/pageLoading.css';
 import { mountApp, mountEmbed, mountStartupError, preloadView, whenViewPreloaded } from './mount';
 import { watchServerFileSource } from './watchServer';
@@ -67,7 +67,9 @@ async function main(root: HTMLElement): Promise<void> {
     isMemoryTight: isBrowserMemoryTight,
     layoutStorage: browserLayoutStorage,
     playlistStorage: browserPlaylistStorage,
-    link: isEmbedded ? parseUrlOptions(getFullPageHash(location.hash)) : fitLinkToScreen(parseUrlOptions(location.hash)),
+    link: isEmbedded
+      ? parseUrlOptions(getFullPageHash(location.hash))
+      : fitLinkToScreen(parseUrlOptions(location.hash)),
     isEmbedded,
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),

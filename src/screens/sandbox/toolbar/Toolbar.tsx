@@ -13,7 +13,7 @@ import './toolbar.css';
 export function Toolbar(): ReactElement {
   const layout = useSessionPart('layout');
   // Only a phone folds anything, upright or sideways.
- // A link to 'bench' starts unfolded, because browser scripts expect every control.
+  // A link to 'bench' starts unfolded, because browser scripts expect every control.
   const [isFolded, setFolded] = useState(() => {
     const { view, hasSideTabs } = layout.getState();
     return view !== 'bench' || hasSideTabs;
