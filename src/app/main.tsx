@@ -32,6 +32,7 @@ import {
   browserSessionStorage,
 } from './browserSessionStorage';
 import { createPageSession } from './createPageSession';
+import { fitLinkToScreen } from './fitLinkToScreen';
 import './first-picture/pageLoading.css';
 import { mountApp, mountEmbed, mountStartupError, preloadView, whenViewPreloaded } from './mount';
 import { watchServerFileSource } from './watchServer';
@@ -66,7 +67,9 @@ async function main(root: HTMLElement): Promise<void> {
     isMemoryTight: isBrowserMemoryTight,
     layoutStorage: browserLayoutStorage,
     playlistStorage: browserPlaylistStorage,
-    link: parseUrlOptions(isEmbedded ? getFullPageHash(location.hash) : location.hash),
+    link: isEmbedded
+      ? parseUrlOptions(getFullPageHash(location.hash))
+      : fitLinkToScreen(parseUrlOptions(location.hash)),
     isEmbedded,
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
