@@ -1,3 +1,4 @@
+import { shortenText } from '../lib/shortenText';
 import { type Address, formatAddress } from '../sim/address';
 import { decodeOperation } from './kv';
 import { decodeReconfiguration, type Reconfiguration } from './reconfiguration';
@@ -25,6 +26,24 @@ export function getLogEntryLabel(value: Value): LogEntryLabel {
   const { op, key, value: argument, clerk } = operation;
   const text = op === 'get' ? `get ${key}` : `${key}${OPERATOR[op]}${argument}`;
   return { text, owner: formatAddress(clerk) };
+}
+
+/** A shortened key keeps this much, with its ellipsis. */
+const MIN_KEY_LENGTH = 4;
+
+const fitText = (text: string, maxLength: number): string =>
+  text.length > maxLength ? shortenText(text, maxLength - 1) : text;
+
+/** An entry's label within a length. The key gives way first, since the values tell requests apart. */
+export function shortenEntryLabel(value: Value, maxLength: number): string {
+  const { text } = getLogEntryLabel(value);
+  if (text.length <= maxLength) return text || '""';
+  const operation = decodeOperation(value);
+  if (!operation || operation.op === 'get') return fitText(text, maxLength);
+  const operator = OPERATOR[operation.op];
+  const room = maxLength - operator.length;
+  const key = fitText(operation.key, Math.max(MIN_KEY_LENGTH, room - operation.value.length));
+  return `${key}${operator}${fitText(operation.value, room - key.length)}`;
 }
 
 /** `use S2,S3,S5`, followed by `led by S1` if it names new leaders. */

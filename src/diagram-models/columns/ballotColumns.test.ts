@@ -16,6 +16,7 @@ import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { buildBallotsTimeline } from '../timeline/columnTimeline';
 import { checkCaption, checkLayouts, PHONE_PLOT } from './columnChecks.testkit';
+import { checkBallots } from './columnTruth.testkit';
 import { playContest } from './contests.testkit';
 
 const getPhase = ({ heading }) => heading[0]?.[0].text;
@@ -149,6 +150,7 @@ describe.each([
         expect(keys.slice(0, earlierKeys.length), 'earlier columns stay').toEqual(earlierKeys);
         earlierKeys = keys;
         checkMarks(run, columns, slot);
+        checkBallots(run.source(), slot);
         checkFooters(run, columns, slot);
         checkOrigins(run, columns, slot);
         checkLayouts(model, run.state());
@@ -186,6 +188,19 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
   expect(captions.at(-1)).toBe(
     'Y was chosen in ballot 1.S3. X lost: its accept was rejected, because 1.S3 is higher.',
   );
+});
+
+test('a rejection that stands before the promise which caused it says that it came later', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  start(run, 3, 'Y');
+  run.goByPhase();
+  const [prepare] = buildBallotsTimeline(run.source(), 0).columns.columns;
+  expect(prepare.marks.map(({ label }) => getText([label]))).toEqual([
+    'promised',
+    'promised',
+    'rejects later',
+  ]);
 });
 
 test('a rejection that is in flight or lost does not look like one that has arrived', () => {
@@ -274,7 +289,7 @@ test('messages that arrive after the choice do not fold the column that chose', 
   run.goByPhase();
   const layout = run.layout('ballots');
   expect(layout.columns.folds).not.toEqual([]);
-  expect(listNames(layout)).toContainEqual(expect.stringMatching(/★ chosen$/));
+  expect(listNames(layout)).toContainEqual(expect.stringMatching(/★ chosen: S1 S2$/));
 });
 
 test.each(['basic', 'multi', 'pmmc'])(

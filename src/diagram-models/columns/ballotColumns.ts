@@ -14,6 +14,7 @@ import {
   type BallotPhase,
   findDecidingVote,
   isCountedPromise,
+  isVote,
 } from '../../session/explanation/phases';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import type { DecisionEvent } from '../../session/indexes/slotTrace';
@@ -175,7 +176,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     footer: footer.length > 0 ? footer : undefined,
     brief: abbreviate(title, detail, briefFooter),
     line: { kind: 'solid', tone },
-    proposer: origin === null ? ballot.ballot.server : undefined,
+    proposer: origin === null ? ballot.proposer : undefined,
     group: ballotName,
     importance: isTooLate ? undefined : getImportance(context, ballot),
     minWidth: PHASE_WIDTH,
@@ -261,7 +262,7 @@ function describeResult(
 ): { readonly footer: Label; readonly briefFooter?: Label } {
   const { kind, majority, acceptorCount, ballot } = phase;
   const agrees = (one: AcceptorResponse): boolean =>
-    kind === 'prepare' ? isCountedPromise(one) : one.result === 'accepted';
+    kind === 'prepare' ? isCountedPromise(one) : isVote(one);
   const agreed = context.entries
     .slice(0, position + 1)
     .flatMap((entry) => (entry.kind === 'phase' && entry.phase === phase ? entry.responses : []))
@@ -293,7 +294,8 @@ function describeChoice(
   voters: readonly AcceptorResponse[],
 ): Label {
   const isFirst = contest.choices.some(
-    (choice) => compareBallots(choice.ballot, ballot.ballot) === 0,
+    (choice) =>
+      compareBallots(choice.ballot, ballot.ballot) === 0 && choice.value === ballot.proposal?.value,
   );
   const names = voters
     .map(({ acceptor }) => acceptor)
@@ -336,9 +338,10 @@ const REPLY_FATES: Readonly<Record<NonNullable<ColumnMark['reply']>, string>> = 
 /** Null for an acceptor that was down, which its lane already says. */
 function getLook(
   context: Context,
-  { phase, origin }: PhaseEntry,
-  { result, vote, replyFate }: AcceptorResponse,
+  { phase, origin, laterRejections }: PhaseEntry,
+  response: AcceptorResponse,
 ): Pick<ColumnMark, 'kind' | 'label' | 'briefLabel' | 'reply'> | null {
+  const { result, vote, replyFate, keptValue } = response;
   const { proposal } = phase.ballot;
   const reply = replyFate === 'counted' ? undefined : replyFate;
   switch (result) {
@@ -360,18 +363,22 @@ function getLook(
         : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
       return { kind: 'promised', label, briefLabel: [chip], reply: fate };
     }
-    case 'accepted':
-      return { kind: 'accepted', label: [getChip(context, proposal?.value ?? '')], reply };
+    case 'accepted': {
+      const chip = getChip(context, keptValue ?? proposal?.value ?? '');
+      const label = keptValue === undefined ? [chip] : [{ text: 'keeps' }, chip];
+      return { kind: 'accepted', label, reply };
+    }
     case 'rejected': {
       const hasMajority =
         phase.kind === 'prepare' ? proposal !== null : findDecidingVote(phase) !== undefined;
       // A rejection that stopped nobody must not look like the one that ended a ballot.
       const stoppedNobody = hasMajority && origin === null;
       const hasArrived = reply !== 'lost' && reply !== 'inFlight';
+      const isLater = laterRejections.includes(response);
       return {
         kind: 'rejected',
-        label: [{ text: 'rejects' }],
-        briefLabel: [{ text: 'no' }],
+        label: [{ text: isLater ? 'rejects later' : 'rejects' }],
+        briefLabel: [{ text: isLater ? 'late' : 'no' }],
         reply: stoppedNobody ? 'late' : hasArrived ? undefined : reply,
       };
     }

@@ -8,12 +8,11 @@ import type {
   ServerStanding,
   StatusEvent,
 } from '../../session/indexes/slotTrace';
-import { getValueBadge } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnMessage, Stretch } from '../../ui/diagrams/columns/model';
 import type { LabelPart } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from '../timeline/buildTimelineModel';
-import { truncate } from '../timeline/labelParts';
+import { getValuePart } from '../timeline/labelParts';
 import { getArrowName } from '../timeline/timelineArrows';
 import { describeNetworkChange } from '../timeline/timelineSpans';
 
@@ -23,10 +22,8 @@ export interface ColumnSource extends TimelineSource {
   readonly terms: ProtocolLabels;
 }
 
-export function getChip({ scenario }: ColumnSource, value: Value): LabelPart {
-  const { text, styleIndex } = getValueBadge(scenario, value);
-  return { text: truncate(text), kind: 'value', styleIndex };
-}
+export const getChip = (source: ColumnSource, value: Value): LabelPart =>
+  getValuePart(value, source);
 
 /** A mark has the name of its message's arrow. */
 export function getColumnMessage(
@@ -70,7 +67,13 @@ export function getStatusColumn(
   }
   const mark = STATUS_MARKS[kind];
   const name = `${formatAddress(event.server)} ${kind === 'lead' ? 'became leader' : mark.word}`;
-  return { ...about, name, heading: [], marks: [{ ...mark, lane: event.server }] };
+  const column: Column = { ...about, name, heading: [], marks: [{ ...mark, lane: event.server }] };
+  if (!event.hasLostDisk) return column;
+  return {
+    ...column,
+    name: `${name} with an empty disk`,
+    heading: [[{ text: 'disk lost', tone: 'fault' }]],
+  };
 }
 
 /** What a stretch of this kind says about a server; null if the server has none. */

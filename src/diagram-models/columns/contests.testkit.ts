@@ -56,3 +56,24 @@ export function playContest(protocol, seed, onStop = (_run) => {}) {
   advance(40);
   return run;
 }
+
+/** S1 crashes with a vote for X at S2 in instance 0, and none for Y in instance 1. S3 then proposes Z in 2. */
+export function makeTwoHoles() {
+  const run = openRun({ peers: 5 });
+  const start = (node, seq, value) =>
+    run.act({ type: 'call', node, request: { type: 'start', seq, value } });
+  function dropAccepts(seq, receivers) {
+    for (const { id, to, message } of run.state().snapshot.world.wires)
+      if (message.kind === 'accept' && message.seq === seq && receivers.includes(to))
+        run.act({ type: 'drop', wire: id });
+  }
+  start(1, 0, 'X');
+  run.goByPhase(1);
+  dropAccepts(0, [3, 4, 5]);
+  start(1, 1, 'Y');
+  run.goByPhase(1);
+  dropAccepts(1, [2, 3, 4, 5]);
+  run.act({ type: 'crash', node: 1 });
+  start(3, 2, 'Z');
+  return run;
+}

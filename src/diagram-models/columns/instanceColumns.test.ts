@@ -15,6 +15,8 @@ import { getText } from '../../ui/diagrams/timeline/model';
 import { buildInstancesTimeline, toColumnSource } from '../timeline/columnTimeline';
 import { buildFocusedTimeline } from '../timeline/focusedTimeline';
 import { checkCaption, checkLayouts } from './columnChecks.testkit';
+import { checkInstances, checkProgress } from './columnTruth.testkit';
+import { makeTwoHoles } from './contests.testkit';
 import { buildInstanceColumns } from './instanceColumns';
 
 /** Makes requests from two clients, with drops, crashes and partitions that always leave a majority. */
@@ -124,9 +126,11 @@ describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
       const pictures = new Map();
       const { state } = improvise(protocol, seed, (run) => {
         checkAgainstServers(run);
+        checkInstances(run.source());
         checkLayouts(buildPicture(run.source(), 'instances'), run.state());
         const messages = buildPicture(run.source(), 'messages');
         checkOneRound(run, messages);
+        checkProgress(run.source(), messages.columns?.columns ?? []);
         checkLayouts(messages, run.state());
         if (!run.caption().includes('not delayed')) checkCaption(run, false);
 
@@ -191,6 +195,22 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
   expect(captions.at(-1)).toBe(
     'S1 crashed. Instance 0: a no-op filled the hole. Instance 1: a=x, applied once.',
   );
+});
+
+test('no proposal is in progress once several servers have filled the same holes', () => {
+  const run = makeTwoHoles();
+  while (run.goByPhase(1).length > 0)
+    checkProgress(run.source(), buildPicture(run.source(), 'messages').columns?.columns ?? []);
+  expect(getSlotFacts(run.state().snapshot.facts, 0).learned).toHaveLength(4);
+  expect(listNames(run.layout('messages')).join()).not.toContain('in progress');
+});
+
+test('only the minority of a partition is drawn as cut off', () => {
+  const run = openRun({});
+  run.act({ type: 'partition', groups: [[1, 2], [3]] });
+  expect(buildInstancesTimeline(run.source()).columns.stretches).toMatchObject([
+    { kind: 'cut-off', lane: 3 },
+  ]);
 });
 
 test('a hole that a late decision reveals goes on from its column into the next round', () => {
@@ -279,6 +299,10 @@ test('the oldest instances of a long run are folded, and counted', () => {
   );
   expect(panned.columns.columns.at(-1).column.slot).toBe(slot - 1);
   expect(panned.columns.folds.at(-1).rows.join(' ')).toBe(`${70 - slot} later instances`);
+  const { pannedBy } = panned.columns.folds.at(-1);
+  const back = layOut(buildInstancesTimeline(run.source(), { pannedBy }), run.state());
+  expect(back.columns.columns.at(-1).column.slot).toBeGreaterThan(slot);
+  expect(pannedBy).toBe(Math.max(0, fold.pannedBy - panned.columns.columns.length));
 });
 
 test('where Min moves, the message that brought the Done is labelled with it', () => {

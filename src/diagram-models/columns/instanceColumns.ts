@@ -1,5 +1,6 @@
 import { bisector, greatest, groups } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
+import { isLeading, isProposingInSlot } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
 import { formatList } from '../../paxos/ruleText';
@@ -164,24 +165,26 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
   const operation = decodeOperation(value);
   const firstSlot = operation ? getFirstChosenSlot(snapshot.facts, operation) : slot;
   const isDuplicate = firstSlot >= 0 && firstSlot < slot;
-  // Only a bug lets a server decide a slot twice, and then its first decision is drawn.
-  const firsts = groups(decisions, ({ server }) => server).map(
-    ([, [first]]) => first as DecisionEvent,
-  );
-  const deciders = formatServers(firsts.map(({ server }) => server));
-  const what = `${formatValueLabel(value)}${isDuplicate ? ', a duplicate' : ''}`;
+  const { eventIndex: firstStep, isConflict } = decisions[0] as DecisionEvent;
+  const deciders = formatServers(decisions.map(({ server }) => server));
+  const remark: LabelPart | undefined = isConflict
+    ? { text: 'conflict', tone: 'fault' }
+    : isDuplicate
+      ? { text: 'duplicate' }
+      : undefined;
+  const what = `${formatValueLabel(value)}${remark ? `, a ${remark.text}` : ''}`;
   return {
-    key: `decided ${slot}`,
+    key: isConflict ? `decided ${slot} ${firstStep}` : `decided ${slot}`,
     name: `${terms.Position} ${slot}: ${what}, proposed by ${formatAddress(proposer)}, ${terms.decided} at ${deciders}`,
-    firstStep: decisions[0]?.eventIndex ?? 0,
+    firstStep,
     lastStep: decisions.at(-1)?.eventIndex ?? 0,
     heading: [[chip]],
-    marks: firsts.map((one) => ({
+    marks: decisions.map((one) => ({
       lane: one.server,
       kind: 'decided',
       label: [getSquare(source, one)],
     })),
-    footer: isDuplicate ? [{ text: 'duplicate' }] : undefined,
+    footer: remark && [remark],
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
     proposer,
     slot,
@@ -244,18 +247,26 @@ function findProgress(source: ColumnSource, { proposal, lastEvent }: UnfinishedE
   const contest = findContest(then, proposal.slot, 1);
   const own = (contest ? listPhases(then, contest) : []).filter(
     ({ ballot, startedAt }) =>
-      ballot.ballot.server === proposal.server && startedAt >= proposal.eventIndex,
+      ballot.proposer === proposal.server && startedAt >= proposal.eventIndex,
   );
   const phase = own.findLast(({ kind }) => kind === 'accept') ?? own.at(-1);
   const progress = {
     value: phase?.ballot.proposal?.value ?? proposal.value,
-    responses: phase?.responses ?? [],
+    responses: phase?.responses.filter(({ keptValue }) => keptValue === undefined) ?? [],
     isChosen: phase !== undefined && findDecidingVote(phase) !== undefined,
     isInPhase1: phase?.kind === 'prepare',
     seenIn,
   };
   PROGRESS.set(proposal, progress);
   return progress;
+}
+
+/** What ends a proposal need not have a column: a leader steps down, or a decision is among a round's arrows. */
+function isStillProposing({ snapshot }: ColumnSource, { server, slot }: ProposalEvent): boolean {
+  const node = snapshot.world.nodes[server - 1];
+  if (node?.status !== 'up' || node.state === null) return false;
+  const mayPropose = !getProtocol(snapshot.protocol).hasLeader || isLeading(node.state);
+  return mayPropose && isProposingInSlot(node.state, slot);
 }
 
 function getUnfinishedColumn(
@@ -265,9 +276,7 @@ function getUnfinishedColumn(
 ): Column {
   const { proposal, overtakenAt } = entry;
   const { slot, server, eventIndex } = proposal;
-  // Beside a round, the crash that ended this proposal may be among the arrows instead of the columns.
-  const isProposerDown = source.snapshot.world.nodes[server - 1]?.status === 'crashed';
-  const isRunning = !Number.isFinite(overtakenAt) && !isProposerDown;
+  const isRunning = !Number.isFinite(overtakenAt) && isStillProposing(source, proposal);
   const { terms } = source;
   const { value, responses, isChosen, isInPhase1 } = findProgress(source, entry);
   const hidesValue = options.hidesOwnValues === true && isRunning && isInPhase1;

@@ -1,5 +1,6 @@
 import { max, sum } from 'd3-array';
 import { getPresenter } from '../../cluster/presenters';
+import { shortenTextAtStart } from '../../lib/shortenText';
 import { formatBallot } from '../../paxos/ballot';
 import type { ClerkSession, KvState } from '../../paxos/kv/store';
 import type { LogMarker, LogRowView } from '../../paxos/viewModels';
@@ -273,5 +274,5 @@ function listItems<T>(items: readonly T[], format: (item: T) => string): readonl
 /** Keeps the end of a long text, because that is where appends show. */
 export function shorten(text: string): string {
   if (text === '') return '""';
-  return text.length <= MAX_TEXT_LENGTH ? text : `…${text.slice(1 - MAX_TEXT_LENGTH)}`;
+  return text.length <= MAX_TEXT_LENGTH ? text : shortenTextAtStart(text, MAX_TEXT_LENGTH - 1);
 }

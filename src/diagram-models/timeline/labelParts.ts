@@ -1,5 +1,6 @@
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
+import { shortenEntryLabel } from '../../paxos/valueLabels';
 import type { Scenario } from '../../scenario/format';
 import { getValueBadge, type ValueBadge } from '../../session/queries/valueBadges';
 import type { Label, LabelPart, Moment } from '../../ui/diagrams/timeline/model';
@@ -18,12 +19,12 @@ type SlotContext = Pick<LabelContext, 'terms' | 'namesSlots'> & { readonly style
 
 const MAX_VALUE_LENGTH = 14;
 
-export const truncate = (text: string): string =>
-  text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
-
-export function getValuePart(value: Value, { scenario }: LabelContext): LabelPart & ValueBadge {
-  const { text, styleIndex } = getValueBadge(scenario, value);
-  return { text: truncate(text), kind: 'value', styleIndex };
+export function getValuePart(
+  value: Value,
+  { scenario }: Pick<LabelContext, 'scenario'>,
+): LabelPart & ValueBadge {
+  const { styleIndex } = getValueBadge(scenario, value);
+  return { text: shortenEntryLabel(value, MAX_VALUE_LENGTH), kind: 'value', styleIndex };
 }
 
 /** "slot 2" or "slots 2–4"; null if slots need no mention. */

@@ -1,3 +1,4 @@
+import { shortenText } from '../../lib/shortenText';
 import type { HistoryOperation, LinearizationPoint } from '../../protocol-api/callHistory';
 import type { CallView } from '../../session/queries/linearizabilityView';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
@@ -49,7 +50,7 @@ export function buildCallDiagram(
   const calls = shown.slice(end - MAX_SHOWN, end).map(([index, operation]): CallView => {
     const { client, key, op } = operation;
     const text = formatCall(operation);
-    const label = text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH)}…` : text;
+    const label = shortenText(text, MAX_LABEL_LENGTH);
     const number = numbers.get(index) ?? null;
     const isStuck = index === stuck;
     const place = isStuck

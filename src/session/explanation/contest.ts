@@ -8,6 +8,7 @@ import type { Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
 import { createAppendOnlyIndex, getItemsAt } from '../indexes/appendOnlyIndex';
 import { getMessageFateAt, type TracedMessage, type TraceMark } from '../indexes/runTrace';
 import { listMessagesSentAt } from '../indexes/traceSelections';
@@ -28,8 +29,11 @@ export interface Contest {
   readonly choices: readonly ChosenValue[];
 }
 
+/** One use of a ballot. After a lost disk or with a bug, there may be several. */
 export interface ContestBallot {
   readonly ballot: Ballot;
+  /** The ballot's server, unless a bug lets servers share ballots. */
+  readonly proposer: Address;
   readonly startedAt: number;
   /** What its proposer set out to propose. Null for a leader, whose phase 1 is not about one value. */
   readonly ownValue: Value | null;
@@ -69,8 +73,19 @@ const indexDecisions = createAppendOnlyIndex(({ kind, seq }: TraceMark) =>
 
 const bySend = bisector(({ sentEventIndex }: TracedMessage) => sentEventIndex);
 
-const getBallotName = ({ message }: TracedMessage): string =>
-  formatBallot(getMessageBallot(message));
+const indexRestarts = createAppendOnlyIndex(({ kind, server }: TraceMark) =>
+  kind === 'restart' ? server : null,
+);
+
+/** The same for the requests that one server sends in one ballot, without a restart between them. */
+function getBallotKey(
+  { trace }: RunSource,
+  { message, from, sentEventIndex }: TracedMessage,
+): string {
+  const restarts = getItemsAt(trace.marks, indexRestarts(trace.marks).get(from) ?? []);
+  const restart = restarts.findLast(({ eventIndex }) => eventIndex <= sentEventIndex);
+  return `${formatBallot(getMessageBallot(message))} ${from} ${restart?.eventIndex}`;
+}
 
 function listRequests(
   { trace, eventIndex }: RunSource,
@@ -134,14 +149,15 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
   const isInPlay = ({ sentEventIndex: sent }: TracedMessage): boolean =>
     sent >= firstEvent && (sent <= settledAt || records.eventAt(sent)?.type === 'call');
   const elections = listRequests(source, 'all');
-  const active = new Set([...own, ...elections].filter(isInPlay).map(getBallotName));
+  const getKey = (request: TracedMessage): string => getBallotKey(source, request);
+  const active = new Set([...own, ...elections].filter(isInPlay).map(getKey));
   if (active.size < minBallots) return null;
 
-  const named = new Set([...active, ...own.map(getBallotName)]);
-  const requests = [...elections.filter((one) => named.has(getBallotName(one))), ...own].sort(
+  const named = new Set([...active, ...own.map(getKey)]);
+  const requests = [...elections.filter((one) => named.has(getKey(one))), ...own].sort(
     (a, b) => a.id - b.id,
   );
-  const ballots = [...group(requests, getBallotName).values()].map((sent) =>
+  const ballots = [...group(requests, getKey).values()].map((sent) =>
     explainBallot(source, slot, sent, requests),
   );
   // A leader goes on resending its prepare to a server that is down, which is no part of the contest.
@@ -192,11 +208,11 @@ function explainBallot(
   const messages = [...requests, ...replies].sort((a, b) => a.id - b.id);
   const proposal = explainProposal(source, slot, ballot, messages);
   const successor = all.find(
-    (one) =>
-      one.from === first.from && one.id > first.id && getBallotName(one) !== getBallotName(first),
+    (one) => one.from === first.from && one.id > first.id && !requests.includes(one),
   );
   return {
     ballot,
+    proposer: first.from,
     startedAt: first.sentEventIndex,
     ownValue: findOwnValue(source, slot, first),
     messages,
@@ -214,7 +230,8 @@ function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage
   const latest = listRequests(source, slot).findLast(
     ({ from, sentEventIndex }) => from === prepare.from && sentEventIndex < decision.eventIndex,
   );
-  const wasLatest = latest !== undefined && getBallotName(latest) === getBallotName(prepare);
+  const wasLatest =
+    latest !== undefined && getBallotKey(source, latest) === getBallotKey(source, prepare);
   return wasLatest ? decision.eventIndex : null;
 }
 
@@ -260,7 +277,8 @@ function explainProposal(
   const votes = getSlotVotes(position, slot).ballots.find((one) =>
     isSameBallot(one.ballot, ballot),
   );
-  const proposal = votes?.proposals[0];
+  const [sent] = describeMessage(accept.message).values;
+  const proposal = votes?.proposals.find(({ value }) => value === sent?.value);
   if (!votes || !proposal) return null;
 
   const highest = votes.highestReport;

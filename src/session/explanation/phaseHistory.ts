@@ -7,11 +7,14 @@
  *   S1     accepted
  *   S2     delayed        promised        rejected
  *   S3     lost           promised
+ *
+ * Most rejections are not worth an entry. They stay with their phase, and are labelled as later.
  */
 
 import type { Address } from '../../sim/address';
 import { countSlotEvents, type DecisionEvent, type SlotEvent } from '../indexes/slotTrace';
 import type { Contest } from './contest';
+import { createLaneOrder } from './laneOrder';
 import { countRequests } from './openRound';
 import { type AcceptorResponse, type BallotPhase, findDecidingVote, listPhases } from './phases';
 import type { RunSource } from './recentEvents';
@@ -27,6 +30,8 @@ export interface PhaseEntry {
   readonly responses: AcceptorResponse[];
   /** The responses that are in a later entry. */
   readonly delayed: AcceptorResponse[];
+  /** Those of its rejections that came after something further right on their lanes. */
+  readonly laterRejections: AcceptorResponse[];
 }
 
 export interface DecisionsEntry {
@@ -95,32 +100,33 @@ function findEnd({ trace, eventIndex }: RunSource, { lastEvent, choices }: Conte
   return isOver ? Math.min(eventIndex, nextRequest.eventIndex - 1) : eventIndex;
 }
 
+const hasArrived = ({ result }: AcceptorResponse): boolean =>
+  result !== 'inFlight' && result !== 'lost' && result !== 'unreachable';
+
 function createBuilder() {
   const entries: PhaseHistoryEntry[] = [];
   const firstPositions = new Map<BallotPhase, number>();
   const latestPositions = new Map<BallotPhase, number>();
-  /** By acceptor: the latest entry in which its state changed, and in which it came back. */
-  const latestChanges = new Map<Address, number>();
+  const lanes = createLaneOrder();
+  /** By acceptor: the latest entry in which it came back. */
   const latestReturns = new Map<Address, number>();
   let latestChoice = -1;
   let latestNetworkChange = -1;
 
   const push = (entry: PhaseHistoryEntry): number => entries.push(entry) - 1;
   const getPhaseEntry = (position: number): PhaseEntry => entries[position] as PhaseEntry;
+  const pushPhase = (phase: BallotPhase, origin: number | null): number =>
+    push({ kind: 'phase', phase, origin, responses: [], delayed: [], laterRejections: [] });
 
   /** Whether a response would read as happening too early in the entry at this position. */
   function isTooLateFor(position: number, phase: BallotPhase, response: AcceptorResponse): boolean {
     const { acceptor, result } = response;
-    if (result === 'inFlight' || result === 'lost' || result === 'unreachable') return false;
+    if (!hasArrived(response)) return false;
     if (response.lostRequest && position === firstPositions.get(phase)) return true;
     if ((latestReturns.get(acceptor) ?? -1) > position) return true;
-    const changedAt = latestChanges.get(acceptor) ?? -1;
-    const change = entries[changedAt];
-    const isOvertaken = changedAt > position;
+    const isOvertaken = !lanes.allows(acceptor, position);
     if (result === 'accepted') return isOvertaken || latestChoice > position;
-    // A prepare that arrives after its own accept changes nothing.
-    const isOwnBallot = change?.kind === 'phase' && change.phase.ballot === phase.ballot;
-    if (result === 'promised') return isOvertaken && !isOwnBallot;
+    if (result !== 'rejected') return isOvertaken;
     // Only the first rejection of an accept is news.
     const isFirstRejection = phase.responses.find((one) => one.result === 'rejected') === response;
     return isOvertaken && phase.kind === 'accept' && isFirstRejection;
@@ -133,7 +139,7 @@ function createBuilder() {
     if (!isTooLateFor(origin, phase, response) && !followsLateEntry) return origin;
     getPhaseEntry(origin).delayed.push(response);
     if (latest !== origin && !isTooLateFor(latest, phase, response)) return latest;
-    const position = push({ kind: 'phase', phase, origin, responses: [], delayed: [] });
+    const position = pushPhase(phase, origin);
     latestPositions.set(phase, position);
     return position;
   }
@@ -142,30 +148,30 @@ function createBuilder() {
     const { server } = decision;
     const position = entries.findLastIndex(({ kind }) => kind === 'decisions');
     const entry = entries[position];
-    const latestMark = Math.max(latestChanges.get(server) ?? -1, latestReturns.get(server) ?? -1);
     const fits =
       entry?.kind === 'decisions' &&
-      latestMark < position &&
+      lanes.allows(server, position) &&
       latestNetworkChange < position &&
       entry.decisions[0]?.value === decision.value;
     if (fits) entry.decisions.push(decision);
-    else push({ kind: 'decisions', decisions: [decision] });
+    lanes.addMark(server, fits ? position : push({ kind: 'decisions', decisions: [decision] }));
   }
 
   return {
     entries,
     beginPhase(phase: BallotPhase): void {
-      const position = push({ kind: 'phase', phase, origin: null, responses: [], delayed: [] });
+      const position = pushPhase(phase, null);
       firstPositions.set(phase, position);
       latestPositions.set(phase, position);
     },
     addResponse(phase: BallotPhase, response: AcceptorResponse): void {
-      const { acceptor, result } = response;
+      const { acceptor } = response;
       const position = findPosition(phase, response);
-      getPhaseEntry(position).responses.push(response);
-      const changesState = result === 'promised' || result === 'accepted';
-      if (changesState)
-        latestChanges.set(acceptor, Math.max(position, latestChanges.get(acceptor) ?? -1));
+      const entry = getPhaseEntry(position);
+      entry.responses.push(response);
+      if (!hasArrived(response)) return;
+      if (!lanes.allows(acceptor, position)) entry.laterRejections.push(response);
+      lanes.addMark(acceptor, position);
       if (findDecidingVote(phase) === response) latestChoice = Math.max(latestChoice, position);
     },
     /** Returns the event's position. */
@@ -180,6 +186,7 @@ function createBuilder() {
       if (hasNoEntry) return entries.length - (event.kind === 'lead' ? 1 : 0.5);
       const position = push({ kind: 'status', event });
       if (event.kind === 'network') latestNetworkChange = position;
+      else lanes.addMark(event.server, position);
       if (event.kind === 'restart' || event.kind === 'resume')
         latestReturns.set(event.server, position);
       return position;

@@ -5,6 +5,7 @@ import { describeMessage } from '../../cluster/presenters';
 import { getSlotState } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
+import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getServerDataAt } from '../../protocol-api/serverData';
@@ -48,6 +49,8 @@ export interface AcceptorResponse {
   readonly replyFate?: 'counted' | 'late' | 'inFlight' | 'lost' | undefined;
   /** The vote that a promise reports. */
   readonly vote?: Vote | null | undefined;
+  /** With a bug, an acceptor may answer that it has accepted, and keep this other value. */
+  readonly keptValue?: Value | undefined;
   /** The higher ballot that caused a rejection. */
   readonly higherBallot?: Ballot | null | undefined;
 }
@@ -64,8 +67,10 @@ export function listPhases(source: RunSource, { slot, ballots }: Contest): reado
 export const findDecidingVote = ({
   responses,
   majority,
-}: BallotPhase): AcceptorResponse | undefined =>
-  responses.filter(({ result }) => result === 'accepted')[majority - 1];
+}: BallotPhase): AcceptorResponse | undefined => responses.filter(isVote)[majority - 1];
+
+export const isVote = ({ result, keptValue }: AcceptorResponse): boolean =>
+  result === 'accepted' && keptValue === undefined;
 
 export const isCountedPromise = ({ result, replyFate }: AcceptorResponse): boolean =>
   result === 'promised' && replyFate === 'counted';
@@ -79,7 +84,11 @@ function getPhase(
   const requests = ballot.messages.filter(({ message }) => getMessageCategory(message) === kind);
   const [first] = requests;
   if (!first) return null;
-  const acceptors = getAcceptorsAt(source.snapshot.world, slot);
+  const members = getAcceptorsAt(source.snapshot.world, slot);
+  const receivers = [...new Set(requests.map(({ to }) => to))];
+  // With a bug, a leader may ask the acceptors of another configuration.
+  const asksOthers = kind === 'accept' && receivers.some((one) => !members.includes(one));
+  const acceptors = asksOthers ? receivers : members;
   const majority = majoritySize(acceptors.length);
   // A leader goes on resending its prepare, which no longer matters once it has proposed.
   const endedAt = kind === 'prepare' ? (ballot.proposal?.eventIndex ?? Infinity) : Infinity;
@@ -94,7 +103,10 @@ function getPhase(
     kind,
     ballot,
     startedAt: first.sentEventIndex,
-    responses: kind === 'prepare' ? markLatePromises(responses, ballot, majority) : responses,
+    responses:
+      kind === 'prepare'
+        ? markLatePromises(responses, ballot, majority)
+        : responses.map((one) => checkAgainstVotes(source, slot, ballot, one)),
     acceptorCount: acceptors.length,
     majority,
   };
@@ -212,6 +224,29 @@ function getPromisedBallot(
   if (!data) return null;
   if (getProtocol(protocol).hasLeader) return getProtocolOf(data).getPromises(data)[0]?.[1] ?? null;
   return getSlotState(data, slot)?.promised ?? null;
+}
+
+/** With a bug, the reply to an accept may differ from what the acceptor has stored. */
+function checkAgainstVotes(
+  { snapshot, records }: RunSource,
+  slot: number,
+  { ballot, proposal }: ContestBallot,
+  response: AcceptorResponse,
+): AcceptorResponse {
+  const { acceptor, result, eventIndex } = response;
+  const listValues = ({ facts }: Snapshot = snapshot): readonly Value[] =>
+    getSlotFacts(facts, slot)
+      .ballots.filter((one) => isSameBallot(one.ballot, ballot) && one.acceptors.includes(acceptor))
+      .map(({ value }) => value);
+  const hasVoted = (at?: Snapshot): boolean =>
+    listValues(at).some((value) => value === proposal?.value);
+  if (result === 'accepted' && !hasVoted()) return { ...response, keptValue: listValues()[0] };
+  const votesAnyway =
+    result === 'rejected' &&
+    hasVoted() &&
+    hasVoted(records.snapshotAt(eventIndex)) &&
+    !hasVoted(records.snapshotAt(eventIndex - 1));
+  return votesAnyway ? { ...response, result: 'accepted', higherBallot: null } : response;
 }
 
 /** A proposer counts promises only until it has a majority, starts phase 2 or gives up. */

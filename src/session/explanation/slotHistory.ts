@@ -26,11 +26,12 @@ import {
   type SlotEvent,
   type StatusEvent,
 } from '../indexes/slotTrace';
+import { createLaneOrder } from './laneOrder';
 import type { RunSource } from './recentEvents';
 
 export type HistoryEntry = DecidedEntry | CatchUpEntry | UnfinishedEntry | StatusEntry;
 
-/** A slot's first decision, with those that followed it in the ordinary way. */
+/** The first decision of a value in a slot, with those that followed it in the ordinary way. */
 export interface DecidedEntry {
   readonly kind: 'decided';
   readonly slot: number;
@@ -96,6 +97,8 @@ export function getSlotHistory(source: RunSource, options: HistoryOptions): Slot
   return { entries: builder.finish(), start: (all[first - 1] as SlotEvent).after, changes };
 }
 
+const opensEntry = ({ isFirst, isConflict }: DecisionEvent): boolean => isFirst || isConflict;
+
 function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: number): number {
   const earliest = Math.max(1, end - minEntries * MAX_EVENTS_PER_ENTRY);
   let first = end;
@@ -103,9 +106,9 @@ function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: n
   while (first > earliest && entries <= minEntries) {
     first--;
     const event = events[first] as SlotEvent;
-    const isNewSlot = event.kind === 'decision' && event.isFirst;
+    const isNewValue = event.kind === 'decision' && opensEntry(event);
     const isStatus = !['decision', 'proposal', 'quiet'].includes(event.kind);
-    if (isNewSlot || isStatus) entries++;
+    if (isNewValue || isStatus) entries++;
   }
   // The events of one step share their standing, so the history must not begin among them.
   while (first > 1 && first < end && events[first - 1]?.after === events[first]?.after) first--;
@@ -119,10 +122,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
   let running: ProposalEvent[] = [];
   /** These entries still take the messages that were in flight when they were overtaken. */
   let settling: UnfinishedEntry[] = [];
-  const positionOfSlot = new Map<number, number>();
-  /** By server: the latest entry that has a mark on its lane, and its latest return. */
-  const latestMarks = new Map<Address, number>();
-  const latestReturns = new Map<Address, number>();
+  const lanes = createLaneOrder();
   let latestNetworkChange = -1;
 
   const push = (entry: HistoryEntry): number => entries.push(entry) - 1;
@@ -157,24 +157,26 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
     overtake(decision.eventIndex, (one) => one.slot <= slot);
     settle(decision.eventIndex - 1);
     const proposal = proposals.findLast(isWinner);
-    const position = push({
-      kind: 'decided',
-      slot,
-      value,
-      proposer,
-      proposal,
-      decisions: [decision],
-    });
-    positionOfSlot.set(slot, position);
-    return position;
+    return push({ kind: 'decided', slot, value, proposer, proposal, decisions: [decision] });
   }
 
   /** In PMMC, the first to decide is a replica that a leader has told. */
-  function findProposer({ server, slot, causeId }: DecisionEvent): Address {
+  function findProposer({ server, slot, value, causeId }: DecisionEvent): Address {
     const cause = causeId === null ? undefined : trace.messages[causeId - 1];
-    const proposers = getSlotFacts(snapshot.facts, slot).chosen.map(({ ballot }) => ballot.server);
+    const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
+    // With a bug, a server may decide a value that was never chosen.
+    const wasChosen = chosen.some((one) => one.value === value);
+    const proposers = (wasChosen ? chosen : asked)
+      .filter((one) => one.value === value)
+      .map(({ ballot }) => ballot.server);
     const wasTold = cause !== undefined && getMessageCategory(cause.message) === 'decided';
     if (wasTold) return cause.from;
+    // A bug may let servers share ballots, which then do not tell who proposed.
+    const hasCountedVotes =
+      cause !== undefined &&
+      getMessageCategory(cause.message) === 'accepted' &&
+      proposals.some((one) => one.slot === slot && one.server === server);
+    if (hasCountedVotes) return server;
     return proposers.includes(server) ? server : (proposers[0] ?? server);
   }
 
@@ -187,13 +189,15 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
   }
 
   function addLaterDecision(decision: DecisionEvent): number {
-    const { server, slot } = decision;
-    const position = positionOfSlot.get(slot) ?? -1;
+    const { server, slot, value } = decision;
+    const position = entries.findLastIndex(
+      (one) => one.kind === 'decided' && one.slot === slot && one.value === value,
+    );
     const entry = entries[position];
     if (entry?.kind === 'decided') {
-      const hasReturnedSince = (latestReturns.get(server) ?? -1) > position;
-      const hasMovedOn = Math.max(latestMarks.get(server) ?? -1, latestNetworkChange) > position;
-      if (!hasReturnedSince && (!hasMovedOn || isOnTime(decision, entry))) {
+      const neededNetworkChange = latestNetworkChange > position && !isOnTime(decision, entry);
+      const isRepeated = entry.decisions.some((one) => one.server === server);
+      if (lanes.allows(server, position) && !neededNetworkChange && !isRepeated) {
         entry.decisions.push(decision);
         return position;
       }
@@ -220,10 +224,8 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
     else if (kind === 'crash' || kind === 'pause')
       overtake(event.eventIndex, (one) => one.server === server);
     const position = push({ kind: 'status', event });
-    if (kind === 'restart' || kind === 'resume') {
-      latestReturns.set(server, position);
-      settle(event.eventIndex - 1);
-    }
+    lanes.addMark(server, position);
+    if (kind === 'restart' || kind === 'resume') settle(event.eventIndex - 1);
     return position;
   }
 
@@ -231,8 +233,8 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
     /** Returns the event's position. */
     add(event: SlotEvent): number {
       if (event.kind === 'decision') {
-        const position = event.isFirst ? addFirstDecision(event) : addLaterDecision(event);
-        latestMarks.set(event.server, Math.max(position, latestMarks.get(event.server) ?? -1));
+        const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);
+        lanes.addMark(event.server, position);
         return position;
       }
       if (event.kind === 'proposal') {

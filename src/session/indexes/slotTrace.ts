@@ -50,6 +50,8 @@ export interface DecisionEvent extends BaseEvent {
   readonly value: Value;
   /** No server knew the decision before. */
   readonly isFirst: boolean;
+  /** The slot was decided before, but never with this value. That violates safety. */
+  readonly isConflict: boolean;
   /** The id of the message that brought the decision, if one did. */
   readonly causeId: number | null;
 }
@@ -57,6 +59,8 @@ export interface DecisionEvent extends BaseEvent {
 export interface StatusEvent extends BaseEvent {
   readonly kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lead';
   readonly server: Address;
+  /** It restarted with an empty disk. */
+  readonly hasLostDisk?: boolean;
 }
 
 export interface NetworkEvent extends BaseEvent {
@@ -143,7 +147,8 @@ export function findSlotEvents(
   const happenings: Happening[] = [];
   if (changesNetwork) happenings.push({ kind: 'network' });
   const status = STATUS_KINDS.find((kind) => kind === event.type);
-  if (status && 'node' in event) happenings.push({ kind: status, server: event.node });
+  if (status && 'node' in event)
+    happenings.push({ kind: status, server: event.node, hasLostDisk: hasLostDisk(step) });
   const actor = outcome.node ?? 0;
   const isNewLeader = servers[actor - 1]?.isLeader && !previous.servers[actor - 1]?.isLeader;
   if (isNewLeader) happenings.push({ kind: 'lead', server: actor });
@@ -154,6 +159,12 @@ export function findSlotEvents(
   if (happenings.length === 0 && !isJsonEqual(standing, previous))
     happenings.push({ kind: 'quiet' });
   return happenings.map((happening) => ({ ...happening, eventIndex, after: standing }));
+}
+
+/** A disk is lost either at the restart, or already at the crash. */
+function hasLostDisk({ event, before }: MarkedStep): boolean {
+  if (event.type !== 'restart') return false;
+  return event.storage === 'lost' || before.world.nodes[event.node - 1]?.disk === null;
 }
 
 function findProposals({ outcome, after, marks }: MarkedStep): WithoutBase<ProposalEvent>[] {
@@ -188,11 +199,13 @@ function findDecisions({
   const causeId = outcome.ended?.wire.id ?? null;
   const worlds = { event, outcome, before: before.world, after: after.world };
   return getTouchedSlots(worlds, server).flatMap((slot) => {
-    const knownBefore = getSlotFacts(before.facts, slot).learned.length;
-    const learned = getSlotFacts(after.facts, slot).learned[knownBefore];
+    const earlier = getSlotFacts(before.facts, slot).learned;
+    const learned = getSlotFacts(after.facts, slot).learned[earlier.length];
     if (!learned) return [];
-    const isFirst = knownBefore === 0;
-    return { kind: 'decision', server, slot, value: learned.value, isFirst, causeId };
+    const { value } = learned;
+    const isFirst = earlier.length === 0;
+    const isConflict = !isFirst && earlier.every((one) => one.value !== value);
+    return { kind: 'decision', server, slot, value, isFirst, isConflict, causeId };
   });
 }
 

@@ -65,7 +65,10 @@ function describeLoss(
       phases,
     );
   const phase1 = phases.find(
-    ({ kind, ballot }) => kind === 'prepare' && isSameBallot(ballot.ballot, choice.ballot),
+    ({ kind, ballot }) =>
+      kind === 'prepare' &&
+      isSameBallot(ballot.ballot, choice.ballot) &&
+      ballot.proposal?.value === choice.value,
   );
   const { highest, basis } = phase1?.ballot.proposal ?? {};
   const chooser = formatAddress(choice.ballot.server);
@@ -89,7 +92,7 @@ function describeUnproposed(
   phases: readonly BallotPhase[],
 ): PhraseOrString {
   const last = ballots.findLast(({ proposal }) => proposal) ?? (ballots.at(-1) as ContestBallot);
-  const proposer = formatAddress(last.ballot.server);
+  const proposer = formatAddress(last.proposer);
   const { proposal } = last;
   if (proposal?.highest && proposal.basis === 'forced')
     return `${proposer} had to adopt ${formatValue(proposal.value)} from ${formatBallot(proposal.highest.ballot)}`;
@@ -128,7 +131,7 @@ export function describeHighestVote(
   );
   const { highest, beaten, basis } = told?.proposal ?? {};
   if (!told || !highest || !beaten || basis !== 'forced') return null;
-  return `${describeHigherVote(highest, beaten)}, so ${formatAddress(told.ballot.server)} must propose ${formatValue(highest.value)}.`;
+  return `${describeHigherVote(highest, beaten)}, so ${formatAddress(told.proposer)} must propose ${formatValue(highest.value)}.`;
 }
 
 const describeHigherVote = (highest: Vote, beaten: Vote): string =>

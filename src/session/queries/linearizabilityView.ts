@@ -1,3 +1,4 @@
+import { shortenTextAtStart } from '../../lib/shortenText';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { formatAddress } from '../../sim/address';
 import type { KeyHistory, LinearizedCall } from '../indexes/keyHistories';
@@ -118,7 +119,7 @@ const MAX_VALUE_LENGTH = 14;
 
 /** Keeps the end of a long value, where appends are visible. */
 function clipped(value: string): string {
-  return value.length <= MAX_VALUE_LENGTH ? value : `…${value.slice(-MAX_VALUE_LENGTH)}`;
+  return shortenTextAtStart(value, MAX_VALUE_LENGTH);
 }
 
 function formatCall({ op, key, value, result, returnedAt }: ClerkCall): string {

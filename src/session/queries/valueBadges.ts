@@ -1,7 +1,7 @@
 import { encodeOperation, NO_OP } from '../../paxos/kv';
 import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Value } from '../../paxos/value';
-import { getLogEntryLabel } from '../../paxos/valueLabels';
+import { shortenEntryLabel } from '../../paxos/valueLabels';
 import type { Scenario, Step } from '../../scenario/format';
 import { getReconfigurationValue } from '../../scenario/stepEvents';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
@@ -17,13 +17,11 @@ export interface ValueBadge {
 }
 
 /** Fits any label and is enough to tell values apart. */
-const MAX_LABEL_LENGTH = 60;
+const MAX_LABEL_LENGTH = 61;
 
 /** Idempotent: formatting a label returns the same label. */
 export function formatValueLabel(value: Value): string {
-  const { text } = getLogEntryLabel(value);
-  if (text === '') return '""';
-  return text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH)}…` : text;
+  return shortenEntryLabel(value, MAX_LABEL_LENGTH);
 }
 
 const badgesByScenario = new WeakMap<Scenario, ReadonlyMap<string, ValueBadge>>();

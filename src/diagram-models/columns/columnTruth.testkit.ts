@@ -1,0 +1,155 @@
+import { expect } from 'vitest';
+import { formatBallot } from '../../paxos/ballot';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getValueBadge } from '../../session/queries/valueBadges';
+import { isLinkCut } from '../../sim/links';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { buildBallotsTimeline, toColumnSource } from '../timeline/columnTimeline';
+import { getChip } from './columnParts';
+import { buildInstanceColumns } from './instanceColumns';
+
+// What both column pictures must get right in any run, also with bugs and lost disks.
+
+const STATUS_MARKS = ['fault', 'repair', 'leader'];
+const ANSWER_MARKS = ['promised', 'accepted', 'rejected', 'ignored', 'learned'];
+
+const listLane = (columns, address) =>
+  columns.flatMap((column) =>
+    column.marks.filter(({ lane }) => lane === address).map((mark) => ({ ...mark, column })),
+  );
+
+const listDecidedValues = ({ snapshot }, slot) => [
+  ...new Set(getSlotFacts(snapshot.facts, slot).learned.map(({ value }) => value)),
+];
+
+/** Checks the values and the order on each lane of *Instances*. */
+export function checkInstances(source) {
+  const { snapshot, trace, eventIndex } = source;
+  const { columns, stretches } = buildInstanceColumns(toColumnSource(source), { minEntries: 1000 });
+  const events = trace.slotEvents.filter((event) => event.eventIndex <= eventIndex);
+  for (const { address } of snapshot.world.nodes) {
+    const own = events.filter(({ kind, server }) => server === address && kind !== 'proposal');
+    checkInstanceLane(source, listLane(columns, address), own);
+  }
+  const decided = columns.filter(({ key }) => key.startsWith('decided'));
+  for (const slot of new Set(events.flatMap((event) => event.slot ?? [])))
+    expect(
+      decided.filter((column) => column.slot === slot).map(({ heading }) => getText(heading)),
+      `the values of slot ${slot}`,
+    ).toEqual(listDecidedValues(source, slot).map((value) => getChip(source, value).text));
+  checkProgress(source, columns);
+  checkDisks(source, columns);
+  checkCutOff(source, stretches);
+}
+
+/** Read from the left, a lane's marks must be the server's decisions and changes of status in order. */
+function checkInstanceLane(source, marks, events) {
+  const pending = [...events];
+  for (const { kind, label, column } of marks) {
+    if (STATUS_MARKS.includes(kind)) {
+      const event = pending.shift();
+      expect(column.key, column.name).toBe(`${event.kind} ${event.eventIndex}`);
+    }
+    if (kind !== 'decided') continue;
+    const squares = label.filter(({ text }) => text !== '…');
+    const isAbridged = squares.length < label.length;
+    const count = isAbridged ? Number(/on (\d+)/.exec(column.name)[1]) : squares.length;
+    const decisions = pending.splice(0, count);
+    expect(new Set(decisions.map((one) => one.kind)), column.name).toEqual(new Set(['decision']));
+    expect(
+      decisions.map(
+        ({ slot, value }) => `${slot} ${getValueBadge(source.scenario, value).styleIndex}`,
+      ),
+      column.name,
+    ).toEqual(expect.arrayContaining(squares.map((one) => `${one.text} ${one.styleIndex}`)));
+    if (column.key.startsWith('decided'))
+      expect(getText(column.heading)).toBe(getChip(source, decisions[0].value).text);
+  }
+  expect(pending, 'events that are not drawn').toEqual([]);
+}
+
+export function checkProgress(source, columns) {
+  for (const column of columns.filter(({ name }) => name.includes('in progress')))
+    checkProposer(source, column);
+}
+
+/** A proposal is in progress only while its proposer runs, has not learned the result, and has not stepped down. */
+function checkProposer({ snapshot, trace, eventIndex }, { name, proposer, slot }) {
+  const { learned } = getSlotFacts(snapshot.facts, slot);
+  const latestRole = trace.marks.findLast(
+    (mark) =>
+      mark.server === proposer &&
+      mark.eventIndex <= eventIndex &&
+      ['lead', 'stepDown', 'start', 'crash'].includes(mark.kind),
+  );
+  expect(snapshot.world.nodes[proposer - 1].status, name).toBe('up');
+  expect(['stepDown', 'crash'], name).not.toContain(latestRole?.kind);
+  expect(
+    learned.map(({ server }) => server),
+    name,
+  ).not.toContain(proposer);
+}
+
+function checkDisks({ records }, columns) {
+  for (const { name, firstStep, heading } of columns.filter(({ key }) => /^restart/.test(key))) {
+    const { node, storage } = records.eventAt(firstStep);
+    const { disk } = records.snapshotAt(firstStep - 1).world.nodes[node - 1];
+    const isEmpty = storage === 'lost' || !disk;
+    expect(name.endsWith('with an empty disk'), name).toBe(isEmpty);
+    expect(getText(heading)).toBe(isEmpty ? 'disk lost' : '');
+  }
+}
+
+/** After a partition, exactly the servers that cannot reach a majority are drawn as cut off. */
+function checkCutOff({ snapshot, trace, records, eventIndex }, stretches) {
+  const changes = trace.networkChanges.filter((at) => at <= eventIndex);
+  const hasOnlyPartitions = changes.every((at) => /partition|heal/.test(records.eventAt(at).type));
+  if (!hasOnlyPartitions) return;
+  const { nodes, cuts } = snapshot.world;
+  const servers = nodes.map(({ address }) => address);
+  const countReachable = (from) => servers.filter((to) => !isLinkCut(cuts, from, to)).length;
+  expect(
+    stretches.filter(({ kind, to }) => kind === 'cut-off' && to === null).map(({ lane }) => lane),
+    'the servers that are cut off',
+  ).toEqual(servers.filter((server) => 2 * countReachable(server) <= servers.length));
+}
+
+/** Checks the values and the order on each lane of *Ballots*. */
+export function checkBallots(source, slot) {
+  const { columns = [] } = buildBallotsTimeline(source, slot).columns ?? {};
+  const { ballots, chosen, learned } = getSlotFacts(source.snapshot.facts, slot);
+  const formatVote = ({ ballot, value }) =>
+    `${formatBallot(ballot)} ${getChip(source, value).text}`;
+  for (const { address } of source.snapshot.world.nodes) {
+    const marks = listLane(columns, address);
+    checkBallotOrder(source, marks);
+    const votes = ballots.filter(({ acceptors }) => acceptors.includes(address)).map(formatVote);
+    const decisions = learned
+      .filter(({ server }) => server === address)
+      .map(({ value }) => getChip(source, value).text);
+    for (const { kind, label, column } of marks) {
+      const place = `S${address} in ${column.name}`;
+      if (kind === 'accepted')
+        expect(votes, place).toContain(`${column.group} ${label.at(-1).text}`);
+      if (kind === 'learned') expect(decisions, place).toContain(getText([column.heading[1]]));
+    }
+  }
+  const stars = columns
+    .filter(({ footer = [] }) => getText([footer]).startsWith('★'))
+    .map(({ group, heading }) => `${group} ${heading[1].at(-1).text}`);
+  expect(new Set(stars), 'the choices').toEqual(new Set(chosen.map(formatVote)));
+  checkDisks(source, columns);
+}
+
+/** A mark says “later” exactly if something that stands further right on its lane came first. */
+function checkBallotOrder({ trace }, marks) {
+  const timed = marks.flatMap((mark) => {
+    if (STATUS_MARKS.includes(mark.kind)) return { ...mark, at: mark.column.firstStep };
+    if (!ANSWER_MARKS.includes(mark.kind)) return [];
+    return { ...mark, at: mark.own?.step ?? trace.messages[mark.message.id - 1].endEventIndex };
+  });
+  for (const [index, { at, lane, label = [], column }] of timed.entries())
+    expect(getText([label]) === 'rejects later', `the order on S${lane} at ${column.name}`).toBe(
+      timed.slice(index + 1).some((other) => other.at < at),
+    );
+}
