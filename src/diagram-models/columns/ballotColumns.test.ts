@@ -367,7 +367,7 @@ test('Ballots stays on the contest when the losing request takes another instanc
   run.goByPhase();
   expect(choosePicture(run.state())).toMatchObject({ picture: 'ballots', contestedSlot: 0 });
   expect(run.caption()).toMatch(
-    /^Y was chosen in instance 0, in ballot 1\.S3\. a=x lost: .* a=x was then chosen in instance 1\.$/,
+    /^Y was chosen in instance 0, in ballot 1\.S3\. a=x lost, and moved to instance 1: [^;]*$/,
   );
 });
 

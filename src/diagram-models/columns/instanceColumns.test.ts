@@ -193,7 +193,7 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
   expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
   expect(captions).toContainEqual(expect.stringContaining('fills the hole'));
   expect(captions.at(-1)).toBe(
-    'S1 crashed. Instance 0: a no-op filled the hole. Instance 1: a=x, applied once.',
+    'S1 crashed. Instance 0: a no-op filled the hole; instance 1: a=x, applied once; C1 got its answer.',
   );
 });
 
@@ -278,7 +278,9 @@ test('only overlapping requests in different slots call for Instances', () => {
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(choosePicture(run.state()).picture).toBe('instances');
-  expect(run.caption()).toBe('Slot 1: a=x, applied. Slot 2: a=y, applied.');
+  expect(run.caption()).toBe(
+    'Slot 1: a=x, applied; slot 2: a=y, applied. C1 and C2 got their answers.',
+  );
   run.call(0, 'put', 'z');
   expect(choosePicture(run.state()).picture).toBe('messages');
 });

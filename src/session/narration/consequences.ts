@@ -18,6 +18,7 @@ import type { Phase } from '../explanation/rounds';
 import type { BranchRecords } from '../indexes/branchRecords';
 import { formatServerList } from './describeEnvironment';
 import { describeState, isBehind } from './describeState';
+import type { Clause } from './fitCaption';
 import { canCall, getCutOffServers, isUp } from './obstacles';
 import { getProtocolLabels } from './protocolLabels';
 import { getLeaders, lookAhead } from './requestOutlook';
@@ -27,9 +28,8 @@ export interface OutcomeSource extends RunSource, RunExplanation {
   readonly run: Run;
 }
 
-/** One sentence on what came of the user's actions, without its full stop. */
-export interface Consequence {
-  readonly text: PhraseOrString;
+/** One clause on what came of the user's actions. */
+export interface Consequence extends Clause {
   /** The event that it is about. */
   readonly at: number;
   /** It says how the request ended. */

@@ -1,18 +1,24 @@
-import { greatest, range } from 'd3-array';
+import { greatest, min, range } from 'd3-array';
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import { NO_OP, type Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
-import { formatAddress } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 import { type Contest, type ContestBallot, findLatestContest } from '../explanation/contest';
-import { type BallotPhase, isCountedPromise, listPhases } from '../explanation/phases';
+import {
+  type BallotPhase,
+  findDecidingVote,
+  isCountedPromise,
+  listPhases,
+} from '../explanation/phases';
 import type { RunSource } from '../explanation/recentEvents';
+import { countSlotEvents } from '../indexes/slotTrace';
 import type { Milestone } from '../playback/milestones';
 import { getHighestSlot } from '../queries/logCells';
 import type { Consequence, OutcomeSource } from './consequences';
-import { describeAnswer } from './describeState';
+import { describeAnswers } from './describeAnswers';
 import { getProtocolLabels } from './protocolLabels';
 
 /** Whether proposers set out with different values. Otherwise one request has merely needed several ballots. */
@@ -23,23 +29,51 @@ export function hasRivalValues({ ballots }: Contest): boolean {
   return values.size > 1;
 }
 
-/** What was chosen in which ballot, and one reason for each value that lost. Empty until a value is chosen. */
+/** The reasons of more losers than this do not fit in a sentence. */
+const MAX_REASONS = 2;
+
+/** What was chosen in which ballot, and what became of the values that lost. Empty until a value is chosen. */
 export function describeContest(contest: Contest, source: OutcomeSource): readonly Consequence[] {
   const [choice] = contest.choices;
   if (!choice) return [];
   const { position, first } = getProtocolLabels(source.snapshot.protocol);
   const place = getHighestSlot(source.snapshot) > first ? ` in ${position} ${contest.slot},` : '';
   const result = phrase`${formatValue(choice.value)} was chosen${place} in ballot ${formatBallot(choice.ballot)}`;
-  const phases = listPhases(source, contest);
-  const losers = listLosers(contest);
-  const reasons = losers.map(
-    (value) => phrase`${formatValue(value)} lost: ${describeLoss(value, contest, phases, choice)}`,
-  );
-  const sentences = [result, ...reasons, ...describeLaterChoices(contest.slot, losers, source)];
+  const about = { at: contest.lastEvent, isRequired: true, beginsWithValue: true };
+  const losses = describeLosers(contest, choice, source);
+  const answers = describeAnswers(source);
   return [
-    ...sentences.map((text) => ({ at: contest.lastEvent, text, isRequired: true })),
-    ...describeWaitingClients(source),
+    // The second sentence is for the clients if there are any, and otherwise for the losers.
+    { ...about, text: result, isListed: answers.length > 0 },
+    ...losses.map((text) => ({ ...about, text, isListed: true })),
+    ...answers,
   ];
+}
+
+function describeLosers(
+  contest: Contest,
+  choice: ChosenValue,
+  source: OutcomeSource,
+): readonly PhraseOrString[] {
+  const { position } = getProtocolLabels(source.snapshot.protocol);
+  const losers = listLosers(contest);
+  const laterSlots = losers.map((value) => findLaterChoice(contest.slot, value, source));
+  const movedCount = laterSlots.filter((slot) => slot !== undefined).length;
+  const hasRoomForReasons = losers.length + movedCount <= MAX_REASONS;
+  if (!hasRoomForReasons) return [countLosers(losers.length, movedCount, position)];
+  return losers.map((value, index) => {
+    const later = laterSlots[index];
+    const move = later === undefined ? '' : `, and moved to ${position} ${later}`;
+    return phrase`${formatValue(value)} lost${move}: ${describeLoss(value, contest, choice, source)}`;
+  });
+}
+
+function countLosers(count: number, movedCount: number, position: string): string {
+  const lost = `${count} other values lost`;
+  if (movedCount === 0) return lost;
+  const subject = movedCount < count ? `${movedCount} of them ` : '';
+  const places = movedCount === 1 ? `a later ${position}` : `later ${position}s`;
+  return `${lost}, and ${subject}moved to ${places}`;
 }
 
 function listLosers({ ballots, choices }: Contest): readonly Value[] {
@@ -54,15 +88,18 @@ function listLosers({ ballots, choices }: Contest): readonly Value[] {
 /** Goes by the ballot that came furthest with the value. */
 function describeLoss(
   value: Value,
-  { ballots }: Contest,
-  phases: readonly BallotPhase[],
+  contest: Contest,
   choice: ChosenValue,
+  source: RunSource,
 ): PhraseOrString {
+  const { ballots } = contest;
+  const phases = listPhases(source, contest);
   const proposing = ballots.findLast(({ proposal }) => proposal?.value === value);
   if (!proposing)
     return describeUnproposed(
       ballots.filter(({ ownValue }) => ownValue === value),
       phases,
+      listCutOffServers(source, phases),
     );
   const phase1 = phases.find(
     ({ kind, ballot }) =>
@@ -86,10 +123,21 @@ function describeLoss(
   return rejection ?? `${chooser}’s majority reported no vote for it`;
 }
 
+/** The servers that were cut off from the majority when a value was first chosen. */
+function listCutOffServers(
+  { trace }: RunSource,
+  phases: readonly BallotPhase[],
+): readonly Address[] {
+  const chosenAt = min(phases, (phase) => findDecidingVote(phase)?.eventIndex) ?? 0;
+  const standing = trace.slotEvents[countSlotEvents(trace.slotEvents, chosenAt) - 1]?.after;
+  return standing?.servers.flatMap(({ isCutOff }, index) => (isCutOff ? index + 1 : [])) ?? [];
+}
+
 /** @param ballots those whose proposer wanted the value, and never sent an accept for it */
 function describeUnproposed(
   ballots: readonly ContestBallot[],
   phases: readonly BallotPhase[],
+  cutOff: readonly Address[],
 ): PhraseOrString {
   const last = ballots.findLast(({ proposal }) => proposal) ?? (ballots.at(-1) as ContestBallot);
   const proposer = formatAddress(last.proposer);
@@ -97,6 +145,7 @@ function describeUnproposed(
   if (proposal?.highest && proposal.basis === 'forced')
     return `${proposer} had to adopt ${formatValue(proposal.value)} from ${formatBallot(proposal.highest.ballot)}`;
   if (proposal) return `${proposer} proposed ${formatValue(proposal.value)} against the rule`;
+  if (cutOff.includes(last.proposer)) return `${proposer} was cut off from the majority`;
   const prepare = phases.find(({ kind, ballot }) => kind === 'prepare' && ballot === last);
   const hasMajority =
     prepare !== undefined &&
@@ -137,26 +186,9 @@ export function describeHighestVote(
 const describeHigherVote = (highest: Vote, beaten: Vote): string =>
   `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
 
-export function describeWaitingClients({ requests }: OutcomeSource): readonly Consequence[] {
-  return requests
-    .filter(({ attempts, endedAt }) => attempts.length > 0 && !Number.isFinite(endedAt))
-    .map((request) => ({ at: request.endedAt, text: describeAnswer(request), isRequired: true }));
-}
-
 /** A client's request that has lost the slot gets a later one. */
-function describeLaterChoices(
-  slot: number,
-  losers: readonly Value[],
-  { snapshot }: OutcomeSource,
-): readonly PhraseOrString[] {
-  const { position } = getProtocolLabels(snapshot.protocol);
-  const laterSlots = range(slot + 1, getHighestSlot(snapshot) + 1);
-  return losers.flatMap((value) => {
-    const later = laterSlots.find(
-      (one) => getSlotFacts(snapshot.facts, one).chosen[0]?.value === value,
-    );
-    return later === undefined
-      ? []
-      : phrase`${formatValue(value)} was then chosen in ${position} ${later}`;
-  });
+function findLaterChoice(slot: number, value: Value, { snapshot }: RunSource): number | undefined {
+  return range(slot + 1, getHighestSlot(snapshot) + 1).find(
+    (later) => getSlotFacts(snapshot.facts, later).chosen[0]?.value === value,
+  );
 }

@@ -20,6 +20,7 @@ import type { Milestone } from '../playback/milestones';
 import { getLogCell } from '../queries/logCells';
 import { formatServerList } from './describeEnvironment';
 import { describeEnvironment, summarizeEvent } from './eventSummary';
+import { countWords, fitCaption } from './fitCaption';
 import { describeSummaryItem } from './narrator';
 import { getProtocolLabels } from './protocolLabels';
 import { getLeaders } from './requestOutlook';
@@ -47,28 +48,35 @@ function shorten(text: string): string {
   return end > 0 ? `${start.slice(0, end)}.` : text;
 }
 
-const fits = (text: PhraseOrString): boolean => renderPhrase(text).split(' ').length <= MAX_WORDS;
+const fits = (text: PhraseOrString): boolean => countWords(text) <= MAX_WORDS;
 
 function fitParts(parts: readonly MilestonePart[]): PhraseOrString {
   const [main, ...others] = parts as [MilestonePart, ...MilestonePart[]];
   const takeover = main.kind === 'elected' ? describeTakeover(main.step) : null;
   if (takeover) return takeover;
-  const [full, brief = full] = getWording(main) ?? [describeStep(main)];
-  const told = [{ part: main, text: brief }];
-  const join = (first: PhraseOrString): PhraseOrString =>
-    joinPhrases(
-      told
-        .toSorted((a, b) => a.part.step.eventIndex - b.part.step.eventIndex)
-        .map(({ part, text }) => (part === main ? first : text)),
-      ' ',
-    );
-  for (const part of others) {
-    const text = getWording(part)?.[1];
-    if (!text) continue;
-    told.push({ part, text });
-    if (!fits(join(brief))) told.pop();
-  }
-  return fits(join(full)) ? join(full) : join(brief);
+  const slots = parts.flatMap(({ kind, slot }) => (kind === 'min' ? [] : (slot ?? [])));
+  const namesSlots = new Set(slots).size > 1;
+  const [full, brief = full] = getWording(main, namesSlots) ?? [describeStep(main)];
+  const optional = others.flatMap((part) => {
+    const text = getWording(part, namesSlots)?.[1];
+    return text ? [[{ part, text }]] : [];
+  });
+  const told = fitCaption([{ part: main, text: brief }], optional, MAX_WORDS, joinParts);
+  const detailed = joinParts(told.with(0, { part: main, text: full }));
+  return fits(detailed) ? detailed : joinParts(told);
+}
+
+interface ToldPart {
+  readonly part: MilestonePart;
+  readonly text: PhraseOrString;
+}
+
+function joinParts(told: readonly ToldPart[]): PhraseOrString {
+  const inOrder = told.toSorted((a, b) => a.part.step.eventIndex - b.part.step.eventIndex);
+  return joinPhrases(
+    inOrder.map(({ text }) => text),
+    ' ',
+  );
 }
 
 /** What a new leader adopts and what it fills with a no-op. Null if it does neither. */
@@ -124,13 +132,17 @@ function describeStep({ kind, step }: MilestonePart): PhraseOrString {
   return headline;
 }
 
-/** Null where the rule that fired has to explain itself, as for a resend or under a bug. */
-function getWording(part: MilestonePart): Wording | null {
+/**
+ * Null where the rule that fired has to explain itself, as for a resend or under a bug.
+ * @param namesSlot the caption covers several slots, so even a brief sentence names its own
+ */
+function getWording(part: MilestonePart, namesSlot: boolean): Wording | null {
   const { kind, step, slot = -1, sent } = part;
   const { outcome, after } = step;
   const server = formatAddress(outcome.node ?? 0);
   const labels = getProtocolLabels(after.protocol);
   const place = `${labels.position} ${slot}`;
+  const briefPlace = namesSlot && slot >= 0 ? ` in ${place}` : '';
   const { chosen, learned } = getSlotFacts(after.facts, slot);
   const [choice, decision] = [chosen[0], learned.at(-1)];
   const hasBug = (after.world.broken ?? []).length > 0;
@@ -163,12 +175,12 @@ function getWording(part: MilestonePart): Wording | null {
   if (kind === 'catchUp' && decision && fillsHole)
     return [
       phrase`${server} catches up: it learns that ${formatValue(decision.value)} is decided in ${place}, which fills its hole.`,
-      `${server} catches up.`,
+      `${server} catches up${briefPlace}.`,
     ];
   if (kind === 'catchUp' && decision)
     return [
       phrase`${server} catches up: it learns that ${formatValue(decision.value)} is decided in ${place}.`,
-      `${server} catches up.`,
+      `${server} catches up${briefPlace}.`,
     ];
   if (kind === 'min') {
     const collects = `${server} garbage-collects up to ${labels.position} ${slot - 1}`;
@@ -185,7 +197,7 @@ function getWording(part: MilestonePart): Wording | null {
   if (hasBug || isResend) return null;
   if (kind === 'rejected' && outcome.ended && isRejectedAccept(step)) {
     const { ballot } = describeMessage(outcome.ended.wire.message);
-    return [describeStep(part), `${server} rejects accept ${formatBallot(ballot)}.`];
+    return [describeStep(part), `${server} rejects accept ${formatBallot(ballot)}${briefPlace}.`];
   }
   if (kind === 'chosen' && choice) {
     const isChosen = phrase`${formatValue(choice.value)} is now chosen in ${place}`;
@@ -206,14 +218,15 @@ function getWording(part: MilestonePart): Wording | null {
       phrase`${server} is elected leader: a majority has promised its ballot.`,
       `${server} is elected leader.`,
     ];
-  if (kind === 'prepare' && sent) return describePrepare(step, sent, place);
-  return kind === 'accept' && sent ? describeAccept(step, sent, place) : null;
+  if (kind === 'prepare' && sent) return describePrepare(step, sent, place, briefPlace);
+  return kind === 'accept' && sent ? describeAccept(step, sent, place, briefPlace) : null;
 }
 
 function describePrepare(
   { event, outcome, before, after }: BranchStep,
   sent: Envelope<ClusterMessage>,
   place: string,
+  briefPlace: string,
 ): Wording | null {
   const { ballot, slots } = describeMessage(sent.message);
   const [server, sends] = [
@@ -224,7 +237,10 @@ function describePrepare(
     return [`${server} starts an election: it ${sends}.`, `${server} starts an election.`];
   const [old, now] = [before, after].map(({ world }) => getServerState(world, sent.from));
   if (old && isProposingInSlot(old, slots[0]))
-    return [`${server} tries again in ${place}: it ${sends}.`, `${server} tries again.`];
+    return [
+      `${server} tries again in ${place}: it ${sends}.`,
+      `${server} tries again${briefPlace}.`,
+    ];
   const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because.own;
   if (!now || typeof value !== 'string') return null;
   const proposes = `${server} proposes ${formatValue(value)} ${value === NO_OP && isHole(now, slots[0]) ? 'for the hole ' : ''}in ${place}`;
@@ -240,6 +256,7 @@ function describeAccept(
   { outcome, after }: BranchStep,
   sent: Envelope<ClusterMessage>,
   place: string,
+  briefPlace: string,
 ): Wording | null {
   const [proposed] = describeMessage(sent.message).values;
   if (!proposed) return null;
@@ -247,12 +264,12 @@ function describeAccept(
   if (isAdopted(outcome, proposed.slot))
     return [
       phrase`${server} learns that ${value} was already accepted in ${place}, so it must propose that value.`,
-      `${server} must propose ${value} again.`,
+      `${server} must propose ${value} again${briefPlace}.`,
     ];
   if (!getProtocol(after.protocol).hasLeader)
     return [
-      `${server} has promises from a majority, so it sends accept for its own value, ${value}.`,
-      `${server} sends accept for ${value}.`,
+      `${server} has promises from a majority, so it sends accept for its own value, ${value}${briefPlace && `,${briefPlace}`}.`,
+      `${server} sends accept for ${value}${briefPlace}.`,
     ];
   if (getSlotFacts(after.facts, proposed.slot).learned.length > 0) return null;
   const proposes = `proposes ${value} in ${place}`;

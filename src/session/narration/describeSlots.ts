@@ -1,5 +1,6 @@
 import { max } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
+import { describeMessage } from '../../cluster/presenters';
 import { decodeOperation } from '../../paxos/kv';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
@@ -15,9 +16,11 @@ import { getProtocolLabels } from './protocolLabels';
 /** More results than this do not fit in a caption. */
 const MAX_RESULTS = 4;
 const MAX_SLOT_EVENTS = 200;
+const MAX_RECENT_MESSAGES = 300;
 
 const FILLED_BY_NO_OP = 'a no-op filled the hole';
 const HOLE = 'a hole';
+const DUPLICATE = ' again, a duplicate';
 const PLURALS: ReadonlyMap<PhraseOrString, string> = new Map([
   [FILLED_BY_NO_OP, 'no-ops filled the holes'],
   [HOLE, 'holes'],
@@ -48,7 +51,7 @@ const hasHoleIn = ({ servers }: ClusterStanding, slot: number): boolean =>
   servers.some(({ lastDecided }) => lastDecided > slot);
 
 /**
- * One sentence for each slot's result, if the latest requests involved several slots or a hole.
+ * One clause for each slot's result, if the latest requests involved several slots or a hole.
  * Empty otherwise, and once the user has moved on to another fault.
  */
 export function describeSlots(source: OutcomeSource): readonly Consequence[] {
@@ -83,7 +86,12 @@ export function describeSlots(source: OutcomeSource): readonly Consequence[] {
     getProtocolLabels(source.snapshot.protocol).Position,
   );
   if (sentences.length > MAX_RESULTS) return [];
-  return sentences.map((text) => ({ at: source.eventIndex, text, isRequired: true }));
+  return sentences.map((text) => ({
+    at: source.eventIndex,
+    text,
+    isRequired: true,
+    isListed: true,
+  }));
 }
 
 const isUndecided = ({ snapshot }: OutcomeSource, slot: number): boolean =>
@@ -123,8 +131,31 @@ function describeSlot(source: OutcomeSource, { now }: Story, slot: number): Phra
       : 'unfinished';
   }
   if (value === NO_OP) return hasHoleIn(now, slot) ? FILLED_BY_NO_OP : 'a no-op';
+  const effect = describeEffect(source, slot, value);
+  if (effect === DUPLICATE) return `${formatValue(value)}${effect}`;
   const instead = proposed.includes(NO_OP) ? ', not the no-op' : '';
-  return phrase`${formatValue(value)}${instead}${describeEffect(source, slot, value)}`;
+  return phrase`${formatValue(value)}${instead}${effect}${describeDisplacement(source, slot, value)}`;
+}
+
+/** Says so if the value was first proposed in the slot before, which another value won. */
+function describeDisplacement(
+  { snapshot, trace }: OutcomeSource,
+  slot: number,
+  value: Value,
+): string {
+  const { position, first } = getProtocolLabels(snapshot.protocol);
+  if (slot === first) return '';
+  const { proposed, learned } = getSlotFacts(snapshot.facts, slot - 1);
+  const winner = learned[0]?.value;
+  const hasRival = winner !== undefined && winner !== value && winner !== NO_OP;
+  if (!hasRival) return '';
+  // In PMMC, a replica's proposal may lose before any leader has taken it up.
+  const { sent } = snapshot.world;
+  const wasSent = trace.messages
+    .slice(Math.max(0, sent - MAX_RECENT_MESSAGES), sent)
+    .flatMap(({ message }) => describeMessage(message).values)
+    .some((one) => one.slot === slot - 1 && one.value === value);
+  return wasSent || proposed.includes(value) ? `, after losing ${position} ${slot - 1}` : '';
 }
 
 /** What the store has done with a client's operation. */
@@ -137,7 +168,7 @@ function describeEffect(
   const operation = decodeOperation(value);
   // A bug can apply an operation twice, or not at all.
   if (!operation || (world.broken ?? []).length > 0) return '';
-  if (getFirstChosenSlot(facts, operation) < slot) return ' again, a duplicate';
+  if (getFirstChosenSlot(facts, operation) < slot) return DUPLICATE;
   const isApplied = world.nodes.some(
     ({ address }) => (getLogProgress(snapshot, address).applied ?? -1) >= slot,
   );

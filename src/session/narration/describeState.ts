@@ -23,6 +23,7 @@ import { getHighestSlot } from '../queries/logCells';
 import { getHighestMin, getLogProgress } from '../queries/logMarkers';
 import { getServerContext } from '../queries/serverView';
 import type { Consequence, OutcomeSource } from './consequences';
+import { describeAnswer } from './describeAnswers';
 import { formatServerList } from './describeEnvironment';
 import { canCall, findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
 import { getLeaders, lookAhead } from './requestOutlook';
@@ -39,9 +40,6 @@ export function isBehind({ snapshot }: OutcomeSource, server: Address): boolean 
   );
 }
 
-export const describeAnswer = ({ first, endedAt }: RequestRoute): string =>
-  `${formatAddress(first.from)} ${Number.isFinite(endedAt) ? 'got its answer' : 'is still waiting'}`;
-
 /** Where things stand if nothing else came of the actions, or if a request is still open. */
 export function describeState(
   source: OutcomeSource,
@@ -50,15 +48,16 @@ export function describeState(
   return {
     at: Number.POSITIVE_INFINITY,
     isFinal: true,
+    beginsWithValue: request?.attempts.length === 0,
     text: request ? describeRequest(source.snapshot, request) : describeReadiness(source),
   };
 }
 
-function describeRequest({ facts }: Snapshot, request: RequestRoute): PhraseOrString {
-  if (request.attempts.length > 0) return describeAnswer(request);
+function describeRequest(snapshot: Snapshot, request: RequestRoute): PhraseOrString {
+  if (request.attempts.length > 0) return describeAnswer(snapshot, request);
   const value = formatValue(request.value);
   if (request.choice) return phrase`${value} is chosen`;
-  const [winner] = getSlotFacts(facts, request.slot ?? -1).chosen;
+  const [winner] = getSlotFacts(snapshot.facts, request.slot ?? -1).chosen;
   if (winner?.value === request.value) return phrase`${value} is chosen`;
   return winner
     ? phrase`${formatValue(winner.value)} is chosen instead of ${value}`

@@ -1,7 +1,7 @@
 import { group } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
-import { joinPhrases, type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
@@ -23,9 +23,12 @@ import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { type Consequence, findConsequences, type OutcomeSource } from './consequences';
 import { describeActions, summarizeActions } from './describeActions';
-import { describeContest, describeWaitingClients, hasRivalValues } from './describeContest';
+import { describeAnswer, describeAnswers, describeGets } from './describeAnswers';
+import { describeContest, hasRivalValues } from './describeContest';
+import { describeIgnoredProposal, describeLatePromises } from './describeIgnored';
 import { describeFilledHole, describeSlots } from './describeSlots';
-import { describeAnswer, findRemarks } from './describeState';
+import { findRemarks } from './describeState';
+import { fitCaption, joinClauses } from './fitCaption';
 import { getProtocolLabels } from './protocolLabels';
 
 /** A further consequence is left out if it would make the caption longer than this. */
@@ -83,6 +86,8 @@ export function findOutcome(
 /** Null for a run without a fault, a race or anything else to remark on. */
 function describeResult(source: OutcomeSource): PhraseOrString | null {
   const { records, snapshot, request } = source;
+  const ignored = describeIgnoredProposal(source);
+  if (ignored) return ignored;
   const rivalry = findRivalry(source);
   const remarks = findRemarks(source);
   const hasFaults = describeActions(source, records, snapshot) !== null;
@@ -92,7 +97,7 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
   if (slots.length > 0) {
     const results = [
       ...slots,
-      ...describeWaitingClients(source),
+      ...describeAnswers(source),
       ...remarks.filter(({ isRequired }) => isRequired),
     ];
     const filled = describeFilledHole(source);
@@ -106,23 +111,22 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
     return joinConsequences(results, faults === null ? [] : [{ at: -1, text: faults }]);
   }
   if (hasFaults) {
-    const consequences = [...findConsequences(source), ...remarks];
-    const full = joinConsequences(consequences, describeFaults(source, consequences));
+    const consequences = [...addResults(source, findConsequences(source)), ...remarks];
+    const full = selectConsequences(consequences, describeFaults(source, consequences));
     // When a server crashed is worth less than a further consequence.
-    const untimed = joinConsequences(
+    const untimed = selectConsequences(
       consequences,
       describeFaults(
         { ...source, request: source.request && { ...source.request, choice: null } },
         consequences,
       ),
     );
-    const countSentences = (text: PhraseOrString): number => renderPhrase(text).split('. ').length;
-    return countSentences(untimed) > countSentences(full) ? untimed : full;
+    return joinClauses(untimed.length > full.length ? untimed : full);
   }
   if (remarks.length > 0 && request?.answer)
     return joinConsequences([
       ...remarks,
-      { at: 0, text: describeAnswer(request), isRequired: true },
+      { at: 0, text: describeAnswer(snapshot, request), isRequired: true },
     ]);
   return describeRace(source);
 }
@@ -139,7 +143,7 @@ export function findRivalry(source: OutcomeSource): readonly Consequence[] {
   return hasMovedOn ? [] : describeContest(contest, source);
 }
 
-/** One sentence for the actions between any two consequences, so that the caption keeps the order of events. */
+/** One clause for the actions between any two consequences, so that the caption keeps the order of events. */
 function describeFaults(
   source: OutcomeSource,
   consequences: readonly Consequence[],
@@ -163,30 +167,40 @@ function describeFaults(
  * told. The faults are told all or not at all, since the picture shows them too.
  * @param consequences the most important first
  */
-export function joinConsequences(
+function selectConsequences(
   consequences: readonly Consequence[],
   faults: readonly Consequence[] = [],
-): PhraseOrString {
-  function join(told: readonly Consequence[]): PhraseOrString {
-    const sentences = [...faults, ...consequences]
+): readonly Consequence[] {
+  const putInOrder = (told: readonly Consequence[]): readonly Consequence[] =>
+    [...faults, ...consequences]
       .filter((one) => told.includes(one))
-      .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at))
-      .map(({ text }) => text);
-    return phrase`${joinPhrases(sentences, '. ')}.`;
-  }
-  const told = consequences.filter(
+      .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+  const required = consequences.filter(
     ({ isRequired, isFinal }, i) => i === 0 || isRequired || isFinal,
   );
-  const others = consequences.filter((one) => !told.includes(one)).map((one) => [one]);
-  for (const more of [faults, ...others]) {
-    const words = renderPhrase(join([...told, ...more])).split(' ').length;
-    if (words <= MAX_WORDS) told.push(...more);
-  }
-  return join(told);
+  const others = consequences.filter((one) => !required.includes(one)).map((one) => [one]);
+  const join = (told: readonly Consequence[]): PhraseOrString => joinClauses(putInOrder(told));
+  return putInOrder(fitCaption(required, [faults, ...others], MAX_WORDS, join));
+}
+
+export const joinConsequences = (
+  consequences: readonly Consequence[],
+  faults?: readonly Consequence[],
+): PhraseOrString => joinClauses(selectConsequences(consequences, faults));
+
+/** Adds what the Gets returned and which promises were ignored, unless that is told already. */
+function addResults(
+  source: OutcomeSource,
+  consequences: readonly Consequence[],
+): readonly Consequence[] {
+  const results = [...describeLatePromises(source), ...describeGets(source)];
+  const isNew = ({ text }: Consequence): boolean => consequences.every((one) => one.text !== text);
+  return [...consequences, ...results.filter(isNew)];
 }
 
 /** Says who won a slot in which several values were proposed, but only one ballot was active. */
-function describeRace({ snapshot, requests }: OutcomeSource): PhraseOrString | null {
+function describeRace(source: OutcomeSource): PhraseOrString | null {
+  const { snapshot, requests } = source;
   const { position } = getProtocolLabels(snapshot.protocol);
   for (const { slot, attempts } of requests) {
     const { chosen, proposed } = getSlotFacts(snapshot.facts, slot ?? -1);
@@ -196,8 +210,16 @@ function describeRace({ snapshot, requests }: OutcomeSource): PhraseOrString | n
     const [winner, lost] = [formatValue(first.value), formatList(losers.map(formatValue))];
     const won = `${winner} won ${position} ${slot}`;
     const later = requests.find(({ value, choice }) => choice && losers.includes(value));
-    if (later?.choice)
-      return phrase`${won}, where ${formatValue(later.value)} was proposed too. ${formatValue(later.value)} was then chosen in ${position} ${later.choice.slot}.`;
+    if (later?.choice) {
+      const loser = formatValue(later.value);
+      const texts = [
+        `${won}, where ${loser} was proposed too`,
+        phrase`${loser} was then chosen in ${position} ${later.choice.slot}`,
+      ];
+      const about = { at: 0, isRequired: true, isListed: true, beginsWithValue: true };
+      const race = texts.map((text) => ({ ...about, text }));
+      return joinConsequences([...race, ...describeAnswers(source)]);
+    }
     return phrase`${won}; ${lost} lost because a majority accepted ${winner} first, at ${formatBallot(first.ballot)}.`;
   }
   return null;

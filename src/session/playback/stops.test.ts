@@ -187,7 +187,7 @@ describe('the outcome', () => {
     run.act({ type: 'drop', wire: id });
     run.rest();
     expect([run.caption(), run.state().focus]).toEqual([
-      'S3’s accept to S1 was dropped. Slot 1: a=x, applied. Slot 2: get a, applied.',
+      'S3’s accept to S1 was dropped. Slot 1: a=x, applied; slot 2: get a, applied; C2’s Get returned x; C1 got its answer.',
       1,
     ]);
   });

@@ -3,6 +3,7 @@ import { getServerDataAt } from '../../../cluster/serverQueries';
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { formatValue } from '../../../paxos/ruleText';
 import { getProtocolOf } from '../../../protocols/registry';
+import { isLinkCut } from '../../../sim/links';
 import { getAdoptedBallot } from '../../explanation/valueRoute';
 
 // What must be true of a run, as `observeRun` sees it, for a sentence about competing ballots.
@@ -113,7 +114,50 @@ function wasNotReported(run, value, server) {
   });
 }
 
+/** The values that were proposed in a slot and lost it, each with whether a later slot has chosen it. */
+function listLosses(run, { slot, chosen, proposed }) {
+  const losers = [...new Set(proposed)].filter((one) => ![chosen[0]?.value, 'no-op'].includes(one));
+  return losers.map((value) =>
+    run.slots.slice(slot + 1).some((one) => one.chosen[0]?.value === value),
+  );
+}
+
 export const CONTEST_CLAIMS = [
+  [
+    /^(\d+) other values lost(, and (?:(\d+) of them )?moved to (?:a later \w+|later \w+s))?$/,
+    (run, count, move, some) =>
+      run.slots.some((slot) => {
+        const losses = listLosses(run, slot);
+        const movedCount = losses.filter(Boolean).length;
+        return losses.length === Number(count) && movedCount === Number(move ? (some ?? count) : 0);
+      }),
+  ],
+  [
+    /^(.+) lost, and moved to \w+ (\d+): (.+)$/,
+    (run, value, slot, reason) =>
+      has(run.slots[slot].chosen, value) &&
+      CONTEST_CLAIMS.some(([pattern, check]) => {
+        const match = pattern.exec(`${value} lost: ${reason}`);
+        return match && check(run, ...match.slice(1));
+      }),
+  ],
+  [
+    /^(.+) lost: S(\d) was cut off from the majority$/,
+    (run, own, server) =>
+      hasOwnValue(run, server, own) &&
+      wasNeverProposed(run, own) &&
+      run.actions.some(({ index }) => {
+        const { nodes, cuts } = run.record.snapshotAt(index).world;
+        const isCut = ({ address }) => isLinkCut(cuts, Number(server), address);
+        return 2 * nodes.filter(isCut).length >= nodes.length;
+      }),
+  ],
+  [
+    /^(.+) won \w+ (\d+), where (.+) was proposed too$/,
+    (run, winner, slot, loser) =>
+      has(run.slots[slot].chosen, winner) &&
+      run.slots[slot].proposed.map(formatValue).includes(loser),
+  ],
   [
     /^(.+) was chosen(?: in \w+ (\d+),)? in ballot (\S+)$/,
     (run, value, slot, ballot) => {

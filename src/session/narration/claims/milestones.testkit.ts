@@ -59,9 +59,12 @@ const CLAUSES = [
     /proposes (\S+) (?:for the hole )?in \w+ (\d+)/,
     (run, value, slot) => run.slots[slot].proposed.map(formatValue).includes(value),
   ],
-  [/sends accept for (?:its own value, )?(\S+)$/, (run, value) => isAdopted(run, value) === false],
+  [
+    /sends accept for (?:its own value, )?(\S+?)(?:,? in \w+ (\d+))?$/,
+    (run, value, slot) => isAdopted(run, value, slot) === false,
+  ],
   [/learns that (\S+) was already accepted in \w+ (\d+)/, isAdopted],
-  [/must propose (\S+) again/, isAdopted],
+  [/must propose (\S+) again(?: in \w+ (\d+))?/, isAdopted],
   [/adopts (\S+) in slot (\d+)/, isAdopted],
   [
     /adopts earlier votes in (\d+) slots/,
@@ -96,12 +99,13 @@ const CLAUSES = [
       run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
   ],
   [
-    /^S(\d) rejects accept (\d\S+)$/,
-    (run, server, ballot) =>
+    /^S(\d) rejects accept (\d\S+)(?: in \w+ (\d+))?$/,
+    (run, server, ballot, slot) =>
       run.messages.some(
         (one) =>
           one.category === 'accept' &&
           formatBallot(one.ballot) === ballot &&
+          (!slot || one.slots[0] === Number(slot)) &&
           run.sent.some(
             ({ from, category, sentEventIndex }) =>
               from === Number(server) &&

@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { getSlotFacts } from '../../../check/recordFacts';
 import { describeMessage } from '../../../cluster/presenters';
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
+import { capitalize } from '../../../paxos/protocolLabels';
 import { formatValue } from '../../../paxos/ruleText';
 import { getLogProgress } from '../../queries/logMarkers';
 import { getLeaders } from '../requestOutlook';
@@ -99,6 +100,8 @@ const hasLearnedSince = (run, server, index) =>
   run.trace.marks.some(
     (mark) => mark.kind === 'decide' && mark.server === server && mark.eventIndex > index,
   );
+
+const getLastCall = (run, client) => run.facts.calls.findLast(({ clerk }) => clerk === client);
 
 const SERVERS = '((?:S\\d(?:, | and )?)+)';
 const VERB_TYPES = {
@@ -474,19 +477,57 @@ const CONSEQUENCES = [
       ),
   ],
   [
-    /^(C\d) (got its answer|is still waiting)$/,
-    (run, name, state) =>
-      (run.facts.calls.findLast(({ clerk }) => clerk === toAddress(name)).returnedAt === null) ===
-      (state !== 'got its answer'),
+    /^((?:C\d(?:, | and )?)+) (got (?:its answer|their answers)|(?:is|are) still waiting)$/,
+    (run, names, state) =>
+      toAddresses(names).every(
+        (client) => (getLastCall(run, client).returnedAt !== null) === state.startsWith('got'),
+      ),
+  ],
+  [
+    /^(C\d)’s Get (?:returned (.+)|found nothing)$/,
+    (run, name, value = null) => {
+      const { op, returnedAt, result } = getLastCall(run, toAddress(name));
+      return (
+        op === 'get' &&
+        returnedAt !== null &&
+        (result === null ? null : formatValue(result)) === value
+      );
+    },
+  ],
+  [
+    /^(S\d) ignored the late promises? for (\S+)$/,
+    (run, name, ballot) => {
+      const ofBallot = run.messages.filter((one) => formatBallot(one.ballot) === ballot);
+      return ofBallot.some(
+        ({ category, to, fate, endEventIndex }) =>
+          category === 'promise' &&
+          to === toAddress(name) &&
+          fate === 'received' &&
+          run.actions.some(
+            ({ event, index }) => event.type === 'release' && index < endEventIndex,
+          ) &&
+          run.steps[endEventIndex - 1].posted.length === 0,
+      );
+    },
   ],
 ];
 
 const CAUSE = new RegExp(`^${SERVERS} could not (?:reach a majority|be reached), so `);
 const NO_DELAY = ', so the answer was not delayed';
 
-/** The sentences of a resting caption that are false, or that no claim covers. */
+/** The words with which a clause begins, unless it begins with a name or a value. */
+const OPENING = /^(its|the|there|a|another|no|every|garbage|instances?|slots?) /;
+
+const splitClauses = (caption) =>
+  caption
+    .slice(0, -1)
+    .split(/[.;] /)
+    .map((clause) => (OPENING.test(clause) ? capitalize(clause) : clause));
+
+/** The clauses of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
 export function findFalseSentences(caption, run) {
-  const sentences = caption.slice(0, -1).split('. ');
+  if (caption.split('. ').length > 2) return [caption];
+  const sentences = splitClauses(caption);
   const claims = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS];
   const holds =
     (sentence) =>

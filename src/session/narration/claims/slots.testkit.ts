@@ -21,6 +21,14 @@ const isDuplicate = (run, slot) =>
   );
 const isHole = (run, slot) => getDecided(run, slot) === undefined && isLaterSlotDecided(run, slot);
 const isFilled = (run, slot) => getDecided(run, slot) === 'no-op' && isLaterSlotDecided(run, slot);
+const wasProposed = (run, slot, value) =>
+  run.slots[slot].proposed.includes(value) ||
+  run.messages.some(
+    ({ message }) =>
+      message.kind === 'propose' && message.slot === Number(slot) && message.value === value,
+  );
+const hasLost = (run, slot, value) =>
+  wasProposed(run, slot, value) && ![undefined, value].includes(getDecided(run, slot));
 const holdsForAll = (check) => (run, first, last) =>
   range(Number(first), Number(last) + 1).every((slot) => check(run, slot));
 
@@ -47,10 +55,14 @@ export const SLOT_CLAIMS = [
       getDecided(run, slot) === undefined && formatValue(run.slots[slot].chosen[0].value) === value,
   ],
   [
-    new RegExp(`${SLOT}(.+?)(, not the no-op)?(${Object.keys(EFFECTS).join('|')})?$`),
-    (run, slot, value, instead, effect) =>
+    new RegExp(
+      `${SLOT}(.+?)(, not the no-op)?(${Object.keys(EFFECTS).join('|')})?(?:, after losing \\w+ (\\d+))?$`,
+    ),
+    (run, slot, value, instead, effect, lost) =>
       isDecided(run, slot, value) &&
       (!instead || run.slots[slot].proposed.includes('no-op')) &&
+      !(instead && isDuplicate(run, slot)) &&
+      (!lost || hasLost(run, lost, getDecided(run, slot))) &&
       (!effect || EFFECTS[effect](run, slot)),
   ],
   [

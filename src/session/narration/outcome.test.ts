@@ -1,0 +1,139 @@
+import { range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { makeTwoHoles } from '../../diagram-models/columns/contests.testkit';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { openRun } from '../explanation/clicks.testkit';
+import { findFalseSentences, observeRun } from './claims/outcome.testkit';
+
+const getWorld = (run) => run.state().snapshot.world;
+const start = (run, node, value, seq = 0) =>
+  run.act({ type: 'call', node, request: { type: 'start', seq, value } });
+
+/** Steps to the end, and returns the closing caption once its claims are checked. */
+function close(run) {
+  run.goByPhase();
+  const caption = run.caption();
+  const observed = observeRun(run, () => run.state().snapshot.facts.calls.at(-1).returnedAt);
+  expect(findFalseSentences(caption, observed), caption).toEqual([]);
+  return caption;
+}
+
+function waitForMessages(run, kind) {
+  const list = () => getWorld(run).wires.filter(({ message }) => message.kind === kind);
+  for (let i = 0; i < 100 && list().length === 0; i++) run.step();
+  return list();
+}
+
+test('a Get that was cut off says what it returned, and where it went', () => {
+  const run = openRun({ clerks: 2 });
+  run.call();
+  run.goByPhase();
+  run.act({
+    type: 'partition',
+    groups: [
+      [3, 101],
+      [1, 2, 102],
+    ],
+  });
+  const call = { op: 'get', key: 'a', value: '', servers: [3] };
+  run.act({ type: 'call', node: 101, request: { type: 'call', call } });
+  run.goByPhase(2);
+  run.call(1, 'put', 'y');
+  run.goByPhase();
+  expect(close(run)).toBe(
+    'a=y was chosen in instance 1, in ballot 1.S2; get a lost: S3 was cut off from the majority. C2 got its answer; C1 is still waiting.',
+  );
+  run.act({ type: 'heal' });
+  expect(close(run)).toBe(
+    'a=y was chosen in instance 1, in ballot 1.S2; get a lost, and moved to instance 2: S3 was cut off from the majority. C1’s Get returned y.',
+  );
+});
+
+test.each([
+  ['a', 'C1’s Get returned x.'],
+  ['b', 'C1’s Get found nothing.'],
+])('a Get of %s that met a fault ends with “%s”', (key, result) => {
+  const run = openRun({});
+  run.call();
+  run.goByPhase();
+  const call = { op: 'get', key, value: '', servers: [1, 2, 3] };
+  run.act({ type: 'call', node: 101, request: { type: 'call', call } });
+  run.act({ type: 'drop', wire: waitForMessages(run, 'prepare')[0].id });
+  expect(close(run).slice(-result.length)).toBe(result);
+});
+
+test('a command that lost its slot in PMMC says so', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  run.act({ type: 'call', node: 1, request: { type: 'propose', value: 'X' } });
+  run.act({ type: 'call', node: 3, request: { type: 'propose', value: 'Y' } });
+  expect(close(run)).toBe('Slot 1: Y. Slot 2: X, after losing slot 1.');
+});
+
+test('promises that are released after the next ballot has begun are said to be ignored', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  run.step(2);
+  for (const { id } of waitForMessages(run, 'promise')) run.act({ type: 'hold', wire: id });
+  run.goByPhase(1);
+  for (const { id } of getWorld(run).held) run.act({ type: 'release', wire: id });
+  expect(close(run)).toBe(
+    '2 promises were held, and 2 promises were released; S1 and S2 were a majority. S1 ignored the late promises for 1.S1; X is chosen.',
+  );
+});
+
+test('a proposal in a forgotten instance is said to be ignored', () => {
+  const run = openRun({});
+  for (const value of 'xyz') {
+    run.call(0, 'put', value);
+    run.goByPhase();
+  }
+  start(run, 2, 'Z');
+  run.rest();
+  expect(run.caption()).toBe(
+    'S2 ignores Start(0, Z): it has garbage-collected everything below instance 2.',
+  );
+});
+
+test('a hole’s caption says that the client was answered', () => {
+  const run = openRun({});
+  run.call();
+  run.act({ type: 'drop', wire: waitForMessages(run, 'accept').at(-1).id });
+  run.act({ type: 'crash', node: 1 });
+  expect(close(run)).toBe(
+    'S1’s accept to S3 was dropped, and S1 crashed. Instance 0: a=x, not the no-op, applied once; instance 1: a=x again, a duplicate; C1 got its answer.',
+  );
+});
+
+test('many losers are counted', () => {
+  const run = openRun({ peers: 4, clerks: 4 });
+  for (const client of range(4)) run.call(client, 'append', 'wxyz'[client]);
+  expect(close(run)).toBe(
+    'a+=z was chosen in instance 0, in ballot 1.S4; 3 other values lost, and moved to later instances. C1, C2, C3 and C4 got their answers.',
+  );
+});
+
+test('a duplicate that displaced a no-op is only called a duplicate', () => {
+  const run = openRun({});
+  const weather = { ...getWorld(run).weather, delay: [10, 60], loss: 0.3, replyLoss: 0.3 };
+  run.act({ type: 'weather', weather });
+  const captions = [...'xyz'].map((value) => {
+    run.call(0, 'append', value);
+    run.goByPhase();
+    return run.caption();
+  });
+  expect(captions).toEqual([
+    'C1 gets a reply from S3: a+=x is answered.',
+    'C1 gets a reply from S1: a+=y is answered.',
+    'Instance 2: a+=z, not the no-op, applied; instance 3: a+=z again, a duplicate; instance 4: a+=z again, a duplicate. C1 got its answer.',
+  ]);
+  expect(getSlotFacts(run.state().snapshot.facts, 3).proposed).toContain('no-op');
+});
+
+test('a milestone that covers two instances names both', () => {
+  const captions = makeTwoHoles()
+    .goByPhase()
+    .map(({ caption }) => caption);
+  expect(captions.filter((caption) => caption.includes('must propose X again'))).toEqual([
+    'S4 must propose X again in instance 0. S4 sends accept for no-op in instance 1.',
+  ]);
+});
