@@ -192,7 +192,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     tally: footer.length > 0 ? tally : undefined,
     brief: abbreviate(title, detail, briefFooter),
     line: { kind: 'solid', tone, ...(value[0] && { styleIndex: value[0].styleIndex ?? null }) },
-    proposer: origin === null ? ballot.ballot.server : undefined,
+    proposer: origin === null ? ballot.proposer : undefined,
     group: ballotName,
     importance: isTooLate ? undefined : getImportance(context, ballot),
     minWidth: PHASE_WIDTH,
@@ -307,7 +307,8 @@ function describeChoice(
   voters: readonly AcceptorResponse[],
 ): Label {
   const isFirst = contest.choices.some(
-    (choice) => compareBallots(choice.ballot, ballot.ballot) === 0,
+    (choice) =>
+      compareBallots(choice.ballot, ballot.ballot) === 0 && choice.value === ballot.proposal?.value,
   );
   const names = voters
     .map(({ acceptor }) => acceptor)
@@ -355,9 +356,10 @@ const REPLY_FATES: Readonly<Record<NonNullable<ColumnMark['reply']>, string>> = 
 /** Null for an acceptor that was down, which its lane already says. */
 function getLook(
   context: Context,
-  { phase, origin }: PhaseEntry,
-  { result, vote, replyFate }: AcceptorResponse,
+  { phase, origin, laterRejections }: PhaseEntry,
+  response: AcceptorResponse,
 ): Pick<ColumnMark, 'kind' | 'label' | 'briefLabel' | 'reply'> | null {
+  const { result, vote, replyFate, keptValue } = response;
   const { proposal } = phase.ballot;
   const reply = replyFate === 'counted' ? undefined : replyFate;
   switch (result) {
@@ -379,18 +381,22 @@ function getLook(
         : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
       return { kind: 'promised', label, briefLabel: [chip], reply: fate };
     }
-    case 'accepted':
-      return { kind: 'accepted', label: [getChip(context, proposal?.value ?? '')], reply };
+    case 'accepted': {
+      const chip = getChip(context, keptValue ?? proposal?.value ?? '');
+      const label = keptValue === undefined ? [chip] : [{ text: 'keeps' }, chip];
+      return { kind: 'accepted', label, reply };
+    }
     case 'rejected': {
       const hasMajority =
         phase.kind === 'prepare' ? proposal !== null : findDecidingVote(phase) !== undefined;
       // A rejection that stopped nobody must not look like the one that ended a ballot.
       const stoppedNobody = hasMajority && origin === null;
       const hasArrived = reply !== 'lost' && reply !== 'inFlight';
+      const isLater = laterRejections.includes(response);
       return {
         kind: 'rejected',
-        label: [{ text: 'rejects' }],
-        briefLabel: [{ text: 'no' }],
+        label: [{ text: isLater ? 'rejects later' : 'rejects' }],
+        briefLabel: [{ text: isLater ? 'late' : 'no' }],
         reply: stoppedNobody ? 'late' : hasArrived ? undefined : reply,
       };
     }

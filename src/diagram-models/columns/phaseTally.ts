@@ -7,6 +7,7 @@ import {
   type AcceptorResponse,
   type BallotPhase,
   isCountedPromise,
+  isVote,
 } from '../../session/explanation/phases';
 import { countSlotEvents } from '../../session/indexes/slotTrace';
 import { formatAddress } from '../../sim/address';
@@ -21,7 +22,7 @@ export const explainBallotName = (ballot: Ballot): string =>
 
 /** A promise counts once its proposer has it, and a vote as soon as it is cast. */
 export function agrees({ kind }: BallotPhase, response: AcceptorResponse): boolean {
-  return kind === 'prepare' ? isCountedPromise(response) : response.result === 'accepted';
+  return kind === 'prepare' ? isCountedPromise(response) : isVote(response);
 }
 
 /** The highest ballot for which one of these acceptors has rejected the phase. */
