@@ -141,7 +141,7 @@ test('a mark drops its request or its reply, a cross takes that back, and the pr
   page,
 }) => {
   const board = await proposeX(page, 3);
-  const label = page.locator('.timeline-pointer');
+  const label = page.locator('.timeline-pointer .click-label');
   await board.point('prepare .*S1 to S3');
   await expect(label).toHaveText('drop it');
   await board.drop('prepare .*S1', 'S3');
@@ -294,7 +294,13 @@ test('an exported timeline has the marks and their key', async ({ page }) => {
   const download = page.waitForEvent('download');
   await board.button(/Timeline.*SVG/i).click();
   const svg = readFileSync(await (await download).path(), 'utf8');
-  for (const text of [/promised/, /adopts/, /★ chosen/, /amber: accepted/, /was chosen in ballot/])
+  for (const text of [
+    /promised/,
+    /adopts/,
+    /★ chosen/,
+    /outlined value: accepted/,
+    /was chosen in ballot/,
+  ])
     expect(svg).toMatch(text);
 });
 

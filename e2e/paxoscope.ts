@@ -120,7 +120,7 @@ export class Paxoscope {
         return { x, y };
       });
     await this.page.mouse.move(x, y);
-    await expect(this.page.locator('.timeline-pointer')).toHaveText('drop it');
+    await expect(this.page.locator('.timeline-pointer .click-label')).toHaveText('drop it');
   }
 
   /** A log cell by the start of its name, such as "S1, instance 0, decided". */

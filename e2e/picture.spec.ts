@@ -53,7 +53,7 @@ function digestOfLiveRun({ scenario, actions, eventIndex }) {
   return digestSnapshot(state().snapshot);
 }
 
-const pointerLabel = (page) => page.locator('.timeline-pointer');
+const pointerLabel = (page) => page.locator('.timeline-pointer .click-label');
 
 const getArrows = (page) =>
   page.locator('.timeline-arrow[data-clickable] .timeline-line').evaluateAll((lines) =>

@@ -119,7 +119,7 @@ test.describe('without motion', () => {
   });
 });
 
-test('a transition restyles only the marks that move', async ({ page }) => {
+test('a frame of a transition changes only the tokens and the lights', async ({ page }) => {
   const advance = (ms: number) => page.evaluate(`advanceFrame(${ms})`);
   await page.addInitScript(installFrameClock);
   await page.goto('./#view=stage&scenario=course/05-replicated-log');
@@ -139,16 +139,15 @@ test('a transition restyles only the marks that move', async ({ page }) => {
   await expect(page.locator('.slide-glow').first()).toBeAttached();
   const restyled = await page.locator('.slide-diagrams').evaluate((diagrams) => {
     const observer = new MutationObserver(() => {});
-    observer.observe(diagrams, { subtree: true, attributeFilter: ['style'] });
+    observer.observe(diagrams, { subtree: true, attributes: true });
     (window as unknown as FrameClock).advanceFrame(16);
     const elements = new Set(observer.takeRecords().map(({ target }) => target as Element));
     return [...elements].map((element) => element.classList[0]);
   });
   expect(restyled).toContain('slide-glow');
   expect(restyled).not.toContain('slide-diagrams');
-  const arrowCount = restyled.filter((name) => name === 'timeline-arrow').length;
-  expect(arrowCount).toBeGreaterThan(0);
-  expect(arrowCount).toBeLessThan((await page.locator('.timeline-arrow').count()) / 2);
+  const inTimeline = restyled.filter((name) => name?.startsWith('timeline'));
+  expect(new Set(inTimeline)).toEqual(new Set(['timeline-token', 'timeline-trail']));
 });
 
 test('in a transition, the banner waits for its event', async ({ page }) => {
@@ -182,19 +181,18 @@ test('a label that stays is never hidden, and slides from its old place', async 
   await advance(0);
   await page.keyboard.press('PageDown');
   await advance(0);
-  await expect(page.locator('[data-revealing="moved"]')).toBeAttached();
+  await expect(page.locator('[data-moving]')).toBeAttached();
   await expect(label).toHaveCSS('opacity', '1');
   expect((await label.boundingBox()).x).toBeCloseTo(before.x, 0);
   await advance(2000);
-  await expect(page.locator('[data-revealing]')).toHaveCount(0);
+  await expect(page.locator('[data-moving]')).toHaveCount(0);
   await expect(label).toBeVisible();
 });
 
 test('messages set out at once, even if undrawn events follow their send', async ({ page }) => {
   const advance = (ms: number) => page.evaluate(`advanceFrame(${ms})`);
-  const accept = page.locator('.slide-diagrams .timeline-arrow[data-status="pending"]').last();
-  const getEdge = () =>
-    accept.evaluate(({ style }) => Number(style.getPropertyValue('--revealed')));
+  const accept = page.locator('.slide-diagrams .timeline-token').last();
+  const getHeight = async () => (await accept.boundingBox()).y;
   await page.addInitScript(installFrameClock);
   await page.goto('./#view=stage&scenario=course/10-takeover-no-op');
   await page.getByRole('button', { name: 'Slide 6', exact: true }).click();
@@ -206,7 +204,7 @@ test('messages set out at once, even if undrawn events follow their send', async
   await advance(0);
   await advance(750);
   await expect(page.locator('.presentation-caption')).toContainText('S3 proposes a no-op');
-  const edge = await getEdge();
+  const height = await getHeight();
   await advance(500);
-  expect(await getEdge()).toBeGreaterThan(edge + 20);
+  expect(Math.abs((await getHeight()) - height)).toBeGreaterThan(20);
 });

@@ -19,7 +19,7 @@ const SLIDES = [
 const CHAPTERS = ['The problem', 'One request', 'A second proposer', 'Holes', 'Forgetting'];
 const UNTAUGHT_WORDS = /retr(y|ies)|timed out|timer|\back\b|poll|heartbeat|slot|quorum|leader/i;
 const PHONE_WIDTH = 390;
-const TIMELINE_TEXTS = '.timeline-label, .column-text';
+const TIMELINE_TEXTS = '.timeline-label, .timeline-token, .column-text';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const caption = (page: Page) => page.locator('.presentation-caption');

@@ -9,6 +9,7 @@ import {
 import { getBoxDistance, getPointDistance, measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
+import { getHeading } from '../../ui/diagrams/timeline/placePhases';
 
 /** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */
 const LAPTOP = { width: 1318, height: 330, em: 15 };
@@ -42,12 +43,16 @@ const listDrops = (protocol, peers) =>
 
 const formatPoint = (x, y) => `${x.toFixed(1)},${y.toFixed(1)}`;
 
-function formatLayout({ arrows, labels }) {
+function formatLayout({ arrows, labels, phases }) {
   return [
     ...arrows.map(({ arrow, x1, y1, x2, y2 }) => {
       const pale = arrow.focus === 'past' ? ' (pale)' : '';
       return `arrow ${formatPoint(x1, y1)} to ${formatPoint(x2, y2)}  ${arrow.name}${pale}`;
     }),
+    ...phases.map(
+      ({ phase, heading, isBrief }) =>
+        `heading ${formatPoint(heading.x, heading.y)}  ${getText([getHeading(phase, isBrief)])}`,
+    ),
     ...labels
       .toSorted((a, b) => a.box.x - b.box.x || a.box.y - b.box.y)
       .map(({ request, box }) => `label ${formatPoint(box.x, box.y)}  ${getText(request.rows)}`),

@@ -7,6 +7,7 @@ import { getCaptionSubject, type StripSubject } from '../../session/queries/stri
 import { type Address, formatAddress } from '../../sim/address';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { memoByValue } from '../../ui/memoByValue';
+import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { getPickedServer, usePickServer } from './pickedServer';
 import { StripRoles, StripSlot } from './StripRoles';
 import { keepActingRoles } from './stripRow';
@@ -36,12 +37,17 @@ export function SandboxMachineStrip({ isBrief }: SandboxMachineStripProps): Reac
     picked === null ? followed : { ...followed, server: picked, seq: focus };
   const { server, seq } = subject;
   const roles = keepActingRoles(useStripRoles(subject));
+  const acceptorNote = useRoleVariables(subject, subject.lastEvent)('acceptor');
   const [openCode, setOpenCode] = useState<OpenCode | null>(null);
   const dialog = useDownload(openCode && loadCodeDialog, () => setOpenCode(null));
   usePrefetch(loadCodeDialog);
   return (
     <section className="machine-strip" aria-label="State machines" data-brief={isBrief}>
-      <StripRoles roles={roles} onOpen={(role) => setOpenCode({ server, role })}>
+      <StripRoles
+        roles={roles}
+        acceptorNote={acceptorNote}
+        onOpen={(role) => setOpenCode({ server, role })}
+      >
         <b className="machine-strip-name">State machines</b>{' '}
         <span className="machine-strip-subject">
           <ServerMenu server={server} isPicked={picked !== null} /> <StripSlot seq={seq} />

@@ -5,7 +5,7 @@ import type { StripSubject } from '../../session/queries/stripSubject';
 import { formatAddress } from '../../sim/address';
 import { Dialog } from '../../ui/Dialog';
 import { RoleChart } from '../inspector/roles/RoleChart';
-import { useRoleVariables } from './useRoleVariables';
+import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { useStripRoles } from './useStripRoles';
 import './statechartDialog.css';
 
@@ -20,15 +20,14 @@ export function StatechartDialog({ subject, role, onClose }: StatechartDialogPro
   const view = useStripRoles(subject).find(({ machine }) => machine.chart.role === role);
   const { position } = useProtocolTerms();
   const { hasLeader } = useProtocolTraits();
-  const variables = useRoleVariables(subject, role);
+  const variables = useRoleVariables(subject, subject.lastEvent)(role);
   if (!view) return null;
   const name = `${formatAddress(subject.server)}’s ${role}`;
   const title = hasLeader ? name : `${name} in ${position} ${subject.seq}`;
   // The portal keeps the styles of the strip and the slide away from the dialog.
   return createPortal(
     <Dialog title={title} className="pseudocode-dialog statechart-dialog" onClose={onClose}>
-      {variables && <p className="role-chart-note">{`Now: ${variables}.`}</p>}
-      <RoleChart view={view} />
+      <RoleChart view={view} variables={variables} />
     </Dialog>,
     document.body,
   );

@@ -9,23 +9,33 @@ import './machineStrip.css';
 
 interface StripRolesProps {
   readonly roles: readonly StripRole[];
+  /** What the acceptor has promised and accepted. */
+  readonly acceptorNote?: string | null;
   /** Says whose roles they are. */
   readonly children: ReactNode;
   onOpen(role: string): void;
 }
 
 /** The contents of a strip: each role's states, with the transition just taken and its reason. */
-export function StripRoles({ roles, children, onOpen }: StripRolesProps): ReactElement {
+export function StripRoles(props: StripRolesProps): ReactElement {
+  const { roles, acceptorNote, children, onOpen } = props;
   return (
     <div className="machine-strip-roles" data-crowded={roles.length > MAX_ROOMY_ROLES}>
       <p className="machine-strip-server">{children}</p>
       {roles.map((view) => {
         const { role } = view.machine.chart;
         const size = { '--width': estimateRowWidth(view) } as CSSProperties;
+        const hasVariables = role === 'acceptor' && acceptorNote !== undefined;
+        const note = (hasVariables && view.state !== null && acceptorNote) || view.note;
         return (
-          <div key={role} className="machine-strip-role" style={size}>
+          <div
+            key={role}
+            className="machine-strip-role"
+            data-has-variables={hasVariables || undefined}
+            style={size}
+          >
             <StateRow
-              view={trimToUsualPath(view)}
+              view={{ ...trimToUsualPath(view), note }}
               label={formatRole(role)}
               reason={view.reason?.text ?? null}
               onOpen={() => onOpen(role)}

@@ -43,10 +43,11 @@ export function explainMessage(
   const { sentEventIndex, endEventIndex } = message;
   const fate = getMessageFateAt(message, cursor);
   if (fate === null) return null;
+  const title = renderPhrase(getMessageTitleWithRoute(message), vocabulary);
+  if (fate === 'underWay' && sentEventIndex === 0) return `Sent as the run began: ${title}.`;
   if (fate === 'underWay') return narrateAt(records, sentEventIndex, vocabulary)?.headline ?? null;
   const endsAtOwnEvent = endEventIndex !== null && endEventIndex !== sentEventIndex;
-  if (!endsAtOwnEvent)
-    return `Lost as it was sent: ${renderPhrase(getMessageTitleWithRoute(message), vocabulary)}.`;
+  if (!endsAtOwnEvent) return `Lost as it was sent: ${title}.`;
   const isRequest = ['prepare', 'accept'].includes(getMessageCategory(message.message));
   if (isRequest) return explainEvent(records, endEventIndex, vocabulary);
   return narrateAt(records, endEventIndex, vocabulary)?.headline ?? null;

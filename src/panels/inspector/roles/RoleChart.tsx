@@ -5,8 +5,14 @@ import { TransitionList } from './TransitionList';
 import './pseudocode.css';
 import './roleCode.css';
 
+interface RoleChartProps {
+  readonly view: RoleView;
+  /** The present values of the role's variables. */
+  readonly variables: string | null;
+}
+
 /** Lists the transitions of the state that the user chose, or else those that the event chose from. */
-export function RoleChart({ view }: { readonly view: RoleView }): ReactElement {
+export function RoleChart({ view, variables }: RoleChartProps): ReactElement {
   const [picked, setPicked] = useState<{ state: string; at: string } | null>(null);
   const at = `${view.state} ${view.main?.id}`;
   const listed =
@@ -16,6 +22,7 @@ export function RoleChart({ view }: { readonly view: RoleView }): ReactElement {
   return (
     <div className="role-chart">
       {view.note && <p className="role-chart-note muted">{view.note}</p>}
+      {variables && <p className="role-chart-note">{`Now: ${variables}`}</p>}
       <Statechart view={view} listed={listed} onList={(state) => setPicked({ state, at })} />
       <p className="role-chart-source muted">
         This is the XState machine that the server is running.

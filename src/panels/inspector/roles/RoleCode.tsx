@@ -5,6 +5,7 @@ import { showsAllBugs } from '../../../paxos/pseudocode';
 import { Pseudocode } from './Pseudocode';
 import { RoleChart } from './RoleChart';
 import { type RoleChoice, RoleTabs } from './RoleTabs';
+import { useRoleVariables } from './useRoleVariables';
 import './roleCode.css';
 
 /** The content of a dialog with the class `pseudocode-dialog`: each role's chart beside its pseudo-code. */
@@ -12,6 +13,7 @@ export function RoleCode(choice: RoleChoice): ReactElement {
   const hidesBug = useSession(
     ({ snapshot }) => !showsAllBugs(getPseudocode(snapshot.protocol), snapshot.world.broken ?? []),
   );
+  const getVariables = useRoleVariables(choice.subject, choice.eventIndex);
   return (
     <>
       {hidesBug && (
@@ -22,7 +24,9 @@ export function RoleCode(choice: RoleChoice): ReactElement {
       <RoleTabs {...choice}>
         {({ group, view, rules }) => (
           <>
-            {view && <RoleChart key={group.role} view={view} />}
+            {view && (
+              <RoleChart key={group.role} view={view} variables={getVariables(group.role)} />
+            )}
             <Pseudocode group={group} rules={rules} scrolls />
           </>
         )}

@@ -83,7 +83,11 @@ export function PointerLabel(props: PointerLabelProps): ReactNode {
       style={{ fontSize, translate: `${x}em ${y}em` }}
     >
       {reason ? (
-        <span className="reason-card" style={{ left: `${cardLeft}em`, width: `${cardWidth}em` }}>
+        <span
+          key={key}
+          className="reason-card"
+          style={{ left: `${cardLeft}em`, width: `${cardWidth}em` }}
+        >
           <span className="timeline-reason">{reason}</span>
           {label}
         </span>

@@ -1,0 +1,16 @@
+import { useSessionPart } from '../../../page/hooks/useSession';
+import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
+import type { ServerSlot } from '../../../session/queries/inspector';
+import { describeRoleVariables } from '../../../session/queries/roleVariables';
+import { getServerView } from '../../../session/queries/serverView';
+
+/** Returns a function that states the values of a role's variables just after the event. */
+export function useRoleVariables(
+  { server, seq }: ServerSlot,
+  eventIndex: number,
+): (role: string) => string | null {
+  const terms = useProtocolTerms();
+  const snapshot = useSessionPart('record').snapshotAt(eventIndex);
+  return (role) =>
+    snapshot ? describeRoleVariables(role, getServerView(snapshot, server, seq), terms) : null;
+}
