@@ -1,7 +1,7 @@
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 
 /** Virtual seconds per real second. */
-const SPEEDS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 20] as const;
+const SPEEDS = [0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 20] as const;
 
 const formatSpeed = (speed: number): string =>
   speed < 1 ? `1/${Math.round(1 / speed)}×` : `${speed}×`;
