@@ -99,9 +99,11 @@ export function layoutRunMarks(
   let right = -GAP;
   for (let next = describeNext(0); next; ) {
     const own = clamp(getTextWidth(next.text) + PADDING, MIN_WIDTH, MAX_WIDTH);
+    // The last mark needs no room after it, so its word stays above its dot.
+    const roomForLater = describeNext(next.eventIndex) ? MERGED_WIDTH + 2 : 0;
     const left = Math.max(
       right + GAP,
-      Math.min(toX(next.eventIndex) - own / 2, width - own - MERGED_WIDTH - 2),
+      Math.min(toX(next.eventIndex) - own / 2, width - own - roomForLater),
     );
     // What would be pushed too far, or off the end, is merged with it.
     const isLast = left + own + GAP + MAX_WIDTH > width + 1;
