@@ -9,17 +9,19 @@ import { buildPage } from '../scripts/build/build.mjs';
 import { decodeScenario } from '../src/scenario/format';
 import { runToVerdict } from '../src/scenario/verdict';
 import { comparePlayback } from './page/comparison';
+import { compareFirstPuts } from './page/firstPuts';
 import { measureLateFrames } from './page/lateFrames';
 import { openPlaybackDriver } from './page/playbackDriver';
 import { type ComparedMetric, printComparison } from './report';
 
-const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--lessons]
+const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--lessons] [--put]
 
 Compares this build's sandbox with the #view=bench layout of the build in OTHER_DIST, and their lessons' transitions.
   --dist FOLDER  use this existing build instead of building the page
   --samples N    measurements of each action (default 20)
   --same-view    compare with the other build's #view=sandbox, which draws less than #view=bench
-  --lessons      compare only the lessons' transitions`;
+  --lessons      compare only the lessons' transitions
+  --put          compare only a Put and Next phase in the empty sandbox`;
 
 const CLERKS = ['C1', 'C2', 'C3'];
 const CALLS_PER_CLERK = 170;
@@ -59,6 +61,7 @@ const DUEL_SCENARIO = JSON.stringify({
 
 const OPENING = readFileSync(new URL('../public/scenarios/opening.json', import.meta.url), 'utf8');
 const DESKTOP = { width: 1366, height: 900 };
+const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 412, height: 823 };
 
 const RUNS = [
@@ -70,6 +73,8 @@ const RUNS = [
 
 /** The share of late frames varies too much for one visit to tell two builds apart. */
 const LESSON_VISITS = 3;
+/** A page has only one first Put. */
+const PUT_VISITS = 5;
 
 const LESSONS = [
   ['cluster, phone', 'course/02-two-phases', PHONE],
@@ -91,6 +96,7 @@ function readArguments() {
         samples: { type: 'string', default: '20' },
         'same-view': { type: 'boolean' },
         lessons: { type: 'boolean' },
+        put: { type: 'boolean' },
       },
     });
     const [otherDist, ...extra] = positionals;
@@ -106,6 +112,7 @@ function readArguments() {
       ownDist: values.dist,
       samples,
       isLessonsOnly: values.lessons,
+      isPutOnly: values.put,
     } as const;
   } catch (error) {
     return fail((error as Error).message);
@@ -118,11 +125,15 @@ function countEvents(scenario: string): number {
   return runToVerdict(decoded.scenario).events;
 }
 
-const { otherDist, otherView, ownDist, samples, isLessonsOnly } = readArguments();
+const { otherDist, otherView, ownDist, samples, isLessonsOnly, isPutOnly } = readArguments();
 const ownAddress = await serve(ownDist ?? (await buildPage()));
 const otherAddress = await serve(otherDist);
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
-for (const [name, scenario, viewport] of isLessonsOnly ? [] : RUNS) {
+if (!isLessonsOnly) {
+  const costs = await compareFirstPuts(browser, [ownAddress, otherAddress], LAPTOP, PUT_VISITS);
+  printComparison('empty sandbox', costs);
+}
+for (const [name, scenario, viewport] of isLessonsOnly || isPutOnly ? [] : RUNS) {
   const length = countEvents(scenario);
   const pages = await Promise.all([
     openPlaybackDriver(browser, {
@@ -144,7 +155,7 @@ for (const [name, scenario, viewport] of isLessonsOnly ? [] : RUNS) {
   for (const page of pages) await page.close();
 }
 const lateFrames: ComparedMetric[] = [];
-for (const [what, id, viewport] of LESSONS) {
+for (const [what, id, viewport] of isPutOnly ? [] : LESSONS) {
   const measure = (address: string) => measureLateFrames(browser, address, id, viewport);
   const visits: [number, number][] = [];
   for (let i = 0; i < LESSON_VISITS; i++)
@@ -152,6 +163,6 @@ for (const [what, id, viewport] of LESSONS) {
   const getMedian = (build: 0 | 1): number => median(visits, (visit) => visit[build]) ?? Number.NaN;
   lateFrames.push({ what, values: [getMedian(0), getMedian(1)] });
 }
-printComparison('late transition frames at 4× throttling, %', lateFrames);
+if (!isPutOnly) printComparison('late transition frames at 4× throttling, %', lateFrames);
 await browser.close();
 process.exit();

@@ -242,3 +242,12 @@ test('a quorum frames the latest column in which all its servers agreed', () => 
   expect(listFramed(PHASE_1)).toEqual(['prepare 1.S1']);
   expect(listFramed([...PHASE_1, deliver('accept', 'S1', 'S2')])).toEqual(['accept 1.S1']);
 });
+
+test('a slide has phase headings only by its key, and not while it hides what is chosen', () => {
+  const listHeadings = (keys) =>
+    (draw([...PHASE_1, say(keys)]).model.phases ?? []).map(({ heading }) => getText([heading]));
+
+  expect(listHeadings({})).toEqual([]);
+  expect(listHeadings({ draw: ['phases'] })).toEqual(['prepare 1.S1', 'accept 1.S1 x']);
+  expect(listHeadings({ draw: ['phases'], hide: ['chosen'] })).toEqual([]);
+});

@@ -5,6 +5,8 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from '../diagram-models/timeline/buildTimelineModel';
+import { toColumnSource } from '../diagram-models/timeline/columnTimeline';
+import { getRoundPhases } from '../diagram-models/timeline/roundPhases';
 import type { Emphasis, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
 import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
 import { isRoutineMark } from '../paxos/presenter';
@@ -14,6 +16,7 @@ import type { TracedMessage } from '../session/indexes/runTrace';
 import { isRoutine } from '../session/indexes/traceSelections';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { showsChosen } from '../session/lesson/slideOptions';
+import { getMessageSlot } from '../session/narration/messageTitles';
 import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
@@ -156,8 +159,20 @@ export function buildSlideTimeline(
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
   } satisfies TimelineOptions;
-  const model = buildTimelineModel(source, timeline);
+  const plain = buildTimelineModel(source, timeline);
+  const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
+}
+
+/** The phases of the latest slot in view. A slide that hides what is chosen gets none, since a tally would tell. */
+function getSlidePhases(slide: TimelineSlide, { arrows }: TimelineModel): TimelineModel['phases'] {
+  const latest = arrows.findLast(
+    ({ category, focus }) => focus !== 'past' && (category === 'prepare' || category === 'accept'),
+  );
+  const request = latest && slide.trace.messages[latest.id - 1];
+  const slot = request ? getMessageSlot(request.message) : null;
+  if (slot === null || !showsChosen(slide.options, slot)) return [];
+  return getRoundPhases(toColumnSource(slide), slot, arrows);
 }
 
 function isDroppedByUser({ endEventIndex: end }: TracedMessage, slide: TimelineSlide): boolean {

@@ -24,7 +24,7 @@ export function DiagramKey(): ReactElement {
       </Labelled>
       <Labelled
         name="Timeline"
-        label="The same run, with time going right. A cross is a dropped message, and a dotted arrow is in flight. A column stands for a whole instance or, in Ballots, for one phase."
+        label="The same run, with time going right. A cross is a dropped message, and a dot or a value on an arrow is in flight. A column stands for a whole instance or, in Ballots, for one phase."
       >
         <Timeline model={KEY_TIMELINE} density="compact" name="Example" />
       </Labelled>

@@ -31,7 +31,9 @@ export function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
         lanes={lanes}
         serverCount={serverCount}
         log={useLogMeasures(SANDBOX_ROOM.usedColumns, picture)}
-        timelineWidth={hasArrows ? SANDBOX_ROOM.timelineWidth : SANDBOX_ROOM.columnsWidth}
+        room={
+          hasArrows ? SANDBOX_ROOM : { ...SANDBOX_ROOM, timelineWidth: SANDBOX_ROOM.columnsWidth }
+        }
         renderTimeline={(rows) => (
           <>
             {renderTimeline(rows)}

@@ -172,6 +172,7 @@ export const DRAW_NAMES = [
   'piggyback',
   'marks',
   'instances',
+  'phases',
   'ids',
   'chosen',
   'bug',

@@ -33,6 +33,7 @@ export const LABEL_CHOICES: readonly DrawingChoice[] = [
     draw: 'instances',
     isOn: (it) => it.picture === 'instances',
   },
+  { label: 'Phase headings and tallies', draw: 'phases', isOn: (it) => it.showsPhases },
   { label: 'Piggybacked progress', draw: 'piggyback', isOn: (it) => it.showsPiggyback },
   { label: 'Request ids, on all slides', draw: 'ids', isOn: (it) => it.showsRequestIds },
 ];

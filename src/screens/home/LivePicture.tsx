@@ -106,7 +106,7 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
       lanes={lanes}
       serverCount={serverCount}
       log={log}
-      timelineWidth={SANDBOX_ROOM.timelineWidth}
+      room={SANDBOX_ROOM}
       renderTimeline={(rows) => <LiveTimeline run={run} rows={rows} />}
       renderLog={(rows) => <LiveLog rows={rows} />}
     />

@@ -36,7 +36,7 @@ export function layOut(model, { snapshot, scenario }, picture = PICTURE) {
     model.lanes.map(({ id }) => id),
     snapshot.world.nodes.length,
     measureScrollingLog(shape, shape.fields, Math.min(room.usedColumns, usedColumns)),
-    room.timelineWidth,
+    room,
   );
   const box = { ...picture, width: picture.width * (1 - logShare) };
   return layoutTimeline(model, {

@@ -47,6 +47,8 @@ export interface SlideOptions {
   readonly showsPiggyback: boolean;
   /** How the timeline draws the run. *Ballots* is about the slot that the slide points at. */
   readonly picture: TimelinePicture;
+  /** The arrows of a round with one proposer get a heading and a tally for each phase. */
+  readonly showsPhases: boolean;
   readonly showsRequestIds: boolean;
   /** The slots whose chosen value is marked. */
   readonly chosenSlots: 'all' | readonly number[];
@@ -111,6 +113,7 @@ export function resolveSlideOptions(
     namesSlots: draws('slots'),
     showsPiggyback: draws('piggyback'),
     picture: draws('instances') ? 'instances' : draws('marks') ? 'ballots' : 'messages',
+    showsPhases: draws('phases'),
     showsRequestIds:
       logParts.includes('duplicates') || stops.some((one) => one.draw?.includes('ids')),
     chosenSlots: hidesChosen ? (pointedChosen ?? []) : 'all',

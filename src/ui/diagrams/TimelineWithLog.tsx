@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactElement, type ReactNode, useMemo } from 'react';
 import { useElementSize } from '../useElementSize';
 import type { LogMeasures } from './log/layout';
-import { getMinRowsHeight, layoutSharedRows, type SharedRows } from './rowScale';
+import { getMinRowsHeight, layoutSharedRows, type SharedRows, type TimelineRoom } from './rowScale';
 import './timelineWithLog.css';
 
 interface TimelineWithLogProps {
@@ -9,8 +9,8 @@ interface TimelineWithLogProps {
   readonly lanes: readonly number[];
   readonly serverCount: number;
   readonly log: LogMeasures;
-  /** In em, if the timeline needs more than a slide's. */
-  readonly timelineWidth?: number;
+  /** If the timeline needs more than a slide's. */
+  readonly room?: TimelineRoom;
   renderTimeline(rows: SharedRows): ReactNode;
   renderLog(rows: SharedRows): ReactNode;
 }
@@ -27,11 +27,11 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     size.height > 0 && probeSize.width > 0
       ? { ...size, em: probeSize.width / PROBE_WIDTH_EM }
       : UNMEASURED;
-  const { lanes, serverCount, log, timelineWidth } = props;
+  const { lanes, serverCount, log, room } = props;
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal lanes and measures keep the scale, and so the timeline's layout
   const { rows, logShare } = useMemo(
-    () => layoutSharedRows({ width, height }, em, lanes, serverCount, log, timelineWidth),
-    [width, height, em, serverCount, timelineWidth, JSON.stringify([lanes, log])],
+    () => layoutSharedRows({ width, height }, em, lanes, serverCount, log, room),
+    [width, height, em, serverCount, JSON.stringify([lanes, log, room])],
   );
   const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
   return (

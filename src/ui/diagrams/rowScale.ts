@@ -14,18 +14,31 @@ export interface SharedRows {
   readonly scale: ScaleBand<number>;
 }
 
-/** The widths of the timeline with its names, in em: the least, and enough for a labelled round. */
+/** The least width of the timeline with its names, in em. */
 const MIN_TIMELINE_WIDTH = 17.5;
-const GOOD_TIMELINE_WIDTH = 37;
+
+/** What the timeline would like to have, in em. */
+export interface TimelineRoom {
+  /** It gets this before the log gets more than it needs. */
+  readonly timelineWidth: number;
+  /** The room above the first lane. */
+  readonly headingMargin: number;
+}
+
+const SLIDE_ROOM: TimelineRoom = { timelineWidth: 37, headingMargin: LANE_MARGIN };
 /**
  * How the sandbox divides its width, in em and in the log's columns. The timeline has room for a
  * round beside a few columns. Beside columns alone, the log gives way until they have `columnsWidth`.
  */
-export const SANDBOX_ROOM = { timelineWidth: 68, columnsWidth: 56, usedColumns: 3 } as const;
+export const SANDBOX_ROOM = {
+  timelineWidth: 68,
+  headingMargin: 2.6,
+  columnsWidth: 56,
+  usedColumns: 3,
+} as const;
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const SPARE_ROW_HEIGHT = 3.8;
-const HEADING_MARGIN = 2.6;
 const MAX_ROW_HEIGHT = 7.5;
 const TEXT_SCALES = [1.25, 1.12];
 /** Keeps a note below the last lane off the axis. */
@@ -59,7 +72,6 @@ export const getMinRowsHeight = (
  * Divides a box between the timeline and the log, and gives every lane a band of the same height.
  * The clients' lanes share their height with the log's headings.
  * @param box in px, like `minFontSize`
- * @param timelineWidth what the timeline gets, in em, before the log gets more than it needs
  */
 export function layoutSharedRows(
   box: Size,
@@ -67,7 +79,7 @@ export function layoutSharedRows(
   lanes: readonly number[],
   serverCount: number,
   log: LogMeasures,
-  timelineWidth = GOOD_TIMELINE_WIDTH,
+  { timelineWidth, headingMargin }: TimelineRoom = SLIDE_ROOM,
 ): { readonly rows: SharedRows; readonly logShare: number } {
   const getBottom = (fontSize: number): number =>
     box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
@@ -83,14 +95,8 @@ export function layoutSharedRows(
     ) ?? minFontSize;
 
   // High rows can spare the room that keeps a phase's heading clear of the client's lane.
-  const belowHeadings = getRowHeight(
-    fontSize,
-    Math.min(HEADING_MARGIN, Math.max(LANE_MARGIN, log.headHeight)),
-  );
-  const fitting = Math.max(
-    1,
-    Math.min(getRowHeight(fontSize), Math.max(belowHeadings, SPARE_ROW_HEIGHT)),
-  );
+  const belowHeadings = Math.max(getRowHeight(fontSize, headingMargin), SPARE_ROW_HEIGHT);
+  const fitting = Math.max(1, Math.min(getRowHeight(fontSize), belowHeadings));
   const rowHeight = Math.min(fitting, MAX_ROW_HEIGHT);
   const bottom = getBottom(fontSize) - ((fitting - rowHeight) * serverCount) / 2;
   const scale = scaleBand(lanes, [bottom - lanes.length * rowHeight, bottom]);

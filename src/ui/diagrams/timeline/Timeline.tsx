@@ -219,63 +219,66 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             shownStep={shownStep}
             fontSize={fontSize}
           />
-          {layout.columns && (
-            <Columns
-              layout={hop ? holdBackColumns(layout.columns, hop) : layout.columns}
-              lanes={layout.lanes}
-              fontSize={fontSize}
-              getTargetProps={getTargetProps}
-              shownStep={shownStep}
-            />
-          )}
-          <ClosingRound layout={target} px={px} />
-          {layout.arrows.map((placed, i) => {
-            const travel = getTravelState(placed.arrow, hop);
-            // A message that a transition has yet to deliver is drawn as it was in flight.
-            const arrow: TimelineArrow =
-              travel === 'travelling' ? { ...placed.arrow, status: 'pending' } : placed.arrow;
-            const groupProps = {
-              'data-message': arrow.id,
-              'data-waiting': travel === 'unsent' || undefined,
-              'data-look': getArrowLook(arrow),
-              'data-past': arrow.focus === 'past' || undefined,
-              'data-tone': getArrowTone(arrow),
-              ...getArrowProps(arrow),
-              ...(!labelledIds.has(arrow.id) && getRole(arrow)),
-            };
-            return (
-              <ArrowView
-                key={arrowKeys[i]}
-                {...getArrowPoints({ ...placed, arrow }, layout.lanes, px)}
-                tooltip={getTooltip(arrow)}
-                isDropped={arrow.status === 'dropped'}
-                isClickable={isArrowClickable(arrow)}
-                groupProps={groupProps}
+          <Tokens ref={tokensRef} {...{ tokens, layout, motion, px }}>
+            {layout.columns && (
+              <Columns
+                layout={hop ? holdBackColumns(layout.columns, hop) : layout.columns}
+                lanes={layout.lanes}
+                fontSize={fontSize}
+                getTargetProps={getTargetProps}
+                shownStep={shownStep}
               />
-            );
-          })}
-          {labels.map((label, i) => {
-            const { kind, tone, step, arrow, rows } = label.request;
-            return (
-              <g
-                key={labelKeys[i]}
-                className="timeline-label"
-                // Unlike new coordinates, a translation needs no new layout of the text.
-                transform={`translate(${px(label.box.x)} ${px(label.box.y)})`}
-                data-waiting={isWaiting(label.request, hop) || undefined}
-                data-look={kind === 'arrow' && arrow ? getArrowLook(arrow) : undefined}
-                data-kind={kind}
-                data-reason={label.request.note?.kinds.includes('chosen') ? STAR_REASON : undefined}
-                data-tone={tone}
-                {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}
-                {...(arrow && kind === 'arrow' && getRole(arrow))}
-              >
-                {arrow && getTooltip(arrow) && <title>{arrow.tooltip}</title>}
-                <LabelText rows={rows} align={label.box.align ?? 0.5} fontSize={fontSize} />
-              </g>
-            );
-          })}
-          <Tokens ref={tokensRef} {...{ tokens, layout, motion, px }} />
+            )}
+            <ClosingRound layout={target} px={px} />
+            {layout.arrows.map((placed, i) => {
+              const travel = getTravelState(placed.arrow, hop);
+              // A message that a transition has yet to deliver is drawn as it was in flight.
+              const arrow: TimelineArrow =
+                travel === 'travelling' ? { ...placed.arrow, status: 'pending' } : placed.arrow;
+              const groupProps = {
+                'data-message': arrow.id,
+                'data-waiting': travel === 'unsent' || undefined,
+                'data-look': getArrowLook(arrow),
+                'data-past': arrow.focus === 'past' || undefined,
+                'data-tone': getArrowTone(arrow),
+                ...getArrowProps(arrow),
+                ...(!labelledIds.has(arrow.id) && getRole(arrow)),
+              };
+              return (
+                <ArrowView
+                  key={arrowKeys[i]}
+                  {...getArrowPoints({ ...placed, arrow }, layout.lanes, px)}
+                  tooltip={getTooltip(arrow)}
+                  isDropped={arrow.status === 'dropped'}
+                  isClickable={isArrowClickable(arrow)}
+                  groupProps={groupProps}
+                />
+              );
+            })}
+            {labels.map((label, i) => {
+              const { kind, tone, step, arrow, rows } = label.request;
+              return (
+                <g
+                  key={labelKeys[i]}
+                  className="timeline-label"
+                  // Unlike new coordinates, a translation needs no new layout of the text.
+                  transform={`translate(${px(label.box.x)} ${px(label.box.y)})`}
+                  data-waiting={isWaiting(label.request, hop) || undefined}
+                  data-look={kind === 'arrow' && arrow ? getArrowLook(arrow) : undefined}
+                  data-kind={kind}
+                  data-reason={
+                    label.request.note?.kinds.includes('chosen') ? STAR_REASON : undefined
+                  }
+                  data-tone={tone}
+                  {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}
+                  {...(arrow && kind === 'arrow' && getRole(arrow))}
+                >
+                  {arrow && getTooltip(arrow) && <title>{arrow.tooltip}</title>}
+                  <LabelText rows={rows} align={label.box.align ?? 0.5} fontSize={fontSize} />
+                </g>
+              );
+            })}
+          </Tokens>
           {extraLabels.map(({ request: { key, tone, rows }, box }) => (
             <g
               key={key}

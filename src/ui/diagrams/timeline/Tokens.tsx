@@ -1,4 +1,11 @@
-import { type ReactElement, type Ref, useImperativeHandle, useLayoutEffect, useRef } from 'react';
+import {
+  type ReactElement,
+  type ReactNode,
+  type Ref,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+} from 'react';
 import { boxesOverlap, type Point } from '../../../lib/geometry';
 import { getPartWidth } from './geometry';
 import { BASELINE, type ToPixels } from './LabelText';
@@ -26,6 +33,8 @@ interface TokensProps {
   readonly motion: TimelineMotion | undefined;
   readonly px: ToPixels;
   readonly ref: Ref<TokensHandle>;
+  /** Lies between the trails and the tokens. */
+  readonly children: ReactNode;
 }
 
 /** How far a token has come. */
@@ -50,12 +59,14 @@ const REACH = 0.25;
 const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 /** The messages in flight. Each frame moves them by attribute, without a render. */
-export function Tokens({ tokens: all, layout, motion, px, ref }: TokensProps): ReactElement {
+export function Tokens(props: TokensProps): ReactElement {
+  const { layout, motion, px, ref } = props;
+  const trails = useRef<SVGGElement>(null);
   const layer = useRef<SVGGElement>(null);
   const endings = useRef<SVGGElement>(null);
   const positions = useRef(new Map<number, Position>());
   const speed = motion && !motion.hop ? motion.speed : 0;
-  const tokens = all.filter(
+  const tokens = props.tokens.filter(
     ({ journey }) =>
       journey.isHeld || journey.end.time - journey.sent.time >= MIN_FLIGHT_MS * speed,
   );
@@ -99,7 +110,8 @@ export function Tokens({ tokens: all, layout, motion, px, ref }: TokensProps): R
     function draw(): void {
       tokens.forEach((token, i) => {
         const { id } = token.journey;
-        const [trail, element] = layer.current?.children[i]?.children ?? [];
+        const trail = trails.current?.children[i];
+        const element = layer.current?.children[i];
         if (!trail || !element) return;
         const position = move(token, positions.current.get(id));
         positions.current.set(id, { ...position, element });
@@ -121,11 +133,17 @@ export function Tokens({ tokens: all, layout, motion, px, ref }: TokensProps): R
   });
 
   return (
-    // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing here takes the focus, and the arrows have the names
-    <g className="timeline-tokens" aria-hidden="true">
-      <g ref={layer}>{tokens.map((token) => renderToken(token, px))}</g>
-      <g ref={endings} />
-    </g>
+    <>
+      <g ref={trails} className="timeline-tokens">
+        {tokens.map((token) => renderTrail(token, px))}
+      </g>
+      {props.children}
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing here takes the focus, and the arrows have the names */}
+      <g className="timeline-tokens" aria-hidden="true">
+        <g ref={layer}>{tokens.map((token) => renderToken(token, px))}</g>
+        <g ref={endings} />
+      </g>
+    </>
   );
 }
 
@@ -135,45 +153,54 @@ function getTransform(token: PlacedToken, share: number, px: ToPixels): string {
 }
 
 function getTrailPoints(token: PlacedToken, share: number, px: ToPixels): string {
-  const { x, y } = getPointOnRoute(token, token.hasTrail ? share : 0);
-  return [token.x1, token.y1, x, y].map(px).join(' ');
+  if (token.trailY === null) return '';
+  const { x, y } = getPointOnRoute(token, share);
+  return [token.x1, token.trailY, x, y].map(px).join(' ');
+}
+
+function renderTrail(token: PlacedToken, px: ToPixels): ReactElement {
+  const { journey, isPale, isPointed, rest } = token;
+  return (
+    <polyline
+      key={journey.id}
+      className="timeline-trail"
+      data-tone={getArrowTone(journey)}
+      data-look={getArrowLook(journey)}
+      data-pale={isPale || undefined}
+      data-strong={isPointed || undefined}
+      points={getTrailPoints(token, rest, px)}
+    />
+  );
 }
 
 /** A token is rendered at rest, which is where a prerendered page shows it. */
 function renderToken(token: PlacedToken, px: ToPixels): ReactElement {
   const { journey, chip, isPale, rest } = token;
   const width = chip ? getPartWidth(chip) : 0;
-  const colour = { 'data-tone': getArrowTone(journey), 'data-look': getArrowLook(journey) };
   return (
-    <g key={journey.id}>
-      <polyline
-        className="timeline-trail"
-        data-pale={isPale || undefined}
-        points={getTrailPoints(token, rest, px)}
-        {...colour}
-      />
-      <g
-        className="timeline-token"
-        data-token={journey.id}
-        data-pale={isPale || undefined}
-        transform={getTransform(token, rest, px)}
-        {...colour}
-      >
-        {chip ? (
-          <g data-look={getLook(chip)}>
-            <rect
-              x={px(-width / 2)}
-              y={px(-CHIP_HEIGHT / 2)}
-              width={px(width)}
-              height={px(CHIP_HEIGHT)}
-              rx={px(0.45)}
-            />
-            <text y={px(BASELINE)}>{chip.text}</text>
-          </g>
-        ) : (
-          <circle r={px(DOT_RADIUS[isPale ? 'pale' : 'strong'])} />
-        )}
-      </g>
+    <g
+      key={journey.id}
+      className="timeline-token"
+      data-token={journey.id}
+      data-tone={getArrowTone(journey)}
+      data-look={getArrowLook(journey)}
+      data-pale={isPale || undefined}
+      transform={getTransform(token, rest, px)}
+    >
+      {chip ? (
+        <g data-look={getLook(chip)}>
+          <rect
+            x={px(-width / 2)}
+            y={px(-CHIP_HEIGHT / 2)}
+            width={px(width)}
+            height={px(CHIP_HEIGHT)}
+            rx={px(0.45)}
+          />
+          <text y={px(BASELINE)}>{chip.text}</text>
+        </g>
+      ) : (
+        <circle r={px(DOT_RADIUS[isPale ? 'pale' : 'strong'])} />
+      )}
     </g>
   );
 }

@@ -52,7 +52,7 @@ function getTextScale({ width, height }: Size, laneCount: number, max: number): 
 }
 
 const NAME_SCALE = 1.15;
-/** A plot of this width can spare the room for larger discs. */
+/** A plot of this width can spare the room for larger discs. A slide's large text makes them large enough. */
 const WIDE_PLOT = 60;
 const NAME_MARGIN = { narrow: 0.8, wide: 1.5 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
@@ -73,7 +73,7 @@ export function measurePlot(
   const fontSize =
     fixedFontSize ?? box.em * getTextScale(size, lanes.length, MAX_TEXT_SCALE[density]);
   const longestName = Math.max(...lanes.map(({ name, roles = '' }) => getTextWidth(name + roles)));
-  const isWide = box.width / fontSize >= WIDE_PLOT;
+  const isWide = density === 'compact' && box.width / fontSize >= WIDE_PLOT;
   const nameWidth = NAME_SCALE * longestName + (isWide ? NAME_MARGIN.wide : NAME_MARGIN.narrow);
   return {
     fontSize,

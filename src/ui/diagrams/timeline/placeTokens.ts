@@ -1,4 +1,4 @@
-import { type Box, boxesOverlap, type Point } from '../../../lib/geometry';
+import { type Box, boxesOverlap, getBoxAround, type Point } from '../../../lib/geometry';
 import { getLabelWidth, getPartWidth, type Segment } from './geometry';
 import type { TimelineLayout } from './layout';
 import type { Journey, LabelPart } from './model';
@@ -9,8 +9,9 @@ import type { PlacedLabel } from './placement';
 export interface Route extends Segment {
   readonly journey: Journey;
   readonly isPale: boolean;
-  /** In a column the way is the column's line, so a token leaves no trail of its own on the way back. */
-  readonly hasTrail: boolean;
+  readonly isPointed: boolean;
+  /** Where its trail begins. Null for a reply in a column, whose line is solid already. */
+  readonly trailY: number | null;
 }
 
 /** A message in flight. It is its value's chip, or else a dot. */
@@ -26,9 +27,12 @@ const DOT_SIZE = 0.7;
 const MAX_SERVERS_WITH_CHIPS = 5;
 const MIN_GAP_FOR_CHIPS = 2.6;
 /** In em. On a shorter way, a token would hide its whole arrow. */
-const MIN_LENGTH = 1.8;
+const MIN_LENGTH = 1.4;
 /** A token rests at the first of these shares of its way at which it covers nothing. */
-const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3] as const;
+const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3, 0.15] as const;
+/** A resting token leaves its arrow's head in sight. */
+const HEAD_SIZE = { width: 1.2, height: 1.2 };
+const MARK_CLEARANCE = 1.5;
 const CLEARANCE = 0.08;
 
 export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
@@ -49,7 +53,8 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
       ...ends,
       journey: arrow,
       isPale: arrow.focus === 'past',
-      hasTrail: true,
+      isPointed: arrow.focus === 'pointed',
+      trailY: ends.y1,
     }),
   );
   for (const { column, x } of columns?.columns ?? []) {
@@ -57,9 +62,25 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
     const proposerY = lanes.yOf(column.proposer);
     for (const { lane, request, answer } of column.marks) {
       const y = lanes.yOf(lane);
-      const line = { x1: x, x2: x, isPale: false };
-      if (request) routes.push({ ...line, y1: proposerY, y2: y, journey: request, hasTrail: true });
-      if (answer) routes.push({ ...line, y1: y, y2: proposerY, journey: answer, hasTrail: false });
+      // A token sets out from the edge of its sender's mark, so that it hides no word while it waits there.
+      const offset = Math.sign(y - proposerY) * Math.min(MARK_CLEARANCE, lanes.gap / 3);
+      const line = { x1: x, x2: x, isPale: false, isPointed: false };
+      if (request)
+        routes.push({
+          ...line,
+          y1: proposerY + offset,
+          y2: y,
+          journey: request,
+          trailY: proposerY,
+        });
+      if (answer)
+        routes.push({
+          ...line,
+          y1: y - offset,
+          y2: proposerY + offset,
+          journey: answer,
+          trailY: null,
+        });
     }
   }
   return routes;
@@ -118,7 +139,8 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     token: Omit<PlacedToken, 'rest'>,
     others: readonly PlacedLabel[],
   ): number | undefined {
-    const boxes = [...taken, ...others.map(({ box }) => box)];
+    const head = getBoxAround({ x: token.x2, y: token.y2 }, HEAD_SIZE);
+    const boxes = [head, ...taken, ...others.map(({ box }) => box)];
     return RESTS.find((share) => {
       const box = getTokenBox(token, share);
       const isInPlot = box.x >= 0 && box.x + box.width <= layout.width;
