@@ -45,7 +45,7 @@ describe('the subject', () => {
       run.rest();
     }
     expect(run.caption()).toBe(
-      'S3 is down; S1 and S2 were still a majority. C1 got its answer; S1’s Min stays at 0 without a new Done from S3.',
+      'S3 is down. S1 and S2 were still a majority; C1 got its answer; S1’s Min stays at 0 without a new Done from S3.',
     );
     run.act({ type: 'restart', node: 3 });
     run.rest();

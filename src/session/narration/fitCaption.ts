@@ -36,10 +36,10 @@ export function joinClauses(clauses: readonly Clause[]): PhraseOrString {
   return phrase`${joinPhrases(sentences, '. ')}.`;
 }
 
-/** A list stays in one sentence. Otherwise the causes come first, and the results second. */
+/** A list stays in one sentence. Otherwise the first clause, which is the cause, stands alone. */
 function findSecondSentence(clauses: readonly Clause[]): number {
   const listStart = clauses.findIndex(({ isListed }) => isListed);
-  if (clauses.length <= 2 || listStart < 0) return Math.floor(clauses.length / 2);
+  if (clauses.length <= 2 || listStart < 0) return 1;
   return listStart > 0 ? listStart : clauses.findLastIndex(({ isListed }) => isListed) + 1;
 }
 

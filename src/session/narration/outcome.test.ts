@@ -77,7 +77,7 @@ test('promises that are released after the next ballot has begun are said to be 
   run.goByPhase(1);
   for (const { id } of getWorld(run).held) run.act({ type: 'release', wire: id });
   expect(close(run)).toBe(
-    '2 promises were held, and 2 promises were released; S1 and S2 were a majority. S1 ignored the late promises for 1.S1; X is chosen.',
+    '2 promises were held, and 2 promises were released. S1 and S2 were a majority; S1 ignored the late promises for 1.S1; X is chosen.',
   );
 });
 
