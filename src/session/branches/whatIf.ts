@@ -10,6 +10,7 @@ import { type Envelope, findServer, isHeld } from '../../sim/world';
 import type { Action } from '../explanation/recentEvents';
 import type { RunTrace, TracedMessage } from '../indexes/runTrace';
 import { getPendingLessonCalls } from '../lesson/lessonCalls';
+import { isExperiment } from '../lesson/slides';
 import {
   findLastChange,
   getStep,
@@ -78,7 +79,10 @@ export function applyWhatIf(
   const { wires, held, sent } = branch.snapshot.world;
   const firstId = Math.min(sent + 1, ...[...wires, ...held].map(({ id }) => id));
   // An action that is taken back is neither kept nor left behind.
-  const others = listUserActions(branch, action ? eventIndex : eventIndex + 1);
+  const users = listUserActions(branch, action ? eventIndex : eventIndex + 1);
+  const scripted = action ? listExperimentFaults(branch, eventIndex, lastEvent) : [];
+  const unlisted = scripted.filter((one) => users.every((own) => own.eventIndex !== one.eventIndex));
+  const others = [...users, ...unlisted].sort((a, b) => a.eventIndex - b.eventIndex);
   const later = selectLaterActions(branch, others, eventIndex, lastEvent);
   const kept = others
     .filter((one) => !later.includes(one))
@@ -99,15 +103,24 @@ export function listUserActions(branch: Branch, after: number): readonly Action[
   return departures.flatMap((eventIndex): Action | [] => {
     if (eventIndex <= after || lessonCalls.includes(eventIndex)) return [];
     const step = getStep(branch, eventIndex) as BranchStep;
-    if (!isAction(step)) return [];
-    const { event } = step;
-    return {
-      eventIndex,
-      event,
-      message: 'wire' in event ? trace.messages[event.wire - 1] : undefined,
-    };
+    return isAction(step) ? toAction(trace, step) : [];
   });
 }
+
+/** The faults of an experiment's script look like the user's own, so those that they have seen are kept too. */
+function listExperimentFaults(branch: Branch, after: number, lastEvent: number): readonly Action[] {
+  const { run, trace } = branch;
+  if (!isExperiment(run.scenario)) return [];
+  return trace.actions
+    .filter((eventIndex) => eventIndex > after && eventIndex <= lastEvent)
+    .map((eventIndex) => toAction(trace, getStep(branch, eventIndex) as BranchStep));
+}
+
+const toAction = ({ messages }: RunTrace, { eventIndex, event }: BranchStep): Action => ({
+  eventIndex,
+  event,
+  message: 'wire' in event ? messages[event.wire - 1] : undefined,
+});
 
 /** The later requests with the faults that they met, and everything after `lastEvent`. */
 function selectLaterActions(

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { getFirstRetainedVote, getNodeKvState } from '../../cluster/serverQueries';
+import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getBugLessonId } from '../../scenario/bugLesson';
 import { decodeScenario, type Scenario } from '../../scenario/format';
@@ -40,6 +41,29 @@ function start(scenario: Scenario) {
   }
   return { session, state, frames, playOn, put };
 }
+
+test('an experiment’s crash survives drops before it', () => {
+  const experiment = getExperiments('multi').find(({ title }) => title === 'Make a hole');
+  const scenario = createExperimentScenario(experiment, { protocol: 'multi', peers: 3 });
+  const { session, state, playOn } = start(scenario);
+  const listCrashes = () =>
+    state()
+      .trace.actions.map((at) => session.record.eventAt(at))
+      .filter(({ type }) => type === 'crash');
+  playOn();
+  const crashes = listCrashes();
+  expect(crashes).toHaveLength(1);
+  for (const to of [1, 2, 3].filter((server) => server !== crashes[0].node)) {
+    const accept = state().trace.messages.find(
+      (one) => one.to === to && one.message.kind === 'p2a' && getMessageSlot(one.message) === 2,
+    );
+    SANDBOX_CLICKS.atPastMessage(session.record, accept).perform(session);
+    session.playback.autoplay();
+    playOn();
+    expect(state().trace.messages[accept.id - 1].fate).toBe('dropped');
+    expect(listCrashes()).toEqual(crashes);
+  }
+});
 
 test.each(getExperiments('multi'))('$title keeps the setting to exchange logs', (experiment) => {
   const scenario = createExperimentScenario(experiment, {
