@@ -17,7 +17,7 @@ class Sandbox extends Paxoscope {
   }
 
   async finish() {
-    await this.button('Go to end').click();
+    await this.withControls(() => this.button('Go to end').click());
     await this.playUntil(
       this.button('Next phase').and(this.page.locator(':disabled, [aria-disabled="true"]')),
     );
@@ -92,7 +92,9 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   const position = await sandbox.position.getAttribute('aria-valuetext');
   const column = await sandbox.findColumn(/^Instance 0: /);
   await page.mouse.move(...column);
-  await expect(page.locator('.timeline-pointer')).toHaveText('show the messages of instance 0');
+  await expect(page.locator('.timeline-pointer .click-label')).toHaveText(
+    'show the messages of instance 0',
+  );
   await page.mouse.click(...column);
   await expect(sandbox.pictureChoice('Messages')).toBeChecked();
   await expect(sandbox.position).toHaveAttribute('aria-valuetext', position);
@@ -160,7 +162,7 @@ test('a reload and a link keep the picture, and a new run does not', async ({ pa
   const other = new Paxoscope(await page.context().newPage());
   await other.page.goto(await link.inputValue());
   await expect(other.pictureChoice('Instances')).toBeChecked();
-  await other.button('Start over').click();
+  await other.choose('Experiments', 'Start over');
   await expect(other.pictureChoice('Messages')).toBeChecked();
   await expect(other.page).not.toHaveURL(/picture=/);
 });
