@@ -80,6 +80,9 @@ export default defineConfig(({ mode }) => ({
     unstubGlobals: true,
     // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: '100%',
+    // With every core busy, V8's background threads take their time from the tests. The simulator
+    // leaves much short-lived garbage, and inlining costs the compiler more than it saves here.
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-turbo-inlining'],
     // Generous, since no test measures speed.
     testTimeout: 240_000,
     hookTimeout: 240_000,
