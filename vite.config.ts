@@ -10,6 +10,7 @@ import { singleFile, singleFileDownload } from './scripts/build/singleFile.mjs';
 import { withoutSchemaDescriptions } from './scripts/build/withoutSchemaDescriptions.mjs';
 import { EnvironmentSequencer } from './scripts/test/environmentSequencer.mjs';
 import { plainExports } from './scripts/test/plainExports.mjs';
+import { LARGE_YOUNG_GENERATION } from './scripts/test/v8Flags.mjs';
 import { BREAKPOINTS } from './src/ui/breakpoints.ts';
 
 export default defineConfig(({ mode }) => ({
@@ -80,9 +81,7 @@ export default defineConfig(({ mode }) => ({
     unstubGlobals: true,
     // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: '100%',
-    // With every core busy, V8's background threads take their time from the tests. The simulator
-    // leaves much short-lived garbage, and inlining costs the compiler more than it saves here.
-    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-turbo-inlining'],
+    execArgv: LARGE_YOUNG_GENERATION,
     // Generous, since no test measures speed.
     testTimeout: 240_000,
     hookTimeout: 240_000,

@@ -7,6 +7,7 @@ import { isInteractive } from './browser/apt.mjs';
 import { freePort } from './test/freePort.mjs';
 import { captureNode, runNode, toolScript } from './test/runNode.mjs';
 import { formatTally, playwrightTally, sum, tally, vitestTally } from './test/tally.mjs';
+import { FOR_SHORT_TESTS } from './test/v8Flags.mjs';
 
 /** @typedef {import('./test/tally.mjs').Tally} Tally */
 
@@ -110,7 +111,8 @@ function unitTests({ title, files, slow }) {
   const report = freshReport('vitest');
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
   const tags = slow === undefined ? [] : [`--tagsFilter=${slow ? 'slow' : '!slow'}`];
-  const args = [toolScript('vitest', 'vitest'), 'run', ...files, ...tags, ...reporters];
+  const flags = slow === false ? FOR_SHORT_TESTS.map((flag) => `--execArgv=${flag}`) : [];
+  const args = [toolScript('vitest', 'vitest'), 'run', ...files, ...tags, ...flags, ...reporters];
   return step(title, async () => vitestTally(report, await runNode(args), slow));
 }
 

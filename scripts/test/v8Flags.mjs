@@ -1,0 +1,8 @@
+// Flags for the workers of the unit tests. With every core busy, V8's background threads take their
+// time from the tests.
+
+/** The simulator leaves much short-lived garbage. */
+export const LARGE_YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
+
+/** Inlining costs the optimizing compiler more than it saves in short tests, but not in long ones. */
+export const FOR_SHORT_TESTS = [...LARGE_YOUNG_GENERATION, '--no-turbo-inlining'];
