@@ -241,7 +241,8 @@ test.each([
   ]);
 });
 
-test.skipIf(process.platform === 'win32')('a huge file is refused by its size', async () => {
+test('a huge file is refused by its size', async ({ skip }) => {
+  skip(process.platform === 'win32', 'Windows does not create sparse files by default');
   const sparse = file('huge.log', '');
   truncateSync(sparse, 2 ** 31 + 1);
   const [line] = await checkTraceFiles([sparse]);

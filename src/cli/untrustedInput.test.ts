@@ -28,7 +28,8 @@ test('the limit is exactly 5 MiB', () => {
   expect(readScenarioFile(fileOfSize(5 * 2 ** 20 + 1))).toBe('expected at most 5 MiB');
 });
 
-test.skipIf(process.platform === 'win32')('endless input is refused', () => {
+test('endless input is refused', ({ skip }) => {
+  skip(process.platform === 'win32', 'Windows has no /dev/zero');
   expect(readScenarioFile('/dev/zero')).toBe('expected at most 5 MiB');
 });
 

@@ -95,7 +95,8 @@ describe('npm run linearizable', () => {
     expect((await linearizable(...names.map(file))).status).toBe(status);
   });
 
-  test.skipIf(process.platform === 'win32')('an endless device file is rejected', async () => {
+  test('an endless device file is rejected', async ({ skip }) => {
+    skip(process.platform === 'win32', 'Windows has no /dev/zero');
     const { status, lines } = await linearizable('/dev/zero');
     expect(status).toBe(2);
     expect(lines).toEqual(['invalid  /dev/zero  expected at most 5 MiB']);
