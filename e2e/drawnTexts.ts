@@ -104,3 +104,11 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
       .map(({ node, problem }) => ({ text: node.textContent.trim(), problem }));
   }, selector);
 }
+
+/** Some diagrams are laid out a frame after their size is known. */
+export async function waitForLayout(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    await document.fonts.ready;
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  });
+}

@@ -2,12 +2,12 @@ import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { PROTOCOL_NAMES } from '../src/protocols/registry';
 import { getExperiments } from '../src/session/experiments/experiments';
-import { findDrawnTexts } from './drawnTexts';
+import { findDrawnTexts, waitForLayout } from './drawnTexts';
 import { findLayoutProblems } from './layoutProblems';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-// The screens of a first visit, in the windows that visitors really have.
+// The screens of a first visit, in the windows that visitors really have. The tour is in tour.spec.ts.
 
 test.use({
   contextOptions: { reducedMotion: 'reduce' },
@@ -25,16 +25,6 @@ const WINDOWS = [
 ];
 
 const PHASES = ['prepare', 'promise', 'accept', 'accepted', 'decided'];
-/** More presses than the tour needs, so that a tour without an end fails. */
-const MAX_PRESSES = 80;
-
-/** Some diagrams are laid out a frame after their size is known. */
-async function waitForLayout(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    await document.fonts.ready;
-    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-  });
-}
 
 /** Lists the texts that cannot be read even by scrolling. */
 async function findDamagedTexts(page: Page, selector = 'body'): Promise<string[]> {
@@ -197,43 +187,6 @@ for (const viewport of WINDOWS)
       await expect(scope.panel('Live cluster')).toContainText(/reply was dropped\. C1 retried/);
       expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
       expect(await findLayoutProblems(page)).toEqual([]);
-    });
-
-    test('every slide of the tour is whole, and Next stays in place', async ({ page }) => {
-      const scope = new Paxoscope(page);
-      const next = scope.button('Next');
-      const option = page.locator('button.question-option:enabled').first();
-      const progress = page.locator('.slide-dots');
-      await page.goto('./');
-      await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
-      await expect(next).toBeEnabled();
-      await waitForLayout(page);
-      const box = await next.boundingBox();
-      const problems: string[] = [];
-
-      async function checkSlide(): Promise<void> {
-        await expect(page.locator('.presentation main')).toBeVisible();
-        const slide = await progress.getAttribute('aria-label');
-        await waitForLayout(page);
-        // A slide must be whole without scrolling.
-        for (const { text, problem } of await findDrawnTexts(page, 'body'))
-          if (problem) problems.push(`${slide}, ${problem}: ${text}`);
-        for (const problem of await findLayoutProblems(page)) problems.push(`${slide}, ${problem}`);
-      }
-
-      let presses = 0;
-      await checkSlide();
-      while ((await next.isVisible()) && presses++ < MAX_PRESSES) {
-        expect.soft(await next.boundingBox()).toEqual(box);
-        const before = await page.locator('.presentation').innerText();
-        if (await option.isVisible()) await option.click();
-        await next.click();
-        await expect.poll(() => page.locator('.presentation').innerText()).not.toBe(before);
-        await checkSlide();
-      }
-      expect(problems).toEqual([]);
-      await expect(next).toBeHidden();
-      await expect(scope.button('Open the sandbox')).toBeInViewport({ ratio: 1 });
     });
 
     test('the sandbox shows a whole request, and holds still', async ({ page }) => {

@@ -1,12 +1,19 @@
 import type { Locator, Page } from '@playwright/test';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { loadBundled } from '../src/scenario/catalogue.testkit';
 import { TOUR } from '../src/scenario/course/tour';
 import { getSlides } from '../src/session/lesson/slides';
 import { axe } from './axe';
+import { findDrawnTexts, waitForLayout } from './drawnTexts';
+import { findLayoutProblems } from './layoutProblems';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({
+  contextOptions: { reducedMotion: 'reduce' },
+  // Playwright hides scrollbars, but on Windows they take room.
+  launchOptions: { ...launchOptions(recordedBrowser()), ignoreDefaultArgs: ['--hide-scrollbars'] },
+});
 
 /** Every caption before the recap, with the name of the picture that it belongs to. */
 const SLIDES = [
@@ -194,27 +201,47 @@ const readPlaces = (page: Page): Promise<[name: string, place: string][]> =>
     ];
   });
 
+/** A slide must be whole without scrolling. */
+async function expectWhole(page: Page, slide: string): Promise<void> {
+  await expect(page.locator('.presentation main')).toBeVisible();
+  await waitForLayout(page);
+  const damagedTexts = (await findDrawnTexts(page, 'body')).filter(({ problem }) => problem);
+  expect.soft(damagedTexts, slide).toEqual([]);
+  expect.soft(await findLayoutProblems(page), slide).toEqual([]);
+}
+
 for (const [width, height, tag] of [
   [1366, 650, ['@fast']],
+  [1536, 730, []],
+  [1920, 950, []],
   [1024, 768, []],
   [820, 1100, []],
   [PHONE_WIDTH, 664, []],
 ] as const) {
   const isPhone = width === PHONE_WIDTH;
 
-  test(`the tour draws what it says, and its arrows stay in place, at ${width} px`, {
+  test(`the tour draws what it says, is whole, and holds still at ${width} px`, {
     tag: [...tag],
   }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./');
     await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
     expect(DRAWN).toHaveLength(SLIDES.length);
+    const nextButton = new Paxoscope(page).button('Next');
+    await expect(nextButton).toBeEnabled();
+    await waitForLayout(page);
+    const nextBox = await nextButton.boundingBox();
+    async function checkLayout(slide: string): Promise<void> {
+      await expectWhole(page, slide);
+      expect.soft(await nextButton.boundingBox(), slide).toEqual(nextBox);
+    }
     const places = new Map<string, string>();
     for (const [i, drawn] of DRAWN.entries()) {
       const { text, picture } = SLIDES[i];
       if (drawn.answer) {
         await expect(caption(page)).toHaveText(/\?$/);
         await expect(page.locator('.slide-body')).not.toContainText(/adopts|no-op/);
+        await checkLayout(`the question before slide ${i + 1}`);
         await page.getByRole('button', { name: drawn.answer }).click();
         await next(page);
       }
@@ -227,18 +254,25 @@ for (const [width, height, tag] of [
         expect(place, `${item} on slide ${i + 1}`).toBe(places.get(item) ?? place);
         places.set(item, place);
       }
+      await checkLayout(`slide ${i + 1}`);
       await next(page);
     }
     expect([...places.keys()]).toEqual(
       expect.arrayContaining(['S1 of figures', `arrow 1 of ${TOUR.id}`]),
     );
     await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
+    await expectWhole(page, 'the recap');
+    await expect(nextButton).toBeHidden();
+    await expect(new Paxoscope(page).button('Open the sandbox')).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole('button', { name: /sandbox/ })).toHaveText(['Open the sandbox']);
     await page.getByRole('button', { name: 'Open the sandbox' }).click();
     await expect(page).toHaveURL(/#view=sandbox$/);
     await expect(new Paxoscope(page).button('Put')).toBeVisible();
     await expect(page.locator('.timeline-arrow')).toHaveCount(0);
   });
+
+  const isLargeDesktop = width > 1366;
+  if (isLargeDesktop) continue;
 
   test(`the invited drop plays its outcome, and Next goes on at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
