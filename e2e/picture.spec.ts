@@ -1,6 +1,6 @@
 import { describeMessage } from '../src/cluster/presenters';
 import { openSessionLink } from '../src/page/url/sessionLink';
-import { digestSnapshot } from '../src/scenario/sharing/digests';
+import { describeRun, digestOfLiveRun } from '../src/session/branches/liveRun.testkit';
 import { createSandboxScenario } from '../src/session/sandbox/newRun';
 import { createTestSession } from '../src/session/session.testkit';
 import { Paxoscope } from './paxoscope';
@@ -34,23 +34,7 @@ async function readRun(scope) {
   await scope.page.keyboard.press('Escape');
   const run = createTestSession(createSandboxScenario());
   expect(await openSessionLink(run.session, link, null)).toBeNull();
-  const { trace, snapshot, eventIndex, scenario } = run.state();
-  const moments = [...trace.requests.map((one) => one.eventIndex), ...trace.actions];
-  const actions = moments.map((at) => ({ at, event: run.session.record.eventAt(at) }));
-  return { trace, eventIndex, scenario, actions, digest: digestSnapshot(snapshot) };
-}
-
-/** Steps through a new run, and makes each action when its turn has come. */
-function digestOfLiveRun({ scenario, actions, eventIndex }) {
-  const { session, state } = createTestSession(scenario);
-  session.playback.electFirstLeader();
-  for (let next = state().eventIndex + 1; next <= eventIndex; next++) {
-    const due = actions.find(({ at }) => at === next);
-    if (due) expect(session.actions.perform(due.event, '')).toBe(true);
-    else session.playback.step();
-    expect(state().eventIndex).toBe(next);
-  }
-  return digestSnapshot(state().snapshot);
+  return describeRun(run);
 }
 
 const pointerLabel = (page) => page.locator('.timeline-pointer');
@@ -110,6 +94,9 @@ async function clickAndUndo(scope, before) {
 }
 
 for (const protocol of PROTOCOLS) {
+  // The mouse must reach every target. `whatIf.test.ts` checks what each click does in every protocol.
+  const clicksEverything = protocol === 'basic';
+
   for (const isSample of [true, false])
     test(`${isSample ? 'the reply' : 'every arrow'} of a finished Put can be dropped: ${protocol}`, {
       tag: isSample ? '@fast' : [],
@@ -123,13 +110,17 @@ for (const protocol of PROTOCOLS) {
       expect(arrows.length).toBeGreaterThan(5);
       for (const arrow of isSample ? [arrows.find(isReply)] : arrows) {
         await pointAtArrow(page, arrow);
+        const isClicked = isSample || clicksEverything || arrow === arrows[0];
+        if (!isClicked) continue;
         const { event } = await clickAndUndo(scope, before);
         expect(event).toMatchObject({ type: 'drop', wire: arrow.id });
       }
     });
 
   for (const server of [1, 2, 3])
-    test(`five points on the lane of S${server} crash it there: ${protocol}`, async ({ page }) => {
+    test(`the lane of S${server} offers a crash at five points, and a click makes it there: ${protocol}`, async ({
+      page,
+    }) => {
       const scope = await finishPut(page, protocol);
       const before = await readRun(scope);
       const arrivals = (await getArrows(page)).flatMap(({ id, points }) => {
@@ -138,6 +129,8 @@ for (const protocol of PROTOCOLS) {
       });
       for (const share of [0.1, 0.3, 0.5, 0.7, 0.85]) {
         const point = await pointAtLane(page, server, share);
+        const isClicked = clicksEverything || share === 0.5;
+        if (!isClicked) continue;
         const { at, event } = await clickAndUndo(scope, before);
         expect(event).toMatchObject({ type: 'crash', node: server });
         for (const { x, endEventIndex } of arrivals)

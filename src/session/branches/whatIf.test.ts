@@ -6,6 +6,7 @@ import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { digestSnapshot } from '../../scenario/sharing/digests';
 import { openRun } from '../explanation/clicks.testkit';
+import { describeRun, digestOfLiveRun } from './liveRun.testkit';
 
 function finishPut(options) {
   const run = openRun(options);
@@ -66,10 +67,40 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
     const compared = Array.from({ length: count }, (_, seed) => checkOrder(seed)).filter(Boolean);
     expect(compared.length).toBeGreaterThan(count / 3);
   };
-  test('two drops give the same run in either order', () => checkSeeds(12));
+  test('two drops give the same run in either order', () => checkSeeds(5));
   test('two drops give the same run in either order, for many pairs', { tags: ['slow'] }, () =>
     checkSeeds(80),
   );
+
+  /** The click must give the run that the same fault gives live, and one Undo must take it back. */
+  function checkClick(run, click, fault) {
+    const before = describeRun(run);
+    click();
+    run.session.playback.finish();
+    const after = describeRun(run);
+    expect(after.actions.map(({ event }) => event)).toMatchObject([{ type: 'call' }, fault]);
+    expect(digestOfLiveRun(after)).toBe(after.digest);
+    run.session.actions.undo();
+    expect(run.digest()).toBe(before.digest);
+  }
+
+  test('a click on any arrow drops that message', { tags: ['slow'] }, () => {
+    const run = finishPut({ protocol });
+    const { messages, requests } = run.state().trace;
+    const arrived = messages.filter(
+      ({ fate, sentEventIndex }) => fate === 'received' && sentEventIndex >= requests[0].eventIndex,
+    );
+    expect(arrived.length).toBeGreaterThan(5);
+    for (const message of arrived)
+      checkClick(run, () => run.clickArrow(message), { type: 'drop', wire: message.id });
+  });
+
+  test('a click on any lane crashes that server', { tags: ['slow'] }, () => {
+    const run = finishPut({ protocol });
+    for (const { endEventIndex } of run.getArrived())
+      for (const node of [1, 2, 3])
+        checkClick(run, () => run.clickLane(node, endEventIndex), { type: 'crash', node });
+  });
 
   test('a shared link replays several clicks', async () => {
     const run = finishPut({ protocol });
