@@ -171,7 +171,7 @@ async function useAtRandom(protocol, seed) {
 
 describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
   for (let seed = 0; seed < 12; seed++)
-    test(`random use loses no action: seed ${seed}`, { tags: seed < 2 ? [] : ['slow'] }, () =>
+    test(`random use loses no action: seed ${seed}`, { tags: seed < 1 ? [] : ['slow'] }, () =>
       useAtRandom(protocol, seed),
     );
 

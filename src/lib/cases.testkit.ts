@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 
 /**
- * Declares a test of generated cases in both tiers: the fast tier checks a tenth of `count`, and
+ * Declares a test of generated cases in both tiers: the fast tier checks a thirtieth of `count`, and
  * the slow tier all of them.
  * @param check called with the number of cases to check
  */
@@ -10,7 +10,7 @@ export function testCases(
   count: number,
   check: (count: number) => void | Promise<void>,
 ): void {
-  const few = Math.ceil(count / 10);
+  const few = Math.ceil(count / 30);
   test(`${title} (${few} of ${count} cases)`, () => check(few));
   test(`${title} (all ${count} cases)`, { tags: ['slow'] }, () => check(count));
 }

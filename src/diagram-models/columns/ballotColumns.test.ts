@@ -133,7 +133,7 @@ describe.each([
 ])('a contest in %s', (protocol, seeds) => {
   for (const seed of range(seeds))
     test(`is drawn and told truly at every stop: seed ${seed}`, {
-      tags: seed < 4 ? [] : ['slow'],
+      tags: seed < 1 ? [] : ['slow'],
     }, () => {
       const slot = protocol === 'basic' ? 0 : 1;
       let wasChosen = false;

@@ -10,7 +10,7 @@ import { findNextChange } from '../playback/visibleChanges';
 import { listClicks, openRun } from './clicks.testkit';
 
 /** The fast tier checks every so-manyth click. */
-const SAMPLE = 23;
+const SAMPLE = 71;
 
 function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   function click() {
@@ -179,6 +179,6 @@ describe.each(PROTOCOL_NAMES)('with several requests, clients and faults in %s',
     const captions = Array.from({ length: seeds }, (_, seed) => improvise(protocol, seed)).flat();
     expect(captions.length).toBeGreaterThan(seeds);
   }
-  test('the captions of a few runs are true', () => check(3));
+  test('the captions of a few runs are true', () => check(1));
   test('the captions of many runs are true', { tags: ['slow'] }, () => check(60));
 });

@@ -54,7 +54,11 @@ function describeRun(protocol, seed) {
   return `${seed}: ${told.join(' ')} | played to ${state().eventIndex}\n`;
 }
 
-test.each(['basic', 'multi', 'pmmc'])('generated runs of %s keep their stops', async (protocol) => {
-  const lines = Array.from({ length: 40 }, (_, seed) => describeRun(protocol, seed));
-  await expect(lines.join('')).toMatchFileSnapshot(`pinned/${protocol}.txt`);
-});
+test.each(['basic', 'multi', 'pmmc'])(
+  'generated runs of %s keep their stops',
+  { tags: ['slow'] },
+  async (protocol) => {
+    const lines = Array.from({ length: 40 }, (_, seed) => describeRun(protocol, seed));
+    await expect(lines.join('')).toMatchFileSnapshot(`pinned/${protocol}.txt`);
+  },
+);

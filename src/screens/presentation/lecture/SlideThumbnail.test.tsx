@@ -5,12 +5,22 @@ import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
 import { getSlides } from '../../../session/lesson/slides';
 import { SlideThumbnail } from './SlideThumbnail';
 
+/** Between them, these have all four diagrams. */
+const FAST_IDS = ['course/03-table-of-votes', 'course/10-takeover'];
+
 // A thumbnail's session lacks the page's parts, and the types cannot tell when a diagram reads one.
-test.each(COURSE_IDS)('every slide of %s has a thumbnail', async (id) => {
+async function checkThumbnails(id: string): Promise<void> {
   const scenario = loadBundled(id);
   const thumbnails = getSlides(scenario).map((slide, index) => (
     <SlideThumbnail key={slide.text} of={{ id, scenario, index }} />
   ));
   const { page } = await renderWithSession(<div>{thumbnails}</div>, {}, []);
   expect(page.querySelectorAll('.slide-diagrams')).toHaveLength(thumbnails.length);
-});
+}
+
+for (const id of COURSE_IDS)
+  test(
+    `every slide of ${id} has a thumbnail`,
+    { tags: FAST_IDS.includes(id) ? [] : ['slow'] },
+    () => checkThumbnails(id),
+  );
