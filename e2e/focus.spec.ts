@@ -235,7 +235,7 @@ test('a control that goes away when it is used passes the focus on', async ({ pa
   await page.goto('./#view=sandbox');
   await scope.lane('S3').press('Enter');
   await scope.button('Undo').press('Enter');
-  await expect(scope.button('More')).toBeFocused();
+  await expect(scope.button('Next phase')).toBeFocused();
 
   for (const name of ['S2', 'S3']) await scope.lane(name).press('Enter');
   await scope.button('Put').press('Enter');

@@ -93,7 +93,8 @@ test('the header is the same on every screen, and a full-screen slide has none',
   const header = page.getByRole('banner');
   const getPlaces = () =>
     header
-      .locator('a, button')
+      // The sandbox adds tools of its own, which move none of these.
+      .locator('a, button:not(.header-tools *)')
       .evaluateAll((all) =>
         all.map((one) => [one.textContent, one.getBoundingClientRect().toJSON()]),
       );

@@ -61,7 +61,12 @@ function findControls(): Control[][] {
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     const name = element.ariaLabel ?? element.labels?.[0]?.textContent ?? element.textContent ?? '';
     const isReachable = element.contains(document.elementFromPoint(x, y));
-    if (!isReachable || element.disabled || skipped.test(name) || element.closest('[class*=bug]'))
+    if (
+      !isReachable ||
+      element.disabled ||
+      skipped.test(name) ||
+      element.closest('[class*=bug], [aria-label="See a bug"]')
+    )
       continue;
     const kinds: Record<string, Control['kind']> = {
       'select-one': 'list',

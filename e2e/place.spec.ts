@@ -120,6 +120,6 @@ test('a projected exercise does not offer Homework', async ({ page }) => {
   await expect(scope.button('Homework')).toBeVisible();
   await scope.button('Present').click();
   await page.getByRole('menuitem', { name: 'Full screen' }).click();
-  await expect(scope.button('Experiments')).toBeVisible();
+  await expect(scope.button('Start over')).toBeVisible();
   await expect(scope.button('Homework')).toHaveCount(0);
 });

@@ -1,4 +1,5 @@
 import { ChevronDown } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { usePageSession } from '../../../../page/hooks/useSession';
 import { openNewRun } from '../../../../session/sandbox/newRun';
@@ -23,8 +24,10 @@ export function ExperimentsMenu(): ReactElement {
       {experiments.map(({ title, play }) => (
         <MenuItem key={title} label={title} onSelect={play} />
       ))}
-      <MenuHeading>See a bug</MenuHeading>
-      <BugMenuItems />
+      <DropdownMenu.Group aria-label="See a bug">
+        <MenuHeading>See a bug</MenuHeading>
+        <BugMenuItems />
+      </DropdownMenu.Group>
     </Menu>
   );
 }
