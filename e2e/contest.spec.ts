@@ -182,8 +182,13 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.nextUntil(
     /Y was chosen in ballot 1\.S5\. X lost: S5’s majority reported no vote for it/,
   );
-  await board.expectColumns('accept 1.S5, own Y, ★ chosen', 'accept 1.S1, late X, 1.S5 is higher');
-  await expect(page.locator('.column-delay')).toHaveCount(1);
+  // S3 rejects X before it votes for Y, so that vote is late too.
+  await board.expectColumns(
+    'accept 1.S5, own Y, ★ chosen',
+    'accept 1.S1, late X, 1.S5 is higher',
+    'accept 1.S5, late Y',
+  );
+  await expect(page.locator('.column-delay')).toHaveCount(2);
 });
 
 test('two proposers duel', async ({ page }) => {
