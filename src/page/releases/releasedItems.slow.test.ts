@@ -5,6 +5,8 @@ import attempts from '../../../fixtures/releases/2e93b16/attempts.json';
 import items from '../../../fixtures/releases/2e93b16/items.json';
 import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.json';
 import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
+import pictureKeys from '../../../fixtures/releases/09795bbe/commands/slide-keys-7.json';
+import fullUndoHistory from '../../../fixtures/releases/09795bbe/undo-history.json';
 import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
 import laterItems from '../../../fixtures/releases/db9fe73e/items.json';
 import machineKeys from '../../../fixtures/releases/ed311fb5/commands/slide-keys-6.json';
@@ -265,10 +267,23 @@ test('a slide may ask for marks, and for a server’s machines', () => {
   ]);
 });
 
-test('a saved undo history brings back the same runs', async () => {
-  const { session, state } = await reopenTab(undoHistory);
-  expect([state().eventIndex, state().problem]).toEqual([undoHistory.event, null]);
-  for (const { event } of undoHistory.afterEachUndo) {
+test('a slide may ask for each of the timeline’s pictures', () => {
+  const { scenario } = loadScenarioFromText(JSON.stringify(pictureKeys));
+  expect([0, 1, 2, 3].map((slide) => resolveSlideOptions(scenario, { slide }))).toMatchObject([
+    { diagrams: ['timeline'], picture: 'messages' },
+    { diagrams: ['timeline'], picture: 'ballots' },
+    { diagrams: ['timeline'], picture: 'instances' },
+    { diagrams: ['timeline', 'log'], picture: 'instances' },
+  ]);
+});
+
+test.each([
+  { release: 'ed311fb5', saved: undoHistory, picture: null },
+  { release: '09795bbe', saved: fullUndoHistory, picture: 'instances' },
+])('an undo history of $release brings back the same runs', async ({ saved, picture }) => {
+  const { session, state } = await reopenTab(saved);
+  expect(state()).toMatchObject({ eventIndex: saved.event, problem: null, picture });
+  for (const { event } of saved.afterEachUndo) {
     session.actions.undo();
     expect([state().eventIndex, state().length]).toEqual([event, event]);
   }

@@ -3,6 +3,8 @@ import from0aefccf7 from '../../../fixtures/releases/0aefccf7/links.json';
 import firstTour from '../../../fixtures/releases/0aefccf7/tour.json';
 import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
+import from09795bbe from '../../../fixtures/releases/09795bbe/links.json';
+import pictureLinks from '../../../fixtures/releases/09795bbe/picture-links.json';
 import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
 import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
@@ -17,6 +19,7 @@ const released = [
   ...fromD78ffbb9,
   ...from0aefccf7,
   ...fromEd311fb5,
+  ...from09795bbe,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
@@ -41,6 +44,13 @@ function expectAt({ state }, { about: _about, scenarioDigest, ...recorded }) {
 
 test.each(LINKS)('a link: $about', async ({ link, ...kept }) => {
   expectAt(await openTestPage(link), kept);
+});
+
+test.each(pictureLinks)('a link keeps its picture: $about', async ({ hash, picture, event }) => {
+  const { state } = await openTestPage(hash.slice(1));
+  // With a leader, the switch calls the picture of the instances "Slots".
+  const name = picture === 'Slots' ? 'instances' : picture.toLowerCase();
+  expect([state().picture, state().eventIndex]).toEqual([name, event]);
 });
 
 test.each(SESSIONS)('a session: $about', async ({ session, ...kept }) => {
