@@ -50,9 +50,9 @@ async function readTexts(page: Page, selector: string): Promise<string[]> {
   return texts.filter(({ problem }) => problem === null).map(({ text }) => text);
 }
 
-async function expectPhases(page: Page): Promise<void> {
+async function expectPhases(page: Page, phases = PHASES): Promise<void> {
   const words = (await readTexts(page, '.timeline-label')).flatMap((text) => text.split(' '));
-  expect.soft(words, 'the phases’ names').toEqual(expect.arrayContaining(PHASES));
+  expect.soft(words, 'the phases’ names').toEqual(expect.arrayContaining(phases));
 }
 
 /** Each of the three servers must show its Done, its Min and this entry of its store. */
@@ -181,22 +181,37 @@ for (const viewport of WINDOWS)
   test.describe(`${viewport.width}×${viewport.height}`, () => {
     test.use({ viewport });
 
-    test('Home starts with a labelled round, whose reply can be dropped', async ({ page }) => {
+    test('Home starts in mid-round, and its messages can be dropped', async ({ page }) => {
       const scope = new Paxoscope(page);
+      await page.clock.install();
       await page.goto('./');
-      await expect(scope.onTimeline(/^reply/)).toBeVisible();
+      const accept = scope.onTimeline(/^accept 1\.S1, S1 to S3/);
+      await expect(accept).toBeVisible();
       expect.soft(await findDamagedTexts(page, '.app-header, .hero')).toEqual([]);
-      await expectPhases(page);
+      await expectPhases(page, ['prepare', 'promise', 'accept']);
       const isPhone = viewport.width < 540;
+      await expect(page.getByRole('list', { name: 'Chapters' })).toBeInViewport({ ratio: 1 });
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
-      await expectLogFields(page, 'b: 2');
-      expect(await readTexts(page, '.machine-strip')).toContain('a majority accepted');
+      expect(await readTexts(page, '.machine-strip')).toContain('a majority promised');
 
+      await accept.click();
+      await expect(scope.panel('Live cluster')).toContainText(/was dropped\. .*still a majority/);
+      await waitForLayout(page);
+      await expectPhases(page);
       await scope.onTimeline(/^reply/).click();
-      await expect(scope.panel('Live cluster')).toContainText(/reply was dropped\. C1 retried/);
+      await expect(scope.panel('Live cluster')).toContainText(/were dropped\. C1 retried/);
+      await expect(scope.onTimeline(/^reply .*S1 to C1, dropped/)).toBeAttached();
       expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
       expect(await findLayoutProblems(page)).toEqual([]);
+
+      await scope.stopClock();
+      await scope.button('A server crashes').click();
+      await scope.button('Pause').click();
+      await page.clock.resume();
+      if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
+      expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
+      await expectLogFields(page, 'b: 2');
     });
 
     test('every slide of the tour is whole, and Next stays in place', async ({ page }) => {

@@ -65,6 +65,39 @@ test('the run goes along to the sandbox, which the Sandbox tab returns to after 
   await expect(crashed).toBeVisible();
 });
 
+test('a first visit has two buttons, and a click on a chapter plays from there', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { visitor, live } = await openHome(page);
+  const chapters = live.getByRole('list', { name: 'Chapters' });
+  const current = chapters.locator('[aria-current="step"]');
+  await expect(page.locator('.hero-actions .button')).toHaveText([
+    'Open the sandbox',
+    'Paxos in ten minutes',
+  ]);
+  await expect(chapters.getByRole('button')).toHaveCount(5);
+  await expect(current).toHaveText('One request');
+  await expect(live).toContainText('so it asks everyone to accept a=1');
+  await expect(live).not.toContainText('forgotten');
+  const picture = await page.locator('.live-picture').boundingBox();
+
+  for (const [chapter, idea] of [
+    ['A hole appears', 'Instance 3 is a hole'],
+    ['The log grows, and forgets', 'Min moves to 1'],
+    ['A no-op fills it', 'which fills the hole'],
+    ['A server crashes', 'S1 crashes'],
+    ['One request', 'a=1 is answered'],
+  ]) {
+    await visitor.button(chapter).click();
+    await expect(current).toHaveText(chapter);
+    await visitor.playUntil(live.locator('.live-caption', { hasText: idea }));
+    await expect(current).toHaveText(chapter);
+    expect(await page.locator('.live-picture').boundingBox()).toEqual(picture);
+  }
+});
+
 test('the cluster rests while it is paused or out of view', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 600 });
   const { live } = await openHome(page);

@@ -89,10 +89,14 @@ test('Home has the machines above the fold, and downloads a chart on a click', {
 }, async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.setViewportSize(WINDOWS[0]);
+  await page.clock.install();
   await page.goto('./');
-  await scope.button('Play').click();
   await expect(scope.panel('State machines')).toContainText('a majority promised');
+  await scope.stopClock();
+  await scope.button('Play').click();
+  await scope.playUntil(scope.panel('State machines').getByText('a majority accepted'));
   await scope.button('Pause').click();
+  await page.clock.resume();
   await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
   const download = page.waitForRequest(/statechart-.*\.js/);
   await scope.button('Acceptor').click();

@@ -8,10 +8,10 @@ const link = (page: Page, name: string | RegExp) => page.getByRole('link', { nam
 
 const measureHome = (page: Page) =>
   page
-    .locator('.hero-actions .button, .lesson-card')
+    .locator('.hero-actions .button:not([aria-describedby]), .live, .lesson-card')
     .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
-test('Continue takes the place of Start, and a linked run leads back', async ({ page }) => {
+test('Continue appears without moving anything, and a linked run leads back', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.goto('./');
   await expect(link(page, /^\d+\. .* \d+ min · \d+ slides$/)).toHaveCount(14);

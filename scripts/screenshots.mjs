@@ -44,7 +44,7 @@ async function open(hash) {
 
 /** Home's cluster, from the first request until a no-op has filled the hole. */
 async function animateHome() {
-  const [frameMs, lengthMs] = [250, 52_000];
+  const [frameMs, lengthMs] = [250, 76_000];
   const page = await open('view=home');
   const clip = await page.getByRole('region', { name: 'Live cluster' }).boundingBox();
   if (!clip) throw new Error('Home shows no cluster');

@@ -11,6 +11,7 @@ import {
 import { getLessonProgress } from '../../page/course/courseProgress';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
+import { FIRST_LESSON_ID } from '../../page/url/initialView';
 import { createHash } from '../../page/url/urlOptions';
 import {
   COURSE_LESSONS,
@@ -21,9 +22,14 @@ import {
 import { LessonPicture } from '../../ui/LessonPicture';
 import { onPlainClick } from '../../ui/onPlainClick';
 
+interface CourseMapProps {
+  /** Home offers Continue to those who have started. */
+  readonly isStarted: boolean;
+}
+
 /** The parts of the course, each with its lessons and its playlist. */
-export function CourseMap(): ReactElement {
-  const { catalogue, openPlaylist } = useSessionPart('scenarios');
+export function CourseMap({ isStarted }: CourseMapProps): ReactElement {
+  const { catalogue, openInView, openPlaylist } = useSessionPart('scenarios');
   const { showEditor } = useSessionPart('screens');
   const entries = getCourseSections(catalogue).flatMap((section) => section.entries);
   const countSlides = ({ number }: NumberedLesson): number => entries[number - 1]?.beats ?? 0;
@@ -53,13 +59,24 @@ export function CourseMap(): ReactElement {
   ));
   return (
     <>
-      <p className="course-length muted" title={LENGTH_METHOD}>
-        The course takes about {formatLength(COURSE_LESSONS)}. With no lab to do, follow the{' '}
-        <b>
-          <Zap className="short-path" aria-hidden="true" /> short path
-        </b>
-        : {shortPath.length} lessons in about {formatLength(shortPath)}.
-      </p>
+      <div className="course-intro">
+        <p className="course-length muted" title={LENGTH_METHOD}>
+          The course takes about {formatLength(COURSE_LESSONS)}. With no lab to do, follow the{' '}
+          <b>
+            <Zap className="short-path" aria-hidden="true" /> short path
+          </b>
+          : {shortPath.length} lessons in about {formatLength(shortPath)}.
+        </p>
+        {!isStarted && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => void openInView(FIRST_LESSON_ID, 'stage')}
+          >
+            Start the course
+          </button>
+        )}
+      </div>
       {parts}
       <p className="course-progress muted">
         Your progress is saved on this device. <ResetProgressButton />

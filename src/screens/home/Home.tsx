@@ -5,7 +5,6 @@ import { browserFrameScheduler } from '../../page/browser';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { useContinue } from '../../page/course/useContinue';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { FIRST_LESSON_ID } from '../../page/url/initialView';
 import { createHash } from '../../page/url/urlOptions';
 import { TOUR_ID } from '../../scenario/course/tour';
 import { onPlainClick } from '../../ui/onPlainClick';
@@ -14,8 +13,6 @@ import { LiveCluster } from './LiveCluster';
 import { createLiveRun } from './liveRun';
 import './hero.css';
 import './home.css';
-
-const START = 'Start the course';
 
 /** The first screen: what this is, a running cluster, and the course. */
 export function Home(): ReactElement {
@@ -43,52 +40,55 @@ export function Home(): ReactElement {
     <>
       <main ref={page} className="home">
         <div className="hero">
-          <div className="hero-text">
-            <h1>See how Paxos agrees</h1>
-            <p>Drop a message or crash a server, and see why the others still agree on one log.</p>
-          </div>
-          <div className="hero-actions">
-            <a
-              className="button button-primary button-large"
-              href={createHash('stage', [`scenario=${TOUR_ID}`])}
-              onClick={onPlainClick(() => void openInView(TOUR_ID, 'stage'))}
-            >
-              Paxos in ten minutes
-            </a>
-            <button
-              type="button"
-              className="button button-large"
-              aria-describedby={place ? 'hero-note' : undefined}
-              onClick={() => void (place ? place.go() : openInView(FIRST_LESSON_ID, 'stage'))}
-            >
-              <span className="hero-start" data-longest={START}>
-                {place ? 'Continue' : START}
-              </span>
-            </button>
-            <button
-              type="button"
-              className="button button-large"
-              title="Return to your own run, or else continue this one"
-              onClick={openSandbox}
-            >
-              Open the sandbox
-            </button>
-            <small id="hero-note">
-              {place?.description ?? 'For students and lecturers. Runs in your browser.'}
-            </small>
+          <div className="hero-intro">
+            <div className="hero-text">
+              <h1>See how Paxos agrees</h1>
+              <p>
+                Drop a message or crash a server, and see why the others still agree on one log.
+              </p>
+            </div>
+            <div className="hero-actions">
+              {place && (
+                <button
+                  type="button"
+                  className="button button-large"
+                  aria-describedby="hero-note"
+                  onClick={place.go}
+                >
+                  Continue
+                </button>
+              )}
+              <button
+                type="button"
+                className="button button-large"
+                title="Return to your own run, or else continue this one"
+                onClick={openSandbox}
+              >
+                Open the sandbox
+              </button>
+              <a
+                className="button button-primary button-large"
+                href={createHash('stage', [`scenario=${TOUR_ID}`])}
+                onClick={onPlainClick(() => void openInView(TOUR_ID, 'stage'))}
+              >
+                Paxos in ten minutes
+              </a>
+              {place && <small id="hero-note">{place.description}</small>}
+            </div>
           </div>
           <ErrorBoundary name="The live cluster">
             <LiveCluster run={run} />
           </ErrorBoundary>
         </div>
         <section ref={course} className="course-map" aria-label="Course" tabIndex={-1}>
-          <CourseMap />
+          <CourseMap isStarted={place !== null} />
         </section>
       </main>
       <ScreenDialogs hash={createHash('home', [])} shares="Opens this page.">
         The cluster on this page is a running simulation: click a server’s line to crash or restart
-        it, or an arrow to drop the message. The course explains what you see, the sandbox lets you
-        experiment, and Check your lab reads the logs of your own implementation.
+        it, or an arrow to drop the message. A chapter’s name plays the film from there. The course
+        explains what you see, the sandbox lets you experiment, and Check your lab reads the logs of
+        your own implementation.
       </ScreenDialogs>
     </>
   );

@@ -7,9 +7,11 @@ import type { PageSession } from '../../page/pageSession';
 import { RunMachineStrip } from '../../panels/state-machines/RunMachineStrip';
 import { useIsOnScreen } from '../../ui/useIsOnScreen';
 import { useMediaQuery } from '../../ui/useMediaQuery';
+import { ChapterBar } from './ChapterBar';
 import { LivePicture, type LiveProps } from './LivePicture';
+import './live.css';
 
-/** The running cluster, with its timeline and log. It rests while it is out of view. */
+/** The running cluster, with its chapters, timeline and log. It rests while it is out of view. */
 export function LiveCluster({ run }: LiveProps): ReactElement {
   const [ref, isOnScreen] = useIsOnScreen<HTMLElement>();
   const prefersStill = useMediaQuery('(prefers-reduced-motion: reduce)');
@@ -25,18 +27,22 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
     run.setRunning(isOnScreen && isVisible && !isPaused);
     return () => run.setRunning(false);
   }, [run, isOnScreen, isVisible, isPaused]);
+
+  function playChapter(chapter: number): void {
+    run.goToChapter(chapter);
+    setPaused(false);
+  }
+
   return (
     <section ref={ref} className="live" aria-label="Live cluster">
       {/* The diagrams read only the base session, so it can stand in for the page's. */}
       <SessionProvider value={session as PageSession}>
-        <div className="live-caption">
-          {/* A screen reader would talk without end about a running cluster. */}
-          <p aria-live={isPaused ? 'polite' : 'off'}>
-            <RunCaption text={sentence} />
-          </p>
+        <div className="live-controls">
           <button
             type="button"
-            className="button button-plain"
+            className="button"
+            aria-label={isPaused ? 'Play' : 'Pause'}
+            title={isPaused ? 'Play' : 'Pause'}
             onClick={() => setPaused(!isPaused)}
           >
             {isPaused ? (
@@ -44,16 +50,20 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
             ) : (
               <Pause size={16} aria-hidden="true" />
             )}
-            {isPaused ? 'Play' : 'Pause'}
           </button>
+          <ChapterBar onChoose={playChapter} />
         </div>
+        {/* A screen reader would talk without end about a running cluster. */}
+        <p className="live-caption" aria-live={isPaused ? 'polite' : 'off'}>
+          <RunCaption text={sentence} />
+        </p>
         <LivePicture run={run} />
+        <p className="live-hint">
+          {isTouch ? 'Tap' : 'Click'} an arrow to drop the message, or a server’s line to crash it
+          there.
+        </p>
         <RunMachineStrip showsWholeRun={isOpening} />
       </SessionProvider>
-      <p className="live-hint">
-        {isTouch ? 'Tap' : 'Click'} an arrow to drop the message, or a server’s line to crash it
-        there.
-      </p>
     </section>
   );
 }

@@ -1,11 +1,7 @@
 import { type ReactElement, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
-import {
-  buildFocusedTimeline,
-  getFocusedLanes,
-  ROUND_OPTIONS,
-} from '../../diagram-models/timeline/focusedTimeline';
+import { getFocusedLanes, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { useSession } from '../../page/hooks/useSession';
@@ -27,8 +23,6 @@ import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import type { LiveRun } from './liveRun';
 
-/** The first frame shows a single round, so that a visitor has one thing to take in. */
-const OPENING_OPTIONS = { ...ROUND_OPTIONS, hidesColumns: true };
 const TIMELINE_NAME = 'Space-time diagram of the latest request';
 
 const LOG_OPTIONS = {
@@ -79,7 +73,8 @@ export function LivePicture({ run }: LiveProps): ReactElement {
 
 /** The build cannot know the window's size, so it draws the first round twice and the stylesheet picks one. */
 function StillTimelines(): ReactElement[] {
-  const model = buildFocusedTimeline(useTimelineSource(), OPENING_OPTIONS);
+  const picture = { picture: 'messages', slot: null, pannedBy: 0 } as const;
+  const model = useTimelineModel(useTimelineSource(), picture, ROUND_OPTIONS);
   return Object.entries(STILL_SIZES).map(([name, size]) => (
     <div key={name} className="live-still" data-size={name}>
       <Timeline model={model} density="compact" name={TIMELINE_NAME} unmeasuredSize={size} />
@@ -115,14 +110,10 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
 function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const source = useTimelineSource();
   const view = useTimelineView();
-  const isOpening = useSession(run.isOpening);
   const openSlot = view.openedRound?.slot;
   const lastStep = view.openedRound?.lastStep;
   const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
-  const options = useMemo(
-    () => (isOpening ? OPENING_OPTIONS : { ...ROUND_OPTIONS, openSlot, lastStep }),
-    [isOpening, openSlot, lastStep],
-  );
+  const options = useMemo(() => ({ ...ROUND_OPTIONS, openSlot, lastStep }), [openSlot, lastStep]);
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
   const clicks = useTimelineClicks();
   const getColumnAction = useColumnClicks(view, picture);

@@ -5,10 +5,14 @@ import { buildLogModel } from '../../diagram-models/log/buildLogModel';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { keyedHash } from '../../lib/random';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getLogCell } from '../../session/queries/logCells';
 import { getText } from '../../ui/diagrams/timeline/model';
+import { CHAPTERS, findFilmPosition } from './chapters';
 import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun';
 
 const FRAME_MS = 50;
+/** The last caption is on the screen by then, and the film has not started over. */
+const FILM_SECONDS = 75;
 
 function start() {
   let now = 0;
@@ -24,9 +28,14 @@ function start() {
     for (const end = now + 1000 * seconds; now < end; ) {
       now += FRAME_MS;
       for (const callback of requested.splice(0)) callback(now);
-      if (sentence() !== sentences.at(-1)?.text) sentences.push({ text: sentence(), at: now });
+      if (sentence() !== sentences.at(-1)?.text)
+        sentences.push({ text: sentence(), at: now, ...findFilmPosition(state()) });
       onFrame();
     }
+  }
+  /** Plays until the first request has been answered, so that its whole round can be clicked. */
+  function playFirstRound() {
+    while (state().player !== 'resting') play(FRAME_MS / 1000);
   }
   function toggleServer(node) {
     const isCrashed = state().snapshot.world.nodes[node - 1].status === 'crashed';
@@ -39,25 +48,75 @@ function start() {
     state,
     answered,
     play,
+    playFirstRound,
     isResting: () => requested.length === 0,
   };
 }
 
-test('in the first minute, a request is told plainly, then Min moves and a no-op fills a hole', () => {
-  const { sentences, state, play } = start();
-  play(60);
-  expect(getSlotFacts(state().snapshot.facts, 3).chosen[0].value).toBe('no-op');
-  const texts = sentences.map(({ text }) => text);
-  const firstAnswer = texts.findIndex((text) => text.endsWith('a+=z is answered.'));
-  expect(firstAnswer).toBeGreaterThan(4);
-  expect(texts.findIndex((text) => text.includes('Min'))).toBeGreaterThan(firstAnswer);
-  expect(texts.join('\n')).toMatch(/Instance 3 is a hole.*Instance 3: a no-op filled the hole/s);
+test('the first frame is the first request, with its accepts halfway', () => {
+  const { run, state, sentence } = start();
+  const { snapshot } = state();
+  expect(sentence()).toBe('S1 has promises from a majority, so it asks everyone to accept a=1.');
+  expect([1, 2, 3].map((server) => getLogCell(snapshot, server, 0).state)).toEqual([
+    'accepted',
+    'promised',
+    'promised',
+  ]);
+  expect(snapshot.world.wires).toHaveLength(2);
+  expect(run.session.clock.now() - snapshot.world.now).toBe(5000);
 });
 
-test('in the first minute, each caption’s slots and values are drawn below it', () => {
+test('each chapter adds its one idea, and is played to its end', () => {
+  const { sentences, state, play } = start();
+  play(FILM_SECONDS);
+  expect(getSlotFacts(state().snapshot.facts, 3).chosen[0].value).toBe('no-op');
+  const ideas = [/a=1 is answered/, /Min moves/, /S1 crashes/, /Instance 3 is a hole/, /no-op/];
+  const firstMentions = ideas.map((idea) => sentences.find(({ text }) => idea.test(text)));
+  expect(firstMentions.map(({ chapter }) => chapter)).toEqual([0, 1, 2, 3, 4]);
+  expect(sentences.at(-1).text).toContain('Instance 3: a no-op filled the hole');
+  for (const chapter of CHAPTERS.keys()) {
+    const told = sentences.filter((one) => one.chapter === chapter);
+    expect(told.length).toBeGreaterThan(3);
+    expect(told.at(-2).progress).toBeLessThan(1);
+    expect(told.at(-1).progress).toBeGreaterThan(0.7);
+  }
+});
+
+test('a chapter that is chosen plays as in the film, whatever the visitor has done', () => {
+  const film = start();
+  film.play(FILM_SECONDS);
+  const { run, sentences, play } = start();
+  for (const chapter of [4, 2, 3, 1]) {
+    run.toggleServer(3);
+    run.goToChapter(chapter);
+    sentences.length = 0;
+    play(8);
+    const told = film.sentences.filter((one) => one.chapter >= chapter).slice(0, sentences.length);
+    expect(sentences.map(({ text }) => text)).toEqual(told.map(({ text }) => text));
+    expect(sentences[0].chapter).toBe(chapter);
+    expect(sentences[1].at - sentences[0].at).toBeGreaterThanOrEqual(1950);
+  }
+  run.goToChapter(0);
+  expect(run.getSentence(run.session.store.getState())).toMatch(/^C1 sends the request a=1/);
+});
+
+test('the film starts over, unless that would take away what the visitor did', () => {
+  const { run, state, answered, play } = start();
+  run.goToChapter(4);
+  play(20);
+  expect([findFilmPosition(state()).chapter, answered()]).toEqual([0, 0]);
+
+  run.goToChapter(4);
+  run.perform({ type: 'drop', wire: state().snapshot.world.wires[0].id }, '');
+  play(60);
+  expect(findFilmPosition(state()).chapter).toBeNull();
+  expect(answered()).toBeGreaterThan(4);
+});
+
+test('in the film, each caption’s slots and values are drawn below it', () => {
   const { run, sentence, state, play } = start();
   const checked = new Set();
-  play(60, () => {
+  play(FILM_SECONDS, () => {
     const { snapshot, scenario } = state();
     const text = sentence();
     const filter = { slot: null, showsRoutine: false, showsPolls: false };
@@ -90,12 +149,14 @@ test('in the first minute, each caption’s slots and values are drawn below it'
       checked.add(slot);
     }
   });
-  expect([...checked]).toEqual(expect.arrayContaining(['a+=z', 'b=3', '2', '3', '4']));
+  expect([...checked]).toEqual(
+    expect.arrayContaining(['a=1', 'b=2', 'a+=z', 'b=3', '0', '1', '2', '3', '4']),
+  );
 });
 
 test('the run waits for the reader', () => {
   const { sentences, play } = start();
-  play(60);
+  play(FILM_SECONDS);
   const durations = sentences.slice(1).map(({ at }, i) => at - sentences[i].at);
   // The run's own crash interrupts one caption.
   expect(durations.filter((ms) => ms < 1950).length).toBeLessThanOrEqual(1);
@@ -150,49 +211,66 @@ test.each([0, 5, 9])('it holds still while an arrow is pointed at, after %i s', 
   expect([state().eventIndex, sentence()]).toEqual(before);
   run.setPointing(false);
   play(20);
-  expect(answered()).toBeGreaterThan(2);
+  expect(answered()).toBeGreaterThan(0);
 });
 
 test.each([true, false])(
-  'dropping any arrow of the first frame has its outcome told (running: %s)',
+  'dropping any arrow of the first round has its outcome told (running: %s)',
   (isRunning) => {
-    const { messages, requests } = start().state().trace;
+    const first = start();
+    first.playFirstRound();
+    const { messages, requests } = first.state().trace;
     const drawn = messages.filter(
       ({ sentEventIndex, message }) =>
         getMessageCategory(message) !== 'ack' && sentEventIndex >= requests.at(-1).eventIndex,
     );
     expect(drawn).toHaveLength(12);
     for (const { id, endEventIndex } of drawn) {
-      const { run, sentences, answered, play } = start();
+      const { run, sentences, answered, play, playFirstRound } = start();
+      playFirstRound();
       run.setRunning(isRunning);
       run.perform({ type: 'drop', wire: id }, '', endEventIndex - 1);
       play(50);
       const beforeNext = sentences
         .map(({ text }) => text)
         .join('\n')
-        .split(/\n.*a\+=z/)[0];
+        .split(/\n.*b=2/)[0];
       expect(beforeNext.split('\n').at(-1)).toMatch(
         /was dropped\. .*(majority|served|answered|needed|learned|delayed)/,
       );
-      expect(answered() > 2).toBe(isRunning);
+      expect(answered() > 1).toBe(isRunning);
     }
   },
 );
 
 test.each([true, false])(
-  'a crash at any moment of the first frame is told (running: %s)',
+  'a crash at any moment of the first round is told (running: %s)',
   { tags: ['slow'] },
   (isRunning) => {
-    const { trace, eventIndex } = start().state();
+    const first = start();
+    first.playFirstRound();
+    const { trace, eventIndex } = first.state();
     for (let at = trace.requests.at(-1).eventIndex; at <= eventIndex; at++)
       for (const node of [1, 2, 3]) {
-        const { run, sentences, answered, play } = start();
+        const { run, sentences, answered, play, playFirstRound } = start();
+        playFirstRound();
         run.setRunning(isRunning);
         run.perform({ type: 'crash', node }, '', at);
         play(70);
         expect(sentences.map(({ text }) => text).join()).toContain(`S${node} crashed`);
-        expect(answered() > 2, `S${node} after event ${at}`).toBe(isRunning);
+        expect(answered() > 1, `S${node} after event ${at}`).toBe(isRunning);
       }
+  },
+);
+
+test.each([true, false])(
+  'an accept of the first frame can be dropped (running: %s)',
+  (isRunning) => {
+    const { run, state, sentences, play } = start();
+    run.setRunning(isRunning);
+    run.perform({ type: 'drop', wire: state().snapshot.world.wires[0].id }, '');
+    play(20);
+    expect(sentences.map(({ text }) => text).join()).toMatch(/was dropped\. .*still a majority/);
   },
 );
 

@@ -1,5 +1,4 @@
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
-import type { OperationKind } from '../../paxos/kv';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { getCaption } from '../../session/narration/caption';
@@ -12,33 +11,27 @@ import type { PerformAction } from '../../session/sandbox/userActions';
 import { createSession, type Session } from '../../session/session';
 import type { SessionState } from '../../session/state';
 import { type Address, formatAddress } from '../../sim/address';
+import { findFilmPosition, INTERRUPTED_REQUEST, REQUESTS } from './chapters';
 
-/** Each gets a different colour. */
-const REQUESTS: readonly (readonly [OperationKind, key: string, value: string])[] = [
-  ['put', 'a', '1'],
-  ['put', 'b', '2'],
-  ['append', 'a', 'z'],
-  ['put', 'b', '3'],
-  ['put', 'a', '2'],
-  ['append', 'a', 'y'],
-];
-
-/** Served before the first frame, which shows the last one's whole round. */
-const OPENING_REQUESTS = 2;
-/** Once in each round of requests, the proposer crashes in phase 1, which leaves a hole. */
-const INTERRUPTED_REQUEST = 3;
+const FIRST_PROPOSER: Address = 1;
+const OPENING_SENTENCE = 'S1 has promises from a majority, so it asks everyone to accept a=1.';
 /** After this many events the run starts over, which bounds its memory. */
 export const MAX_LIVE_EVENTS = 2000;
 /** In real time: how long a milestone's caption stays at least, and an outcome. */
 const READING_MS = { milestone: 2000, outcome: 3500 };
 
-/** Home's cluster, which keeps serving requests whatever the visitor does to it. */
+/**
+ * Home's cluster. Left alone, it plays the film's chapters again and again. Once the visitor has
+ * acted, it keeps their run and goes on serving requests.
+ */
 export interface LiveRun {
   readonly session: Session;
   /** The sandbox's caption, for a visitor who knows nothing yet. */
   getSentence(state: SessionState): string;
-  /** Whether this is still the first frame, which shows a whole round at once. */
+  /** Whether this is still the first frame, which shows the first request in mid-round. */
   isOpening(state: SessionState): boolean;
+  /** Goes to the start of a chapter, without anything that the visitor has done. */
+  goToChapter(chapter: number): void;
   setRunning(isRunning: boolean): void;
   /** The run holds still while the visitor points at an arrow. */
   setPointing(isPointing: boolean): void;
@@ -59,6 +52,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   let isRunning = false;
   let isPointing = false;
   let isActing = false;
+  let hasVisitorActed = false;
   /** What the visitor sees first. */
   let opening: Snapshot | null = null;
   /** The proposer that is about to crash, and its instance. */
@@ -88,22 +82,48 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     submitClerkCall(session, { clerk, op, key, value, first, only: false, autoplay: false });
   }
 
-  function serveOpeningRequests(): void {
+  function rewind(): void {
     sent = 0;
-    while (sent < OPENING_REQUESTS) {
-      sendRequest();
-      while (!isAtRest({ ...session.record, ...store.getState() })) playback.step();
-    }
-    playback.showPhaseCaption();
+    interrupted = null;
+    session.open(scenario, null);
     playback.setSpeed(SANDBOX_SPEED);
+    sendRequest();
+  }
+
+  /** Skips ahead by phases, and leaves the caption of the last one to be read in full. */
+  function skipUntil(isReached: () => boolean): void {
+    while (!isReached()) {
+      if (isAtRest({ ...session.record, ...store.getState() })) sendRequest();
+      // The planned crash comes between two phases.
+      else if (planned) playback.step();
+      else playback.nextPhase();
+      if (planned) interruptOnceAllPromised(planned);
+    }
+    // Autoplay would take a phase that was stepped to as read, but not a single event.
+    playback.seek(store.getState().eventIndex);
+    playback.autoplay();
+  }
+
+  /** Shows the first request with its accepts halfway to the other servers. */
+  function showOpening(): void {
+    sendRequest();
+    playback.setSpeed(SANDBOX_SPEED);
+    skipUntil(() => getLogCell(getSnapshot(), FIRST_PROPOSER, 0).state === 'accepted');
+    playback.pause();
+    opening = getSnapshot();
+    const [next] = session.record.stepsAfter(store.getState().eventIndex);
+    if (next) session.clock.set(Math.round((opening.world.now + next.event.at) / 2));
+  }
+
+  function goToChapter(chapter: number): void {
+    hasVisitorActed = false;
+    rewind();
+    skipUntil(() => (findFilmPosition(store.getState()).chapter ?? chapter) >= chapter);
   }
 
   function startOver(): void {
     const crashed = getCrashedServers(getSnapshot()).filter((server) => server !== interrupted);
-    interrupted = null;
-    session.open(scenario, null);
-    serveOpeningRequests();
-    sendRequest();
+    rewind();
     for (const server of crashed) crash(server);
     playback.autoplay();
   }
@@ -129,7 +149,9 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
 
   /** Gives the cluster something to do, unless it can do nothing without the visitor. */
   function continueWhenIdle(): void {
-    if (interrupted !== null) restartInterrupted();
+    const isFilmOver = interrupted !== null && !hasVisitorActed;
+    if (isFilmOver) rewind();
+    else if (interrupted !== null) restartInterrupted();
     else if (!isClientWaiting(getSnapshot()) && !findClusterObstacle(getSnapshot())) sendRequest();
     else return;
     playback.autoplay();
@@ -146,21 +168,10 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   }
 
   function getSentence(state: SessionState): string {
-    const { snapshot, captionTopic: topic } = state;
+    const { snapshot } = state;
     const obstacle = findClusterObstacle(snapshot);
     if (obstacle) return `${obstacle.text} ${obstacle.remedy?.label}.`;
-    if (snapshot === opening) return 'A majority accepted b=2, so every server adds it to its log.';
-    // The first request is told without a word about Min.
-    const parts =
-      typeof topic === 'object' && sent === OPENING_REQUESTS + 1
-        ? topic.parts.filter(({ kind }) => kind !== 'min')
-        : [];
-    const isAbridged =
-      typeof topic === 'object' && parts.length > 0 && parts.length < topic.parts.length;
-    return getCaption(
-      isAbridged ? { ...state, captionTopic: { ...topic, parts } } : state,
-      session.record,
-    );
+    return snapshot === opening ? OPENING_SENTENCE : getCaption(state, session.record);
   }
 
   /** The run's own actions must not set off further ones. */
@@ -173,6 +184,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   /** What the visitor does takes priority over the planned crash. */
   const perform: PerformAction = (action, description, eventIndex) => {
     planned = null;
+    hasVisitorActed = true;
     let isPerformed = false;
     act(() => {
       // Otherwise the visitor's first crash would stop the cluster.
@@ -190,13 +202,12 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     else playback.pause();
   }
 
-  serveOpeningRequests();
-  opening = getSnapshot();
   playback.setPolicy({
     afterAction: 'plays',
     playDrives: 'clock',
     readingMs: READING_MS.milestone,
   });
+  showOpening();
   store.subscribe(({ player, length }, before) => {
     if (isActing) return;
     if (planned) act(() => planned && interruptOnceAllPromised(planned));
@@ -208,6 +219,10 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     session,
     getSentence,
     isOpening: ({ snapshot }) => snapshot === opening,
+    goToChapter(chapter: number): void {
+      act(() => goToChapter(chapter));
+      playOrPause();
+    },
     setRunning(wanted: boolean): void {
       isRunning = wanted;
       playOrPause();
