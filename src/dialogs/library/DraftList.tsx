@@ -35,7 +35,9 @@ interface DraftRowProps {
   onDelete(): void;
 }
 
-const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' });
+/** The first `Intl` formatter of a page is slow to create, so none is created while it starts. */
+const formatDate = (time: number): string =>
+  new Date(time).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' });
 
 function DraftRow({ draft, onOpen, onDelete }: DraftRowProps) {
   const { title, slides, editedAt, isSaved } = draft;
@@ -46,7 +48,7 @@ function DraftRow({ draft, onOpen, onDelete }: DraftRowProps) {
         <b>{title}</b>
         <span className="library-summary">
           {isPlaylistDraft(draft) && 'Playlist of '}
-          {slides} {slides === 1 ? 'slide' : 'slides'}, edited {DATE.format(editedAt)}
+          {slides} {slides === 1 ? 'slide' : 'slides'}, edited {formatDate(editedAt)}
           {!isSaved && <strong> Not saved: lost when this tab closes.</strong>}
         </span>
       </button>

@@ -3,9 +3,10 @@ import { useCommand } from '../../../page/hooks/useCommand';
 import { useClockEffect, useSession } from '../../../page/hooks/useSession';
 import { microsToMs } from '../../../sim/time';
 
-const NUMBER = new Intl.NumberFormat('en');
-const formatClockTime = (time: number) =>
-  NUMBER.format(Math.floor(microsToMs(time))).replaceAll(',', ' ');
+/** The places between groups of three digits. An `Intl` formatter would slow down the start. */
+const DIGIT_GROUPS = /\B(?=(\d{3})+$)/g;
+const formatClockTime = (time: number): string =>
+  String(Math.floor(microsToMs(time))).replace(DIGIT_GROUPS, ' ');
 
 /** The current virtual time and event number. Clicking the number opens "Go to event". */
 export function PlaybackClock() {
