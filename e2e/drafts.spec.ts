@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { axe } from './axe';
+import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -50,6 +51,27 @@ test('a draft outlasts a reload and another lesson, and is deleted on confirmati
   await expect(drafts(page)).toHaveCount(0);
   await expect(drafts(other)).toHaveCount(0);
 });
+
+for (const isFull of [false, true])
+  test(`Share promises a saved session only if it is (storage full: ${isFull})`, async ({
+    page,
+  }) => {
+    if (isFull)
+      await page.addInitScript(() => {
+        Storage.prototype.setItem = () => {
+          throw new DOMException('full', 'QuotaExceededError');
+        };
+      });
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await scope.button('Put').click();
+    if (isFull) await expect(page.getByText('This run cannot be saved')).toBeVisible();
+    else await page.waitForFunction(() => sessionStorage.getItem('paxoscope.session'));
+    await scope.button('Share').click();
+    await expect(scope.panel('This session')).toContainText(
+      isFull ? 'is not saved' : 'is kept on this device, and is back after a reload',
+    );
+  });
 
 test('full storage is reported, and the draft can be downloaded', async ({ page }) => {
   await page.addInitScript(() => {

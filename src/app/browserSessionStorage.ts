@@ -1,6 +1,6 @@
 import { isJsonEqual } from '../lib/json';
 import { randomId } from '../page/browser';
-import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
+import type { PlaylistStorage, SavedSessionStorage, SessionLifetime } from '../page/pageSession';
 import { UNKNOWN_RUN_ID } from '../page/saving/runIds';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
@@ -23,7 +23,9 @@ const POSITION = '.position';
 const EARLIER_RUNS = '.earlier';
 /** Likewise, with the run's id. */
 const RUN_ID = '.id';
-const STORAGES = [() => localStorage, () => sessionStorage];
+const getDeviceStorage = (): Storage => localStorage;
+const getTabStorage = (): Storage => sessionStorage;
+const STORAGES = [getDeviceStorage, getTabStorage];
 const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
 
 const DEBOUNCE_MS = 700;
@@ -45,7 +47,15 @@ function callWhenQuiet(): void {
   callback();
 }
 
-let isRefused = false;
+/** The storages that lack the latest session or sandbox run. Null before the first save. */
+let lacking: Set<() => Storage> | null = null;
+
+function getLifetime(): SessionLifetime | null {
+  if (!lacking) return null;
+  // A reload reads this tab's storage, whatever the device's holds.
+  if (lacking.has(getTabStorage)) return 'page';
+  return lacking.has(getDeviceStorage) ? 'tab' : 'device';
+}
 
 /** Saves sessions as link text. If storage is missing, full or blocked, nothing is saved. */
 export const browserSessionStorage: SavedSessionStorage = {
@@ -56,7 +66,7 @@ export const browserSessionStorage: SavedSessionStorage = {
     return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
   },
   save(text, details) {
-    isRefused = false;
+    lacking = new Set(text === null ? STORAGES : []);
     for (const storage of STORAGES)
       if (writeRun(storage, SESSION, text, details)) write(storage, MIGRATED, endOf(text));
     write(() => sessionStorage, TAB_HASH_KEY, location.hash);
@@ -65,7 +75,7 @@ export const browserSessionStorage: SavedSessionStorage = {
   saveSandbox(text, details) {
     for (const storage of STORAGES) writeRun(storage, SANDBOX, text, details);
   },
-  hasRefused: () => isRefused,
+  getLifetime,
   loadDetails: (text) => ({
     position: parsePosition(readDetail(text, POSITION)),
     memory: {
@@ -106,7 +116,7 @@ function writeRun(
   // If the storage is nearly full, the run itself matters most.
   writeDetail(EARLIER_RUNS, null);
   if (!write(storage, key, text)) {
-    isRefused = true;
+    lacking?.add(storage);
     return false;
   }
   const { position, memory } = details ?? {};

@@ -41,7 +41,7 @@ import { createRunLinks } from '../page/url/runLinks';
 import type { UrlOptions } from '../page/url/urlHash';
 import { showsRun } from '../page/url/urlOptions';
 import type { ClusterSettings, Scenario } from '../scenario/format';
-import type { LessonDraft } from '../session/drafts/lessonDraft';
+import { hasDraftEdits, type LessonDraft } from '../session/drafts/lessonDraft';
 import { isOwnRun } from '../session/lesson/slides';
 import { toSavedPlaylist } from '../session/playlist/savedPlaylist';
 import { createSandboxScenario } from '../session/sandbox/newRun';
@@ -196,6 +196,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     sharing: {
       share: links.share,
       saveNow: () => keep(),
+      getLifetime: () => lastSession.getLifetime?.() ?? null,
       async reset() {
         lastSession.save(null);
         lastSession.saveSandbox?.(null);
@@ -255,7 +256,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     save(text: string | null, position: RunPosition): void {
       const isOwnWork = runs.isOpen() || isOwnRun(session.store.getState().scenario);
       // A draft is saved as a script of its own, which the earlier runs would not fit.
-      const details = getDetails(session, position, isOwnWork && !draft.getState());
+      const isDraft = hasDraftEdits(draft.getState(), session.record.getCaptionedBranch());
+      const details = getDetails(session, position, isOwnWork && !isDraft);
       lastSession.save(text, details);
       if (runs.isOpen()) lastSession.saveSandbox?.(text, details);
     },

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import released from '../../fixtures/releases/0aefccf7/links.json';
 import { keyedHash, randomIntBetween } from '../lib/random';
 import { SANDBOX_CLICKS } from '../page/clicks/clickActions';
@@ -389,6 +389,28 @@ test.each(['localStorage', 'sessionStorage'])(
     expect(counts).toEqual([0, 1, 1]);
   },
 );
+
+test.each([
+  { refusing: [], lifetime: 'device', notice: /^$/ },
+  { refusing: ['localStorage'], lifetime: 'tab', notice: /only as long as this tab/ },
+  { refusing: ['sessionStorage'], lifetime: 'page', notice: /cannot be saved/ },
+  { refusing: ['localStorage', 'sessionStorage'], lifetime: 'page', notice: /cannot be saved/ },
+])('with $refusing full, a run lasts as long as the $lifetime', async (wanted) => {
+  const tab = await openTab('#view=sandbox');
+  const refusals = wanted.refusing.map((name) =>
+    vi.spyOn(window[name], 'setItem').mockImplementation(() => {
+      throw new Error('QuotaExceededError');
+    }),
+  );
+  onTestFinished(() => {
+    for (const refusal of refusals) refusal.mockRestore();
+  });
+  put(tab, 'x');
+  await tab.session.sharing.saveNow();
+  expect(tab.session.sharing.getLifetime()).toBe(wanted.lifetime);
+  expect(tab.state().toast?.text ?? '').toMatch(wanted.notice);
+  expect(getActions(await reload(tab))).toHaveLength(wanted.lifetime === 'page' ? 0 : 1);
+});
 
 test('a lesson becomes the ordinary sandbox once the user acts, also after a reload', async () => {
   let tab = await openTab('#view=stage&scenario=tour&slide=18');

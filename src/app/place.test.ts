@@ -42,6 +42,17 @@ function writeCaption({ session }, text) {
 beforeEach(() => localStorage.clear());
 afterEach(() => vi.restoreAllMocks());
 
+test('Undo survives a reload after a lesson was edited in another run', async () => {
+  let tab = await openTab('#view=write&scenario=introduction');
+  writeCaption(tab, 'Mine');
+  await tab.session.scenarios.openSandbox();
+  crash(tab);
+  tab = await reload(tab);
+  expect(tab.state().undoable).toBe(1);
+  tab.session.actions.undo();
+  expect(tab.shown().down).toEqual(['up', 'up', 'up']);
+});
+
 describe('a shared link', () => {
   async function expectShared(tab, maxLength?) {
     const { hash } = await encodePlaceLink(tab.session, maxLength);

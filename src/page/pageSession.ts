@@ -42,6 +42,9 @@ export interface PageOptions extends SessionOptions {
   prepare?(view: PageView): void;
 }
 
+/** A session is kept on the device, only until its tab is closed, or not even across a reload. */
+export type SessionLifetime = 'device' | 'tab' | 'page';
+
 /** Stores the last session as link text. It never throws, even if storage is blocked or full. */
 export interface SavedSessionStorage {
   /**
@@ -55,8 +58,8 @@ export interface SavedSessionStorage {
   /** The last run in the sandbox, which outlives the lessons that are opened after it. */
   loadSandbox?(): string | null;
   saveSandbox?(text: string | null, details?: SavedRunDetails): void;
-  /** Whether the browser has refused the latest session or sandbox run. */
-  hasRefused?(): boolean;
+  /** How long the latest session and sandbox run will last. Null before the first save. */
+  getLifetime?(): SessionLifetime | null;
   /** The saved sessions that were written before drafts had their own storage. */
   fromEarlierRelease?(): readonly string[];
   markMigrated?(): void;
@@ -145,6 +148,8 @@ export interface SharingActions {
   share(): Promise<EncodedLink>;
   /** Saves immediately instead of when idle. */
   saveNow(): Promise<void>;
+  /** How long the session will last, going by the latest save. Null before the first. */
+  getLifetime(): SessionLifetime | null;
   /** Discards the saved session and opens the default scenario. */
   reset(): Promise<void>;
 }

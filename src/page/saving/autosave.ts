@@ -7,13 +7,15 @@ import type { SavedSessionStorage } from '../pageSession';
 import { getRunPosition, type RunPosition } from '../url/place';
 
 export interface AutosaveStorage
-  extends Pick<SavedSessionStorage, 'onIdle' | 'onPageHide' | 'hasRefused'> {
+  extends Pick<SavedSessionStorage, 'onIdle' | 'onPageHide' | 'getLifetime'> {
   save(text: string | null, position: RunPosition): void;
 }
 
 const TOO_LARGE = 'This run is too large to be restored after a reload. Share… saves it as a file.';
-const REFUSED =
-  'This run cannot be saved, because the browser’s storage is full or blocked. Share… saves it as a file.';
+const REFUSED = {
+  page: 'This run cannot be saved, because the browser’s storage is full or blocked. Share… saves it as a file.',
+  tab: 'This run lasts only as long as this tab, because the browser’s storage is full or blocked. Share… saves it as a file.',
+};
 
 /**
  * Saves each of the user's actions at once, because encoding is asynchronous and a closing page
@@ -57,10 +59,11 @@ export function startAutosave(
     if (session.isPartlyLoaded()) return;
     tooLarge = encoded.ok ? null : { scenario, length };
     storage.save(encoded.ok ? encoded.text : null, position);
+    const lifetime = storage.getLifetime?.() ?? 'device';
     if (!encoded.ok) warn(TOO_LARGE);
-    else if (!storage.hasRefused?.()) warning = null;
+    else if (lifetime === 'device') warning = null;
     // Someone who only reads or watches has no work to lose.
-    else if (session.store.getState().undoable > 0) warn(REFUSED);
+    else if (session.store.getState().undoable > 0) warn(REFUSED[lifetime]);
   }
 
   function warn(text: string): void {
