@@ -326,7 +326,7 @@ test('the empty sandbox asks for a request once, and Details explains each empty
   await expect(scope.narration).toContainText('Press Put, Append or Get');
   await expect(scope.cell('S3, key/value store')).toBeVisible();
   await expect(notes).toHaveCount(0);
-  await scope.button('Details').click();
+  await scope.openDetails();
   await expect(notes).toHaveCount(3);
 });
 

@@ -60,7 +60,7 @@ for (const colorScheme of ['light', 'dark'] as const)
     await page.goto('./#view=sandbox');
     for (const name of ['Play', 'Put']) await expectLegible(scope.button(name));
     const tab = scope.panel('State machines').getByRole('tab', { name: 'S2' });
-    await scope.button('Details').click();
+    await scope.openDetails();
     await expectSelectionToShow(tab, () => tab.click());
     await scope.button('Details').click();
 

@@ -11,7 +11,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
     await page.goto('./#view=sandbox');
     await page.getByRole('combobox', { name: 'Protocol' }).selectOption(protocol);
     // Details leaves neither its narrow log nor its selection behind.
-    await scope.button('Details').click();
+    await scope.openDetails();
     await scope.button('Why this value?').click();
     await expect(page.locator('.log-column[aria-selected="true"]')).toHaveCount(1);
     await scope.button('Details').click();

@@ -47,7 +47,7 @@ for (const viewport of WINDOWS)
       const scope = new Paxoscope(page);
       await page.setViewportSize(viewport);
       await page.goto(`./#view=sandbox&protocol=${protocol}`);
-      await scope.button('Details').click();
+      await scope.openDetails();
       await scope.button('Put').click();
       await scope.button('Go to end').click();
 

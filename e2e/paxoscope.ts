@@ -46,6 +46,12 @@ export class Paxoscope {
     await this.page.clock.pauseAt((await this.page.evaluate(() => Date.now())) + 60_000);
   }
 
+  /** Waits for the panels, since the picture stays on the screen until they have been downloaded. */
+  async openDetails(): Promise<void> {
+    await this.button('Details').click();
+    await expect(this.page.locator('.sandbox-picture')).toHaveCount(0);
+  }
+
   /** Advances the stopped clock, one long frame at a time, until the element is shown. */
   async playUntil(shown: Locator): Promise<void> {
     for (let frame = 0; frame < 1000 && !(await shown.isVisible()); frame++)

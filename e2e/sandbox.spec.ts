@@ -151,7 +151,7 @@ test('playback lingers on “chosen”, except with Details open', async ({ page
     await expect(chosen).toBeVisible({ visible: lingers });
     await user.button('Go to end').click();
     await user.playUntil(user.narration.getByText(`a=${lingers ? 'x' : 'y'} is answered`));
-    await user.button('Details').click();
+    if (lingers) await user.openDetails();
   }
 });
 
@@ -216,7 +216,7 @@ test('Details keeps what was typed, and has the scenarios and the clock', async 
   const scope = await openSandbox(page);
   const key = page.getByRole('textbox', { name: 'Key' });
   await key.fill('typed');
-  await scope.button('Details').click();
+  await scope.openDetails();
   await expect(page).toHaveURL(/#view=bench$/);
   await expect(key).toHaveValue('typed');
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toBeVisible();

@@ -14,7 +14,7 @@ async function openWithPut(page: Page, protocol = 0, view = 'bench'): Promise<Pa
   const scope = new Paxoscope(page);
   await page.clock.install();
   await page.goto('./#view=sandbox');
-  if (view === 'bench') await scope.button('Details').click();
+  if (view === 'bench') await scope.openDetails();
   if (protocol > 0)
     await page.getByRole('combobox', { name: 'Protocol' }).selectOption({ index: protocol });
   await expect(scope.button('Put')).toBeVisible();
@@ -140,7 +140,7 @@ test('nine tabs fit a phone, and the arrow keys pick a server', async ({ page })
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox');
   await page.getByRole('combobox', { name: 'Servers' }).selectOption('9');
-  await scope.button('Details').click();
+  await scope.openDetails();
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('.panel-list')).toBeVisible();
   const panel = scope.panel('State machines');

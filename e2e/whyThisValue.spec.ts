@@ -30,7 +30,7 @@ test('“Why this value?” does not pin the panels after a new request', async 
   await page.goto('./#view=sandbox');
   await scope.button('Put').click();
   await scope.toEnd();
-  await scope.button('Details').click();
+  await scope.openDetails();
   await scope.button('Why this value?').click();
   await expect(scope.panel('Inspector')).toBeVisible();
   await scope.button('Details').click();

@@ -10,6 +10,7 @@ import { recoverLostFocus } from '../ui/focusRecovery';
 import { ignoreMenuClicksOnDiagrams } from '../ui/popups';
 import { AppHeader } from './AppHeader';
 import { CheckProgressToast } from './notices/CheckProgressToast';
+import { DownloadToast } from './notices/DownloadToast';
 import { FileDropTarget } from './notices/FileDropTarget';
 import { ProblemAlert } from './notices/ProblemAlert';
 import { ProgressToast } from './notices/ProgressToast';
@@ -50,6 +51,7 @@ export function App() {
             <Toast />
             <ProgressToast />
             <CheckProgressToast />
+            <DownloadToast />
           </div>
           <ProblemAlert />
           <UnsavedDraft />

@@ -18,6 +18,7 @@ import {
   loadBundledScenario,
   loadCatalogue,
 } from '../page/scenarios/loadScenario';
+import { watchStylesheets } from '../page/stylesheets';
 import { createWorkerChecker } from '../page/trace/workerChecker';
 import { getFullPageHash, hasEmbedOption, wantsOfflineCopy } from '../page/url/embedOptions';
 import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/url/urlHash';
@@ -39,6 +40,7 @@ import { createCheckerWorker, createExplorerWorker } from './workers';
 
 /** Entry point: connects the page to the browser's clock, storage, network and URL. */
 async function main(root: HTMLElement): Promise<void> {
+  watchStylesheets();
   const pair = parseSpeakerPairId(location.hash);
   if (pair !== null) {
     const { mountSpeakerWindow } = await loadCode(() => import('../screens/presentation/lecture'));
@@ -81,12 +83,6 @@ async function main(root: HTMLElement): Promise<void> {
   addEventListener('unhandledrejection', ({ reason }) => {
     if (reason instanceof Error) session.reportError(reason);
   });
-  // Vite takes a stylesheet for loaded as long as its element exists, and would never retry it.
-  addEventListener(
-    'error',
-    ({ target }) => target instanceof HTMLLinkElement && target.remove(),
-    true,
-  );
   const buildId = getHostedBuildId();
   if (buildId) void startOfflineUse(buildId, wantsOfflineCopy(location.hash));
   if (hasWatchOption(location.hash)) {

@@ -1,4 +1,5 @@
 import { isPageReachable } from './scenarios/bundledFiles';
+import { completeStylesheets } from './stylesheets';
 
 /** By then the screen's own files have arrived, and the user has seldom opened anything yet. */
 export const PREFETCH_DELAY_MS = 5000;
@@ -11,12 +12,16 @@ export class DownloadError extends Error {
 }
 
 /**
- * Runs a dynamic import, and rejects with a DownloadError if it fails. Browsers may remember a
- * failed import until the page is reloaded, so it is not attempted without a connection.
+ * Runs a dynamic import, and rejects with a DownloadError if its script or its styles fail. Browsers
+ * may remember a failed import until the page is reloaded, so it is not attempted without a connection.
  */
 export async function loadCode<Module>(load: () => Promise<Module>): Promise<Module> {
   if (import.meta.env?.PROD && !(await isPageReachable())) throw new DownloadError();
-  return load().catch((cause) => {
+  try {
+    const module = await load();
+    if (import.meta.env?.PROD) await completeStylesheets();
+    return module;
+  } catch (cause) {
     throw new DownloadError({ cause });
-  });
+  }
 }

@@ -1,4 +1,5 @@
 import { useEffect, useReducer, useRef } from 'react';
+import { createStore } from 'zustand/vanilla';
 import { loadCode, PREFETCH_DELAY_MS } from '../loadCode';
 import { useEmbeddedIn } from './useEmbeddedIn';
 import { usePageSession } from './useSession';
@@ -7,13 +8,33 @@ type Loader<Module = unknown> = () => Promise<Module>;
 
 const downloaded = new WeakMap<Loader, unknown>();
 
+/** A part that arrives sooner needs no notice. */
+const LATE_AFTER_MS = 1000;
+
+/** How many of the parts that are wanted now are late. */
+export const lateDownloads = createStore<number>(() => 0);
+
+/** @returns a function that ends the wait */
+function startWaiting(): () => void {
+  let isLate = false;
+  const timer = setTimeout(() => {
+    isLate = true;
+    lateDownloads.setState((count) => count + 1);
+  }, LATE_AFTER_MS);
+  return () => {
+    clearTimeout(timer);
+    if (isLate) lateDownloads.setState((count) => count - 1);
+    isLate = false;
+  };
+}
+
 /** Lets `useDownload` return the module in its first render. For start-up, when the page is known to be reachable. */
 export async function preloadPart(load: Loader): Promise<void> {
   downloaded.set(load, await load());
 }
 
 async function download(load: Loader): Promise<void> {
-  if (!downloaded.has(load)) await loadCode(() => preloadPart(load));
+  if (!downloaded.has(load)) downloaded.set(load, await loadCode(load));
 }
 
 /**
@@ -33,13 +54,16 @@ export function useDownload<Module>(
   useEffect(() => {
     if (code || !load) return;
     let isWanted = true;
+    const stopWaiting = startWaiting();
     download(load).then(renderAgain, async (error) => {
+      stopWaiting();
       if (!isWanted) return;
       await latestOnFailure.current();
       reportError(error);
     });
     return () => {
       isWanted = false;
+      stopWaiting();
     };
   }, [code, load, reportError]);
   return code;

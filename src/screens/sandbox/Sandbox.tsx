@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useRef } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
@@ -80,7 +80,7 @@ export function Sandbox(): ReactElement {
   );
 }
 
-/** If the panels cannot be downloaded, Details closes again. */
+/** The picture stays until the panels have arrived. If they cannot be downloaded, Details closes again. */
 function RunView(): ReactNode {
   const { layout } = usePageSession();
   const showsOnePicture = useShowsOnePicture();
@@ -88,5 +88,7 @@ function RunView(): ReactNode {
     layout.setState({ view: 'sandbox', columns: null, full: null }),
   );
   usePrefetch(loadPanelLayout);
-  return showsOnePicture ? <SandboxPicture /> : panels && <panels.PanelLayout />;
+  const hasShownPicture = useRef(false);
+  hasShownPicture.current ||= showsOnePicture;
+  return panels ? <panels.PanelLayout /> : hasShownPicture.current && <SandboxPicture />;
 }
