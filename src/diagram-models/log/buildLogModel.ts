@@ -3,18 +3,16 @@ import { getPresenter } from '../../cluster/presenters';
 import { getFirstRetainedSlot } from '../../cluster/serverQueries';
 import { NO_OP } from '../../paxos/kv';
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
-import { majoritySize } from '../../paxos/quorum';
 import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import type { LogRowView } from '../../paxos/viewModels';
-import type { ClusterWorld } from '../../protocol-api/world';
 import type { Scenario } from '../../scenario/format';
 import { getConfigurationChanges } from '../../session/queries/configurations';
+import { getCutOffByPartition } from '../../session/queries/cutOff';
 import { getHighestSlot, getServerData } from '../../session/queries/logCells';
 import { getProposalWindow } from '../../session/queries/logMarkers';
-import { getPartitionGroups } from '../../session/queries/partitionGroups';
 import { getServerContext } from '../../session/queries/serverView';
 import { formatValueLabel, getProposedLabels } from '../../session/queries/valueBadges';
-import { type Address, formatAddress, parseAddress } from '../../sim/address';
+import { formatAddress, parseAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { getChipWidth } from '../../ui/diagrams/log/fitText';
 import type { LogGridModel, LogRow, LogShape } from '../../ui/diagrams/log/model';
@@ -89,7 +87,7 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
     ...(status === 'up' ? [] : [status]),
     ...(findServer(snapshot.world, server)?.deaf ? ['deaf'] : []),
   ];
-  const isCutOff = status === 'up' && isInMinority(snapshot.world, server);
+  const isCutOff = status === 'up' && getCutOffByPartition(snapshot).includes(server);
   const roleList = formatLogRoles(roles);
   // Where roles are listed, "leader" is one of them, whether or not it is active.
   const isLeader =
@@ -123,11 +121,6 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
     }),
   };
 }
-
-const isInMinority = (world: ClusterWorld, server: Address): boolean =>
-  (getPartitionGroups(world) ?? []).some(
-    (group) => group.includes(server) && group.length < majoritySize(world.nodes.length),
-  );
 
 /** Names the server's roles, unless it has all of them. */
 export function formatLogRoles(roles: LogRowView['roles']): string {

@@ -282,7 +282,7 @@ const getNetworkSteps = ({ trace, isInWindow }: Timeline): number[] =>
 
 function buildSpans(timeline: Timeline): TimelineModel['spans'] {
   const { records, snapshot, firstStep, getMoment } = timeline;
-  const getWorld = (step: number) => (records.snapshotAt(Math.max(0, step)) ?? snapshot).world;
+  const getSnapshot = (step: number) => records.snapshotAt(Math.max(0, step)) ?? snapshot;
   const clientSteps = [...timeline.messages]
     .flatMap(({ from, to, sentEventIndex, endEventIndex }) =>
       isClerk(from) ? sentEventIndex : isClerk(to) ? (endEventIndex ?? []) : [],
@@ -291,10 +291,10 @@ function buildSpans(timeline: Timeline): TimelineModel['spans'] {
   const showsCalls = !timeline.isSampled && clientSteps.length <= MAX_DESCRIBED_STEPS;
   const changes = [...getNetworkSteps(timeline), ...(showsCalls ? clientSteps : [])]
     .sort((a, b) => a - b)
-    .map((step) => ({ at: getMoment(step), world: getWorld(step) }));
+    .map((step) => ({ at: getMoment(step), snapshot: getSnapshot(step) }));
   const start = {
     at: { ...getMoment(firstStep), step: firstStep - 1 },
-    world: getWorld(firstStep - 1),
+    snapshot: getSnapshot(firstStep - 1),
   };
   return getSpans(start, timeline.marks, changes, getMoment).filter(
     ({ kind }) => showsCalls || kind !== 'calling',

@@ -1,15 +1,16 @@
 import { formatBallot } from '../../paxos/ballot';
-import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
+import type { ClusterEvent } from '../../protocol-api/world';
 import { getProtocolOf } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
 import type { TraceMark } from '../../session/indexes/runTrace';
-import { getPartitionGroups } from '../../session/queries/partitionGroups';
+import { getCutOffByPartition } from '../../session/queries/cutOff';
 import { type Address, formatAddress } from '../../sim/address';
 import type { CutLink } from '../../sim/world';
 import type { Moment, TimelineSpan } from '../../ui/diagrams/timeline/model';
 
 interface WorldState {
   readonly at: Moment;
-  readonly world: ClusterWorld;
+  readonly snapshot: Snapshot;
 }
 
 /**
@@ -36,7 +37,7 @@ export function getSpans(
     open.set(`${lane} ${kind}`, { lane, kind, from, to: null, label });
   }
 
-  for (const { address, status, state } of start.world.nodes) {
+  for (const { address, status, state } of start.snapshot.world.nodes) {
     if (status !== 'up') begin(address, status, start.at);
     const campaign = state && getProtocolOf(state).getCampaign(state);
     if (campaign?.leads)
@@ -51,12 +52,11 @@ export function getSpans(
     if (kind === 'pause') begin(server, 'paused', at);
     if (kind === 'lead') begin(server, 'leading', at, `leader ${formatBallot(ballot)}`);
   }
-  for (const { at, world } of [start, ...changes]) {
-    const minorities = getPartitionGroups(world)?.filter(
-      ({ length }) => 2 * length <= world.nodes.length,
-    );
+  for (const { at, snapshot } of [start, ...changes]) {
+    const { world } = snapshot;
+    const cutOff = getCutOffByPartition(snapshot);
     for (const { address } of world.nodes)
-      if (minorities?.flat().includes(address)) begin(address, 'cut-off', at, 'cut off');
+      if (cutOff.includes(address)) begin(address, 'cut-off', at, 'cut off');
       else end(address, 'cut-off', at);
     for (const { address, state } of world.clerks)
       if (state?.context.operation) begin(address, 'calling', at, 'waiting');

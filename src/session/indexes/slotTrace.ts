@@ -18,8 +18,8 @@ import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
+import { getCutOffByPartition } from '../queries/cutOff';
 import { getHighestMin, getLogProgress } from '../queries/logMarkers';
-import { getPartitionGroups } from '../queries/partitionGroups';
 import { getServerContext } from '../queries/serverView';
 
 /**
@@ -203,8 +203,7 @@ function getServerStandings(
   restarted: Address | null,
 ): readonly ServerStanding[] {
   const { world } = snapshot;
-  const groups = getPartitionGroups(world) ?? [];
-  const cutOff = groups.filter(({ length }) => 2 * length <= world.nodes.length).flat();
+  const cutOff = getCutOffByPartition(snapshot);
   return world.nodes.map(({ address, status, state }) => {
     const known = address === restarted ? undefined : previous[address - 1];
     const standing: ServerStanding = {

@@ -1,13 +1,11 @@
-import { getSlotFacts } from '../../check/recordFacts';
-import { getAcceptorsAt, getQuorumSizeAt } from '../../cluster/members';
 import { isProposing } from '../../cluster/serverQueries';
 import type { ServerRole } from '../../paxos/viewModels';
 import type { ClusterWorld } from '../../protocol-api/world';
-import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
 import { getNode } from '../../sim/world';
+import { getCurrentAcceptors, isCutOff } from '../queries/cutOff';
 import { getPartitionGroups } from '../queries/partitionGroups';
 import { getServerRoles } from '../queries/serverRoles';
 import { createRestartRemedy, HEAL_REMEDY, type Remedy } from '../sandbox/remedies';
@@ -62,13 +60,6 @@ export function canCall(world: ClusterWorld, from: Address, to: Address): boolea
   );
 }
 
-/** The acceptors of the first slot in which nothing is chosen yet. */
-function getCurrentAcceptors({ world, facts, protocol }: Snapshot) {
-  let slot: number = getProtocol(protocol).first;
-  while (getSlotFacts(facts, slot).chosen.length > 0) slot++;
-  return { acceptors: getAcceptorsAt(world, slot), majority: getQuorumSizeAt(world, slot) };
-}
-
 function findMissingMajority(snapshot: Snapshot): Obstacle | null {
   const { world } = snapshot;
   const { acceptors, majority } = getCurrentAcceptors(snapshot);
@@ -97,10 +88,8 @@ export function getCutOffServers(
   servers: readonly Address[],
 ): readonly Address[] {
   const { world } = snapshot;
-  const { acceptors, majority } = getCurrentAcceptors(snapshot);
   return servers.filter(
-    (from) =>
-      isUp(world, from) && acceptors.filter((to) => canCall(world, from, to)).length < majority,
+    (from) => isUp(world, from) && isCutOff(snapshot, (to) => canCall(world, from, to)),
   );
 }
 

@@ -1,0 +1,32 @@
+import { getSlotFacts } from '../../check/recordFacts';
+import { getAcceptorsAt, getQuorumSizeAt } from '../../cluster/members';
+import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+import { getPartitionGroups } from './partitionGroups';
+
+interface CurrentAcceptors {
+  readonly acceptors: readonly Address[];
+  readonly majority: number;
+}
+
+/** The acceptors of the first slot in which nothing is chosen yet. */
+export function getCurrentAcceptors({ world, facts, protocol }: Snapshot): CurrentAcceptors {
+  let slot: number = getProtocol(protocol).first;
+  // Without reconfiguration every slot has the same acceptors, so the log need not be read.
+  const mayChange = getProtocol(protocol).getAcceptorsAt !== undefined;
+  while (mayChange && getSlotFacts(facts, slot).chosen.length > 0) slot++;
+  return { acceptors: getAcceptorsAt(world, slot), majority: getQuorumSizeAt(world, slot) };
+}
+
+/** A server is cut off if the acceptors that it reaches are no majority. */
+export function isCutOff(snapshot: Snapshot, reaches: (acceptor: Address) => boolean): boolean {
+  const { acceptors, majority } = getCurrentAcceptors(snapshot);
+  return acceptors.filter(reaches).length < majority;
+}
+
+/** The servers that a partition cuts off, even if all servers on their side are up. */
+export function getCutOffByPartition(snapshot: Snapshot): readonly Address[] {
+  const groups = getPartitionGroups(snapshot.world) ?? [];
+  return groups.filter((group) => isCutOff(snapshot, (one) => group.includes(one))).flat();
+}
