@@ -12,8 +12,8 @@ const ENTRY_PATTERN = /^reconfigure\(([S\d ]+)(?:, leaders ([S\d ]+))?\)$/;
 
 /** Encodes a log entry such as `reconfigure(S1 S2 S4)` or `reconfigure(S1 S2 S4, leaders S1)`. */
 export function encodeReconfiguration({ acceptors, leaders }: Reconfiguration): Value {
-  const named = leaders ? `, leaders ${formatServers(leaders)}` : '';
-  return `reconfigure(${formatServers(acceptors)}${named})`;
+  const named = leaders ? `, leaders ${encodeServers(leaders)}` : '';
+  return `reconfigure(${encodeServers(acceptors)}${named})`;
 }
 
 /** Null for any other command. */
@@ -37,7 +37,7 @@ function parseServers(text: string): readonly Address[] | null {
   return isAscending ? (servers as readonly Address[]) : null;
 }
 
-const formatServers = (servers: readonly Address[]) =>
+const encodeServers = (servers: readonly Address[]) =>
   [...new Set(servers)]
     .sort((a, b) => a - b)
     .map(formatAddress)

@@ -2,7 +2,7 @@ import { bisector, greatest, groups } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
-import { formatList } from '../../paxos/ruleText';
+import { formatList, formatServers } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import { findContest } from '../../session/explanation/contest';
@@ -154,8 +154,8 @@ const getSquare = (source: ColumnSource, { slot, value }: DecisionEvent): LabelP
   text: String(slot),
 });
 
-const formatServers = (servers: readonly Address[]): string =>
-  formatList(servers.toSorted((a, b) => a - b).map(formatAddress));
+const formatSorted = (servers: readonly Address[]): string =>
+  formatServers(servers.toSorted((a, b) => a - b));
 
 function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
   const { slot, value, proposer, decisions } = entry;
@@ -168,7 +168,7 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
   const firsts = groups(decisions, ({ server }) => server).map(
     ([, [first]]) => first as DecisionEvent,
   );
-  const deciders = formatServers(firsts.map(({ server }) => server));
+  const deciders = formatSorted(firsts.map(({ server }) => server));
   const what = `${formatValueLabel(value)}${isDuplicate ? ', a duplicate' : ''}`;
   return {
     key: `decided ${slot}`,
@@ -196,7 +196,7 @@ function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEn
     ({ causeId }) => trace.messages[(causeId ?? 0) - 1]?.from ?? server,
   );
   const others = [...new Set(senders)].filter((one) => one !== server);
-  const origin = others.length > 2 ? `${others.length} servers` : formatServers(others);
+  const origin = others.length > 2 ? `${others.length} servers` : formatSorted(others);
   const inOrder = decisions.toSorted((a, b) => a.slot - b.slot);
   const squares = inOrder.map((one) => getSquare(source, one));
   const label: Label =
@@ -289,7 +289,7 @@ function getUnfinishedColumn(
   const results = groups(responses, ({ result }) => result).flatMap(([result, alike]) => {
     const isTold = result === 'promised' || result === 'accepted';
     return isTold
-      ? `${terms[result]} by ${formatServers(alike.map(({ acceptor }) => acceptor))}`
+      ? `${terms[result]} by ${formatSorted(alike.map(({ acceptor }) => acceptor))}`
       : [];
   });
   const about = `${terms.Position} ${slot}, ${state}: ${hidesValue ? 'phase 1' : formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
@@ -344,7 +344,7 @@ function getMinRow(
     ({ from, label = '' }) => ({ position: from, text: label }),
   );
   const describeHolders = (standing: ClusterStanding): string | null =>
-    standing.minHeldBy.length > 0 ? `held by ${formatServers(standing.minHeldBy)}` : null;
+    standing.minHeldBy.length > 0 ? `held by ${formatSorted(standing.minHeldBy)}` : null;
   return {
     name: getProtocol(snapshot.protocol).hasLeader ? 'First kept' : 'Min',
     values,

@@ -1,6 +1,6 @@
 import { getKvState, getSlotState } from '../../cluster/serverQueries';
 import { decodeOperation, encodeOperation } from '../../paxos/kv';
-import { formatList } from '../../paxos/ruleText';
+import { formatServers } from '../../paxos/ruleText';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { LogRowView } from '../../paxos/viewModels';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
@@ -61,9 +61,6 @@ function describeFirstKept({ labels }: LogSource, rows: readonly LogRowView[]): 
     same.length < marked.length ? ` by ${formatServers(same.map(({ server }) => server))}` : '';
   return `first ${labels.position} kept${whose}`;
 }
-
-const formatServers = (servers: readonly Address[]): string =>
-  formatList(servers.map(formatAddress));
 
 const formatSubject = (servers: readonly Address[]): string =>
   `${formatServers(servers)} ${servers.length === 1 ? 'is' : 'are'}`;
