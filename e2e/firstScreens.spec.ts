@@ -205,6 +205,8 @@ for (const viewport of WINDOWS)
       expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
       expect(await findLayoutProblems(page)).toEqual([]);
 
+      // The search for layout problems has scrolled to the end of the page.
+      await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
       await scope.stopClock();
       await scope.button('A server crashes').click();
       await scope.button('Pause').click();
