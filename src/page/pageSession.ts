@@ -77,8 +77,14 @@ export interface PlaylistStorage {
   isFromEarlierRelease?(): boolean;
 }
 
+/** What the diagrams need. Home's film and the thumbnails of slides provide only this. */
+export interface DiagramSession extends Session {
+  /** Reports an unexpected error and how to continue. */
+  reportError(error: Error): void;
+}
+
 /** A session extended with page-level features such as loading scenarios and following links. */
-export interface PageSession extends Session {
+export interface PageSession extends DiagramSession {
   readonly scenarios: ScenarioActions;
   readonly screens: ScreenActions;
   readonly sharing: SharingActions;
@@ -104,8 +110,6 @@ export interface PageSession extends Session {
   readonly imported: StoreApi<ImportedContent | null>;
   readonly checker: TraceChecker;
   readonly checkProgress: StoreApi<CheckProgress | null>;
-  /** Reports an unexpected error and how to continue. */
-  reportError(error: Error): void;
   /** Returns to what was on screen before the view last changed. */
   undoViewChange(): Promise<void>;
 }

@@ -1,6 +1,6 @@
 import { type ReactElement, useMemo } from 'react';
 import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
-import { usePageSession, useSession } from '../page/hooks/useSession';
+import { useDiagramSession, useSession } from '../page/hooks/useSession';
 import { useTimelineMotion } from '../page/hooks/useTransition';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
 import { capitalize } from '../paxos/protocolLabels';
@@ -15,7 +15,7 @@ import { useSlidePlan } from './useSlidePlan';
 
 export function useSlideTimeline({ options, spotlight }: SlideDisplay): ShownTimeline {
   const source = useTimelineSource();
-  const { record } = usePageSession();
+  const { record } = useDiagramSession();
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);

@@ -8,7 +8,7 @@ import { formatAddress } from '../../sim/address';
 import { isFocusedByPointer } from '../../ui/focusTracking';
 import { isTouch } from '../../ui/isTouch';
 import { usePressOutside } from '../../ui/usePressOutside';
-import { usePageSession, useSession } from '../hooks/useSession';
+import { useDiagramSession, useSession } from '../hooks/useSession';
 import type { ClickAction } from './clickActions';
 import { ClickActionsContext } from './clickActions';
 import '../../ui/clickLabel.css';
@@ -27,7 +27,7 @@ interface ClickActionButtonProps {
  * focus, or on the first tap.
  */
 export function ClickActionButton({ target, name, action, canSelect }: ClickActionButtonProps) {
-  const session = usePageSession();
+  const session = useDiagramSession();
   const [isPointed, setPointed] = useState(false);
   // A message has two buttons, which appear together. A server can be hovered in other diagrams too.
   const isPreviewed =

@@ -4,7 +4,7 @@ import { getMessageFateAt } from '../../session/indexes/runTrace';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import type { TimelineClickProps } from '../../ui/diagrams/timeline/Timeline';
-import { usePageSession, useSession } from '../hooks/useSession';
+import { useDiagramSession, useSession } from '../hooks/useSession';
 import { ServerClickAction } from './ClickActionButton';
 import type { ClickAction } from './clickActions';
 import { ClickActionsContext } from './clickActions';
@@ -14,7 +14,7 @@ import { ClickActionsContext } from './clickActions';
  * @param canSelect whether Shift-click on a server's name selects it
  */
 export function useTimelineClicks(canSelect = false): TimelineClickProps {
-  const session = usePageSession();
+  const session = useDiagramSession();
   const actions = useContext(ClickActionsContext);
   const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);

@@ -1,20 +1,22 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
-import { usePageSession } from '../hooks/useSession';
+import { isPageSession, useDiagramSession } from '../hooks/useSession';
 import { downloadRecording } from '../saving/saveRecording';
 
 /** Lets the user download the run after an error. */
 export function SaveRunButton() {
-  const session = usePageSession();
+  const session = useDiagramSession();
   const [status, setStatus] = useState('');
+  // The speaker window has only copies of the slides, and no run of the user's.
+  if (!isPageSession(session)) return null;
 
-  function save(): void {
+  const save = (): void => {
     try {
       setStatus(downloadRecording(session, ''));
     } catch (error) {
       setStatus(`It cannot be saved: ${(error as Error).message}`);
     }
-  }
+  };
 
   return (
     <>

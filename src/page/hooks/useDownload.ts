@@ -2,7 +2,7 @@ import { useEffect, useReducer, useRef } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { loadCode, PREFETCH_DELAY_MS } from '../loadCode';
 import { useEmbeddedIn } from './useEmbeddedIn';
-import { usePageSession } from './useSession';
+import { useDiagramSession } from './useSession';
 
 type Loader<Module = unknown> = () => Promise<Module>;
 
@@ -46,7 +46,7 @@ export function useDownload<Module>(
   load: Loader<Module> | null,
   onFailure: () => unknown,
 ): Module | undefined {
-  const { reportError } = usePageSession();
+  const { reportError } = useDiagramSession();
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);
   const code = (load ? downloaded.get(load) : undefined) as Module | undefined;
   const latestOnFailure = useRef(onFailure);

@@ -4,29 +4,42 @@ import type { VirtualClock } from '../../session/playback/clock';
 import type { SessionToRender } from '../../session/playback/renderScheduler';
 import type { SessionState } from '../../session/state';
 import type { Micros } from '../../sim/time';
-import type { PageSession } from '../pageSession';
+import type { DiagramSession, PageSession } from '../pageSession';
 
-const SessionContext = createContext<PageSession | null>(null);
+const SessionContext = createContext<DiagramSession | null>(null);
 
 export const SessionProvider = SessionContext.Provider;
 
 /** The throttled view of the session that this subtree renders; null for the live session. */
 export const ThrottledSessionContext = createContext<SessionToRender | null>(null);
 
-/** The whole session, for components that pass it on to commands. */
-export function usePageSession(): PageSession {
+/** What every provider has. The diagrams use this, so that they also work on Home and in thumbnails. */
+export function useDiagramSession(): DiagramSession {
   const session = useContext(SessionContext);
   if (!session) throw new Error('useSession was called outside a session provider');
   return session;
 }
 
+export const isPageSession = (session: DiagramSession): session is PageSession =>
+  'screens' in session;
+
+/** The whole session, for components that pass it on to commands. */
+export function usePageSession(): PageSession {
+  const session = useDiagramSession();
+  if (!isPageSession(session)) throw new Error('Only a run is provided here, without the page');
+  return session;
+}
+
 /** One part of the session: a group of actions, a store or a reader. */
 export function useSessionPart<K extends keyof PageSession>(kind: K): PageSession[K] {
-  return usePageSession()[kind];
+  const provided: Partial<PageSession> = useDiagramSession();
+  const part = provided[kind];
+  if (part === undefined) throw new Error(`The session that is provided here has no ${kind}`);
+  return part;
 }
 
 function useRenderedSession(): SessionToRender {
-  const session = usePageSession();
+  const session = useDiagramSession();
   return useContext(ThrottledSessionContext) ?? session;
 }
 

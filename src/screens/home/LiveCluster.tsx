@@ -3,7 +3,7 @@ import { type ReactElement, useEffect, useMemo, useState, useSyncExternalStore }
 import { useStore } from 'zustand';
 import { RunCaption } from '../../page/components/RunCaption';
 import { SessionProvider, useSessionPart } from '../../page/hooks/useSession';
-import type { PageSession } from '../../page/pageSession';
+import type { DiagramSession } from '../../page/pageSession';
 import { RunMachineStrip } from '../../panels/state-machines/RunMachineStrip';
 import { useIsOnScreen } from '../../ui/useIsOnScreen';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -22,7 +22,10 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
   const isOpening = useStore(run.session.store, run.isOpening);
   // If a statechart cannot be downloaded, it is the page that has to say so.
   const reportError = useSessionPart('reportError');
-  const session = useMemo(() => ({ ...run.session, reportError }), [run, reportError]);
+  const session: DiagramSession = useMemo(
+    () => ({ ...run.session, reportError }),
+    [run, reportError],
+  );
   useEffect(() => {
     run.setRunning(isOnScreen && isVisible && !isPaused);
     return () => run.setRunning(false);
@@ -35,8 +38,7 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
 
   return (
     <section ref={ref} className="live" aria-label="Live cluster">
-      {/* The diagrams read only the base session, so it can stand in for the page's. */}
-      <SessionProvider value={session as PageSession}>
+      <SessionProvider value={session}>
         <div className="live-controls">
           <button
             type="button"

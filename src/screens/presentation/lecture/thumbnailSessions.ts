@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { PageSession } from '../../../page/pageSession';
+import type { DiagramSession } from '../../../page/pageSession';
 import type { Scenario } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
 import { DEFAULT_PREFERENCES, type Preferences } from '../../../session/preferences';
@@ -35,8 +35,7 @@ export function getSlideState(scenario: Scenario, slide: number): SessionState {
 }
 
 /**
- * A session frozen at a slide. Thumbnails use only the base session, so it can stand in for a page
- * session.
+ * A session frozen at a slide. A thumbnail takes no clicks, so it has no errors to report.
  * @param snapshot shown instead of the slide's own during a what-if
  */
 export function createThumbnailSession(
@@ -44,11 +43,11 @@ export function createThumbnailSession(
   slide: number,
   preferences: Preferences,
   snapshot: Snapshot | null = null,
-): PageSession {
+): DiagramSession {
   const state = getSlideState(scenario, slide);
   const { session } = cache.get(scenario) as CachedLesson;
   const lesson = { ...state.lesson, isAtSlideStart: false };
   const seen = snapshot ? { snapshot, lesson } : {};
   const store = createStore<SessionState>(() => ({ ...state, ...seen, preferences }));
-  return { ...session, store } as PageSession;
+  return { ...session, store, reportError: () => {} };
 }
