@@ -17,7 +17,7 @@ class Sandbox extends Paxoscope {
   }
 
   async finish() {
-    await this.button('Go to end').click();
+    await this.withControls(() => this.button('Go to end').click());
     await this.playUntil(
       this.button('Next phase').and(this.page.locator(':disabled, [aria-disabled="true"]')),
     );
@@ -57,7 +57,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   await sandbox.lane('S1').click();
   await sandbox.finish();
   await expect(sandbox.narration).toContainText(
-    /Instance 1: a no-op filled the hole\. Instance 2: .*, applied once/,
+    /Instance 1: a no-op filled the hole; instance 2: .*, applied once/,
   );
   await expect(sandbox.pictureChoice('Messages')).toBeChecked();
   await sandbox.lane('S1', 'restart').click();
@@ -160,7 +160,7 @@ test('a reload and a link keep the picture, and a new run does not', async ({ pa
   const other = new Paxoscope(await page.context().newPage());
   await other.page.goto(await link.inputValue());
   await expect(other.pictureChoice('Instances')).toBeChecked();
-  await other.button('Start over').click();
+  await other.choose('Experiments', 'Start over');
   await expect(other.pictureChoice('Messages')).toBeChecked();
   await expect(other.page).not.toHaveURL(/picture=/);
 });

@@ -1,13 +1,16 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { ScenarioLibrary } from '../dialogs/library/ScenarioLibrary';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
+import { HeaderToolsContext } from '../page/components/HeaderTools';
 import { useDownload, usePrefetch } from '../page/hooks/useDownload';
 import { useEmbeddedIn } from '../page/hooks/useEmbeddedIn';
+import { useMayExplain } from '../page/hooks/useMayExplain';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { usePreferredTheme } from '../page/hooks/useTheme';
 import { UpdateOffer } from '../page/offline/UpdateOffer';
 import { recoverLostFocus } from '../ui/focusRecovery';
 import { ignoreMenuClicksOnDiagrams } from '../ui/popups';
+import { ReasonCard } from '../ui/ReasonCard';
 import { AppHeader } from './AppHeader';
 import { CheckProgressToast } from './notices/CheckProgressToast';
 import { DownloadToast } from './notices/DownloadToast';
@@ -33,10 +36,15 @@ export function App() {
   usePrefetch(loadQrCodeDialog);
   const isEmbedded = useEmbeddedIn() !== null;
   const screen = useScreenName();
+  const mayExplain = useMayExplain() && screen !== 'practice';
+  const [headerTools, setHeaderTools] = useState<HTMLElement | null>(null);
   return (
     <div className="app" data-screen={screen} data-embedded={isEmbedded || undefined}>
-      {!isEmbedded && <AppHeader />}
-      <Screen />
+      {!isEmbedded && <AppHeader toolsRef={setHeaderTools} />}
+      <HeaderToolsContext value={headerTools}>
+        <Screen />
+      </HeaderToolsContext>
+      {mayExplain && <ReasonCard />}
       <ErrorBoundary name="The list of scenarios">
         <ScenarioLibrary />
       </ErrorBoundary>
