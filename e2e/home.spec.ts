@@ -124,9 +124,10 @@ test('the header is the same on every screen, and a full-screen slide has none',
   page,
 }) => {
   const header = page.getByRole('banner');
+  // The sandbox adds tools of its own between the links and Search.
   const getPlaces = () =>
     header
-      .locator('a, button')
+      .locator(':is(a, button):not(.header-tools *)')
       .evaluateAll((all) =>
         all.map((one) => [one.textContent, one.getBoundingClientRect().toJSON()]),
       );
