@@ -1,4 +1,5 @@
 import { renderPhrase } from '../../paxos/phrase';
+import { formatServers } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { isAutoplayOn } from '../playback/playerMachine';
@@ -8,7 +9,6 @@ import { describeCluster } from '../sandbox/newRun';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { describeHighestVote } from './describeContest';
-import { formatServerList } from './describeEnvironment';
 import { describeMilestone } from './describeMilestone';
 import { findOutcome } from './outcome';
 import { getLeaders } from './requestOutlook';
@@ -46,7 +46,7 @@ function introduceRun({ scenario, scenarioId, snapshot, focus }: SessionState): 
   const leaders = getLeaders(snapshot.world);
   const elected =
     leaders.length > 1
-      ? `${formatServerList(leaders)} each believe that they lead. `
+      ? `${formatServers(leaders)} each believe that they lead. `
       : leaders.length > 0
         ? `${leader} has been elected leader. `
         : '';

@@ -7,7 +7,7 @@ import {
 } from '../../cluster/messages';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { formatValue } from '../../paxos/ruleText';
+import { formatServers, formatValue } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -16,7 +16,6 @@ import type { RunExplanation } from '../explanation/explainRun';
 import { type Action, getCause, isRepair, type RunSource } from '../explanation/recentEvents';
 import type { Phase } from '../explanation/rounds';
 import type { BranchRecords } from '../indexes/branchRecords';
-import { formatServerList } from './describeEnvironment';
 import { describeState, isBehind } from './describeState';
 import type { Clause } from './fitCaption';
 import { canCall, getCutOffServers, isUp } from './obstacles';
@@ -115,11 +114,11 @@ function describeRetryCause(
   // A server that never got the request has not tried to reach a majority for it.
   const reached = servers.filter((one) => canCall(sent.world, first.from, one));
   const cutOff = getCutOffServers(failed, reached);
-  if (cutOff.length > 0) return `${formatServerList(cutOff)} could not reach a majority`;
+  if (cutOff.length > 0) return `${formatServers(cutOff)} could not reach a majority`;
   const unreached = servers.filter(
     (one) => isUp(failed.world, one) && !canCall(failed.world, first.from, one),
   );
-  return unreached.length > 0 ? `${formatServerList(unreached)} could not be reached` : null;
+  return unreached.length > 0 ? `${formatServers(unreached)} could not be reached` : null;
 }
 
 function describeRetry(source: OutcomeSource, request: RequestRoute): Change {
@@ -196,7 +195,7 @@ function describeCatchUp(source: OutcomeSource): Change {
   if (!last) return undefined;
   const about = { at: last.eventIndex, isAside: true };
   const servers = [...new Set(catchUp.map(({ server }) => server))].sort();
-  const who = formatServerList(servers);
+  const who = formatServers(servers);
   const cause = getCause(source, last.eventIndex);
   if (!actions.some(isRepair)) {
     const from = cause && servers.length === 1 ? `, from ${formatAddress(cause.from)}` : '';
@@ -266,7 +265,7 @@ function describeCrashedVoter(
     (one) => crashed.includes(one) && !isUp(snapshot.world, one),
   );
   if (voters.length === 0) return null;
-  const names = formatServerList(voters.toSorted());
+  const names = formatServers(voters.toSorted());
   return `${voters.length === 1 ? `${names}’s vote` : `The votes of ${names}`} still counted`;
 }
 
@@ -287,7 +286,7 @@ function describeMajority(
         !message || !getMessageSlots(message.message) || isMessageAboutSlot(message.message, slot),
     );
   const place = isOnlySlot ? '' : ` in ${getProtocolLabels(snapshot.protocol).position} ${slot}`;
-  return `${formatServerList([...members].sort())} were ${actions.some(isRepair) ? '' : 'still '}a majority${place}`;
+  return `${formatServers([...members].sort())} were ${actions.some(isRepair) ? '' : 'still '}a majority${place}`;
 }
 
 /** Plays the run again without the actions. With uneven delays, the same time would be a coincidence. */

@@ -1,7 +1,7 @@
 import { describeMessage } from '../../cluster/presenters';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
-import { formatList, formatValue, pluralize } from '../../paxos/ruleText';
+import { formatList, formatServers, formatValue, pluralize } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
@@ -11,7 +11,6 @@ import type { RunExplanation } from '../explanation/explainRun';
 import { type Action, isRepair } from '../explanation/recentEvents';
 import type { BranchRecords } from '../indexes/branchRecords';
 import type { TracedMessage } from '../indexes/runTrace';
-import { formatServerList } from './describeEnvironment';
 import { describeNetworkFault, isOrAre } from './obstacles';
 import { getLeaders } from './requestOutlook';
 
@@ -79,7 +78,7 @@ function describeEarlierFaults({ world }: Snapshot): string | null {
   const describe = (status: string, word: string): readonly string[] => {
     const servers = world.nodes.flatMap((node) => (node.status === status ? node.address : []));
     return servers.length > 0
-      ? [`${formatServerList(servers)} ${isOrAre(servers.length)} ${word}`]
+      ? [`${formatServers(servers)} ${isOrAre(servers.length)} ${word}`]
       : [];
   };
   const faults = [

@@ -5,7 +5,7 @@ import {
   isProposingInSlot,
 } from '../../cluster/serverQueries';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { formatList, formatThousands } from '../../paxos/ruleText';
+import { formatList, formatServers, formatThousands } from '../../paxos/ruleText';
 import {
   type ClusterEvent,
   type ClusterMessage,
@@ -67,9 +67,9 @@ export function describeEnvironmentEvent(
     case 'heal':
       return 'The network is healed: every server can reach every other.';
     case 'deaf':
-      return `${formatServerList(event.nodes)} ${is(event.nodes)} deaf: incoming requests are dropped, but replies still arrive.`;
+      return `${formatServers(event.nodes)} ${is(event.nodes)} deaf: incoming requests are dropped, but replies still arrive.`;
     case 'hear':
-      return `${formatServerList(event.nodes)} ${is(event.nodes)} no longer deaf.`;
+      return `${formatServers(event.nodes)} ${is(event.nodes)} no longer deaf.`;
     case 'cut':
     case 'mend':
       return describeLinkChange(event, context);
@@ -120,11 +120,6 @@ export function describeStillInFlight(
   if (event.type !== 'partition' && event.type !== 'cut') return null;
   if (!envelopes.some(({ from, to }) => isLinkCut(cuts, from, to))) return null;
   return 'Messages that are already in flight will still arrive.';
-}
-
-/** "S1, S2 and S5". */
-export function formatServerList(servers: readonly Address[]): string {
-  return formatList(servers.map(formatAddress));
 }
 
 function describeMessageEvent(
@@ -214,7 +209,7 @@ function describePartition({ groups }: EventOf<'partition'>, { after }: EventCon
   const named = [...groups.map((group) => group.filter((member) => servers.includes(member)))];
   const parts = [...named.filter((group) => group.length > 0), ...alone.map((server) => [server])];
   if (parts.length === 1) return 'There is no partition: no link between servers is cut.';
-  const [one, other, ...more] = parts.map(formatServerList);
+  const [one, other, ...more] = parts.map(formatServers);
   if (more.length === 0)
     return `The network is partitioned: ${one} on one side, ${other} on the other.`;
   return `The network is partitioned into ${parts.length} groups: ${[one, other, ...more].join(' | ')}.`;

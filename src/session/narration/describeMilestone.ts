@@ -4,7 +4,7 @@ import { formatBallot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { joinPhrases, phrase, renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
-import { formatValue } from '../../paxos/ruleText';
+import { formatServers, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -18,7 +18,6 @@ import { getAdoptedBallot } from '../explanation/valueRoute';
 import { isRejectedAccept, type MilestonePart } from '../playback/milestoneParts';
 import type { Milestone } from '../playback/milestones';
 import { getLogCell } from '../queries/logCells';
-import { formatServerList } from './describeEnvironment';
 import { describeEnvironment, summarizeEvent } from './eventSummary';
 import { countWords, fitCaption } from './fitCaption';
 import { describeSummaryItem } from './narrator';
@@ -202,7 +201,7 @@ function getWording(part: MilestonePart, namesSlot: boolean): Wording | null {
   if (kind === 'chosen' && choice) {
     const isChosen = phrase`${formatValue(choice.value)} is now chosen in ${place}`;
     const voters =
-      choice.acceptors.length > 3 ? 'a majority' : formatServerList(choice.acceptors.toSorted());
+      choice.acceptors.length > 3 ? 'a majority' : formatServers(choice.acceptors.toSorted());
     const unseen = learned.length === 0 ? ' No server knows that yet.' : '';
     return [phrase`${isChosen}: ${voters} accepted it.${unseen}`, phrase`${isChosen}.`];
   }

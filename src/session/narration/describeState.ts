@@ -7,7 +7,7 @@ import type { Ballot } from '../../paxos/ballot';
 import { compareBallots } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { phrase } from '../../paxos/phrase';
-import { formatValue } from '../../paxos/ruleText';
+import { formatServers, formatValue } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterWorld } from '../../protocol-api/world';
 import { getServerState } from '../../protocol-api/world';
@@ -24,7 +24,6 @@ import { getHighestMin, getLogProgress } from '../queries/logMarkers';
 import { getServerContext } from '../queries/serverView';
 import type { Consequence, OutcomeSource } from './consequences';
 import { describeAnswer } from './describeAnswers';
-import { formatServerList } from './describeEnvironment';
 import { canCall, findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
 import { getLeaders, lookAhead } from './requestOutlook';
 
@@ -77,7 +76,7 @@ function describeReadiness(source: OutcomeSource): string {
   const connected = up.filter((one) => !cutOff.includes(one));
   if (connected.length === world.nodes.length) return 'Every server can reach a majority';
   const promise = listIdleClients(world).length > 0 ? ', which is enough to go on' : '';
-  return `${formatServerList(connected)} can still reach a majority${promise}`;
+  return `${formatServers(connected)} can still reach a majority${promise}`;
 }
 
 const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[] =>
@@ -165,7 +164,7 @@ function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | nu
   const blockers =
     request && Number.isFinite(request.endedAt) ? findAbsentBlockers(run, snapshot) : [];
   if (blockers.length === 0) return null;
-  const who = formatServerList(blockers);
+  const who = formatServers(blockers);
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection waits for ${who}`
     : `${nameHighestMin(snapshot, blockers)} stays at ${getHighestMin(snapshot)} without a new Done from ${who}`;
@@ -196,7 +195,7 @@ function describeMovedMin({
   const blockers =
     to > from && getHighestMin(start) === from ? findAbsentBlockers(run, broken) : [];
   if (blockers.length === 0) return null;
-  const reason = `now that ${formatServerList(blockers)} ${isOrAre(blockers.length)} back`;
+  const reason = `now that ${formatServers(blockers)} ${isOrAre(blockers.length)} back`;
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection goes on, ${reason}`
     : `${nameHighestMin(snapshot, blockers)} has moved to ${to}, ${reason}`;
@@ -226,7 +225,7 @@ function describeStillTrying({ trace, snapshot, requests: [last] }: OutcomeSourc
     .map(({ address }) => address)
     .filter((one) => isTrying(world, one) && (isRival(one) || isCutOff(one)));
   return trying.length > 0
-    ? `${formatServerList(trying)} ${isOrAre(trying.length)} still trying`
+    ? `${formatServers(trying)} ${isOrAre(trying.length)} still trying`
     : null;
 }
 

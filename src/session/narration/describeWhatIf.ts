@@ -1,10 +1,10 @@
 import { describeMessage, withMessageAsRead } from '../../cluster/presenters';
+import { formatServers } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
-import { formatServerList } from './describeEnvironment';
 
 /**
  * Completes “What if …” for a user action: "the accept from S1 to S3 is lost". Null for a timer.
@@ -38,7 +38,7 @@ export function describeWhatIfEvent(event: ClusterEvent, { world }: Snapshot): s
     }
     case 'deaf':
     case 'hear':
-      return `${formatServerList(event.nodes)} ${event.type === 'deaf' ? 'cannot receive requests' : 'can receive requests again'}`;
+      return `${formatServers(event.nodes)} ${event.type === 'deaf' ? 'cannot receive requests' : 'can receive requests again'}`;
     case 'call':
       return isClerk(event.node)
         ? `${formatAddress(event.node)} sends a request`

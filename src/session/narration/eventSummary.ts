@@ -5,7 +5,7 @@ import { getPresenter } from '../../cluster/presenters';
 import { getSlotState, getTouchedSlots } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { formatValue } from '../../paxos/ruleText';
+import { formatServers, formatValue } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Violation } from '../../protocol-api/properties/property';
 import { type ClusterEvent, type ClusterOutcome, getServerState } from '../../protocol-api/world';
@@ -18,7 +18,6 @@ import {
   describeEnvironmentEvent,
   describeMessageLoss,
   describeStillInFlight,
-  formatServerList,
 } from './describeEnvironment';
 import { describeLostDecision } from './lostDecision';
 import { getMessageSlot } from './messageTitles';
@@ -200,6 +199,6 @@ function describeChoice(
   seq: number,
   slot: string,
 ): PhraseOrString {
-  const who = formatServerList(acceptors.toSorted((a, b) => a - b));
+  const who = formatServers(acceptors.toSorted((a, b) => a - b));
   return phrase`${formatValue(value)} is now chosen in ${slot} ${seq}: ${who} accepted it at ${formatBallot(ballot)}`;
 }

@@ -1,4 +1,4 @@
-import { pluralize } from '../../paxos/ruleText';
+import { formatServers, pluralize } from '../../paxos/ruleText';
 import type { ClusterWorld } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Run, Snapshot } from '../../scenario/run';
@@ -15,7 +15,6 @@ import {
   HEAL_REMEDY,
   type Remedy,
 } from '../sandbox/remedies';
-import { formatServerList } from './describeEnvironment';
 import {
   canCall,
   describeNetworkFault,
@@ -92,7 +91,7 @@ function findRequestObstacle(
 function findDuel(wait: Wait): Obstacle | null {
   const { candidates } = wait.getOutlook();
   if (candidates.length < 2) return null;
-  const text = `${formatServerList(candidates)} keep preempting each other, because each retries at once.`;
+  const text = `${formatServers(candidates)} keep preempting each other, because each retries at once.`;
   return { text, remedy: null, otherPolicy: 'backoff' };
 }
 
@@ -110,7 +109,7 @@ function findEmptyDisk(snapshot: Snapshot, wiped: readonly Address[]): Obstacle 
     ? `, and another server has garbage-collected the missing ${slotName}s`
     : '';
   return {
-    text: `No progress: ${formatServerList(wiped)} restarted with an empty disk${lack}.`,
+    text: `No progress: ${formatServers(wiped)} restarted with an empty disk${lack}.`,
     remedy: null,
   };
 }
@@ -164,7 +163,7 @@ function findClientObstacle(snapshot: Snapshot, client: Address): Obstacle | nul
   if (reached.length === 0) return findStrandedClient(snapshot, client);
   if (getCutOffServers(snapshot, reached).length < reached.length) return null;
   return {
-    text: `${formatAddress(client)} reaches only ${formatServerList(reached)}, which ${isOrAre(reached.length)} cut off from a majority.`,
+    text: `${formatAddress(client)} reaches only ${formatServers(reached)}, which ${isOrAre(reached.length)} cut off from a majority.`,
     remedy: HEAL_REMEDY,
   };
 }
@@ -212,7 +211,7 @@ function findLeaderObstacle(snapshot: Snapshot, wait: Wait): Obstacle | null {
       : { text: `${client} cannot reach the leader, ${name}.`, remedy: HEAL_REMEDY };
   const election = createElectionRemedy(world, called[0] as Address);
   return {
-    text: `${client} only calls ${formatServerList(called)}, but the leader is ${name}.`,
+    text: `${client} only calls ${formatServers(called)}, but the leader is ${name}.`,
     remedy: election && helps(wait, election) ? election : null,
   };
 }

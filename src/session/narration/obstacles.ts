@@ -1,4 +1,5 @@
 import { isProposing } from '../../cluster/serverQueries';
+import { formatServers } from '../../paxos/ruleText';
 import type { ServerRole } from '../../paxos/viewModels';
 import type { ClusterWorld } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
@@ -9,7 +10,6 @@ import { getCurrentAcceptors, isCutOff } from '../queries/cutOff';
 import { getPartitionGroups } from '../queries/partitionGroups';
 import { getServerRoles } from '../queries/serverRoles';
 import { createRestartRemedy, HEAL_REMEDY, type Remedy } from '../sandbox/remedies';
-import { formatServerList } from './describeEnvironment';
 
 /** A present condition that stands in the way of progress. */
 export interface Obstacle {
@@ -106,7 +106,7 @@ export function findCutOff(snapshot: Snapshot, proposers: readonly Address[]): O
   const cutOff = getCutOffServers(snapshot, proposers);
   if (cutOff.length === 0) return null;
   return {
-    text: `${formatServerList(cutOff)} ${isOrAre(cutOff.length)} cut off from a majority.`,
+    text: `${formatServers(cutOff)} ${isOrAre(cutOff.length)} cut off from a majority.`,
     remedy: HEAL_REMEDY,
   };
 }
@@ -126,7 +126,7 @@ export function findStrandedClient({ world }: Snapshot, client: Address): Obstac
     text:
       servers.length === world.nodes.length
         ? `${name} cannot reach any server.`
-        : `${name} only calls ${formatServerList(servers)}, which ${isOrAre(servers.length)} ${areDown ? 'down' : 'unreachable'}.`,
+        : `${name} only calls ${formatServers(servers)}, which ${isOrAre(servers.length)} ${areDown ? 'down' : 'unreachable'}.`,
     remedy: areDown ? createRestartRemedy(world, servers) : HEAL_REMEDY,
   };
 }
@@ -134,7 +134,7 @@ export function findStrandedClient({ world }: Snapshot, client: Address): Obstac
 /** A clause such as "S3 is down"; null if all servers are up. */
 function describeDownServers(world: ClusterWorld): string | null {
   const down = world.nodes.map(getAddress).filter((server) => !isUp(world, server));
-  return down.length > 0 ? `${formatServerList(down)} ${isOrAre(down.length)} down` : null;
+  return down.length > 0 ? `${formatServers(down)} ${isOrAre(down.length)} down` : null;
 }
 
 /** A clause on what healing would undo between running nodes; null if there is nothing. */
@@ -142,7 +142,7 @@ export function describeNetworkFault(world: ClusterWorld): string | null {
   const cuts = world.cuts.filter(({ from, to }) => isUp(world, from) && isUp(world, to));
   const deaf = world.nodes.filter((node) => node.deaf && node.status === 'up').map(getAddress);
   const [first] = cuts;
-  if (!first) return deaf.length > 0 ? `requests to ${formatServerList(deaf)} are blocked` : null;
+  if (!first) return deaf.length > 0 ? `requests to ${formatServers(deaf)} are blocked` : null;
   if (getPartitionGroups(world)) return 'the network is partitioned';
   const [from, to] = [formatAddress(first.from), formatAddress(first.to)];
   if (cuts.length === 1) return `the link from ${from} to ${to} is cut`;
