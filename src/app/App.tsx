@@ -13,6 +13,7 @@ import { ignoreMenuClicksOnDiagrams } from '../ui/popups';
 import { ReasonCard } from '../ui/ReasonCard';
 import { AppHeader } from './AppHeader';
 import { CheckProgressToast } from './notices/CheckProgressToast';
+import { DownloadToast } from './notices/DownloadToast';
 import { FileDropTarget } from './notices/FileDropTarget';
 import { ProblemAlert } from './notices/ProblemAlert';
 import { ProgressToast } from './notices/ProgressToast';
@@ -58,6 +59,7 @@ export function App() {
             <Toast />
             <ProgressToast />
             <CheckProgressToast />
+            <DownloadToast />
           </div>
           <ProblemAlert />
           <UnsavedDraft />

@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useRef } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { HeaderTools } from '../../page/components/HeaderTools';
@@ -90,7 +90,7 @@ export function Sandbox(): ReactElement {
   );
 }
 
-/** If the panels cannot be downloaded, Details closes again. */
+/** The picture stays until the panels have arrived. If they cannot be downloaded, Details closes again. */
 function RunView({ fit }: { readonly fit: PictureFit | null }): ReactNode {
   const { layout } = usePageSession();
   const showsOnePicture = useShowsOnePicture();
@@ -98,5 +98,8 @@ function RunView({ fit }: { readonly fit: PictureFit | null }): ReactNode {
     layout.setState({ view: 'sandbox', columns: null, full: null }),
   );
   usePrefetch(loadPanelLayout);
-  return showsOnePicture ? fit && <SandboxPicture fit={fit} /> : panels && <panels.PanelLayout />;
+  const hasShownPicture = useRef(false);
+  hasShownPicture.current ||= showsOnePicture;
+  if (panels) return <panels.PanelLayout />;
+  return hasShownPicture.current && fit && <SandboxPicture fit={fit} />;
 }
