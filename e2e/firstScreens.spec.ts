@@ -357,6 +357,24 @@ for (const viewport of [
     await expect(page.locator('.safety-status')).toBeInViewport({ ratio: 1 });
   });
 
+test('a lesson in the sandbox leaves the slider room in every window', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=stage&scenario=course/06-holes&slide=7');
+  await scope.button('Open in sandbox').click();
+  await expect(scope.button('Put')).toBeVisible();
+  for (const [width, height] of [
+    [1366, 650],
+    [1200, 720],
+    [700, 900],
+    [750, 340],
+    [390, 664],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await expect(scope.position).toBeInViewport({ ratio: 1 });
+    expect((await scope.position.boundingBox()).width, `${width} px`).toBeGreaterThan(100);
+  }
+});
+
 test('a run that was shared with Details open shows a phone the picture', async ({ page }) => {
   const scope = await openSandbox(page);
   await put(scope, 'a');
