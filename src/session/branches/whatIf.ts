@@ -81,7 +81,9 @@ export function applyWhatIf(
   // An action that is taken back is neither kept nor left behind.
   const users = listUserActions(branch, action ? eventIndex : eventIndex + 1);
   const scripted = action ? listExperimentFaults(branch, eventIndex, lastEvent) : [];
-  const unlisted = scripted.filter((one) => users.every((own) => own.eventIndex !== one.eventIndex));
+  const unlisted = scripted.filter((one) =>
+    users.every((own) => own.eventIndex !== one.eventIndex),
+  );
   const others = [...users, ...unlisted].sort((a, b) => a.eventIndex - b.eventIndex);
   const later = selectLaterActions(branch, others, eventIndex, lastEvent);
   const kept = others

@@ -1,6 +1,5 @@
 import { getMessageBallot, getMessageCategory, getMessageSlots } from '../../cluster/messages';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
-import type { PhraseOrString } from '../../paxos/phrase';
 import { formatAddress } from '../../sim/address';
 import { getMessageFateAt, type TracedMessage } from '../indexes/runTrace';
 import type { Consequence, OutcomeSource } from './consequences';
@@ -9,18 +8,14 @@ import type { Consequence, OutcomeSource } from './consequences';
 
 const IGNORING_RULES: readonly string[] = ['library.startForgotten', 'library.startDecided'];
 
-/** The rule's own sentence, if the user's latest action was a proposal that its server ignored. */
-export function describeIgnoredProposal({
-  trace,
-  records,
-  eventIndex,
-}: OutcomeSource): PhraseOrString | null {
+/** The event of the user's latest action, if that was a proposal which its server ignored; otherwise null. */
+export function findIgnoredProposal({ trace, records, eventIndex }: OutcomeSource): number | null {
   const proposedAt = trace.requests.findLast((one) => one.eventIndex <= eventIndex)?.eventIndex;
   const lastActionAt = trace.actions.findLast((at) => at <= eventIndex) ?? 0;
   if (proposedAt === undefined || proposedAt < lastActionAt) return null;
   const explanations = records.recordAt(proposedAt)?.explanations ?? [];
   const wasIgnored = explanations.some(({ rule }) => IGNORING_RULES.includes(rule));
-  return (wasIgnored && records.narrationAt(proposedAt)?.headline) || null;
+  return wasIgnored ? proposedAt : null;
 }
 
 /** Says so if promises that the user held back arrived after their proposer had begun a higher ballot. */

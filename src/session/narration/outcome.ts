@@ -25,7 +25,7 @@ import { type Consequence, findConsequences, type OutcomeSource } from './conseq
 import { describeActions, summarizeActions } from './describeActions';
 import { describeAnswer, describeAnswers, describeGets } from './describeAnswers';
 import { describeContest, hasRivalValues } from './describeContest';
-import { describeIgnoredProposal, describeLatePromises } from './describeIgnored';
+import { describeLatePromises, findIgnoredProposal } from './describeIgnored';
 import { describeFilledHole, describeSlots } from './describeSlots';
 import { findRemarks } from './describeState';
 import { fitCaption, joinClauses } from './fitCaption';
@@ -76,9 +76,10 @@ export function findOutcome(
     if (!rests) return null;
   }
   const { run } = records.getCurrentRun();
-  const known = OUTCOMES.get(snapshot) ?? {
-    text: describeResult({ ...explanation, trace, records, eventIndex, snapshot, run }),
-  };
+  const source = { ...explanation, trace, records, eventIndex, snapshot, run };
+  const ignoredAt = findIgnoredProposal(source);
+  if (ignoredAt !== null) return records.narrationAt(ignoredAt)?.headline ?? null;
+  const known = OUTCOMES.get(snapshot) ?? { text: describeResult(source) };
   OUTCOMES.set(snapshot, known);
   return known.text ?? records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;
 }
@@ -86,8 +87,6 @@ export function findOutcome(
 /** Null for a run without a fault, a race or anything else to remark on. */
 function describeResult(source: OutcomeSource): PhraseOrString | null {
   const { records, snapshot, request } = source;
-  const ignored = describeIgnoredProposal(source);
-  if (ignored) return ignored;
   const rivalry = findRivalry(source);
   const remarks = findRemarks(source);
   const hasFaults = describeActions(source, records, snapshot) !== null;

@@ -205,7 +205,9 @@ describe('the outcome', () => {
     for (const from of [2, 3]) cut(run, from, 1);
     run.call(0, 'get');
     run.rest();
-    expect(run.caption()).toMatch(/get a, applied once; C1’s Get found nothing; S1 is still trying\.$/);
+    expect(run.caption()).toMatch(
+      /get a, applied once; C1’s Get found nothing; S1 is still trying\.$/,
+    );
   });
 
   test('does not call a partition a stall while another client is with the majority', () => {
