@@ -8,6 +8,7 @@ import { restingPointer } from './scripts/build/restingPointer.mjs';
 import { serviceWorker } from './scripts/build/serviceWorker.mjs';
 import { singleFile, singleFileDownload } from './scripts/build/singleFile.mjs';
 import { withoutSchemaDescriptions } from './scripts/build/withoutSchemaDescriptions.mjs';
+import { withoutZoomTransitions } from './scripts/build/withoutZoomTransitions.mjs';
 import { EnvironmentSequencer } from './scripts/test/environmentSequencer.mjs';
 import { plainExports } from './scripts/test/plainExports.mjs';
 import { LARGE_YOUNG_GENERATION } from './scripts/test/v8Flags.mjs';
@@ -19,6 +20,7 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     withoutSchemaDescriptions(),
+    withoutZoomTransitions(),
     mode === 'single' ? singleFile() : [contentSecurityPolicy(), firstPictures(), serviceWorker()],
     // In the mode `start`, the server builds the download when it is first requested.
     mode === 'production' && singleFileDownload(),
@@ -48,12 +50,12 @@ export default defineConfig(({ mode }) => ({
             },
             // Practice needs this, and nothing else of the next two groups.
             { name: 'tabs', test: /[\\/]TabBar\.tsx$/ },
-            // Screens without a run download the link and its QR code when Share is opened.
+            // Screens without a run download the link when Share is opened.
             { name: 'link', test: /[\\/](LinkSection|useShareLink)\.tsx?$/ },
             // Every screen with a run draws these.
             {
               name: 'diagrams',
-              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|RunMachineStrip|columnTimeline|branchRecords|useSlideDisplay|useTimelineSource)\.tsx?$/,
+              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|RunMachineStrip|columnTimeline|branchRecords|useTimelineSource)\.tsx?$/,
             },
             // A lesson and the sandbox both need all of these, and they compress better together.
             {

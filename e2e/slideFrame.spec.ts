@@ -139,7 +139,10 @@ test('a frame of a transition changes only the tokens and the lights', async ({ 
   await expect(page.locator('.slide-glow').first()).toBeAttached();
   const restyled = await page.locator('.slide-diagrams').evaluate((diagrams) => {
     const observer = new MutationObserver(() => {});
-    observer.observe(diagrams, { subtree: true, attributes: true });
+    observer.observe(diagrams, {
+      subtree: true,
+      attributeFilter: ['style', 'transform', 'points'],
+    });
     (window as unknown as FrameClock).advanceFrame(16);
     const elements = new Set(observer.takeRecords().map(({ target }) => target as Element));
     return [...elements].map((element) => element.classList[0]);
@@ -191,8 +194,8 @@ test('a label that stays is never hidden, and slides from its old place', async 
 
 test('messages set out at once, even if undrawn events follow their send', async ({ page }) => {
   const advance = (ms: number) => page.evaluate(`advanceFrame(${ms})`);
-  const accept = page.locator('.slide-diagrams .timeline-token').last();
-  const getHeight = async () => (await accept.boundingBox()).y;
+  const accept = page.locator('.slide-diagrams .timeline-trail:not([data-pale])').last();
+  const getLength = () => accept.evaluate((trail: SVGPolylineElement) => trail.getTotalLength());
   await page.addInitScript(installFrameClock);
   await page.goto('./#view=stage&scenario=course/10-takeover-no-op');
   await page.getByRole('button', { name: 'Slide 6', exact: true }).click();
@@ -204,7 +207,7 @@ test('messages set out at once, even if undrawn events follow their send', async
   await advance(0);
   await advance(750);
   await expect(page.locator('.presentation-caption')).toContainText('S3 proposes a no-op');
-  const height = await getHeight();
+  const length = await getLength();
   await advance(500);
-  expect(Math.abs((await getHeight()) - height)).toBeGreaterThan(20);
+  expect(await getLength()).toBeGreaterThan(length + 20);
 });

@@ -14,7 +14,7 @@ async function openWithPut(page: Page, protocol = 0, view = 'bench'): Promise<Pa
   const scope = new Paxoscope(page);
   await page.clock.install();
   await page.goto('./#view=sandbox');
-  if (view === 'bench') await scope.withControls(() => scope.button('Details').click());
+  if (view === 'bench') await scope.withControls(() => scope.openDetails());
   if (protocol > 0)
     await page.getByRole('combobox', { name: 'Protocol' }).selectOption({ index: protocol });
   await expect(scope.button('Put')).toBeVisible();

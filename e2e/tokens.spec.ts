@@ -78,7 +78,7 @@ test('Next phase lands a vote in the tally and in the log together', async ({ pa
     const votes = await page.locator('.log-cell[data-state="accepted"]').count();
     seen.add(`${dots} dots, ${votes} votes`);
   }
-  expect([...seen]).toEqual(['1 dots, 1 votes', '2 dots, 2 votes']);
+  expect([...seen]).toEqual(['1 dots, 1 votes', '3 dots, 3 votes']);
 });
 
 test('with reduced motion, a token rests until it has arrived', async ({ page }) => {

@@ -7,7 +7,7 @@
  *   frame    request   prepare   promise
  */
 
-import { scaleLinear } from 'd3-scale';
+import { interpolatePoints } from '../../../lib/interpolate';
 import { type Fit, fitToLabels, type Room } from './fitToLabels';
 import type { LaneLayout } from './geometry';
 import { getLabelRequests } from './labelRequests';
@@ -27,10 +27,10 @@ export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): 
     return fitToLabels(whole, lanes, room);
 
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
-  const scale = scaleLinear(
+  const scale = interpolatePoints(
     [plan.model.firstStep - 1, ...steps],
     [0, ...steps.map(plan.xOf)],
-  ).clamp(true);
+  );
   const getEnd = (start: number, planned: number | undefined): number =>
     planned === undefined
       ? Math.min(room.width - plan.left, scale(start) + UNPLANNED_WIDTH)

@@ -9,9 +9,10 @@
  * Ballots and Instances have no arrows, so their columns get the whole width.
  */
 
-import { bisectLeft } from 'd3-array';
-import { type ScaleBand, scaleLinear } from 'd3-scale';
+import { bisectLeft, ticks as listTicks } from 'd3-array';
+import type { ScaleBand } from 'd3-scale';
 import { type Box, clamp } from '../../../lib/geometry';
+import { interpolatePoints } from '../../../lib/interpolate';
 import { abbreviateColumns, THREE_ROW_PLOT } from '../columns/abbreviateColumns';
 import { createColumnLaneScale } from '../columns/columnLanes';
 import { findColumnStepAt } from '../columns/findColumnTarget';
@@ -296,7 +297,7 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
   const steps = moments.map(({ step }) => step);
   const times = new Map(getAllMoments(model).map(({ step, time }) => [step, time]));
   const timeScale = getTimeScale(model, options);
-  const stepScale = scaleLinear([-1, steps.length], [0, options.width]);
+  const stepScale = interpolatePoints([-1, steps.length], [0, options.width]);
   const xOf: StepScale =
     options.spacing === 'time'
       ? (step) => timeScale(times.get(step) ?? 0)
@@ -314,12 +315,16 @@ function moveCursorToFootnote(model: TimelineModel): TimelineModel {
   return { ...model, markers, footnote };
 }
 
-function getTimeScale(model: TimelineModel, { timeRange, width }: LayoutOptions) {
+function getTimeRange(model: TimelineModel, { timeRange }: LayoutOptions): [number, number] {
   const times = getMoments(model)
     .map(({ time }) => time)
     .filter(Number.isFinite);
   const [from, to] = timeRange ?? [times[0] ?? 0, Math.max(0, ...times)];
-  return scaleLinear([from, Math.max(to, from + 1)], [1, width - 1]).clamp(true);
+  return [from, Math.max(to, from + 1)];
+}
+
+function getTimeScale(model: TimelineModel, options: LayoutOptions): (ms: number) => number {
+  return interpolatePoints(getTimeRange(model, options), [1, options.width - 1]);
 }
 
 const TICK_GAP = 7;
@@ -331,7 +336,8 @@ const formatTime = (ms: number): string =>
 
 function getTimeTicks(model: TimelineModel, options: LayoutOptions): Tick[] {
   const scale = getTimeScale(model, options);
-  return scale.ticks(options.width / TICK_GAP).map((ms) => ({ x: scale(ms), text: `${ms} ms` }));
+  const times = listTicks(...getTimeRange(model, options), options.width / TICK_GAP);
+  return times.map((ms) => ({ x: scale(ms), text: `${ms} ms` }));
 }
 
 /** Labels the steps at which time has advanced, as far as there is room. */

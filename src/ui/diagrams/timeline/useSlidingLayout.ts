@@ -1,9 +1,10 @@
 import { sort } from 'd3-array';
 import { easeCubicInOut } from 'd3-ease';
-import { scaleLinear } from 'd3-scale';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { interpolate, interpolatePoints } from '../../../lib/interpolate';
+import type { LabelRequest } from './labelRequests';
 import type { TimelineLayout } from './layout';
-import type { TimelineModel } from './model';
+import { getText, type TimelineModel } from './model';
 import type { Hop } from './motion';
 import { movePhase } from './placePhases';
 
@@ -59,6 +60,13 @@ export function useSlidingLayout(
   return result;
 }
 
+/** The note of a span stands at the edge of the window, so its key changes as that moves. */
+function isSameLabel(a: LabelRequest, b: LabelRequest): boolean {
+  const namesSpan = Boolean(a.note?.span ?? b.note?.span);
+  const isSameSpan = namesSpan && a.note?.lane === b.note?.lane;
+  return getText(a.rows) === getText(b.rows) && (a.key === b.key || isSameSpan);
+}
+
 /** The arrows that both layouts have tell how far each part of the picture moves. */
 export function blendLayouts(
   from: TimelineLayout,
@@ -72,10 +80,10 @@ export function blendLayouts(
   }
   if (shifts.size < 2) return to;
   const xs = sort(shifts.keys());
-  const getShift = scaleLinear(
+  const getShift = interpolatePoints(
     xs,
     xs.map((x) => shifts.get(x) ?? 0),
-  ).clamp(true);
+  );
   const move = (x: number): number => x + (1 - progress) * getShift(x);
   return {
     ...to,
@@ -83,7 +91,18 @@ export function blendLayouts(
     arrows: to.arrows.map((placed) => ({ ...placed, x1: move(placed.x1), x2: move(placed.x2) })),
     phases: to.phases.map((placed) => movePhase(placed, move)),
     labels: to.labels.map((label) => {
-      const { x, width } = label.box;
+      const { x, y, width } = label.box;
+      const old = from.labels.find((other) => isSameLabel(other.request, label.request))?.box;
+      if (old) {
+        return {
+          ...label,
+          box: {
+            ...label.box,
+            x: interpolate(old.x, x, progress),
+            y: interpolate(old.y, y, progress),
+          },
+        };
+      }
       // A wide label that starts where a narrow event was would cover its lane's name.
       const left = Math.max(Math.min(0, x), move(x + width / 2) - width / 2);
       return { ...label, box: { ...label.box, x: left } };
