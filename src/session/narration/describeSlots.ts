@@ -155,7 +155,7 @@ function describeDisplacement(
     .slice(Math.max(0, sent - MAX_RECENT_MESSAGES), sent)
     .flatMap(({ message }) => describeMessage(message).values)
     .some((one) => one.slot === slot - 1 && one.value === value);
-  return wasSent || proposed.includes(value) ? `, after losing ${position} ${slot - 1}` : '';
+  return wasSent || proposed.includes(value) ? `, having lost ${position} ${slot - 1}` : '';
 }
 
 /** What the store has done with a client's operation. */

@@ -66,7 +66,7 @@ test('a command that lost its slot in PMMC says so', () => {
   const run = openRun({ protocol: 'pmmc' });
   run.act({ type: 'call', node: 1, request: { type: 'propose', value: 'X' } });
   run.act({ type: 'call', node: 3, request: { type: 'propose', value: 'Y' } });
-  expect(close(run)).toBe('Slot 1: Y. Slot 2: X, after losing slot 1.');
+  expect(close(run)).toBe('Slot 1: Y. Slot 2: X, having lost slot 1.');
 });
 
 test('promises that are released after the next ballot has begun are said to be ignored', () => {

@@ -56,7 +56,7 @@ export const SLOT_CLAIMS = [
   ],
   [
     new RegExp(
-      `${SLOT}(.+?)(, not the no-op)?(${Object.keys(EFFECTS).join('|')})?(?:, after losing \\w+ (\\d+))?$`,
+      `${SLOT}(.+?)(, not the no-op)?(${Object.keys(EFFECTS).join('|')})?(?:, having lost \\w+ (\\d+))?$`,
     ),
     (run, slot, value, instead, effect, lost) =>
       isDecided(run, slot, value) &&
