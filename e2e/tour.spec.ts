@@ -26,7 +26,7 @@ const SLIDES = [
 const CHAPTERS = ['The problem', 'One request', 'A second proposer', 'Holes', 'Forgetting'];
 const UNTAUGHT_WORDS = /retr(y|ies)|timed out|timer|\back\b|poll|heartbeat|slot|quorum|leader/i;
 const PHONE_WIDTH = 390;
-const TIMELINE_TEXTS = '.timeline-label, .timeline-token, .column-text';
+const TIMELINE_TEXTS = '.timeline-label, .column-text';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const caption = (page: Page) => page.locator('.presentation-caption');
@@ -51,7 +51,10 @@ const readVisible = (elements: Locator): Promise<string[]> =>
         box.bottom <= Math.min(innerHeight, frame.bottom) + 2;
       const isShown = element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
       if (!isShown || !isInside || box.width < 4) return [];
-      const words = [...element.querySelectorAll('text')].map(({ textContent }) => textContent);
+      // A message in flight shows its value in its token, and no longer in its label.
+      const token = `.timeline-token[data-token="${element.getAttribute('data-arrow')}"] text`;
+      const parts = [...element.querySelectorAll('text'), ...document.querySelectorAll(token)];
+      const words = parts.map(({ textContent }) => textContent);
       const text = element instanceof HTMLElement ? element.innerText : words.join(' ');
       return text.replace(/\s+/g, ' ').trim();
     }),

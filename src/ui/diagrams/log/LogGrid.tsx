@@ -134,6 +134,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     getCellProps,
   };
   const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
+  const showsAllUsed = start <= boundary && hiddenAtEnd === 0 && !layout.overflows;
   // Without cells that take focus, the keyboard needs another way to scroll.
   const isScrollStop = !actions && (layout.overflows || density === 'compact');
   return (
@@ -153,6 +154,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       <div
         ref={view.scroller}
         className="log-scroller"
+        data-shows-all={showsAllUsed || undefined}
         {...(isScrollStop && { role: 'group', 'aria-label': 'Scrollable log', tabIndex: 0 })}
         onScroll={density === 'compact' ? view.onScroll : undefined}
       >

@@ -71,7 +71,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
         <text
           className="timeline-title"
           x={px(title.x + 0.2)}
-          y={px(title.height / 2 + BASELINE + 0.05)}
+          y={px((layout.phases[0]?.heading.y ?? 0.05) + title.height / 2 + BASELINE)}
         >
           {model.title}
         </text>

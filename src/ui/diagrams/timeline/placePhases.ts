@@ -32,7 +32,8 @@ interface Extent {
 }
 
 export const TALLY_GAP = 0.15;
-const GAP = 0.5;
+/** Two headings that stood closer together would be read as one. */
+const GAP = 0.8;
 /** The least room between the last lane and the tallies, which are otherwise read as its labels. */
 const MIN_TALLY_DISTANCE = 1.6;
 const GOOD_TALLY_DISTANCE = 2.3;
