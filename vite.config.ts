@@ -45,12 +45,14 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|messageModels|courseLength|bugLesson|formatMs|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|ValueText|copyText|messageModels|courseLength|bugLesson|formatMs|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
             // Practice needs this, and nothing else of the next two groups.
             { name: 'tabs', test: /[\\/]TabBar\.tsx$/ },
-            // Screens without a run download the link when Share is opened.
+            // The strip needs this, and nothing else of the statechart's group.
+            { name: 'variables', test: /[\\/]useRoleVariables\.ts$/ },
+            // Screens without a run download the link and its QR code when Share is opened.
             { name: 'link', test: /[\\/](LinkSection|useShareLink)\.tsx?$/ },
             // Every screen with a run draws these.
             {
@@ -60,7 +62,7 @@ export default defineConfig(({ mode }) => ({
             // A lesson and the sandbox both need all of these, and they compress better together.
             {
               name: 'commands',
-              test: /[\\/](LinkAndEmbed|presentationCommands|ClusterDiagram|useHighlightedCall|keyValue|FullPageLink|DownloadedRolesView|logPanel|imageExport)\.(tsx?|css)$/,
+              test: /[\\/](LinkAndEmbed|RichText|presentationCommands|ClusterDiagram|useHighlightedCall|keyValue|FullPageLink|DownloadedRolesView|logPanel|imageExport)\.(tsx?|css)$/,
             },
             // The strip downloads a statechart and its dialog together.
             { name: 'statechart', test: /[\\/](RoleChart|StatechartDialog)\.tsx$/ },

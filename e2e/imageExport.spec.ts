@@ -94,7 +94,7 @@ for (const theme of ['light', 'dark'] as const) {
       const width = Number(/ width="(\d+)"/.exec(await readFile(vector.path, 'utf8'))?.[1]);
       expect(bytes.readUInt32BE(16)).toBe(2 * width);
       const { ground, inks } = await coloursIn(alone, bytes.toString('base64'));
-      expect(ground).toBe(theme === 'light' ? '255,255,255' : '26,32,41');
+      expect(ground).toBe(theme === 'light' ? '255,255,255' : '20,23,29');
       expect(inks).toBeGreaterThan(20);
     }
     expect(asked.filter((url) => !/^(file|data):/.test(url))).toEqual([]);

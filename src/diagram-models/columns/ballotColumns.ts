@@ -193,8 +193,8 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     brief: abbreviate(title, detail, briefFooter),
     line: { kind: 'solid', tone, ...(value[0] && { styleIndex: value[0].styleIndex ?? null }) },
     proposer: origin === null ? ballot.proposer : undefined,
-    group: ballotName,
-    importance: isTooLate ? undefined : getImportance(context, ballot),
+    group: isTooLate ? undefined : ballotName,
+    importance: isTooLate ? 'minor' : getImportance(context, ballot),
     minWidth: PHASE_WIDTH,
   };
 }

@@ -42,7 +42,9 @@ function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhas
   const { ballot, proposal, supersededAt, abandonedAt } = phase.ballot;
   const hasGoneOn = phase.kind === 'prepare' && proposal !== null;
   if (hasGoneOn || supersededAt !== null || abandonedAt !== null) return true;
-  if (findHigherBallot(phase, phase.responses)) return true;
+  // A majority has promised the ballot that chose, so a lower one can never get its own.
+  const hasLost = contest.choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
+  if (hasLost || findHigherBallot(phase, phase.responses)) return true;
 
   const state = snapshot.world.nodes[ballot.server - 1]?.state;
   if (!state) return true;

@@ -1,11 +1,12 @@
 import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
-import { useOptionalDownload } from '../../page/hooks/useDownload';
 import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
-import { loadLinkQrCode } from './loadLinkQrCode';
+import { encodeQrCode } from './encodeQrCode';
+import { LinkTooLongNote } from './LinkTooLongNote';
+import { QrCode } from './QrCode';
 import './share.css';
 
 interface LinkSectionProps {
@@ -19,7 +20,7 @@ interface LinkSectionProps {
 /** A link, as text and as a QR code. */
 export function LinkSection({ link, about, children }: LinkSectionProps) {
   const field = useRef<HTMLInputElement>(null);
-  const qrCode = useOptionalDownload(loadLinkQrCode);
+  const code = useMemo(() => encodeQrCode(link), [link]);
   const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
 
   async function copy() {
@@ -64,7 +65,14 @@ export function LinkSection({ link, about, children }: LinkSectionProps) {
         {copied === 'no' &&
           'This browser does not let the page copy: the link is selected, copy it by hand.'}
       </p>
-      {qrCode && <qrCode.LinkQrCode link={link}>{children}</qrCode.LinkQrCode>}
+      {code ? (
+        <>
+          <QrCode code={code} />
+          {children}
+        </>
+      ) : (
+        <LinkTooLongNote link={link} />
+      )}
     </section>
   );
 }

@@ -69,15 +69,6 @@ export function useDownload<Module>(
   return code;
 }
 
-/** Like `useDownload`, for a part that the page can do without. If it cannot be had, it stays undefined. */
-export function useOptionalDownload<Module>(load: Loader<Module>): Module | undefined {
-  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
-  useEffect(() => {
-    if (!downloaded.has(load)) download(load).then(renderAgain, () => {});
-  }, [load]);
-  return downloaded.get(load) as Module | undefined;
-}
-
 /**
  * Downloads a closed part's module in the background, so that it opens at once and without a
  * connection. A failure is reported only if the part is opened and fails again.

@@ -21,17 +21,24 @@ const MIN_TIMELINE_WIDTH = 17.5;
 export interface TimelineRoom {
   /** It gets this before the log gets more than it needs. */
   readonly timelineWidth: number;
+  /** Its text is enlarged only if it keeps this width, so that larger text folds no columns. */
+  readonly enlargingWidth: number;
   /** The room above the first lane. */
   readonly headingMargin: number;
 }
 
-const SLIDE_ROOM: TimelineRoom = { timelineWidth: 37, headingMargin: LANE_MARGIN };
+const SLIDE_ROOM: TimelineRoom = {
+  timelineWidth: 37,
+  enlargingWidth: 37,
+  headingMargin: LANE_MARGIN,
+};
 /**
  * How the sandbox divides its width, in em and in the log's columns. The timeline has room for a
  * round beside a few columns. Beside columns alone, the log gives way until they have `columnsWidth`.
  */
 export const SANDBOX_ROOM = {
   timelineWidth: 68,
+  enlargingWidth: 68,
   headingMargin: 2.6,
   columnsWidth: 56,
   usedColumns: 3,
@@ -79,7 +86,7 @@ export function layoutSharedRows(
   lanes: readonly number[],
   serverCount: number,
   log: LogMeasures,
-  { timelineWidth, headingMargin }: TimelineRoom = SLIDE_ROOM,
+  { timelineWidth, enlargingWidth, headingMargin }: TimelineRoom = SLIDE_ROOM,
 ): { readonly rows: SharedRows; readonly logShare: number } {
   const getBottom = (fontSize: number): number =>
     box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
@@ -91,7 +98,7 @@ export function layoutSharedRows(
   const fontSize =
     TEXT_SCALES.map((scale) => scale * minFontSize).find(
       (size) =>
-        box.width / size >= log.width + timelineWidth && getRowHeight(size) >= GOOD_ROW_HEIGHT,
+        box.width / size >= log.width + enlargingWidth && getRowHeight(size) >= GOOD_ROW_HEIGHT,
     ) ?? minFontSize;
 
   // High rows can spare the room that keeps a phase's heading clear of the client's lane.

@@ -129,7 +129,7 @@ function captureLog(
 function readImageTheme(theme: CSSStyleDeclaration): ImageTheme {
   const read = (name: string) => theme.getPropertyValue(name).trim();
   return {
-    background: read('--paper') || '#ffffff',
+    background: read('--image-ground') || '#ffffff',
     ink: read('--ink') || '#000000',
     mutedColour: read('--ink-2') || '#4a4a4a',
     font: read('--font') || 'sans-serif',
