@@ -96,7 +96,7 @@ test('cells keep their size, and a majority is outlined in its value’s colour'
   await click(page, 'Show the answer');
   const vote = cell(page, 'x accepted').first();
   await expect(vote.locator('.value-chip')).toHaveCSS(
-    'background-color',
+    'color',
     await vote.evaluate((it) => getComputedStyle(it, '::after').borderTopColor),
   );
 });

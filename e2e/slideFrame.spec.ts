@@ -194,8 +194,11 @@ test('a label that stays is never hidden, and slides from its old place', async 
 
 test('messages set out at once, even if undrawn events follow their send', async ({ page }) => {
   const advance = (ms: number) => page.evaluate(`advanceFrame(${ms})`);
-  const accept = page.locator('.slide-diagrams .timeline-trail:not([data-pale])').last();
-  const getLength = () => accept.evaluate((trail: SVGPolylineElement) => trail.getTotalLength());
+  const trails = page.locator('.slide-diagrams .timeline-trail[data-tone="phase-2"]');
+  const getLength = () =>
+    trails.evaluateAll((all: SVGPolylineElement[]) =>
+      Math.max(...all.map((trail) => trail.getTotalLength())),
+    );
   await page.addInitScript(installFrameClock);
   await page.goto('./#view=stage&scenario=course/10-takeover-no-op');
   await page.getByRole('button', { name: 'Slide 6', exact: true }).click();

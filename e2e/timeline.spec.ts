@@ -61,7 +61,7 @@ test.describe('on a tablet', () => {
 
   for (const [panel, name] of [
     ['Cluster', /^S2, up/],
-    ['Timeline', /^prepare/],
+    ['Timeline', /^promise/],
     ['Log', /^S2/],
   ] as const)
     test(`a long press in the ${panel} leaves its menu open`, async ({ page }) => {
@@ -168,7 +168,7 @@ test('a slide shows what it lists, also under a long caption or above a question
     },
     { say: 'The end.' },
   ]);
-  await expect(scope.panel('Timeline')).toContainText('prepare 1.S1');
+  await expect(page.locator('.timeline-label', { hasText: /prepare\s*1\.S1/ })).toBeVisible();
   await expect(scope.panel('Cluster')).toHaveCount(0);
   await expectRoomFor('Timeline');
   await page.locator('.slide-dots button').nth(1).click();
