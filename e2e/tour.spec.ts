@@ -115,7 +115,7 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 3, columns: [CHOSEN, /^S1 crashed/] },
   { chapter: 3, columns: [/^prepare 1.S3, wants a=y/] },
   { chapter: 3, columns: [/^accept 1.S1, late/], labels: [/^(rejects|no)$/] },
-  { chapter: 3, columns: [/^prepare 1.S3, .*1 of 3/], labels: [REPORT] },
+  { chapter: 3, columns: [/^prepare 1.S3, .*needs 1 more/], labels: [REPORT] },
   { chapter: 3, answer: /No, it must/, columns: [/^accept 1.S3, adopts a=x/], labels: [REPORT] },
   { chapter: 3, columns: [CHOSEN], labels: [REPORT], majorities: ['S1 and S2', 'S2 and S3'] },
   { chapter: 3, columns: [/^accept 1.S3, adopts a=x, ★/, /^decided a=x/] },
