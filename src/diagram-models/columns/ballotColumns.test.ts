@@ -91,6 +91,8 @@ function checkFooters({ state }, columns, slot) {
       .flatMap(({ marks }) => marks)
       .filter(({ kind, reply }) => kind === 'accepted' || (kind === 'promised' && !reply));
     const servers = snapshot.world.nodes.length;
+    if (footer.startsWith('needs'))
+      expect(footer).toBe(`needs ${Math.floor(servers / 2) + 1 - counted.length} more`);
     if (/^\d of/.test(footer)) expect(footer).toBe(`${counted.length} of ${servers}`);
     if (footer === 'majority') expect(counted.length).toBe(Math.floor(servers / 2) + 1);
     const [, round, server] = /^(\d+)\.S(\d) is higher$/.exec(footer) ?? [];

@@ -5,7 +5,7 @@ import { formatValueLabel } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import type { LogCell } from '../../ui/diagrams/log/model';
 
-/** What a cell's state means, in one sentence. It says only what this server knows. */
+/** What a cell's state means, in one sentence. It tells what is chosen only where the log does. */
 export function explainCell(
   kind: LogCell['kind'],
   cell: LogCellState,
@@ -16,6 +16,8 @@ export function explainCell(
   const value = formatValueLabel(cell.value ?? '');
   const ballot = formatBallot(cell.ballot);
   const hole = `This is a hole: ${server} knows a later ${labels.position}’s decision, but not this one’s`;
+  const chosen = `that ${cell.unseen === 'same' ? 'it' : 'another value'} is ${labels.chosen}`;
+  const unknown = cell.unseen ? chosen : `the decision for ${slot}`;
   switch (kind) {
     case 'empty':
       return cell.hole ? `${hole}.` : undefined;
@@ -24,7 +26,7 @@ export function explainCell(
         ? `${hole}, where it has only ${labels.promised} ${ballot}.`
         : `${server} has ${labels.promised} to take no ballot below ${ballot}, and holds no value for ${slot}.`;
     case 'accepted':
-      return `${server} has ${labels.accepted} ${value} in ballot ${ballot}, but does not know the decision for ${slot}.`;
+      return `${server} has ${labels.accepted} ${value} in ballot ${ballot}, but does not know ${unknown}.`;
     case 'decided':
       return `${server} knows that ${slot} holds ${value}.`;
     case 'applied':

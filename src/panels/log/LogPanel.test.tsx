@@ -47,7 +47,9 @@ describe('the log', () => {
       page,
       'S1, instance 0, accepted 1.S1: apple, another value is chosen',
     );
-    expect(held.title).toBe(held.getAttribute('aria-label'));
+    expect(held.dataset.reason).toBe(
+      'S1 has accepted apple in ballot 1.S1, but does not know that another value is chosen.',
+    );
     expect(held.textContent).toBe('appleaccepted 1.S1');
     const chosen = getByAccessibleName(
       page,

@@ -83,7 +83,7 @@ function foldUntilFitting(
   return [];
 }
 
-/** Minor ballots go whole. Others lose their prepare before their votes, and the last column stays. */
+/** Minor ballots go whole, and then minor columns. Other ballots lose their prepare before their votes, and the last column stays. */
 function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
   const older = range(columns.length - 1);
   const singly = older.map((index) => [index]);
@@ -93,7 +93,7 @@ function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[
   const isAll = (indexes: readonly number[], importance: Column['importance']): boolean =>
     indexes.every((index) => columns[index]?.importance === importance);
   return [
-    ...whole.filter((indexes) => isAll(indexes, 'minor')),
+    ...[...whole, ...singly].filter((indexes) => isAll(indexes, 'minor')),
     ...singly.filter((indexes) => !isAll(indexes, 'kept') && !isAll(indexes, 'pointed')),
     ...singly.filter((indexes) => isAll(indexes, 'kept')),
     ...singly,
