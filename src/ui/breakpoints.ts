@@ -9,6 +9,8 @@ export const BREAKPOINTS = {
   medium: '(max-width: 900px)',
   wide: '(min-width: 1100px)',
   'one-row-header': '(min-width: 1260px)',
+  'tight-header': '(max-width: 1339px)',
+  'very-wide': '(min-width: 1800px)',
   low: '(max-height: 419px)',
   short: '(max-height: 560px)',
   tall: '(min-height: 841px)',
