@@ -9,9 +9,20 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' 
 const DETAILS_SCRIPT = '**/assets/PanelLayout-*.js';
 const DETAILS_STYLES = '**/assets/PanelLayout-*.css';
 
-/** Holds back the next request for a file. */
-const holdRequest = (page: Page, url: string): Promise<Route> =>
-  new Promise((resolve) => void page.route(url, resolve, { times: 1 }));
+/**
+ * Holds back the next request for a file. The route stays in place, because a request that starts
+ * while Playwright removes its last route may never finish.
+ */
+function holdRequest(page: Page, url: string): Promise<Route> {
+  let isFirst = true;
+  return new Promise((resolve) => {
+    void page.route(url, (route) => {
+      if (!isFirst) return route.continue();
+      isFirst = false;
+      resolve(route);
+    });
+  });
+}
 
 const countDetailsRules = (page: Page): Promise<number> =>
   page.evaluate(() =>
