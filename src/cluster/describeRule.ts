@@ -16,6 +16,6 @@ export function findHeadlineRule(rules: readonly string[]): string | undefined {
 /** Falls back to the id if no protocol knows the rule. */
 export function describeRule(rule: string, because: RuleFacts, me: string): PhraseOrString {
   for (const { rules } of PROTOCOLS)
-    if (Object.hasOwn(rules, rule)) return rules[rule]?.sentence(because, me) ?? rule;
+    if (Object.hasOwn(rules, rule)) return rules[rule]?.(because, me) ?? rule;
   return phrase`${me}: ${rule}.`;
 }

@@ -29,18 +29,14 @@ export type Sentence<Facts> = (because: Facts & ContextFacts, me: string) => Phr
 
 /** A description for every rule in `Facts`, a map from rule id to that rule's facts. */
 export type RuleDescriptions<Facts> = {
-  readonly [Rule in keyof Facts]: {
-    readonly title: string;
-    readonly sentence: Sentence<Facts[Rule]>;
-  };
+  readonly [Rule in keyof Facts]: Sentence<Facts[Rule]>;
 };
 
 /** The description of any rule. Callers must pass it the facts that this rule reported. */
-export interface RuleDescription {
-  /** A few words, for lists and tooltips. */
-  readonly title: string;
-  sentence(because: RuleFacts, me: string): PhraseOrString;
-}
+export type RuleDescription = {
+  // As a method, it also stands for descriptions that take one rule's own facts.
+  describe(because: RuleFacts, me: string): PhraseOrString;
+}['describe'];
 
 // ---- values and numbers --------------------------------------------------------------------------------------------
 

@@ -7,7 +7,7 @@ import {
   formatServers,
   formatShortValue,
   type RuleDescription,
-  type Sentence,
+  type RuleDescriptions,
 } from '../ruleText';
 import type { Value } from '../value';
 import { decodeOperation } from './operation';
@@ -17,7 +17,7 @@ import type { KvRuleFacts } from './ruleFacts';
 
 export type KvRuleId = keyof KvRuleFacts;
 
-export const KV_RULE_DESCRIPTIONS: { readonly [Rule in KvRuleId]: Sentence<KvRuleFacts[Rule]> } = {
+export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
   'clerk.call': ({ operation, to, among, servers }, me) =>
     phrase`${me} sends the request ${formatCall(operation)} to ${describeTargets(to, among, servers)}.`,
   'clerk.queue': ({ waiting, isCalling }, me) =>
@@ -74,7 +74,7 @@ export function describeKvRule(
   because: RuleFacts,
   me: string,
 ): PhraseOrString | null {
-  const sentences: Readonly<Record<string, RuleDescription['sentence']>> = KV_RULE_DESCRIPTIONS;
+  const sentences: Readonly<Record<string, RuleDescription>> = KV_RULE_DESCRIPTIONS;
   return Object.hasOwn(sentences, rule) ? (sentences[rule]?.(because, me) ?? null) : null;
 }
 

@@ -26,7 +26,7 @@ const vote = (text: string) => {
 };
 
 function sentenceFor(rule: BasicRuleId, because: RuleFacts, me = 'S3'): string {
-  return renderPhrase(BASIC_RULE_DESCRIPTIONS[rule].sentence(because, me));
+  return renderPhrase(BASIC_RULE_DESCRIPTIONS[rule](because, me));
 }
 
 describe('the descriptions of basic Paxos', () => {

@@ -73,170 +73,95 @@ const describeAdoption: SentenceFor<'proposer.adoptHighest'> = (because, me) => 
 // ---- all rules ----
 
 export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
-  'acceptor.promise': { title: 'Promise', sentence: describePromise },
-  'acceptor.accept': { title: 'Accept', sentence: describeAccept },
-  'acceptor.rejectPrepare': {
-    title: 'Reject the prepare',
-    sentence: (because, me) => {
-      const [refused, held] = [formatBallot(because.ballot), formatBallot(because.promised)];
-      if (refused === held && !hasVotedAt(because))
-        return phrase`${me} rejects prepare ${refused}: it has already promised that ballot.`;
-      return phrase`${me} rejects prepare ${refused}: ${describeRejectionReason(because)}.`;
-    },
+  'acceptor.promise': describePromise,
+  'acceptor.accept': describeAccept,
+  'acceptor.rejectPrepare': (because, me) => {
+    const [refused, held] = [formatBallot(because.ballot), formatBallot(because.promised)];
+    if (refused === held && !hasVotedAt(because))
+      return phrase`${me} rejects prepare ${refused}: it has already promised that ballot.`;
+    return phrase`${me} rejects prepare ${refused}: ${describeRejectionReason(because)}.`;
   },
-  'acceptor.rejectAccept': {
-    title: 'Reject the accept',
-    sentence: (because, me) =>
-      phrase`${me} rejects accept ${formatBallot(because.ballot)}: ${describeRejectionReason(because)}.`,
+  'acceptor.rejectAccept': (because, me) =>
+    phrase`${me} rejects accept ${formatBallot(because.ballot)}: ${describeRejectionReason(because)}.`,
+
+  'proposer.start': ({ ballot, own, seen, seq = 0 }, me) => {
+    const above = seen ? phrase`, above ${formatBallot(seen)}, the highest ballot it has seen` : '';
+    return phrase`${me} starts a round for ${formatValue(own)} in instance ${seq}: it sends prepare with ballot ${formatBallot(ballot)}${above}.`;
+  },
+  'proposer.retry': ({ ballot, previous, seen }, me) => {
+    if (formatBallot(seen) !== formatBallot(previous)) {
+      return phrase`${me} retries with ${formatBallot(ballot)}, above ${formatBallot(seen)}, the highest ballot it has seen.`;
+    }
+    return phrase`${me} retries with ${formatBallot(ballot)}: too few replies to ${formatBallot(previous)} arrived in time.`;
+  },
+  'proposer.countPromise': (because, me) =>
+    phrase`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
+  'proposer.proposeOwn': (because, me) =>
+    phrase`${me} has promises from ${formatMajority(because)}; none reports an accepted value, so it may propose its own value, ${formatValue(because.value)}.`,
+  'proposer.adoptHighest': describeAdoption,
+  'proposer.countVote': (because, me) => {
+    const who =
+      formatServer(because.from) === me
+        ? 'it accepted'
+        : phrase`${formatServer(because.from)} accepted`;
+    return phrase`${me} counts that ${who} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`;
+  },
+  'proposer.decide': (because, me) =>
+    phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}: the value is decided, and it tells the other servers.`,
+  'proposer.noteRejection': ({ from, ballot, promised }, me) => {
+    const why = phrase`${formatServer(from) === me ? 'it' : formatServer(from)} promised ${formatBallot(promised)}`;
+    return phrase`${me} counts ${formatPossessive(from, me)} rejection of ${formatBallot(ballot)} (${why}): the others can still form a majority.`;
+  },
+  'proposer.loseRound': (because, me) =>
+    phrase`${me} abandons ${formatBallot(because.ballot)}: ${formatCountOfServers(because)} rejected it, too many for a majority. It will retry after a backoff.`,
+  'proposer.ignoreReply': (because, me) =>
+    phrase`${me} ignores ${formatPossessive(because.from, me)} ${describeReply(because)}: ${whyIgnored(because)}.`,
+  'proposer.keepDriving': ({ ballot, own, value }, me) =>
+    phrase`${me} is already proposing ${formatValue(own)} with ${formatBallot(ballot)}: a second Start, with ${formatValue(value)}, changes nothing.`,
+  'proposer.stop': ({ ballot, own }, me) =>
+    phrase`${me} stops proposing ${formatValue(own)} with ${formatBallot(ballot)}: it knows the decision now.`,
+  'proposer.tellAgain': ({ value, silent }, me) =>
+    phrase`${me} has no ack from ${formatServers(silent)}: it retransmits the decision, ${formatValue(value)}.`,
+  'proposer.noteAnswer': ({ from, silent }, me) => {
+    const rest = silent.length
+      ? phrase`${formatServers(silent)} ${silent.length > 1 ? 'have' : 'has'} yet to acknowledge it`
+      : 'every server does, so it stops retransmitting';
+    return phrase`${me} learns that ${formatServer(from)} knows the decision: ${rest}.`;
   },
 
-  'proposer.start': {
-    title: 'Start a round',
-    sentence: ({ ballot, own, seen, seq = 0 }, me) => {
-      const above = seen
-        ? phrase`, above ${formatBallot(seen)}, the highest ballot it has seen`
-        : '';
-      return phrase`${me} starts a round for ${formatValue(own)} in instance ${seq}: it sends prepare with ballot ${formatBallot(ballot)}${above}.`;
-    },
+  'learner.learn': ({ from, ballot: chosenAt, value }, me) => {
+    if (formatServer(from) === me)
+      return phrase`${me} records the decision: ${formatValue(value)}, at ${formatBallot(chosenAt)}.`;
+    return phrase`${me} learns from ${formatServer(from)} that a majority accepted ${formatValue(value)} at ${formatBallot(chosenAt)}: now ${me} has decided too.`;
   },
-  'proposer.retry': {
-    title: 'Retry',
-    sentence: ({ ballot, previous, seen }, me) => {
-      if (formatBallot(seen) !== formatBallot(previous)) {
-        return phrase`${me} retries with ${formatBallot(ballot)}, above ${formatBallot(seen)}, the highest ballot it has seen.`;
-      }
-      return phrase`${me} retries with ${formatBallot(ballot)}: too few replies to ${formatBallot(previous)} arrived in time.`;
-    },
-  },
-  'proposer.countPromise': {
-    title: 'Count a promise',
-    sentence: (because, me) =>
-      phrase`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
-  },
-  'proposer.proposeOwn': {
-    title: 'Propose its own value',
-    sentence: (because, me) =>
-      phrase`${me} has promises from ${formatMajority(because)}; none reports an accepted value, so it may propose its own value, ${formatValue(because.value)}.`,
-  },
-  'proposer.adoptHighest': { title: 'Adopt the highest-ballot value', sentence: describeAdoption },
-  'proposer.countVote': {
-    title: 'Count an acceptance',
-    sentence: (because, me) => {
-      const who =
-        formatServer(because.from) === me
-          ? 'it accepted'
-          : phrase`${formatServer(because.from)} accepted`;
-      return phrase`${me} counts that ${who} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`;
-    },
-  },
-  'proposer.decide': {
-    title: 'Decide',
-    sentence: (because, me) =>
-      phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}: the value is decided, and it tells the other servers.`,
-  },
-  'proposer.noteRejection': {
-    title: 'Note a rejection',
-    sentence: ({ from, ballot, promised }, me) => {
-      const why = phrase`${formatServer(from) === me ? 'it' : formatServer(from)} promised ${formatBallot(promised)}`;
-      return phrase`${me} counts ${formatPossessive(from, me)} rejection of ${formatBallot(ballot)} (${why}): the others can still form a majority.`;
-    },
-  },
-  'proposer.loseRound': {
-    title: 'Abandon the round',
-    sentence: (because, me) =>
-      phrase`${me} abandons ${formatBallot(because.ballot)}: ${formatCountOfServers(because)} rejected it, too many for a majority. It will retry after a backoff.`,
-  },
-  'proposer.ignoreReply': {
-    title: 'Ignore a late reply',
-    sentence: (because, me) =>
-      phrase`${me} ignores ${formatPossessive(because.from, me)} ${describeReply(because)}: ${whyIgnored(because)}.`,
-  },
-  'proposer.keepDriving': {
-    title: 'Already proposing',
-    sentence: ({ ballot, own, value }, me) =>
-      phrase`${me} is already proposing ${formatValue(own)} with ${formatBallot(ballot)}: a second Start, with ${formatValue(value)}, changes nothing.`,
-  },
-  'proposer.stop': {
-    title: 'Stop proposing',
-    sentence: ({ ballot, own }, me) =>
-      phrase`${me} stops proposing ${formatValue(own)} with ${formatBallot(ballot)}: it knows the decision now.`,
-  },
-  'proposer.tellAgain': {
-    title: 'Retransmit the decision',
-    sentence: ({ value, silent }, me) =>
-      phrase`${me} has no ack from ${formatServers(silent)}: it retransmits the decision, ${formatValue(value)}.`,
-  },
-  'proposer.noteAnswer': {
-    title: 'Count an ack',
-    sentence: ({ from, silent }, me) => {
-      const rest = silent.length
-        ? phrase`${formatServers(silent)} ${silent.length > 1 ? 'have' : 'has'} yet to acknowledge it`
-        : 'every server does, so it stops retransmitting';
-      return phrase`${me} learns that ${formatServer(from)} knows the decision: ${rest}.`;
-    },
+  'learner.hearAgain': ({ from, value }, me) => {
+    const who = formatServer(from) === me ? 'itself' : formatServer(from);
+    return phrase`${me} receives the decision again, from ${who}: it knows ${formatValue(value)} already.`;
   },
 
-  'learner.learn': {
-    title: 'Learn the decision',
-    sentence: ({ from, ballot: chosenAt, value }, me) => {
-      if (formatServer(from) === me)
-        return phrase`${me} records the decision: ${formatValue(value)}, at ${formatBallot(chosenAt)}.`;
-      return phrase`${me} learns from ${formatServer(from)} that a majority accepted ${formatValue(value)} at ${formatBallot(chosenAt)}: now ${me} has decided too.`;
-    },
+  'library.startForgotten': ({ seq, value, min }, me) =>
+    phrase`${me} ignores Start(${seq}, ${formatValue(value)}): it has garbage-collected everything below instance ${min}.`,
+  'library.startDecided': ({ seq, value, known }, me) =>
+    phrase`${me} sends nothing for Start(${seq}, ${formatValue(value)}): it already knows the decision, ${formatValue(known)}.`,
+  // Requests are rejected; a decision is at most acknowledged.
+  'library.ignoreForgotten': ({ kind, answer, from, seq, min }, me) => {
+    const ignored = answer === 'ack' ? 'only acknowledges' : 'ignores';
+    const does = kind === 'prepare' || kind === 'accept' ? 'rejects' : ignored;
+    return phrase`${me} ${does} ${toPhrase(kind)} from ${formatServer(from)} for instance ${seq}: it has garbage-collected everything below ${min}.`;
   },
-  'learner.hearAgain': {
-    title: 'Repeated decision',
-    sentence: ({ from, value }, me) => {
-      const who = formatServer(from) === me ? 'itself' : formatServer(from);
-      return phrase`${me} receives the decision again, from ${who}: it knows ${formatValue(value)} already.`;
-    },
+  'library.done': ({ seq, before }, me) => {
+    if (seq > before) return phrase`${me} is done with every instance up to ${seq}.`;
+    return phrase`${me} is done up to ${seq}, which changes nothing: it was done up to ${before} already.`;
   },
-
-  'library.startForgotten': {
-    title: 'Start of a garbage-collected instance',
-    sentence: ({ seq, value, min }, me) =>
-      phrase`${me} ignores Start(${seq}, ${formatValue(value)}): it has garbage-collected everything below instance ${min}.`,
-  },
-  'library.startDecided': {
-    title: 'Start of a decided instance',
-    sentence: ({ seq, value, known }, me) =>
-      phrase`${me} sends nothing for Start(${seq}, ${formatValue(value)}): it already knows the decision, ${formatValue(known)}.`,
-  },
-  'library.ignoreForgotten': {
-    title: 'Message about a garbage-collected instance',
-    // Requests are rejected; a decision is at most acknowledged.
-    sentence: ({ kind, answer, from, seq, min }, me) => {
-      const ignored = answer === 'ack' ? 'only acknowledges' : 'ignores';
-      const does = kind === 'prepare' || kind === 'accept' ? 'rejects' : ignored;
-      return phrase`${me} ${does} ${toPhrase(kind)} from ${formatServer(from)} for instance ${seq}: it has garbage-collected everything below ${min}.`;
-    },
-  },
-  'library.done': {
-    title: 'Done',
-    sentence: ({ seq, before }, me) => {
-      if (seq > before) return phrase`${me} is done with every instance up to ${seq}.`;
-      return phrase`${me} is done up to ${seq}, which changes nothing: it was done up to ${before} already.`;
-    },
-  },
-  'library.hearDone': {
-    title: 'Receive a peer’s Done',
-    sentence: ({ from, seq, min }, me) =>
-      phrase`${me} learns that ${formatServer(from)} is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
-  },
-  'library.hearAllDone': {
-    title: 'Receive the Done of all peers',
-    sentence: ({ from, seq, min }, me) =>
-      phrase`${me} learns from ${formatServer(from)} that all servers are done with every instance up to ${seq}; Min at ${me} is ${min}.`,
-  },
-  'library.forget': {
-    title: 'Garbage-collect',
-    sentence: ({ before, min, isEarly }, me) => {
-      const [first, last] = [before, min - 1];
-      if (last < first) return `${me}’s Min goes back from ${before} to ${min}.`;
-      const which =
-        first === last ? phrase`instance ${last}` : phrase`instances ${first} to ${last}`;
-      return phrase`${me} garbage-collects ${which}${isEarly ? ', without knowing that' : ':'} every server is done with ${first === last ? 'it' : 'them'}.`;
-    },
+  'library.hearDone': ({ from, seq, min }, me) =>
+    phrase`${me} learns that ${formatServer(from)} is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
+  'library.hearAllDone': ({ from, seq, min }, me) =>
+    phrase`${me} learns from ${formatServer(from)} that all servers are done with every instance up to ${seq}; Min at ${me} is ${min}.`,
+  'library.forget': ({ before, min, isEarly }, me) => {
+    const [first, last] = [before, min - 1];
+    if (last < first) return `${me}’s Min goes back from ${before} to ${min}.`;
+    const which = first === last ? phrase`instance ${last}` : phrase`instances ${first} to ${last}`;
+    return phrase`${me} garbage-collects ${which}${isEarly ? ', without knowing that' : ':'} every server is done with ${first === last ? 'it' : 'them'}.`;
   },
 };
 

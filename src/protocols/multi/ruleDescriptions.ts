@@ -157,160 +157,79 @@ const learn: SentenceFor<'learner.decide'> = ({ from, slot, value, byVote }, me)
 // ---- all rules ----
 
 export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
-  'acceptor.adopt': { title: 'Promise a ballot', sentence: adoptBallot },
-  'acceptor.promiseAgain': {
-    title: 'Promise again',
-    sentence: ({ from, ballot }, me) =>
-      phrase`${me} tells ${formatServer(from)} again that it has promised ${formatBallot(ballot)}.`,
-  },
-  'acceptor.refuseP1A': {
-    title: 'Reject the prepare',
-    sentence: ({ ballot, promised }, me) =>
-      phrase`${me} rejects ${formatBallot(ballot)}: it has already promised ${formatBallot(promised)}, which is higher.`,
-  },
-  'acceptor.vote': { title: 'Accept', sentence: voteFor },
-  'acceptor.refuseP2A': { title: 'Reject the accept', sentence: refuseP2A },
-  'acceptor.ignoreCleared': {
-    title: 'Message about a garbage-collected slot',
-    sentence: ({ slot, cleared }, me) =>
-      phrase`${me} ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
-  },
+  'acceptor.adopt': adoptBallot,
+  'acceptor.promiseAgain': ({ from, ballot }, me) =>
+    phrase`${me} tells ${formatServer(from)} again that it has promised ${formatBallot(ballot)}.`,
+  'acceptor.refuseP1A': ({ ballot, promised }, me) =>
+    phrase`${me} rejects ${formatBallot(ballot)}: it has already promised ${formatBallot(promised)}, which is higher.`,
+  'acceptor.vote': voteFor,
+  'acceptor.refuseP2A': refuseP2A,
+  'acceptor.ignoreCleared': ({ slot, cleared }, me) =>
+    phrase`${me} ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
 
-  'leader.miss': {
-    title: 'Miss a heartbeat',
-    sentence: ({ leader }, me) =>
-      phrase`${me} has not heard from ${silentLeader(leader, me)} since its last check: after one more miss it starts an election.`,
-  },
-  'leader.elect': { title: 'Run phase 1', sentence: elect },
-  'leader.askAgain': {
-    title: 'Retransmit the prepare',
-    sentence: ({ ballot, silent }, me) =>
-      phrase`${me} retransmits the prepare for ${formatBallot(ballot)}: it has no reply from ${formatServers(silent)}.`,
-  },
-  'leader.follow': { title: 'Follow a higher ballot', sentence: follow },
-  'leader.stepDown': {
-    title: 'Step down',
-    sentence: ({ ballot, higher, from }, me) =>
-      phrase`${me} abandons ${formatBallot(ballot)}: it is preempted, because ${formatServer(from)} reports the higher ballot ${formatBallot(higher)}.`,
-  },
-  'leader.leaveLead': {
-    title: 'Let another server lead',
-    sentence: ({ ballot, from, slot, cleared }, me) =>
-      phrase`${me} abandons ${formatBallot(ballot)}: it lacks ${formatSlotRange(slot, cleared)}, which ${formatServer(from)} has applied and garbage-collected. Only a server that has applied that much can lead.`,
-  },
-  'leader.noQuorum': {
-    title: 'Give up without a majority',
-    sentence: ({ ballot }, me) =>
-      phrase`${me} abandons ${formatBallot(ballot)}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.`,
-  },
-  'leader.askFirst': {
-    title: 'Start a pre-vote',
-    sentence: ({ leader }, me) =>
-      phrase`${me} still has not heard from ${silentLeader(leader, me)}: before starting an election, it asks the others for a pre-vote.`,
-  },
-  'leader.answerFirst': { title: 'Answer a pre-vote', sentence: answerPreVote },
-  'leader.countUnled': { title: 'Count a pre-vote', sentence: countPreVoteReply },
-  'leader.countPromise': {
-    title: 'Count a promise',
-    sentence: (because, me) =>
-      phrase`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
-  },
-  'leader.ignorePromise': { title: 'Ignore a reply to prepare', sentence: ignorePromise },
-  'leader.lead': { title: 'Become the leader', sentence: lead },
-  'leader.adopt': {
-    title: 'Adopt an accepted value',
-    sentence: ({ slot, value, reported, ballot }, me) =>
-      phrase`${me} must propose ${formatValue(value)} in slot ${slot}, now with ${formatBallot(ballot)}: it was accepted at ${formatBallot(reported)}, the highest ballot reported, and may be chosen.`,
-  },
-  'leader.fillGap': {
-    title: 'Fill a hole',
-    sentence: ({ slot }, me) =>
-      phrase`${me} proposes a no-op in slot ${slot}: its majority reports no accepted value there, and nothing after a hole can be applied.`,
-  },
-  'leader.propose': {
-    title: 'Propose',
-    sentence: ({ slot, value, ballot }, me) =>
-      phrase`${me} believes it leads, so it proposes ${formatValue(value)} in slot ${slot} with ${formatBallot(ballot)} without another phase 1.`,
-  },
-  'leader.proposeNothing': {
-    title: 'Already proposed',
-    sentence: ({ slot, value, decided }, me) =>
-      phrase`${me} receives the request for ${formatValue(value)} again: it is ${decided ? phrase`decided` : 'proposed'} in slot ${slot ?? 0} already.`,
-  },
-  'leader.dropRequest': { title: 'Drop a request', sentence: dropRequest },
-  'leader.countVote': {
-    title: 'Count an acceptance',
-    sentence: (because, me) =>
-      because.accepted
-        ? phrase`${me} counts that ${who(because.from, me)} accepted slot ${because.slot} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`
-        : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote in slot ${because.slot}: ${formatTally(because)}.`,
-  },
-  'leader.decide': {
-    title: 'Decide',
-    sentence: (because, me) =>
-      because.accepted
-        ? phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} in slot ${because.slot} at ${formatBallot(because.ballot)}: it is decided.`
-        : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote, and takes ${formatValue(because.value)} for decided in slot ${because.slot}.`,
-  },
-  'leader.ignoreVote': { title: 'Ignore a reply to accept', sentence: ignoreVote },
-  'leader.sendP1A': {
-    title: 'Send the prepare again',
-    sentence: ({ to, ballot, promised }, me) =>
-      phrase`${me} sends ${formatServer(to)} the prepare of ${formatBallot(ballot)} again: ${formatServer(to)} replied that it has promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}, so it cannot accept.`,
-  },
-  'leader.beat': {
-    title: 'Heartbeat',
-    sentence: describeHeartbeat,
-  },
-  'leader.resend': {
-    title: 'Retransmit the accept',
-    sentence: ({ slots }, me) =>
-      phrase`${me} retransmits the accept for ${slotsIn(slots)}: it has no majority there yet.`,
-  },
-  'leader.noteExecuted': { title: 'Note what is applied', sentence: noteExecuted },
-  'leader.teach': {
-    title: 'Help a follower catch up',
-    sentence: ({ to, first, last }, me) =>
-      phrase`${me} tells ${formatServer(to)} what is decided in ${formatSlotRange(first, last)}: ${formatServer(to)} reported that it had not applied ${itOrThem(first, last)}.`,
-  },
+  'leader.miss': ({ leader }, me) =>
+    phrase`${me} has not heard from ${silentLeader(leader, me)} since its last check: after one more miss it starts an election.`,
+  'leader.elect': elect,
+  'leader.askAgain': ({ ballot, silent }, me) =>
+    phrase`${me} retransmits the prepare for ${formatBallot(ballot)}: it has no reply from ${formatServers(silent)}.`,
+  'leader.follow': follow,
+  'leader.stepDown': ({ ballot, higher, from }, me) =>
+    phrase`${me} abandons ${formatBallot(ballot)}: it is preempted, because ${formatServer(from)} reports the higher ballot ${formatBallot(higher)}.`,
+  'leader.leaveLead': ({ ballot, from, slot, cleared }, me) =>
+    phrase`${me} abandons ${formatBallot(ballot)}: it lacks ${formatSlotRange(slot, cleared)}, which ${formatServer(from)} has applied and garbage-collected. Only a server that has applied that much can lead.`,
+  'leader.noQuorum': ({ ballot }, me) =>
+    phrase`${me} abandons ${formatBallot(ballot)}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.`,
+  'leader.askFirst': ({ leader }, me) =>
+    phrase`${me} still has not heard from ${silentLeader(leader, me)}: before starting an election, it asks the others for a pre-vote.`,
+  'leader.answerFirst': answerPreVote,
+  'leader.countUnled': countPreVoteReply,
+  'leader.countPromise': (because, me) =>
+    phrase`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
+  'leader.ignorePromise': ignorePromise,
+  'leader.lead': lead,
+  'leader.adopt': ({ slot, value, reported, ballot }, me) =>
+    phrase`${me} must propose ${formatValue(value)} in slot ${slot}, now with ${formatBallot(ballot)}: it was accepted at ${formatBallot(reported)}, the highest ballot reported, and may be chosen.`,
+  'leader.fillGap': ({ slot }, me) =>
+    phrase`${me} proposes a no-op in slot ${slot}: its majority reports no accepted value there, and nothing after a hole can be applied.`,
+  'leader.propose': ({ slot, value, ballot }, me) =>
+    phrase`${me} believes it leads, so it proposes ${formatValue(value)} in slot ${slot} with ${formatBallot(ballot)} without another phase 1.`,
+  'leader.proposeNothing': ({ slot, value, decided }, me) =>
+    phrase`${me} receives the request for ${formatValue(value)} again: it is ${decided ? phrase`decided` : 'proposed'} in slot ${slot ?? 0} already.`,
+  'leader.dropRequest': dropRequest,
+  'leader.countVote': (because, me) =>
+    because.accepted
+      ? phrase`${me} counts that ${who(because.from, me)} accepted slot ${because.slot} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`
+      : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote in slot ${because.slot}: ${formatTally(because)}.`,
+  'leader.decide': (because, me) =>
+    because.accepted
+      ? phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} in slot ${because.slot} at ${formatBallot(because.ballot)}: it is decided.`
+      : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote, and takes ${formatValue(because.value)} for decided in slot ${because.slot}.`,
+  'leader.ignoreVote': ignoreVote,
+  'leader.sendP1A': ({ to, ballot, promised }, me) =>
+    phrase`${me} sends ${formatServer(to)} the prepare of ${formatBallot(ballot)} again: ${formatServer(to)} replied that it has promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}, so it cannot accept.`,
+  'leader.beat': describeHeartbeat,
+  'leader.resend': ({ slots }, me) =>
+    phrase`${me} retransmits the accept for ${slotsIn(slots)}: it has no majority there yet.`,
+  'leader.noteExecuted': noteExecuted,
+  'leader.teach': ({ to, first, last }, me) =>
+    phrase`${me} tells ${formatServer(to)} what is decided in ${formatSlotRange(first, last)}: ${formatServer(to)} reported that it had not applied ${itOrThem(first, last)}.`,
 
-  'learner.attach': {
-    title: 'Attach the log',
-    sentence: ({ size }, me) =>
-      phrase`${me} attaches its log, which holds ${size === 0 ? 'no' : size} decided ${size === 1 ? 'slot' : 'slots'}.`,
-  },
-  'learner.merge': {
-    title: 'Merge a log',
-    sentence: ({ from, first, count }, me) =>
-      phrase`${me} merges the log that ${formatServer(from)} attached, and learns what is decided in slot ${first}${count > 1 ? ` and ${pluralize(count - 1, 'later slot')}` : ''}.`,
-  },
-  'learner.decide': { title: 'Learn a decision', sentence: learn },
-  'learner.execute': {
-    title: 'Apply',
-    sentence: ({ first, last }, me) =>
-      phrase`${me} applies ${formatSlotRange(first, last)}: everything up to there is decided.`,
-  },
-  'learner.hole': {
-    title: 'Wait for a hole',
-    sentence: ({ hole, last }, me) =>
-      phrase`${me} must not apply slot ${last} yet: it does not yet know what is decided in slot ${hole}.`,
-  },
-  'learner.report': {
-    title: 'Answer a heartbeat',
-    sentence: ({ from, executed }, me) =>
-      phrase`${me} answers ${formatServer(from)}’s heartbeat: it has applied ${upTo(executed)}.`,
-  },
-  'learner.lost': {
-    title: 'Miss a garbage-collected slot',
-    sentence: ({ from, slot }, me) =>
-      phrase`${me} lacks slot ${slot}, which ${formatServer(from)} has garbage-collected: unless another server still has it, ${me} can never catch up without a snapshot.`,
-  },
+  'learner.attach': ({ size }, me) =>
+    phrase`${me} attaches its log, which holds ${size === 0 ? 'no' : size} decided ${size === 1 ? 'slot' : 'slots'}.`,
+  'learner.merge': ({ from, first, count }, me) =>
+    phrase`${me} merges the log that ${formatServer(from)} attached, and learns what is decided in slot ${first}${count > 1 ? ` and ${pluralize(count - 1, 'later slot')}` : ''}.`,
+  'learner.decide': learn,
+  'learner.execute': ({ first, last }, me) =>
+    phrase`${me} applies ${formatSlotRange(first, last)}: everything up to there is decided.`,
+  'learner.hole': ({ hole, last }, me) =>
+    phrase`${me} must not apply slot ${last} yet: it does not yet know what is decided in slot ${hole}.`,
+  'learner.report': ({ from, executed }, me) =>
+    phrase`${me} answers ${formatServer(from)}’s heartbeat: it has applied ${upTo(executed)}.`,
+  'learner.lost': ({ from, slot }, me) =>
+    phrase`${me} lacks slot ${slot}, which ${formatServer(from)} has garbage-collected: unless another server still has it, ${me} can never catch up without a snapshot.`,
 
-  'log.clear': {
-    title: 'Garbage-collect',
-    sentence: ({ first, last }, me) =>
-      phrase`${me} garbage-collects ${formatSlotRange(first, last)}: every server has applied ${itOrThem(first, last)}.`,
-  },
+  'log.clear': ({ first, last }, me) =>
+    phrase`${me} garbage-collects ${formatSlotRange(first, last)}: every server has applied ${itOrThem(first, last)}.`,
 };
 
 // ---- helpers ----

@@ -65,7 +65,7 @@ describe('the descriptions of PMMC', () => {
       'S3’s leader is preempted: 1.S1 is above its 0.S3. It stays passive as long as S1 answers its pings.',
     ],
   ])('%s', (rule, because, sentence) => {
-    expect(renderPhrase(PMMC_RULE_DESCRIPTIONS[rule].sentence(because, 'S3'))).toBe(sentence);
+    expect(renderPhrase(PMMC_RULE_DESCRIPTIONS[rule](because, 'S3'))).toBe(sentence);
   });
 
   test('cover every bug', () => {

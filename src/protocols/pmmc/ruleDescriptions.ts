@@ -84,290 +84,132 @@ const refusePvalue: SentenceFor<'acceptor.refusePvalue'> = ({ ballot, slot, prom
 // ---- all rules ----
 
 export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
-  'replica.request': {
-    title: 'Queue a request',
-    sentence: ({ value }, me) =>
-      phrase`${me}’s replica queues the request for ${formatValue(value)}.`,
-  },
-  'replica.ignoreRequest': {
-    title: 'Duplicate request',
-    sentence: ({ value, slot }, me) =>
-      slot > 0
-        ? phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is decided in slot ${slot}.`
-        : phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is already pending.`,
-  },
-  'replica.leaveRequest': {
-    title: 'Ignore a request without the lease',
-    sentence: (_, me) =>
-      phrase`${me} ignores a request: only a replica that holds the lease serves clients.`,
-  },
-  'replica.proposeSlot': {
-    title: 'Propose for a slot',
-    sentence: ({ slot, value, to }, me) =>
-      phrase`${me}’s replica proposes ${formatValue(value)} for slot ${slot}, its next free one, to ${leaders(to)}.`,
-  },
-  'replica.windowFull': {
-    title: 'Window full',
-    sentence: ({ slotOut, window, waiting }, me) =>
-      phrase`${me}’s replica keeps ${requests(waiting)} waiting: its window ends at slot ${slotOut + window - 1} until slot ${slotOut} is applied.`,
-  },
-  'replica.learn': {
-    title: 'Learn a decision',
-    sentence: ({ from, slot, value }, me) =>
-      phrase`${me}’s replica knows that ${formatValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : phrase`: ${formatServer(from)} sent the decision`}.`,
-  },
-  'replica.ignoreDecision': {
-    title: 'Repeated decision',
-    sentence: ({ slot }, me) =>
-      phrase`${me}’s replica receives a repeated decision for slot ${slot}.`,
-  },
-  'replica.hole': {
-    title: 'Wait for an earlier slot',
-    sentence: ({ hole, last }, me) =>
-      phrase`${me}’s replica must not apply slot ${last} yet: it does not know what is decided in slot ${hole}.`,
-  },
-  'replica.perform': {
-    title: 'Perform',
-    sentence: ({ slot, value }, me) =>
-      phrase`${me}’s replica applies slot ${slot}, ${formatValue(value)}: every earlier slot is applied.`,
-  },
-  'replica.reconfigure': {
-    title: 'Reconfigure',
-    sentence: ({ slot, since, acceptors }, me) =>
-      phrase`${me}’s replica finds a new configuration in slot ${slot}: from slot ${since} on, ${formatServers(acceptors)} ${acceptors.length === 1 ? 'votes' : 'vote'}.`,
-  },
-  'replica.putBack': {
-    title: 'Lose a slot',
-    sentence: ({ slot, value, decided }, me) =>
-      phrase`${me}’s replica proposed ${formatValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${formatValue(decided)} is decided: ${formatValue(value)} needs another slot.`,
-  },
-  'replica.askAgain': {
-    title: 'Propose again',
-    sentence: ({ slot, value }, me) =>
-      phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${formatValue(value)} there: a leader that knows the decision will reply with it.`,
-  },
-  'replica.readLocally': {
-    title: 'Answer a read',
-    sentence: (_, me) =>
-      phrase`${me}’s replica answers a read locally: it holds the lease, and has applied everything that was accepted when it requested the lease.`,
-  },
-  'replica.report': {
-    title: 'Report progress',
-    sentence: ({ slotOut }, me) =>
-      phrase`${me}’s replica reports to all servers that slot ${slotOut} is the next one it will apply.`,
-  },
-  'replica.teach': {
-    title: 'Help a replica catch up',
-    sentence: ({ to, first, last, highest }, me) =>
-      phrase`${me}’s replica tells ${formatServer(to)}, which ${highest ? 'reports less progress than before' : 'has reported no progress'}, what is decided in ${formatSlotRange(first, last)}.`,
-  },
+  'replica.request': ({ value }, me) =>
+    phrase`${me}’s replica queues the request for ${formatValue(value)}.`,
+  'replica.ignoreRequest': ({ value, slot }, me) =>
+    slot > 0
+      ? phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is decided in slot ${slot}.`
+      : phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is already pending.`,
+  'replica.leaveRequest': (_, me) =>
+    phrase`${me} ignores a request: only a replica that holds the lease serves clients.`,
+  'replica.proposeSlot': ({ slot, value, to }, me) =>
+    phrase`${me}’s replica proposes ${formatValue(value)} for slot ${slot}, its next free one, to ${leaders(to)}.`,
+  'replica.windowFull': ({ slotOut, window, waiting }, me) =>
+    phrase`${me}’s replica keeps ${requests(waiting)} waiting: its window ends at slot ${slotOut + window - 1} until slot ${slotOut} is applied.`,
+  'replica.learn': ({ from, slot, value }, me) =>
+    phrase`${me}’s replica knows that ${formatValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : phrase`: ${formatServer(from)} sent the decision`}.`,
+  'replica.ignoreDecision': ({ slot }, me) =>
+    phrase`${me}’s replica receives a repeated decision for slot ${slot}.`,
+  'replica.hole': ({ hole, last }, me) =>
+    phrase`${me}’s replica must not apply slot ${last} yet: it does not know what is decided in slot ${hole}.`,
+  'replica.perform': ({ slot, value }, me) =>
+    phrase`${me}’s replica applies slot ${slot}, ${formatValue(value)}: every earlier slot is applied.`,
+  'replica.reconfigure': ({ slot, since, acceptors }, me) =>
+    phrase`${me}’s replica finds a new configuration in slot ${slot}: from slot ${since} on, ${formatServers(acceptors)} ${acceptors.length === 1 ? 'votes' : 'vote'}.`,
+  'replica.putBack': ({ slot, value, decided }, me) =>
+    phrase`${me}’s replica proposed ${formatValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${formatValue(decided)} is decided: ${formatValue(value)} needs another slot.`,
+  'replica.askAgain': ({ slot, value }, me) =>
+    phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${formatValue(value)} there: a leader that knows the decision will reply with it.`,
+  'replica.readLocally': (_, me) =>
+    phrase`${me}’s replica answers a read locally: it holds the lease, and has applied everything that was accepted when it requested the lease.`,
+  'replica.report': ({ slotOut }, me) =>
+    phrase`${me}’s replica reports to all servers that slot ${slotOut} is the next one it will apply.`,
+  'replica.teach': ({ to, first, last, highest }, me) =>
+    phrase`${me}’s replica tells ${formatServer(to)}, which ${highest ? 'reports less progress than before' : 'has reported no progress'}, what is decided in ${formatSlotRange(first, last)}.`,
 
-  'leader.sendScouts': { title: 'Spawn a scout', sentence: sendScouts },
-  'leader.active': {
-    title: 'Become active',
-    sentence: ({ ballot }, me) =>
-      phrase`${me}’s leader is active: its scout reports that a majority of the acceptors has promised ${formatBallot(ballot)}.`,
+  'leader.sendScouts': sendScouts,
+  'leader.active': ({ ballot }, me) =>
+    phrase`${me}’s leader is active: its scout reports that a majority of the acceptors has promised ${formatBallot(ballot)}.`,
+  'leader.ignoreAdopted': ({ ballot }, me) =>
+    phrase`${me}’s leader ignores a second report that ${formatBallot(ballot)} is adopted: within one ballot it must not change what it proposes.`,
+  'leader.respect': ({ slot, value, reported, own }, me) => {
+    const instead = own !== null && own !== value ? phrase` instead of ${formatValue(own)}` : '';
+    return phrase`${me}’s leader must propose ${formatValue(value)} in slot ${slot}${instead}: an acceptor accepted it at ${formatBallot(reported)}, and it may be chosen.`;
   },
-  'leader.ignoreAdopted': {
-    title: 'Adopted already',
-    sentence: ({ ballot }, me) =>
-      phrase`${me}’s leader ignores a second report that ${formatBallot(ballot)} is adopted: within one ballot it must not change what it proposes.`,
-  },
-  'leader.respect': {
-    title: 'Adopt an accepted value',
-    sentence: ({ slot, value, reported, own }, me) => {
-      const instead = own !== null && own !== value ? phrase` instead of ${formatValue(own)}` : '';
-      return phrase`${me}’s leader must propose ${formatValue(value)} in slot ${slot}${instead}: an acceptor accepted it at ${formatBallot(reported)}, and it may be chosen.`;
-    },
-  },
-  'leader.note': { title: 'Record a proposal', sentence: noteProposal },
-  'leader.answerDecided': {
-    title: 'Answer with the decision',
-    sentence: ({ from, slot, value }, me) =>
-      phrase`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${formatValue(value)}.`,
-  },
-  'leader.passOverCleared': {
-    title: 'Proposal for a garbage-collected slot',
-    sentence: ({ from, slot, cleared }, me) =>
-      phrase`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is garbage-collected, and other replicas know it.`,
-  },
-  'leader.preempted': { title: 'Preempted', sentence: preempted },
-  'leader.noteHigher': {
-    title: 'Note a higher ballot',
-    sentence: ({ higher, next }, me) =>
-      phrase`${me}’s leader learns of an even higher ballot, ${formatBallot(higher)}: its next ballot will be ${formatBallot(next)}.`,
-  },
-  'leader.ping': {
-    title: 'Ping the other leader',
-    sentence: ({ to, misses }, me) =>
-      misses > 0
-        ? phrase`${me}’s leader has no reply from ${formatServer(to)} and pings it again.`
-        : phrase`${me}’s leader pings ${formatServer(to)}, which preempted it: it stays passive while that leader responds.`,
-  },
-  'leader.pong': {
-    title: 'Answer a ping',
-    sentence: ({ from }, me) => phrase`${me}’s leader answers ${formatServer(from)}: it is alive.`,
-  },
-  'leader.hearPong': { title: 'Receive a pong', sentence: hearPong },
+  'leader.note': noteProposal,
+  'leader.answerDecided': ({ from, slot, value }, me) =>
+    phrase`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${formatValue(value)}.`,
+  'leader.passOverCleared': ({ from, slot, cleared }, me) =>
+    phrase`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is garbage-collected, and other replicas know it.`,
+  'leader.preempted': preempted,
+  'leader.noteHigher': ({ higher, next }, me) =>
+    phrase`${me}’s leader learns of an even higher ballot, ${formatBallot(higher)}: its next ballot will be ${formatBallot(next)}.`,
+  'leader.ping': ({ to, misses }, me) =>
+    misses > 0
+      ? phrase`${me}’s leader has no reply from ${formatServer(to)} and pings it again.`
+      : phrase`${me}’s leader pings ${formatServer(to)}, which preempted it: it stays passive while that leader responds.`,
+  'leader.pong': ({ from }, me) =>
+    phrase`${me}’s leader answers ${formatServer(from)}: it is alive.`,
+  'leader.hearPong': hearPong,
 
-  'scout.begin': {
-    title: 'Scout',
-    sentence: ({ ballot, to }, me) =>
-      phrase`${me}’s scout for ${formatBallot(ballot)} asks ${formatServers(to)} to promise that ballot.`,
-  },
-  'scout.askAgain': {
-    title: 'Scout retransmits',
-    sentence: ({ ballot, to }, me) =>
-      phrase`${me}’s scout for ${formatBallot(ballot)} has no reply from ${formatServers(to)} and retransmits.`,
-  },
-  'scout.count': {
-    title: 'Count a promise',
-    sentence: (because, me) =>
-      phrase`${me}’s scout counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
-  },
-  'scout.adopted': {
-    title: 'Adopted',
-    sentence: (because, me) =>
-      phrase`${me}’s scout returns: ${formatBallot(because.ballot)} is adopted, because ${describeQuorum(because)} promised. It reports ${reports(because.pvalues)}.`,
-  },
-  'scout.preempted': {
-    title: 'Scout preempted',
-    sentence: ({ from, ballot, higher }, me) =>
-      phrase`${me}’s scout for ${formatBallot(ballot)} gives up: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
-  },
-  'scout.stop': {
-    title: 'Scout stops',
-    sentence: ({ ballot, since }, me) =>
-      phrase`${me}’s scout for ${formatBallot(ballot)} stops: the configuration that began at slot ${since} has ended, and all its slots are decided.`,
-  },
-  'scout.late': {
-    title: 'Late promise',
-    sentence: ({ from, ballot }, me) =>
-      phrase`${me} ignores ${formatPossessive(from, me)} reply to prepare ${formatBallot(ballot)}: no scout is waiting for it.`,
-  },
+  'scout.begin': ({ ballot, to }, me) =>
+    phrase`${me}’s scout for ${formatBallot(ballot)} asks ${formatServers(to)} to promise that ballot.`,
+  'scout.askAgain': ({ ballot, to }, me) =>
+    phrase`${me}’s scout for ${formatBallot(ballot)} has no reply from ${formatServers(to)} and retransmits.`,
+  'scout.count': (because, me) =>
+    phrase`${me}’s scout counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
+  'scout.adopted': (because, me) =>
+    phrase`${me}’s scout returns: ${formatBallot(because.ballot)} is adopted, because ${describeQuorum(because)} promised. It reports ${reports(because.pvalues)}.`,
+  'scout.preempted': ({ from, ballot, higher }, me) =>
+    phrase`${me}’s scout for ${formatBallot(ballot)} gives up: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
+  'scout.stop': ({ ballot, since }, me) =>
+    phrase`${me}’s scout for ${formatBallot(ballot)} stops: the configuration that began at slot ${since} has ended, and all its slots are decided.`,
+  'scout.late': ({ from, ballot }, me) =>
+    phrase`${me} ignores ${formatPossessive(from, me)} reply to prepare ${formatBallot(ballot)}: no scout is waiting for it.`,
 
-  'commander.begin': {
-    title: 'Spawn a commander',
-    sentence: ({ slot, value, ballot, to }, me) =>
-      phrase`${me}’s commander of slot ${slot} asks ${formatServers(to)} to accept ${formatValue(value)} at ${formatBallot(ballot)}.`,
-  },
-  'commander.askAgain': {
-    title: 'Commander retransmits',
-    sentence: ({ slot, to }, me) =>
-      phrase`${me}’s commander of slot ${slot} has no acceptance from ${formatServers(to)} and retransmits.`,
-  },
-  'commander.count': {
-    title: 'Count an acceptance',
-    sentence: (because, me) =>
-      phrase`${me}’s commander of slot ${because.slot} counts that ${who(because.from, me)} accepted at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
-  },
-  'commander.decide': {
-    title: 'Decide',
-    sentence: (because, me) =>
-      phrase`${me}’s commander of slot ${because.slot} is done: ${describeQuorum(because)} accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}. It is decided, and the decision goes to every replica.`,
-  },
-  'commander.preempted': {
-    title: 'Commander preempted',
-    sentence: ({ from, slot, ballot, higher }, me) =>
-      phrase`${me}’s commander of slot ${slot} abandons ${formatBallot(ballot)}: ${formatServer(from)} has promised ${compareBallots(higher, ballot) > 0 ? `${formatBallot(higher)}, which is higher` : 'nothing higher, but rejected it'}.`,
-  },
-  'commander.sendP1A': {
-    title: 'Send the prepare again',
-    sentence: ({ to, ballot, promised }, me) =>
-      phrase`${me}’s commander sends ${formatServer(to)} the prepare of ${formatBallot(ballot)}: ${formatServer(to)} could not accept, because it had promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}.`,
-  },
-  'commander.stop': {
-    title: 'Commander stops',
-    sentence: ({ slot }, me) =>
-      phrase`${me}’s commander of slot ${slot} stops: that slot is already decided.`,
-  },
-  'commander.late': {
-    title: 'Late acceptance',
-    sentence: ({ from, ballot, slot }, me) =>
-      phrase`${me} ignores ${formatPossessive(from, me)} reply to the accept for slot ${slot} at ${formatBallot(ballot)}: no commander is waiting for it.`,
-  },
+  'commander.begin': ({ slot, value, ballot, to }, me) =>
+    phrase`${me}’s commander of slot ${slot} asks ${formatServers(to)} to accept ${formatValue(value)} at ${formatBallot(ballot)}.`,
+  'commander.askAgain': ({ slot, to }, me) =>
+    phrase`${me}’s commander of slot ${slot} has no acceptance from ${formatServers(to)} and retransmits.`,
+  'commander.count': (because, me) =>
+    phrase`${me}’s commander of slot ${because.slot} counts that ${who(because.from, me)} accepted at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
+  'commander.decide': (because, me) =>
+    phrase`${me}’s commander of slot ${because.slot} is done: ${describeQuorum(because)} accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}. It is decided, and the decision goes to every replica.`,
+  'commander.preempted': ({ from, slot, ballot, higher }, me) =>
+    phrase`${me}’s commander of slot ${slot} abandons ${formatBallot(ballot)}: ${formatServer(from)} has promised ${compareBallots(higher, ballot) > 0 ? `${formatBallot(higher)}, which is higher` : 'nothing higher, but rejected it'}.`,
+  'commander.sendP1A': ({ to, ballot, promised }, me) =>
+    phrase`${me}’s commander sends ${formatServer(to)} the prepare of ${formatBallot(ballot)}: ${formatServer(to)} could not accept, because it had promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}.`,
+  'commander.stop': ({ slot }, me) =>
+    phrase`${me}’s commander of slot ${slot} stops: that slot is already decided.`,
+  'commander.late': ({ from, ballot, slot }, me) =>
+    phrase`${me} ignores ${formatPossessive(from, me)} reply to the accept for slot ${slot} at ${formatBallot(ballot)}: no commander is waiting for it.`,
 
-  'acceptor.followBallot': { title: 'Promise a ballot', sentence: followBallot },
-  'acceptor.followStill': {
-    title: 'Promise again',
-    sentence: ({ from, ballot }, me) =>
-      phrase`${me}’s acceptor tells ${formatServer(from)} again that it has promised ${formatBallot(ballot)}.`,
-  },
-  'acceptor.refuseBallot': {
-    title: 'Reject a ballot',
-    sentence: ({ ballot, promised }, me) =>
-      phrase`${me}’s acceptor rejects ${formatBallot(ballot)}: it has already promised ${formatBallot(promised)}, which is higher.`,
-  },
-  'acceptor.acceptPvalue': { title: 'Accept', sentence: acceptPvalue },
-  'acceptor.refusePvalue': { title: 'Reject the accept', sentence: refusePvalue },
-  'acceptor.passOverCleared': {
-    title: 'Accept for a garbage-collected slot',
-    sentence: ({ slot, cleared }, me) =>
-      phrase`${me}’s acceptor ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
-  },
-  'acceptor.refuseCleared': {
-    title: 'Reject a garbage-collected slot',
-    sentence: ({ slot, cleared }, me) =>
-      phrase`${me}’s acceptor rejects an accept for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
-  },
-  'acceptor.clearLog': {
-    title: 'Garbage-collect',
-    sentence: ({ first, last }, me) =>
-      phrase`${me} garbage-collects the proposals and accepted values of ${formatSlotRange(first, last)}: enough replicas have applied that much to help the others catch up.`,
-  },
+  'acceptor.followBallot': followBallot,
+  'acceptor.followStill': ({ from, ballot }, me) =>
+    phrase`${me}’s acceptor tells ${formatServer(from)} again that it has promised ${formatBallot(ballot)}.`,
+  'acceptor.refuseBallot': ({ ballot, promised }, me) =>
+    phrase`${me}’s acceptor rejects ${formatBallot(ballot)}: it has already promised ${formatBallot(promised)}, which is higher.`,
+  'acceptor.acceptPvalue': acceptPvalue,
+  'acceptor.refusePvalue': refusePvalue,
+  'acceptor.passOverCleared': ({ slot, cleared }, me) =>
+    phrase`${me}’s acceptor ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
+  'acceptor.refuseCleared': ({ slot, cleared }, me) =>
+    phrase`${me}’s acceptor rejects an accept for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
+  'acceptor.clearLog': ({ first, last }, me) =>
+    phrase`${me} garbage-collects the proposals and accepted values of ${formatSlotRange(first, last)}: enough replicas have applied that much to help the others catch up.`,
 
-  'lease.ask': {
-    title: 'Request the lease',
-    sentence: ({ to, isHeld }, me) =>
-      phrase`${me}’s replica asks ${formatServers(to)} ${isHeld ? 'to renew its lease' : 'for the lease'}.`,
-  },
-  'lease.count': {
-    title: 'Count a lease reply',
-    sentence: ({ from, granted }, me) =>
-      phrase`${me}’s replica learns that ${who(from, me)} ${granted ? 'grants it the lease' : 'has granted the lease to another replica'}.`,
-  },
-  'lease.hold': {
-    title: 'Hold the lease',
-    sentence: (_, me) =>
-      phrase`${me}’s replica holds the lease: a majority granted it. It now serves clients.`,
-  },
-  'lease.prolong': {
-    title: 'Renew the lease',
-    sentence: ({ upTo }, me) =>
-      upTo !== null && upTo > 0
-        ? phrase`${me}’s replica has renewed the lease, and answers no read locally until it has applied slot ${upTo}.`
-        : phrase`${me}’s replica has renewed the lease.`,
-  },
-  'lease.lapse': {
-    title: 'Lose the lease',
-    sentence: (_, me) =>
-      phrase`${me}’s replica gives up its lease: it has expired by its own clock.`,
-  },
-  'lease.move': {
-    title: 'Move the lease',
-    sentence: ({ since, acceptors, length }, me) =>
-      phrase`${me}’s replica needs its lease from ${formatServers(acceptors)} now, in the configuration that begins at slot ${since}. It waits at least ${length} ms before it asks, so that no replica still reads under the old lease.`,
-  },
-  'lease.tooShort': {
-    title: 'Lease too short',
-    sentence: ({ from, length }, me) =>
-      phrase`${me}’s replica gets ${formatPossessive(from, me)} answer only after the ${length} ms lease that it asked for would have ended. If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.`,
-  },
-  'lease.grant': {
-    title: 'Grant the lease',
-    sentence: ({ from }, me) =>
-      phrase`${me} grants the lease to ${formatPossessive(from, me)} replica.`,
-  },
-  'lease.refuse': {
-    title: 'Deny the lease',
-    sentence: ({ from, holder }, me) =>
-      phrase`${me} denies ${formatPossessive(from, me)} replica the lease: it has granted it to ${formatServer(holder) === me ? 'its own' : formatServer(holder)}.`,
-  },
-  'lease.expire': {
-    title: 'Lease expired',
-    sentence: ({ holder }, me) =>
-      phrase`${me} may grant the lease again: ${formatPossessive(holder, me)} has expired by ${me}’s clock.`,
-  },
+  'lease.ask': ({ to, isHeld }, me) =>
+    phrase`${me}’s replica asks ${formatServers(to)} ${isHeld ? 'to renew its lease' : 'for the lease'}.`,
+  'lease.count': ({ from, granted }, me) =>
+    phrase`${me}’s replica learns that ${who(from, me)} ${granted ? 'grants it the lease' : 'has granted the lease to another replica'}.`,
+  'lease.hold': (_, me) =>
+    phrase`${me}’s replica holds the lease: a majority granted it. It now serves clients.`,
+  'lease.prolong': ({ upTo }, me) =>
+    upTo !== null && upTo > 0
+      ? phrase`${me}’s replica has renewed the lease, and answers no read locally until it has applied slot ${upTo}.`
+      : phrase`${me}’s replica has renewed the lease.`,
+  'lease.lapse': (_, me) =>
+    phrase`${me}’s replica gives up its lease: it has expired by its own clock.`,
+  'lease.move': ({ since, acceptors, length }, me) =>
+    phrase`${me}’s replica needs its lease from ${formatServers(acceptors)} now, in the configuration that begins at slot ${since}. It waits at least ${length} ms before it asks, so that no replica still reads under the old lease.`,
+  'lease.tooShort': ({ from, length }, me) =>
+    phrase`${me}’s replica gets ${formatPossessive(from, me)} answer only after the ${length} ms lease that it asked for would have ended. If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.`,
+  'lease.grant': ({ from }, me) =>
+    phrase`${me} grants the lease to ${formatPossessive(from, me)} replica.`,
+  'lease.refuse': ({ from, holder }, me) =>
+    phrase`${me} denies ${formatPossessive(from, me)} replica the lease: it has granted it to ${formatServer(holder) === me ? 'its own' : formatServer(holder)}.`,
+  'lease.expire': ({ holder }, me) =>
+    phrase`${me} may grant the lease again: ${formatPossessive(holder, me)} has expired by ${me}’s clock.`,
 };
 
 // ---- helpers ----

@@ -381,7 +381,7 @@ describe('the catalogue', () => {
 });
 
 test('a description never calls a minority a majority', () => {
-  const { sentence } = MULTI_RULE_DESCRIPTIONS['leader.lead'];
+  const sentence = MULTI_RULE_DESCRIPTIONS['leader.lead'];
   const facts = { ballot: ballot('1.S1'), open: 0, next: 1, majority: 2 };
   expect(
     [1, 2].map((count) =>
