@@ -1,3 +1,4 @@
+import { DEFINITIONS } from '../../scenario/course/definitions';
 import { GLOSSARY } from '../../scenario/course/glossary';
 import { TermDefinition } from './TermDefinition';
 
@@ -11,7 +12,7 @@ export function Glossary() {
       <ul>
         {ENTRIES.map((entry) => (
           <li key={entry.term}>
-            <TermDefinition entry={entry} />
+            <TermDefinition entry={entry} definitions={DEFINITIONS} />
           </li>
         ))}
       </ul>

@@ -4,23 +4,25 @@ import { createHash } from '../../page/url/urlOptions';
 import { toPhrase } from '../../paxos/phrase';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import type { GlossaryEntry } from '../../scenario/course/glossary';
+import type { Definitions } from './useDefinitions';
 import './glossary.css';
 
 interface TermDefinitionProps {
   readonly entry: GlossaryEntry;
+  readonly definitions: Definitions;
   readonly linksToLesson?: boolean;
 }
 
 /** A term with its definition, its synonyms and the lesson that teaches it. */
-export function TermDefinition({ entry, linksToLesson = false }: TermDefinitionProps) {
+export function TermDefinition({ entry, definitions, linksToLesson = false }: TermDefinitionProps) {
   // Following a link within an embed would replace the embedded slides.
   const target = useEmbeddedIn() === null ? undefined : '_blank';
   const text = usePhraseFormatter();
-  const { term, definition, synonyms, lesson } = entry;
+  const { term, synonyms, lesson } = entry;
   const name = `Lesson\u00a0${lesson}`;
   return (
     <span className="term-definition">
-      <dfn>{text(toPhrase(term))}</dfn>: {text(toPhrase(definition))}{' '}
+      <dfn>{text(toPhrase(term))}</dfn>: {text(toPhrase(definitions[term] ?? ''))}{' '}
       <span className="term-details">
         {synonyms && `Also: ${synonyms.join(', ')}. `}
         {linksToLesson ? (

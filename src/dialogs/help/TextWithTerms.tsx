@@ -3,6 +3,7 @@ import { RichText } from '../../page/components/RichText';
 import { findTerms, type TermMatch } from '../../scenario/course/findTerms';
 import { isInside, useWindowKeys } from '../../ui/useWindowKeys';
 import { TermDefinition } from './TermDefinition';
+import { useDefinitions } from './useDefinitions';
 
 interface TextWithTermsProps {
   readonly text: string;
@@ -22,6 +23,8 @@ interface OpenTerm {
  */
 export function TextWithTerms({ text, isAboutRun = true, values }: TextWithTermsProps) {
   const [open, setOpen] = useState<OpenTerm | null>(null);
+  const close = (): void => setOpen(null);
+  const definitions = useDefinitions(open !== null, close);
   const matches = useMemo(
     () =>
       findTerms(text).filter(
@@ -62,12 +65,22 @@ export function TextWithTerms({ text, isAboutRun = true, values }: TextWithTerms
   return (
     <>
       <RichText text={text} isAboutRun={isAboutRun} values={values} renderSpan={linkTerms} />
-      {open && <DefinitionCard {...open} onClose={() => setOpen(null)} />}
+      {open && definitions && (
+        <DefinitionCard anchor={open.anchor} onClose={close}>
+          <TermDefinition entry={open.match.entry} definitions={definitions} linksToLesson />
+        </DefinitionCard>
+      )}
     </>
   );
 }
 
-function DefinitionCard({ match, anchor, onClose }: OpenTerm & { onClose(): void }) {
+interface DefinitionCardProps {
+  readonly anchor: DOMRect;
+  readonly children: ReactNode;
+  onClose(): void;
+}
+
+function DefinitionCard({ anchor, children, onClose }: DefinitionCardProps) {
   useWindowKeys(({ key }) => key === 'Escape' && onClose(), { capture: true });
   useEffect(() => {
     const closeIfOutside = ({ target }: Event) =>
@@ -81,7 +94,7 @@ function DefinitionCard({ match, anchor, onClose }: OpenTerm & { onClose(): void
       role="note"
       style={{ top: anchor.bottom, left: `min(${anchor.left}px, 100vw - var(--width) - 16px)` }}
     >
-      <TermDefinition entry={match.entry} linksToLesson />
+      {children}
     </span>
   );
 }

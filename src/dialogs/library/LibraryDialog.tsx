@@ -17,6 +17,7 @@ import { TOUR_ID } from '../../scenario/course/tour';
 import { Dialog } from '../../ui/Dialog';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { TermDefinition } from '../help/TermDefinition';
+import { useDefinitions } from '../help/useDefinitions';
 import { DraftList } from './DraftList';
 import { LibraryItem } from './LibraryItem';
 import { ResetProgressButton } from './ResetProgressButton';
@@ -37,6 +38,8 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   const { catalogue, status, retry } = useFullCatalogue();
   const { showEditor } = useSessionPart('screens');
   const [text, setText] = useState('');
+  const { terms } = parseQuery(text);
+  const definitions = useDefinitions(terms.length > 0);
   const drafts = useSessionPart('drafts');
   const shownDrafts = filterDrafts(useStore(drafts.store).all, text);
   const [recent] = useState(getRecentScenarioIds);
@@ -132,11 +135,12 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
         <OpenFileButton className="button button-link">Open a file…</OpenFileButton>
       </div>
       <div ref={list} className="library-all">
-        {parseQuery(text).terms.map((entry) => (
-          <p key={entry.term}>
-            <TermDefinition entry={entry} />
-          </p>
-        ))}
+        {definitions &&
+          terms.map((entry) => (
+            <p key={entry.term}>
+              <TermDefinition entry={entry} definitions={definitions} />
+            </p>
+          ))}
         <DraftList
           drafts={shownDrafts}
           onOpen={(id) => void drafts.open(id)}

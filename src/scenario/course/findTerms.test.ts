@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
+import { DEFINITIONS } from './definitions';
 import { findTerms, listTerms } from './findTerms';
 import { GLOSSARY } from './glossary';
+
+test('each term has a definition, and each definition a term', () => {
+  expect(Object.keys(DEFINITIONS).sort()).toEqual(GLOSSARY.map(({ term }) => term).sort());
+});
 
 test.each(GLOSSARY)('every name of $term leads to it alone', (entry) => {
   for (const name of [entry.term, ...(entry.synonyms ?? []), ...(entry.forms ?? [])])
