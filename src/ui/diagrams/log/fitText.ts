@@ -9,6 +9,8 @@ export const getChipWidth = (text: string): number => getTextWidth(text) + 0.75;
 /** A status is lighter and tighter than the text that the estimate is for. */
 const STATUS_SHARE = 0.94;
 const CELL_PADDING = 0.3;
+/** Keeps a vote's second line off its thick outline. Its ballot can move to the first line. */
+const VOTE_PADDING = 0.7;
 /** Between the parts of a line. */
 const SPACING = 0.25;
 
@@ -43,7 +45,8 @@ export function fitCell(
       getTextWidth(one.detail) +
       (one.detail ? 2 * SPACING : SPACING);
     const width = STATUS_SHARE * getTextWidth(one.status) + (isSingleLine ? first : 0);
-    return width + CELL_PADDING <= cellWidth;
+    const padding = kind === 'accepted' && !isSingleLine ? VOTE_PADDING : CELL_PADDING;
+    return width + padding <= cellWidth;
   };
   return { ...cell, ...(wordings.find(fits) ?? wordings.at(-1)) };
 }
