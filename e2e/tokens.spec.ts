@@ -108,3 +108,17 @@ test('pointing at a rejection, a cell and Min says why', async ({ page }) => {
   await page.locator('.log-heading', { hasText: 'Min' }).hover();
   await expect(card).toHaveText(/^Min is one more than the lowest Done/);
 });
+
+test('in the cluster, pointing at a message and the focus on a server say why', async ({
+  page,
+}) => {
+  await page.goto('./#view=bench&paused&scenario=two-proposals');
+  await new Visitor(page, 'mouse').toEnd();
+  const cluster = page.getByRole('region', { name: 'Cluster', exact: true });
+  const card = page.locator('.reason-card');
+  await cluster.getByRole('button', { name: /^prepare 1\.S1, S1 to S2/ }).hover();
+  await expect(card).toHaveText(/^S1 starts a round for apple/);
+  await page.keyboard.press('Tab');
+  await cluster.getByRole('button', { name: 'S3, up', exact: true }).focus();
+  await expect(card).toHaveText('In instance 0, S3 holds nothing yet.');
+});

@@ -5,8 +5,10 @@ import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
 import { interpolate } from '../lib/interpolate';
 import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
 import { ClickActionsContext } from '../page/clicks/clickActions';
+import { useClusterReasons } from '../page/clicks/useClusterReasons';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
+import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
 import { getMessageFateAt } from '../session/indexes/runTrace';
@@ -45,6 +47,7 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
   const preferences = useSession((state) => state.preferences);
   const current = useSession((state) => state.snapshot);
   const step = useSlideStep();
+  const getReason = useClusterReasons(seq);
   const traced = step.trace.messages;
   // The log and the votes show what is chosen.
   const isBesideLog = options.diagrams.some((one) => one === 'log' || one === 'votes');
@@ -144,6 +147,7 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
         density="presentation"
         highlight={slideHighlight && emphasizeOverlap(slideHighlight)}
         motion={motion}
+        getReason={isBeforePaxos(scenario) ? undefined : getReason}
         renderControls={(target) => (
           <>
             {target.kind === 'server' && changed.has(target.server) && <Glow />}

@@ -1,12 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
+import { explainServer } from '../diagram-models/cluster/serverReason';
 import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { decodeScenario, type Scenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import { getSlides } from '../session/lesson/slides';
+import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { DEFAULT_PREFERENCES } from '../session/preferences';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
+import { getServerView } from '../session/queries/serverView';
 import { emphasizeOverlap, resolveSlideHighlight } from '../session/queries/slideHighlight';
 import { toPlainText } from '../ui/diagrams/cluster/Line';
 import { layoutNodes } from '../ui/diagrams/cluster/layoutNodes';
@@ -41,6 +44,7 @@ function showSlide(
   });
   return {
     model,
+    snapshot,
     highlight,
     omittedCount,
     selected,
@@ -57,7 +61,7 @@ function showSlide(
 test('a promise shows the ballot that it reports, and a tally says how many are needed', () => {
   const { label, card, model } = showSlide('introduction', 6);
   expect(label(2, 3)).toBe('promise 1.S3; accepted 1.S1 apple');
-  expect(card(3)).toContain('●○ has 1, needs 2 promises');
+  expect(card(3)).toContain('●○○ needs 1 more promise');
   expect(card(1)).toBe('promised 1.S1; accepted 1.S1 apple; state on disk');
   expect(model.slotLabel).toBeNull();
   expect(showSlide('multi/hole-slides', 5).label(2, 3)).toBe(
@@ -68,7 +72,7 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
 test('a server that has voted for a rival shows no tally of its own older ballot', () => {
   const { card } = showSlide('course/02-two-phases', 3);
   expect(card(1)).toBe('promised 1.S2; accepted 1.S2 banana');
-  expect(card(2)).toContain('●○ has 1, needs 2 votes');
+  expect(card(2)).toContain('●○○ needs 1 more vote');
 });
 
 test('a tally shows the threshold in force, not the correct one', () => {
@@ -84,8 +88,25 @@ test('a tally shows the threshold in force, not the correct one', () => {
     if (!decoded.ok) throw new Error(decoded.reason);
     return showSlide(decoded.scenario, 1).card(1);
   };
-  expect(getTally([])).toContain('●○○ has 1, needs 3 promises');
-  expect(getTally(['small-quorum'])).toContain('●○ has 1, needs 2 promises');
+  expect(getTally([])).toContain('●○○○○ needs 2 more promises');
+  expect(getTally(['small-quorum'])).toContain('●○○○○ needs 1 more promise');
+});
+
+test('a vote has the colour of its value, and only a server at work has a ring', () => {
+  const { model } = showSlide('course/13-roles', 5);
+  const votes = model.messages.filter(({ category }) => category === 'accepted');
+  expect(votes.map(({ votedStyleIndex }) => votedStyleIndex)).toEqual([0, 0]);
+  expect(model.servers.filter(({ isActive }) => isActive).map(({ name }) => name)).toEqual(['S2']);
+});
+
+test('a server’s reason says all that its card can show', () => {
+  const { snapshot } = showSlide('introduction', 6);
+  const labels = getProtocolLabels(snapshot.protocol, DEFAULT_PREFERENCES.words);
+  const reasons = [1, 3].map((id) => explainServer(getServerView(snapshot, id, 0), labels));
+  expect(reasons).toEqual([
+    'In instance 0, S1 has crashed, has promised to take no ballot below 1.S1 and has accepted apple in ballot 1.S1.',
+    'In instance 0, S3 has 1 of the 2 promises it needs and has promised to take no ballot below 1.S3.',
+  ]);
 });
 
 test('a message shows the Done value that it carries if the slide asks for it', () => {
@@ -247,9 +268,9 @@ test('cards name their instance, so that a decided value never seems to change',
 test('a PMMC leader holds its scout and commander, each with a tally, until they end', () => {
   const cards = [2, 3, 5, 6].map((slide) => showSlide('course/13-roles', slide).card(2));
   expect(cards).toEqual([
-    'scout, all slots; ballot 0.S2; ●○ has 1, needs 2 promises',
+    'scout, all slots; ballot 0.S2; ●○○ needs 1 more promise',
     'scout: ended',
-    'scout: ended; commander, slot 1; proposes 0.S2 X; ●○ has 1, needs 2 votes',
+    'scout: ended; commander, slot 1; proposes 0.S2 X; ●○○ needs 1 more vote',
     'scout: ended; commander, slot 1: ended',
   ]);
   expect(showSlide('course/13-roles', 3).card(1)).toBe('proposed X');
@@ -350,7 +371,7 @@ test('the opening shows only decisions, and a proposer in phase 1 names its own 
 });
 
 test.each([
-  ['course/02-two-phases-partition', 1, '●●○ has 2, needs 3'],
+  ['course/02-two-phases-partition', 1, '●●○○○ needs 1 more'],
   ['course/14-neighbours-blocking', 1, 'decided commit'],
 ])('on a projector, slide 1 of %s has room at S%i for “%s”', (lesson, server, text) => {
   const { model } = showSlide(lesson, 1);

@@ -4,9 +4,11 @@ import { clamp } from '../lib/geometry';
 import './clickLabel.css';
 
 /** In px. */
-const MAX_WIDTH = 320;
+const MIN_FONT_SIZE = 14;
 const MARGIN = 8;
-const ROOM_BELOW = 110;
+/** In em. */
+const MAX_WIDTH = 23;
+const ROOM_BELOW = 8;
 
 const findExplained = (target: EventTarget | null): Element | null =>
   target instanceof Element ? target.closest('[data-reason]') : null;
@@ -14,11 +16,13 @@ const findExplained = (target: EventTarget | null): Element | null =>
 /** Below its element, which leaves the place above to a click's label, and within the window. */
 function getPosition(element: Element): CSSProperties {
   const { left, right, top, bottom } = element.getBoundingClientRect();
-  const width = Math.min(MAX_WIDTH, innerWidth - 2 * MARGIN);
+  // On a slide, the card is as legible as the diagram that it explains.
+  const fontSize = Math.max(MIN_FONT_SIZE, Number.parseFloat(getComputedStyle(element).fontSize));
+  const width = Math.min(MAX_WIDTH * fontSize, innerWidth - 2 * MARGIN);
   const x = clamp((left + right - width) / 2, MARGIN, innerWidth - width - MARGIN);
-  const fitsBelow = bottom + ROOM_BELOW <= innerHeight;
+  const fitsBelow = bottom + ROOM_BELOW * fontSize <= innerHeight;
   const y = fitsBelow ? { top: bottom + MARGIN } : { bottom: innerHeight - top + MARGIN };
-  return { left: x, width, ...y };
+  return { left: x, width, fontSize, ...y };
 }
 
 /** Shows the `data-reason` of whatever the mouse points at, the keyboard has reached or a finger has tapped. */
@@ -40,7 +44,8 @@ export function ReasonCard(): ReactNode {
     }
     document.addEventListener('pointermove', onPointerMove, options);
     document.addEventListener('pointerup', onPointerUp, options);
-    document.addEventListener('focusin', onFocus, options);
+    // This waits for the diagrams, which may find a reason only when they get the focus.
+    document.addEventListener('focusin', onFocus, { ...options, capture: false });
     for (const type of ['pointerdown', 'keydown', 'wheel', 'pointercancel'])
       document.addEventListener(type, hide, options);
     return () => listening.abort();

@@ -1,7 +1,9 @@
 import { getMainViolation } from '../../check/mainViolation';
 import { getSlotFacts } from '../../check/recordFacts';
+import { getAcceptorsAt } from '../../cluster/members';
 import { getMessageCategory } from '../../cluster/messages';
 import { describeMessage, getPresenter, withMessageAsRead } from '../../cluster/presenters';
+import { isSameBallot } from '../../paxos/ballot';
 import { renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { majoritySize } from '../../paxos/quorum';
@@ -34,6 +36,7 @@ import type {
   TextPart,
 } from '../../ui/diagrams/cluster/model';
 import { BOX_LINES } from '../../ui/diagrams/cluster/textLayout';
+import { getLaneState } from '../timeline/laneState';
 import type { DrawnMessage } from './messageModels';
 import { getRoleGroups } from './roleGroups';
 import { getServerModel, getShownValue, strong, type TextContext } from './serverModels';
@@ -85,6 +88,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     showsOwnValue: !namesSlot && !getProtocol(protocol).hasLeader,
     terms,
     slot,
+    acceptorCount: getAcceptorsAt(world, slot).length,
     offersRestart: !isPresentation,
     formatValue: (value) => ({ ...getValueBadge(scenario, value), kind: 'value' }),
   };
@@ -102,7 +106,8 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     servers: views.map((view, i) => {
       const roles = groups.find(({ members }) => members.includes(i))?.roles ?? null;
       const hasTimedOut = timedOut?.has(view.address) ?? false;
-      return { ...getServerModel(view, marked, context, roles, votes), hasTimedOut };
+      const isActive = !showsOnlyDecisions && getLaneState(snapshot, view.address) === 'active';
+      return { ...getServerModel(view, marked, context, roles, votes), hasTimedOut, isActive };
     }),
     clients: world.clerks.map(({ address }) => ({
       id: address,
@@ -197,6 +202,7 @@ function getMessageModel(
   const isPresentation = options.slide !== undefined;
   const category = getMessageCategory(drawn.message);
   const lines = getLabelLines(drawn, options.slide, context);
+  const vote = category === 'accepted' ? findVote(drawn, options.snapshot) : undefined;
   // A slide has room to show that each server answers for itself.
   const isSharedReply = !isPresentation && REPLIES.includes(category);
   return {
@@ -207,10 +213,20 @@ function getMessageModel(
     isFaint,
     accessibleName: `${options.getMessageName(drawn)}${state === 'in-flight' ? '' : `, ${state}`}`,
     category,
+    votedStyleIndex: vote && context.formatValue(vote.value).styleIndex,
     isMinor: options.isMinor?.(drawn) ?? false,
     lines,
     group: `${toPlainText(lines)} ${isSharedReply ? `to ${to}` : `from ${from}`}`,
   };
+}
+
+/** The vote that a reply reports. */
+function findVote({ message, from }: DrawnMessage, { facts }: Snapshot): BallotVotes | undefined {
+  const { slots, ballot } = describeMessage(message);
+  if (!slots) return undefined;
+  return getSlotFacts(facts, slots[0]).ballots.find(
+    (cast) => isSameBallot(cast.ballot, ballot) && cast.acceptors.includes(from),
+  );
 }
 
 /** A second copy on the same link is no part of a broadcast, so it keeps its own label. */

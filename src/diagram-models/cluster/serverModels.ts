@@ -25,6 +25,8 @@ export interface TextContext {
   readonly showsOnlyDecisions?: boolean;
   /** Whether a proposer in phase 1 names the value that it started with. */
   readonly showsOwnValue?: boolean;
+  /** How many servers vote in that slot. */
+  readonly acceptorCount: number;
   formatValue(value: Value): TextPart & ValueBadge;
 }
 
@@ -201,7 +203,7 @@ function getStateRows(
  */
 function getProcessRows(
   { scouts, commanders, activity, leadership, slot, hasCommanderEnded }: ServerView,
-  { terms, formatValue }: TextContext,
+  { terms, acceptorCount, formatValue }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const rows: CardRow[] = [];
@@ -236,7 +238,7 @@ function getProcessRows(
         },
       );
     else rows.push(title);
-    rows.push({ ...getTallyRow(tally), priority: priority - 0.02, box });
+    rows.push({ ...getTallyRow(tally, acceptorCount), priority: priority - 0.02, box });
   };
   const count = ({ replies, majority }: QuorumTally, phase: 1 | 2): ReplyTally => ({
     phase,
@@ -279,13 +281,14 @@ function getProcessRows(
   return rows;
 }
 
-/** "●○ has 1, needs 2", in the colour of its phase. */
-function getTallyRow({ phase, count, needed }: ReplyTally): CardRow {
-  const noun = `${phase === 1 ? 'promise' : 'vote'}${needed === 1 ? '' : 's'}`;
+/** "●○○ needs 1 more vote", with a dot for each acceptor. */
+function getTallyRow({ phase, count, needed }: ReplyTally, acceptorCount: number): CardRow {
+  const missing = needed - count;
+  const noun = `${phase === 1 ? 'promise' : 'vote'}${missing === 1 ? '' : 's'}`;
   return {
     parts: [
-      { text: '●'.repeat(count).padEnd(needed, '○'), kind: 'dots' },
-      term(`has ${count}, needs ${needed}`),
+      { text: '●'.repeat(count).padEnd(acceptorCount, '○'), kind: 'dots' },
+      term(`needs ${missing} more`),
       { text: noun, isOptional: true },
     ],
     priority: PRIORITY.activity,
@@ -295,7 +298,7 @@ function getTallyRow({ phase, count, needed }: ReplyTally): CardRow {
 
 function getActivityRows(
   view: ServerView,
-  { omitsRivalry }: TextContext,
+  { omitsRivalry, acceptorCount }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
@@ -303,7 +306,7 @@ function getActivityRows(
   if (status === 'crashed') return gone === 'lost' ? [] : remark(term('state on disk'));
   // Scouts and commanders have tallies of their own.
   if (typeof activity === 'object')
-    return scouts.length + commanders.length > 0 ? [] : [getTallyRow(activity)];
+    return scouts.length + commanders.length > 0 ? [] : [getTallyRow(activity, acceptorCount)];
   if (omitsRivalry && view.round && view.round.phase !== 'outvoted') return [];
   if (activity)
     return [

@@ -1,6 +1,7 @@
 import { type ButtonHTMLAttributes, useEffect } from 'react';
 import type { ClickAction } from '../../page/clicks/clickActions';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
+import { useClusterReasons } from '../../page/clicks/useClusterReasons';
 import { normalizeKeyPress } from '../../page/commands/command';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { useHighlights } from '../../page/hooks/useHighlights';
@@ -22,6 +23,7 @@ export function ClusterCanvas() {
   const model = useClusterModel(isBrief);
   const motion = useMessageMotion();
   const { hover, selection } = useHighlights();
+  const getReason = useClusterReasons(useSession((state) => state.focus));
   const drag = useCardDrag();
   const snapshot = useSession((state) => state.snapshot);
   const ids = model.messages.filter(({ state }) => state !== 'dropped').map(({ id }) => id);
@@ -54,6 +56,7 @@ export function ClusterCanvas() {
           ),
         }}
         motion={motion}
+        getReason={getReason}
         getButtonProps={(target) => ({
           ...getButtonProps(session, target),
           'data-click-label': findAction(snapshot, target)?.label,

@@ -17,6 +17,7 @@ import type {
 } from './model';
 import type { PlacedMessage } from './placeMessages';
 import { ServerCard, TimerMark } from './ServerCard';
+import { usePointedReason } from './usePointedReason';
 import './clusterDiagram.css';
 
 interface ClusterDiagramProps {
@@ -26,6 +27,8 @@ interface ClusterDiagramProps {
   readonly motion?: MessageMotion;
   /** If given, servers and messages are buttons with these props. */
   getButtonProps?(target: ClusterTarget): ButtonHTMLAttributes<HTMLElement>;
+  /** One sentence on what happened to a message or what a server holds, and why. */
+  readonly getReason?: ((target: ClusterTarget) => string | null) | undefined;
   /** Controls that are laid over a server or message. */
   renderControls?(target: ClusterTarget): ReactNode;
 }
@@ -60,6 +63,8 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
     [model, layout, density],
   );
 
+  const pointed = usePointedReason(props.getReason);
+
   useLayoutEffect(() => {
     if (!motion) return;
     const moving = scene.messages.flatMap((placed) => {
@@ -80,13 +85,20 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
       placed,
       isHighlighted: highlight?.messages.has(id) ?? false,
       hasDot: motion?.moves === 'dot',
+      reason: pointed.getReason(`message:${id}`),
       buttonProps: state === 'dropped' ? undefined : getButtonProps?.({ kind: 'message', id }),
     };
   }
 
   const { bounds, zoom } = layout;
   return (
-    <div ref={root} className="cluster-diagram" data-density={density} translate="no">
+    <div
+      ref={root}
+      className="cluster-diagram"
+      data-density={density}
+      translate="no"
+      {...pointed.handlers}
+    >
       <span ref={ruler} className="cluster-ruler" />
       <div className="cluster-scene" style={{ fontSize: `${zoom.toFixed(3)}em` }}>
         {layout.groups.map((group) => (
@@ -157,6 +169,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
               box={box}
               isHighlighted={highlight?.servers.has(server.id) ?? false}
               buttonProps={getButtonProps?.(target)}
+              reason={pointed.getReason(`server:${server.id}`)}
             >
               {renderControls?.(target)}
             </ServerCard>

@@ -21,10 +21,13 @@ interface MessageProps {
   readonly hasDot: boolean;
   /** Makes the label a button, and the arrow clickable. */
   readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
+  /** What pointing at it says. */
+  readonly reason: string | undefined;
 }
 
 /** A message that names one value has that value's colour. The stylesheet keeps phase 1 grey. */
-function getValueLook({ lines }: MessageModel): number | 'none' | undefined {
+function getValueLook({ lines, votedStyleIndex }: MessageModel): number | 'none' | undefined {
+  if (votedStyleIndex !== undefined) return votedStyleIndex ?? 'none';
   const [value, ...others] = lines.flat().filter(({ kind }) => kind === 'value');
   return value && others.length === 0 ? (value.styleIndex ?? 'none') : undefined;
 }
@@ -35,6 +38,7 @@ export function MessageArrow({
   isHighlighted,
   hasDot,
   buttonProps,
+  reason,
 }: MessageProps) {
   const { onClick, onPointerEnter, onPointerLeave } = buttonProps ?? {};
   const pointerProps = { onClick, onPointerEnter, onPointerLeave } as DOMAttributes<Element>;
@@ -81,6 +85,7 @@ export function MessageArrow({
         <path
           className="cluster-arrow-target"
           data-menu={`message:${message.id}`}
+          data-reason={reason}
           d={toSvgPath(path)}
           {...pointerProps}
         />
@@ -105,6 +110,7 @@ export function MessageLabel(props: MessageLabelProps) {
       className="cluster-label"
       data-label={message.id}
       data-menu={`message:${message.id}`}
+      data-reason={props.reason}
       data-collapsed={visibleLines === 0 || undefined}
       data-shortened={visibleLines < message.lines.length || undefined}
       data-open={(isOpen && visibleLines < message.lines.length) || undefined}

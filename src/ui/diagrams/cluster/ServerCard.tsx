@@ -1,6 +1,6 @@
 import { Crown, Timer } from 'lucide-react';
 import type { ButtonHTMLAttributes, ReactNode } from 'react';
-import { getBoxStyle, Line, toPlainText } from './Line';
+import { getBoxStyle, Line } from './Line';
 import type { CardRow, ServerModel } from './model';
 import type { CardBox } from './nodeLayout';
 import { fitCardContent } from './textLayout';
@@ -8,7 +8,7 @@ import { fitCardContent } from './textLayout';
 interface ServerCardProps {
   readonly server: ServerModel;
   readonly slotLabel: string | null;
-  /** Otherwise only the tooltip names the slot. */
+  /** Otherwise only pointing names the slot. */
   readonly showsSlot: boolean;
   /** The title of its column or row, if it has one. */
   readonly groupTitle: string | undefined;
@@ -16,6 +16,8 @@ interface ServerCardProps {
   readonly isHighlighted: boolean;
   /** Makes the card a button. */
   readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
+  /** What pointing at it says. */
+  readonly reason: string | undefined;
   readonly children: ReactNode;
 }
 
@@ -38,25 +40,27 @@ export function ServerCard(props: ServerCardProps) {
     box,
   );
   const Element = buttonProps ? 'button' : 'div';
-  const heading = [props.groupTitle ?? '', ...server.tags, props.slotLabel ?? '']
-    .filter(Boolean)
-    .map((text) => ({ text }));
   return (
-    <div className="cluster-node" data-menu={`server:${server.id}`} style={getBoxStyle(box)}>
+    <div
+      className="cluster-node"
+      data-menu={`server:${server.id}`}
+      data-reason={props.reason}
+      style={getBoxStyle(box)}
+    >
       <Element
         {...(buttonProps
           ? { type: 'button', ...buttonProps }
           : { role: 'group', 'aria-description': props.groupTitle })}
         className="cluster-server"
         aria-label={server.accessibleName}
-        // A small card omits rows, so the tooltip has them all.
-        title={buttonProps && toPlainText([heading, ...server.rows.map(({ parts }) => parts)])}
         data-status={server.status}
         data-violation={server.violation ?? undefined}
         data-light={props.isHighlighted ? 'lit' : undefined}
       >
         <span className="cluster-line cluster-heading" data-has-slot={slotLabel ? true : undefined}>
-          <b className="cluster-name">{server.name}</b>
+          <b className="cluster-name" data-active={server.isActive || undefined}>
+            {server.name}
+          </b>
           {server.hasTimedOut && <TimerMark label={timerLabel} />}
           {hasCrown && <Crown aria-hidden />}
           {tags.map((tag) => (

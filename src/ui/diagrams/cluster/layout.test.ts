@@ -348,7 +348,7 @@ test('text grows with the panel', () => {
 });
 
 test('a tally without a line of its own moves to the heading', () => {
-  const parts = [{ text: '●○', kind: 'dots' }, { text: 'has 1, needs 2' }] as const;
+  const parts = [{ text: '●○○', kind: 'dots' }, { text: 'needs 1 more' }] as const;
   const rows = [
     { priority: 2, parts: [{ text: 'accepted' }] },
     { priority: 1, parts },

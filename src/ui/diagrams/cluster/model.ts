@@ -40,6 +40,8 @@ export interface ServerModel {
   /** Shown beside the name: "crashed", "leads", or the server's roles. */
   readonly tags: readonly string[];
   readonly isLeader: boolean;
+  /** It proposes or leads, so its disc has a ring. */
+  readonly isActive?: boolean;
   /** One of its timers has run out in this step. */
   readonly hasTimedOut?: boolean;
   /** Whether the card shows the state of one slot, and so names it. */
@@ -74,6 +76,8 @@ export interface MessageModel {
   readonly to: number;
   readonly accessibleName: string;
   readonly category: MessageCategory;
+  /** The badge style of the value that a vote is for, which its label does not name. */
+  readonly votedStyleIndex?: number | null | undefined;
   readonly state: 'in-flight' | 'held' | 'dropped' | 'delivered';
   /** It has ended and is only context, so it is pale and takes what room is left. */
   readonly isFaint?: boolean;

@@ -1,0 +1,27 @@
+import { useCallback } from 'react';
+import { explainServer } from '../../diagram-models/cluster/serverReason';
+import { explainMessage } from '../../session/narration/pointingReasons';
+import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getServerView } from '../../session/queries/serverView';
+import type { ClusterTarget } from '../../ui/diagrams/cluster/model';
+import { useSession, useSessionPart } from '../hooks/useSession';
+
+/** What pointing at a message or server says in a cluster whose cards show `slot`. */
+export function useClusterReasons(slot: number): (target: ClusterTarget) => string | null {
+  const records = useSessionPart('record');
+  const snapshot = useSession((state) => state.snapshot);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const { messages } = useSession((state) => state.trace);
+  const vocabulary = useSession((state) => state.preferences.words);
+  return useCallback(
+    (target) => {
+      if (target.kind === 'message') {
+        const message = messages[target.id - 1];
+        return message ? explainMessage(records, message, eventIndex, vocabulary) : null;
+      }
+      const labels = getProtocolLabels(snapshot.protocol, vocabulary);
+      return explainServer(getServerView(snapshot, target.server, slot), labels);
+    },
+    [records, snapshot, eventIndex, messages, vocabulary, slot],
+  );
+}
