@@ -11,6 +11,7 @@ import { createSlideTracker, endsWithAction, getSlides, type Slide } from '../le
 import { type EventSummary, summarizeEvent } from '../narration/eventSummary';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 import { isExternalEvent } from './externalEvents';
+import { createLookahead } from './lookahead';
 
 /** The current branch of a run: its snapshots from the start to the tip, and the cursor. */
 export interface Branch {
@@ -101,6 +102,7 @@ export interface BranchReader {
 
 export function createBranch(run: Run): Branch {
   const history = createHistory<Snapshot, ClusterEvent, ClusterOutcome>(run.initial, run);
+  const stepAhead = createLookahead(run);
   /**
    * Keyed by the snapshot after the event, so an entry lives as long as the history caches that
    * snapshot.
@@ -239,7 +241,7 @@ export function createBranch(run: Run): Branch {
     const getNext = getEventsAfter(at);
     const hasLeft = hasLeftLesson(at);
     for (let event = getNext(before); event; event = getNext(before)) {
-      const { state: after, record: outcome } = run.step(before, event);
+      const { state: after, record: outcome } = stepAhead(before, event);
       yield { eventIndex: ++at, event, outcome, before, after, hasLeftLesson: hasLeft };
       before = after;
     }
