@@ -73,6 +73,8 @@ for (const colorScheme of ['light', 'dark'] as const)
       await expectLegible(chip);
     }
 
+    await expectLegible(scope.cell(/^S2, instance 1, decided/).locator('.value-chip'));
+
     await scope.button('Search').click();
     const entry = page.getByRole('dialog').getByRole('option').nth(1);
     await expectSelectionToShow(entry, () => page.keyboard.press('ArrowDown'));
