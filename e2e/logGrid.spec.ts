@@ -49,11 +49,13 @@ test('the note on Min appears once a server holds it up', async ({ page }) => {
   await page.goto('./#view=sandbox');
   await scope.button('Put').click();
   await scope.toEnd();
-  await expect(footer).toHaveText('Min');
+  await expect(footer).toHaveText('');
+  await expect(page.locator('.log-boundary')).toHaveCount(0);
   await scope.lane('S3').click();
   await scope.button('Put').click();
   await scope.toEnd();
   await expect(footer).toContainText('S3 is holding up garbage collection');
+  await expect(page.locator('.log-boundary')).toHaveCount(3);
 });
 
 test('in PMMC, a crashed replica’s cell offers no proposal', async ({ page }) => {

@@ -56,6 +56,12 @@ export function buildLogModel(source: LogSource): LogGridModel {
   };
 }
 
+/** A run's first request has nothing to do with garbage collection, so its boundary waits for a second slot. */
+export function withoutIdleBoundary(model: LogGridModel): LogGridModel {
+  const isIdle = model.columnCount <= 1 && model.forgottenCount === 0;
+  return isIdle ? { ...model, boundaryLabel: null } : model;
+}
+
 /** What decides the room that the log needs. It seldom changes in a run. */
 export function getLogShape(
   source: LogSource,

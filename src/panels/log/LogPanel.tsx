@@ -1,6 +1,10 @@
 import { type ReactNode, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
+import {
+  buildLogModel,
+  getLogShape,
+  withoutIdleBoundary,
+} from '../../diagram-models/log/buildLogModel';
 import type { FieldReader } from '../../diagram-models/log/logFields';
 import type { LogHighlights } from '../../diagram-models/log/logSource';
 import { clamp } from '../../lib/geometry';
@@ -128,7 +132,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     });
     const hasSeveralSlots = whole.columnCount > 1;
     const explainsMin = isDetailed || (hasSeveralSlots && isGarbageCollectionHeldUp(snapshot));
-    const built = explainsMin ? whole : withoutGarbageCollectionNotes(whole);
+    const built = explainsMin ? whole : withoutIdleBoundary(withoutGarbageCollectionNotes(whole));
     if (built.columnCount > 0)
       return {
         ...built,
@@ -202,6 +206,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     <LogGrid
       model={model}
       density="compact"
+      showsTitle={!isDetailed}
       rows={rows}
       renderCellOverlay={renderCellLabel}
       prefersSlots={!isDetailed}

@@ -1,6 +1,10 @@
 import { type ReactElement, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
+import {
+  buildLogModel,
+  getLogShape,
+  withoutIdleBoundary,
+} from '../../diagram-models/log/buildLogModel';
 import { getFocusedLanes, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
@@ -145,7 +149,11 @@ function LiveLog({ rows }: RowsProps): ReactElement {
   const focus = useSession((state) => state.focus);
   const labels = useProtocolTerms();
   const model = useMemo(
-    () => ({ ...buildLogModel({ snapshot, scenario, labels, ...LOG_OPTIONS }), ...LOG_FOOTER }),
+    () =>
+      withoutIdleBoundary({
+        ...buildLogModel({ snapshot, scenario, labels, ...LOG_OPTIONS }),
+        ...LOG_FOOTER,
+      }),
     [snapshot, scenario, labels],
   );
   return (
@@ -156,6 +164,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         rows={rows}
         keptColumns={[focus, model.columnCount - 1]}
         prefersSlots
+        showsTitle
       />
     </section>
   );

@@ -28,6 +28,8 @@ interface LogGridProps extends LogOverlays {
   readonly rows?: SharedRows | undefined;
   /** Takes the height that it needs, instead of filling its parent. */
   readonly hasAutoHeight?: boolean;
+  /** Beside a timeline, says what this is in the room that the clients' lanes leave above it. */
+  readonly showsTitle?: boolean;
   readonly maxColumns?: number;
   /** Makes the cells narrow to show more slots. */
   readonly prefersSlots?: boolean;
@@ -50,6 +52,8 @@ export interface LogGridActions {
 
 /** The width of `.log-probe` in em. */
 const PROBE_WIDTH = 10;
+/** The room that `.log-title` needs, in em. */
+const TITLE_HEIGHT = 1.9;
 
 /** Each server's state in each slot, with its markers and store. Renders only visible columns. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
@@ -151,6 +155,11 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       style={rows && { fontSize: rows.fontSize }}
     >
       <i className="log-probe" ref={probe} />
+      {props.showsTitle && top !== undefined && top >= TITLE_HEIGHT && (
+        <b className="log-title" aria-hidden="true">
+          Log
+        </b>
+      )}
       <div
         ref={view.scroller}
         className="log-scroller"

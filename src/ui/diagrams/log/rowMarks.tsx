@@ -15,6 +15,7 @@ export function renderRowMarks(context: RowContext, row: number): ReactNode {
   const [first, last] = model.rows[row]?.window ?? [-1, -1];
   const end = start + columns.length - 1;
   const [own, below] = [findBoundary(boundaryColumns, row), findBoundary(boundaryColumns, row + 1)];
+  const hasLine = own >= 0 && model.boundaryLabel !== null;
   const getSpan = (from: number, to: number) => scale.getSpan(start + from, start + to);
   const getLine = (column: number) => ({ left: scale.getEdge(start + column) });
   return (
@@ -46,8 +47,8 @@ export function renderRowMarks(context: RowContext, row: number): ReactNode {
           />
         );
       })}
-      {own >= 0 && <i className="log-boundary" style={getLine(own)} />}
-      {own >= 0 && below >= 0 && own !== below && (
+      {hasLine && <i className="log-boundary" style={getLine(own)} />}
+      {hasLine && below >= 0 && own !== below && (
         <i
           className="log-boundary-step"
           style={getSpan(Math.min(own, below), Math.max(own, below) - 1)}
