@@ -161,6 +161,28 @@ describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
   });
 });
 
+test.each(CLUSTERS.filter(({ protocol }) => protocol !== 'basic'))(
+  'an election in $protocol with $peers servers counts its promises, although nothing is proposed',
+  (cluster) => {
+    const run = openRun(cluster);
+    run.call();
+    run.rest();
+    const { snapshot } = run.state();
+    const leader = snapshot.world.nodes.find(
+      ({ address }) => getServerView(snapshot, address, 1).leadership?.active,
+    );
+    run.act({ type: 'crash', node: leader.address });
+    const results = new Set();
+    for (let count = 0; count < 14 && run.goByPhase(1).length > 0; count++) {
+      const model = buildPicture(run.source(), 'messages');
+      expect(findFalseTallies(run.state(), 1, model.phases)).toEqual([]);
+      for (const { phase } of layOut(model, run.state(), PICTURES[0]).phases)
+        results.add(phase.tally.isInProgress ? 'in progress' : getText([phase.result]));
+    }
+    expect([...results]).toEqual(expect.arrayContaining(['in progress', 'majority']));
+  },
+);
+
 test('without room for headings, a broadcast keeps its label', () => {
   const run = openRun({ protocol: 'basic', peers: 9 });
   run.call();

@@ -1,6 +1,6 @@
 import { getMessageCategory } from '../../cluster/messages';
 import { formatBallot } from '../../paxos/ballot';
-import { type Contest, findContest } from '../../session/explanation/contest';
+import { type Contest, findContest, findElection } from '../../session/explanation/contest';
 import { type BallotPhase, listPhases } from '../../session/explanation/phases';
 import type { TracedMessage } from '../../session/indexes/runTrace';
 import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../ui/diagrams/timeline/model';
@@ -9,7 +9,7 @@ import { explainBallotName, findHigherBallot, getPhaseTally } from '../columns/p
 
 const REPLIES = { prepare: 'promise', accept: 'accepted' } as const;
 
-/** The phases of a slot that these arrows show. There are none if several servers propose. */
+/** The phases of a slot or an election that these arrows show. There are none if several servers propose. */
 export function getRoundPhases(
   source: ColumnSource,
   slot: number | null,
@@ -19,8 +19,22 @@ export function getRoundPhases(
     ({ category, focus }) => focus !== 'past' && (category === 'prepare' || category === 'accept'),
   );
   const hasOneProposer = new Set(requests.map(({ from }) => from)).size === 1;
-  const contest = hasOneProposer && slot !== null ? findContest(source, slot, 1) : null;
-  if (!contest) return [];
+  if (!hasOneProposer) return [];
+  const describe = (contest: Contest | null): readonly TimelinePhase[] =>
+    contest ? describeDrawnPhases(source, contest, requests) : [];
+  const phases = describe(slot === null ? null : findContest(source, slot, 1));
+  const isElection = requests.every(({ category }) => category === 'prepare');
+  const latest = source.trace.messages[(requests.at(-1)?.id ?? 0) - 1];
+  return phases.length === 0 && isElection && latest
+    ? describe(findElection(source, latest))
+    : phases;
+}
+
+function describeDrawnPhases(
+  source: ColumnSource,
+  contest: Contest,
+  requests: readonly TimelineArrow[],
+): readonly TimelinePhase[] {
   return listPhases(source, contest).flatMap((phase) => {
     const broadcastIds = phase.ballot.messages
       .filter((one) => one.sentEventIndex === phase.startedAt && isOfKind(one, phase.kind))

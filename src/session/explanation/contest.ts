@@ -1,5 +1,5 @@
 import { bisector, group, max } from 'd3-array';
-import { getQuorumSizeAt } from '../../cluster/members';
+import { getConfigurations, getQuorumSizeAt } from '../../cluster/members';
 import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
@@ -178,6 +178,27 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
     lastEvent,
     ballots,
     choices: chosen.filter((one) => chosen.find(({ value }) => value === one.value) === one),
+  };
+}
+
+/**
+ * The election to which this prepare belongs, for a leader that has not proposed in the slot at hand.
+ * Null after a reconfiguration, since only a slot then tells who votes.
+ */
+export function findElection(source: RunSource, prepare: TracedMessage): Contest | null {
+  const { snapshot, eventIndex } = source;
+  const elections = listRequests(source, 'all');
+  const key = getBallotKey(source, prepare);
+  const requests = elections.filter((one) => getBallotKey(source, one) === key);
+  if (requests.length === 0 || getConfigurations(snapshot.world).length > 1) return null;
+  const slot = getHighestSlot(snapshot) + 1;
+  const ballot = explainBallot(source, slot, requests, elections);
+  return {
+    slot,
+    firstEvent: ballot.startedAt,
+    lastEvent: eventIndex,
+    ballots: [ballot],
+    choices: [],
   };
 }
 
