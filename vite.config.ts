@@ -52,7 +52,7 @@ export default defineConfig(({ mode }) => ({
             { name: 'tabs', test: /[\\/]TabBar\.tsx$/ },
             // The strip needs this, and nothing else of the statechart's group.
             { name: 'variables', test: /[\\/]useRoleVariables\.ts$/ },
-            // Screens without a run download the link and its QR code when Share is opened.
+            // Screens without a run download the link when Share is opened.
             { name: 'link', test: /[\\/](LinkSection|useShareLink)\.tsx?$/ },
             // Every screen with a run draws these.
             {

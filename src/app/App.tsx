@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { ScenarioLibrary } from '../dialogs/library/ScenarioLibrary';
+import { loadLinkQrCode } from '../dialogs/share/loadLinkQrCode';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
 import { HeaderToolsContext } from '../page/components/HeaderTools';
 import { useDownload, usePrefetch } from '../page/hooks/useDownload';
@@ -34,6 +35,7 @@ export function App() {
   const openForm = useSessionPart('openForm');
   const qrCode = useDownload(showsQrCode ? loadQrCodeDialog : null, () => openForm(null));
   usePrefetch(loadQrCodeDialog);
+  usePrefetch(loadLinkQrCode);
   const isEmbedded = useEmbeddedIn() !== null;
   const screen = useScreenName();
   const mayExplain = useMayExplain() && screen !== 'practice';

@@ -1,12 +1,11 @@
 import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useMemo, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
+import { useDownload } from '../../page/hooks/useDownload';
 import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
-import { encodeQrCode } from './encodeQrCode';
-import { LinkTooLongNote } from './LinkTooLongNote';
-import { QrCode } from './QrCode';
+import { loadLinkQrCode } from './loadLinkQrCode';
 import './share.css';
 
 interface LinkSectionProps {
@@ -20,7 +19,7 @@ interface LinkSectionProps {
 /** A link, as text and as a QR code. */
 export function LinkSection({ link, about, children }: LinkSectionProps) {
   const field = useRef<HTMLInputElement>(null);
-  const code = useMemo(() => encodeQrCode(link), [link]);
+  const qrCode = useDownload(loadLinkQrCode, () => {});
   const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
 
   async function copy() {
@@ -65,13 +64,10 @@ export function LinkSection({ link, about, children }: LinkSectionProps) {
         {copied === 'no' &&
           'This browser does not let the page copy: the link is selected, copy it by hand.'}
       </p>
-      {code ? (
-        <>
-          <QrCode code={code} />
-          {children}
-        </>
+      {qrCode ? (
+        <qrCode.LinkQrCode link={link}>{children}</qrCode.LinkQrCode>
       ) : (
-        <LinkTooLongNote link={link} />
+        <div className="share-code" />
       )}
     </section>
   );
