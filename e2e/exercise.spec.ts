@@ -202,3 +202,18 @@ test.describe('on a phone', () => {
     await expectAccessible(page);
   });
 });
+
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 750, height: 340 },
+])
+  test(`at ${viewport.width}×${viewport.height} the moves come before the narration`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await open(page, 'course/06-holes-exercise');
+    await page.getByRole('button', { name: /^S3 times out/ }).click();
+    await expect(page.getByRole('status', { name: 'Last event' })).toContainText('S3');
+    const move = page.getByRole('button', { name: /^Deliver prepare S3 to S2/ });
+    await expect(move).toBeInViewport({ ratio: 1 });
+  });

@@ -42,6 +42,21 @@ test.describe('without motion', () => {
       expect(await banner(page).boundingBox()).toEqual(place);
     });
 
+  test('on a small phone, diagrams that do not fit together take turns', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.setViewportSize({ width: 360, height: 560 });
+    await page.goto('./#view=stage&scenario=ten-minutes&slide=28');
+    await expect(scope.panel('Log')).toBeInViewport({ ratio: 1 });
+    await expect(scope.panel('Timeline')).toBeHidden();
+    await scope.button('Show timeline').click();
+    await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
+    await expect(scope.panel('Log')).toBeHidden();
+    await page.setViewportSize({ width: 390, height: 844 });
+    for (const name of ['Timeline', 'Log'])
+      await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
+    await expect(scope.button('Show log')).toBeHidden();
+  });
+
   test('the banner is also in the overview, the handout and the editor', async ({ page }) => {
     await openBeforeHarm(page);
     await page.getByRole('button', { name: 'Slide 6', exact: true }).click();

@@ -252,7 +252,9 @@ for (const [width, height, tag] of [
       await test.step(text, () => expectDrawn(page, drawn, isPhone));
       // On one slide, a phone takes room from the timeline to show the stores in place of the machines.
       const showsStores = isPhone && i === findSlide('replies to C1');
-      for (const [name, place] of showsStores ? [] : await readPlaces(page)) {
+      // A phone keeps no room for an answer either.
+      const givesRoom = showsStores || (isPhone && drawn.answer !== undefined);
+      for (const [name, place] of givesRoom ? [] : await readPlaces(page)) {
         const item = `${name} of ${picture}`;
         expect(place, `${item} on slide ${i + 1}`).toBe(places.get(item) ?? place);
         places.set(item, place);

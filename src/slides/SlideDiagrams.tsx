@@ -1,15 +1,24 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { useDiagramsFade } from '../page/hooks/useTransition';
-import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
+import {
+  pointsAtLogPart,
+  resolveSlideOptions,
+  type SlideDiagram,
+  type SlideOptions,
+} from '../session/lesson/slideOptions';
 import type { SlideTransition } from '../session/lesson/slideTransition';
-import { measureLog } from '../ui/diagrams/log/layout';
+import { BREAKPOINTS } from '../ui/breakpoints';
+import { getMinLogHeight, measureLog } from '../ui/diagrams/log/layout';
 import { withRoomForColumns } from '../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../ui/diagrams/TimelineWithLog';
+import { useMediaQuery } from '../ui/useMediaQuery';
+import { DiagramStack, type StackedDiagram } from './DiagramStack';
 import { PresentationCluster } from './PresentationCluster';
 import { PresentationLog } from './PresentationLog';
 import { PresentationTimeline, useSlideTimeline } from './PresentationTimeline';
 import { PresentationVotes } from './PresentationVotes';
+import type { ShownTimeline } from './useSlideColumnClicks';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useSlideLog } from './useSlideLog';
 import './slideLayout.css';
@@ -23,23 +32,21 @@ export interface SlideDiagramsProps extends SlideDisplay {
   readonly logReplacement?: ReactNode;
 }
 
-/** A phone has no room for more lanes above as many rows. */
-const MAX_STACKED_SERVERS = 6;
+// The least heights of stacked diagrams are in px, for the size that their text has on a phone.
+const PHONE_TEXT_SIZE = 14;
+const MIN_LANE_GAP = 26;
+/** Above the first lane and below the last, together. Columns have their headings and footers there. */
+const LANE_MARGINS = { arrows: 74, columns: 84 };
+/** For a stack with the cluster or the votes, which have no rows to count. */
+const MIN_HEIGHTS = { cluster: 140, timeline: 150, log: 190, votes: 178 };
 
 /** The diagrams of a slide, on screen, in thumbnails and in exported images. */
 export function SlideDiagrams(props: SlideDiagramsProps) {
   const { isTall = false, omitsLog = false, logReplacement, ...display } = props;
   const { options } = display;
   const scenario = useSession((state) => state.scenario);
-  const isLogAlone =
-    isTall &&
-    scenario.cluster.peers > MAX_STACKED_SERVERS &&
-    options.diagrams.join() === 'timeline,log';
-  const drawn = useMemo(
-    (): SlideOptions => (isLogAlone ? { ...options, diagrams: ['log'] } : options),
-    [isLogAlone, options],
-  );
-  const diagrams = drawn.diagrams.filter((one) => !(omitsLog && one === 'log'));
+  const isPortrait = useMediaQuery(BREAKPOINTS.portrait);
+  const diagrams = options.diagrams.filter((one) => !(omitsLog && one === 'log'));
   const slide = useSession(({ lesson }) => lesson.slide);
   const changesDiagrams = useCallback(
     ({ origin }: SlideTransition) => {
@@ -53,6 +60,33 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
   );
   const ref = useDiagramsFade(changesDiagrams);
   const [hasTimeline, hasLog] = [diagrams.includes('timeline'), diagrams.includes('log')];
+  const elements: Record<SlideDiagram, ReactNode> = {
+    cluster: <PresentationCluster {...display} />,
+    timeline: <SlideTimeline {...display} hidesRoles={hasLog} />,
+    log: logReplacement ?? <SlideLog {...display} />,
+    votes: <PresentationVotes {...display} />,
+  };
+  function renderDiagrams(): ReactNode {
+    if (isTall && isPortrait && diagrams.length > 1 && !logReplacement) {
+      if (diagrams.join() === 'timeline,log') return <TimelineAboveLog {...display} />;
+      const stacked = diagrams.map((name) => ({
+        name,
+        element: elements[name],
+        getMinHeight: () => MIN_HEIGHTS[name],
+      }));
+      return <DiagramStack diagrams={stacked} preferred={getPreferredDiagram(options)} />;
+    }
+    const isJoined = hasTimeline && hasLog && !isTall;
+    return (
+      <>
+        {diagrams.includes('cluster') && elements.cluster}
+        {isJoined && <SlideTimelineWithLog {...display} />}
+        {!isJoined && hasTimeline && elements.timeline}
+        {!isJoined && hasLog && elements.log}
+        {diagrams.includes('votes') && elements.votes}
+      </>
+    );
+  }
   return (
     <div
       ref={ref}
@@ -62,32 +96,53 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
       data-tall={isTall}
     >
       {/* A diagram that is mounted anew is measured before it is painted. */}
-      <Fragment key={`${scenario.title} ${diagrams}`}>
-        {diagrams.includes('cluster') && <PresentationCluster {...display} />}
-        {hasTimeline && hasLog && !isTall ? (
-          <SlideTimelineWithLog {...display} />
-        ) : (
-          <>
-            {hasTimeline && <SlideTimeline {...display} hidesRoles={hasLog} />}
-            {hasLog && (logReplacement ?? <SlideLog {...display} options={drawn} />)}
-          </>
-        )}
-        {diagrams.includes('votes') && <PresentationVotes {...display} />}
-      </Fragment>
+      <Fragment key={`${scenario.title} ${diagrams}`}>{renderDiagrams()}</Fragment>
     </div>
   );
 }
 
+/** Where only one diagram fits, it is the log if the slide points at what only the log shows. */
+function getPreferredDiagram(options: SlideOptions): SlideDiagram {
+  const { diagrams } = options;
+  return diagrams.includes('log') && pointsAtLogPart(options) ? 'log' : (diagrams[0] ?? 'log');
+}
+
 /** Above a log, which names the acceptors, the lanes' roles would take half of a phone's width. */
-function SlideTimeline(props: SlideDisplay & { readonly hidesRoles: boolean }): ReactNode {
-  const { hidesRoles } = props;
-  const timeline = useSlideTimeline(props);
+function useStackedTimeline(display: SlideDisplay, hidesRoles: boolean): ShownTimeline {
+  const timeline = useSlideTimeline(display);
   const full = timeline.model;
   const model = useMemo(
     () => (hidesRoles ? { ...full, lanes: full.lanes.map(({ roles: _, ...lane }) => lane) } : full),
     [full, hidesRoles],
   );
-  return <PresentationTimeline {...timeline} model={model} />;
+  return { ...timeline, model };
+}
+
+function SlideTimeline(props: SlideDisplay & { readonly hidesRoles: boolean }): ReactNode {
+  return <PresentationTimeline {...useStackedTimeline(props, props.hidesRoles)} />;
+}
+
+function TimelineAboveLog(display: SlideDisplay): ReactNode {
+  const timeline = useStackedTimeline(display, true);
+  const log = useSlideLog(display);
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
+  const { lanes, hasOnlyColumns } = timeline.model;
+  const margins = hasOnlyColumns ? LANE_MARGINS.columns : LANE_MARGINS.arrows;
+  const upper: StackedDiagram = {
+    name: 'timeline',
+    element: <PresentationTimeline {...timeline} />,
+    getMinHeight: () => margins + (lanes.length - 1) * MIN_LANE_GAP,
+  };
+  const lower: StackedDiagram = {
+    name: 'log',
+    element: <PresentationLog log={log} />,
+    getMinHeight: (width) =>
+      PHONE_TEXT_SIZE *
+      getMinLogHeight(log.model, width / PHONE_TEXT_SIZE, log.columnCount, isPhone),
+  };
+  return (
+    <DiagramStack diagrams={[upper, lower]} preferred={getPreferredDiagram(display.options)} />
+  );
 }
 
 function SlideLog(display: SlideDisplay): ReactNode {

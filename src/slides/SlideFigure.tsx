@@ -2,7 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
-import type { SlideOptions } from '../session/lesson/slideOptions';
+import { pointsAtLogPart, type SlideOptions } from '../session/lesson/slideOptions';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { SlideDiagrams, type SlideDiagramsProps } from './SlideDiagrams';
@@ -11,24 +11,30 @@ import { IdeaMark } from './SlideMarks';
 import { canViolate, getSlideBanner } from './slideBanner';
 import './slideFigure.css';
 
+interface SlideFigureProps extends SlideDiagramsProps {
+  /** The screen is a phone held sideways, which has no room below the diagrams. */
+  readonly isLow?: boolean;
+}
+
 /**
  * A slide's diagrams and, below them, the idea being tried and the harm that it has done. A run in
  * which something can go wrong has that line from its start, so that nothing moves when it does.
  */
-export function SlideFigure(props: SlideDiagramsProps): ReactNode {
+export function SlideFigure({ isLow = false, ...props }: SlideFigureProps): ReactNode {
   const { showsBug, showsViolation, hasRoomForMachines, diagrams } = props.options;
   const hasStatus = useSession(
     ({ scenario, snapshot: { world, violations } }) =>
       canViolate(scenario) || Boolean(world.broken?.length) || violations.length > 0,
   );
+  const hasThreeParts = hasRoomForMachines && diagrams.join() === 'timeline,log';
   // Three stacked pictures would leave the timeline too low, so a tablet keeps the log beside it.
-  const isCrowded =
-    Boolean(props.isTall) && hasRoomForMachines && diagrams.join() === 'timeline,log';
+  const isCrowded = Boolean(props.isTall) && hasThreeParts;
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const isTall = isCrowded ? isPhone : Boolean(props.isTall);
-  const omitted = isCrowded && isPhone ? findOmittedPart(props.options) : null;
+  const omitsPart = (isCrowded && isPhone) || (hasThreeParts && isLow);
+  const omitted = omitsPart ? findOmittedPart(props.options) : null;
   return (
-    <div className="slide-figure">
+    <div className="slide-figure" data-machines-beside={isLow && omitted === 'log'}>
       <SlideDiagrams {...props} isTall={isTall} omitsLog={omitted === 'log'} />
       {hasRoomForMachines && omitted !== 'machines' && <SlideMachines {...props} />}
       {hasStatus && (
@@ -42,11 +48,11 @@ export function SlideFigure(props: SlideDiagramsProps): ReactNode {
 }
 
 /**
- * A phone has room for only one of the log and the machines below a timeline. The log stays if
+ * A phone has room for only one of the log and the machines with a timeline. The log stays if
  * the slide points at a part of it that the machines do not show, such as the store.
  */
-function findOmittedPart({ machines, point }: SlideOptions): 'log' | 'machines' {
-  const needsLog = machines === null || point?.some((target) => 'part' in target);
+function findOmittedPart(options: SlideOptions): 'log' | 'machines' {
+  const needsLog = options.machines === null || pointsAtLogPart(options);
   return needsLog ? 'machines' : 'log';
 }
 

@@ -2,6 +2,8 @@ import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'rea
 import { useSession } from '../../page/hooks/useSession';
 import { getQuestionsToAsk } from '../../session/lesson/questions';
 import { getSlides } from '../../session/lesson/slides';
+import { BREAKPOINTS } from '../../ui/breakpoints';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { getHeadingHeight } from './headingHeight';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationQuestion } from './PresentationQuestion';
@@ -20,14 +22,17 @@ interface SlideHeadingProps {
 
 /**
  * The caption, or a question with its options, or the caption with an answer. It has one height
- * for the whole run, so that the diagrams below never move.
+ * for the whole run, so that the diagrams below never move. A small phone cannot spare that, so
+ * there it grows for as long as it holds a question or an answer.
  */
 export function SlideHeading({ isTall, isExercise, children }: SlideHeadingProps): ReactNode {
   const scenario = useSession((state) => state.scenario);
   const quizMe = useSession((state) => state.preferences.quizMe);
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => (ref.current ? keepFitted(ref.current) : undefined), []);
-  const questions = isExercise ? [] : getQuestionsToAsk(scenario, quizMe);
+  const isSmallPhone =
+    useMediaQuery(`${BREAKPOINTS.phone} and (not ${BREAKPOINTS.tall})`) && isTall;
+  const questions = isExercise || isSmallPhone ? [] : getQuestionsToAsk(scenario, quizMe);
   const height = getHeadingHeight(getSlides(scenario), questions, isTall, !isExercise);
   return (
     <div

@@ -129,6 +129,10 @@ export function resolveSlideOptions(
 export const showsChosen = ({ chosenSlots }: SlideOptions, slot: number): boolean =>
   chosenSlots === 'all' || chosenSlots.includes(slot);
 
+/** Such as the store or Min, which no other diagram shows. */
+export const pointsAtLogPart = ({ point }: SlideOptions): boolean =>
+  point?.some((target) => 'part' in target) ?? false;
+
 const drawsBug = ({ draw }: DrawingKeys): boolean => draw?.includes('bug') ?? false;
 
 export const LOG_PARTS: readonly LogPart[] = [...LOG_PART_NAMES, 'window'];

@@ -51,8 +51,8 @@ const TEXT_SCALES = [1.25, 1.12];
 /** Keeps a note below the last lane off the axis. */
 const MIN_FOOTER_HEIGHT = 1.1;
 
-/** A lower row has no room for a chip in its cell, or for a label between two lanes. */
-const MIN_ROW_HEIGHT = 1.6;
+/** A lower row has no room for a chip in its cell, or for a label between two lanes. It is 24 px on a phone. */
+const MIN_ROW_HEIGHT = 1.75;
 
 /** Two rows of a column's heading above the servers' bands, and its footer and the key below them. */
 const COLUMN_TEXT_HEIGHT = 2.8;

@@ -4,6 +4,8 @@ import { RichText } from '../../../page/components/RichText';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
+import { BREAKPOINTS } from '../../../ui/breakpoints';
+import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { useEventNarration } from '../useEventNarration';
 import { ActionList } from './ActionList';
 import { type ActionGroup, isStuck } from './availableActions';
@@ -47,6 +49,17 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
   useEffect(() => {
     if (isLost) body.current?.scrollTo(0, 0);
   }, [isLost]);
+  // On a phone the narration would take the moves' room, so it scrolls with them and comes last.
+  const isPhone = useMediaQuery(`${BREAKPOINTS.phone}, ${BREAKPOINTS.low}`);
+  const lastEvent = (
+    <p
+      className={showsHints ? 'visually-hidden' : 'exercise-narration'}
+      role="status"
+      aria-label="Last event"
+    >
+      {hasBegun && !hasReachedGoal && !deadEnd && narration}
+    </p>
+  );
   return (
     <section className="exercise-panel" aria-label="Exercise">
       <header>
@@ -86,15 +99,10 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
         </div>
         {explore && !hasReachedGoal && <ExploreQuestion attempt={attempt} />}
         {isPlaying && <ActionList groups={groups} allow={allow} canAdvance={!isManual} />}
+        {isPhone && lastEvent}
       </div>
       {showsHints && <Hints hints={hints.slice(0, hintsShown)} />}
-      <p
-        className={showsHints ? 'visually-hidden' : 'exercise-narration'}
-        role="status"
-        aria-label="Last event"
-      >
-        {hasBegun && !hasReachedGoal && !deadEnd && narration}
-      </p>
+      {!isPhone && lastEvent}
       {!isWarmUp && (
         <footer>
           <h2>

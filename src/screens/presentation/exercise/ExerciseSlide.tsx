@@ -1,10 +1,11 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo } from 'react';
 import type { ClickActions } from '../../../page/clicks/clickActions';
 import { ClickActionsContext } from '../../../page/clicks/clickActions';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams';
 import { SlideFigure } from '../../../slides/SlideFigure';
+import { useDiagramSwitch } from '../../../slides/useDiagramSwitch';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import {
@@ -37,27 +38,21 @@ export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlidePro
   const clickActions = useMemo(() => toClickActions(groups), [groups]);
   // A phone or a small frame has room for one diagram next to the controls.
   const isNarrow = useMediaQuery(BREAKPOINTS.medium);
-  const [switches, setSwitches] = useState(0);
   const takesTurns = (display.isTall === true || isNarrow) && diagrams.length > 1;
   // The buttons list the messages, so the lanes come last.
-  const current = (switches + Number(diagrams[0] === 'timeline')) % diagrams.length;
-  const shown = takesTurns ? diagrams.slice(current, current + 1) : diagrams;
-  const diagramSwitch = takesTurns && (
-    <button type="button" className="presentation-link" onClick={() => setSwitches(switches + 1)}>
-      Show {diagrams[(current + 1) % diagrams.length]}
-    </button>
-  );
+  const preferred = diagrams.find((one) => one !== 'timeline') ?? 'timeline';
+  const { current, button } = useDiagramSwitch(diagrams, preferred);
   return (
     <main className="exercise">
       <div className="exercise-diagrams">
         <ClickActionsContext.Provider value={clickActions}>
           <SlideFigure
             {...display}
-            options={takesTurns ? { ...options, diagrams: shown } : options}
+            options={takesTurns ? { ...options, diagrams: [current] } : options}
           />
         </ClickActionsContext.Provider>
       </div>
-      <ExercisePanel attempt={attempt} groups={groups} diagramSwitch={diagramSwitch} />
+      <ExercisePanel attempt={attempt} groups={groups} diagramSwitch={takesTurns && button} />
     </main>
   );
 }
