@@ -24,6 +24,11 @@ const WINDOWS = [
   { width: 390, height: 664 },
 ];
 
+const SMALLEST_WINDOWS = [
+  { width: 360, height: 600 },
+  { width: 750, height: 340 },
+];
+
 const PHASES = ['prepare', 'promise', 'accept', 'accepted', 'decided'];
 
 /** Lists the texts that cannot be read even by scrolling. */
@@ -42,7 +47,10 @@ async function readTexts(page: Page, selector: string): Promise<string[]> {
 
 async function expectPhases(page: Page, phases = PHASES): Promise<void> {
   const words = (await readTexts(page, '.timeline-label')).flatMap((text) => text.split(' '));
-  expect.soft(words, 'the phases’ names').toEqual(expect.arrayContaining(phases));
+  // The smallest windows have no room for the names of the replies.
+  const isSmallest = SMALLEST_WINDOWS.some(({ width }) => width === page.viewportSize().width);
+  const named = isSmallest ? phases.filter((one) => !/promise|accepted/.test(one)) : phases;
+  expect.soft(words, 'the phases’ names').toEqual(expect.arrayContaining(named));
 }
 
 /** Each of the three servers must show its Done, its Min and this entry of its store. */
@@ -92,6 +100,10 @@ async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): 
   await scope.onTimeline(/^reply/).press('Enter');
   await expect(scope.button('Undo this')).toBeInViewport({ ratio: 1 });
   expect(await getBoxes(steady)).toEqual(boxes);
+  const isLaptop = page.viewportSize().width >= 1280;
+  if (isLaptop)
+    for (const link of await page.getByRole('banner').getByRole('link').all())
+      await link.click({ trial: true });
   await playUntil(/C1 retried/);
   await expectLogFields(page, 'a: x');
 
@@ -163,9 +175,10 @@ test('a bug’s run fits a laptop, and Start over brings the requests back', asy
   await expect(page.getByText('Bugs enabled')).toBeHidden();
 });
 
-for (const viewport of WINDOWS)
+for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
   test.describe(`${viewport.width}×${viewport.height}`, () => {
     test.use({ viewport });
+    const isPhone = viewport.width < 540 || viewport.height < 420;
 
     test('Home starts in mid-round, and its messages can be dropped', async ({ page }) => {
       const scope = new Paxoscope(page);
@@ -175,7 +188,6 @@ for (const viewport of WINDOWS)
       await expect(accept).toBeVisible();
       expect.soft(await findDamagedTexts(page, '.app-header, .hero')).toEqual([]);
       await expectPhases(page, ['prepare', 'promise', 'accept']);
-      const isPhone = viewport.width < 540;
       await expect(page.getByRole('list', { name: 'Chapters' })).toBeInViewport({ ratio: 1 });
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
@@ -199,6 +211,7 @@ for (const viewport of WINDOWS)
       await page.clock.resume();
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
+      await scope.panel('Log').scrollIntoViewIfNeeded();
       await expectLogFields(page, 'b: 2');
     });
 
@@ -223,9 +236,12 @@ for (const viewport of WINDOWS)
       expect(await findLayoutProblems(page)).toEqual([]);
     });
 
+    // In a low window, Present's caption keeps no room, so its picture cannot hold still.
+    if (viewport.height < 420) return;
+
     test('Present shows a whole request, and holds still', async ({ page }) => {
       const scope = await openSandbox(page);
-      if (viewport.width < 540) await scope.button('Controls').click();
+      if (isPhone) await scope.button('Controls').click();
       await scope.button('Present').click();
       await expect(scope.button('Next')).toBeVisible();
       await checkRequest(scope, scope.button('Next'), page.locator('.presentation-caption'));
@@ -308,11 +324,13 @@ for (const protocol of PROTOCOL_NAMES)
     page,
   }) => {
     const scope = await openSandbox(page, `&protocol=${protocol}`);
-    for (const viewport of WINDOWS.slice(0, -1)) {
+    for (const viewport of [{ width: 1280, height: 650 }, ...WINDOWS.slice(0, -1)]) {
       await page.setViewportSize(viewport);
       for (const { title, summary } of getExperiments(protocol)) {
         await expect(scope.button(title)).toBeInViewport({ ratio: 1 });
         await expect(scope.button(title)).toHaveAccessibleDescription(summary);
+        const isLaptop = viewport.width >= 1280;
+        if (isLaptop) await expect(page.getByText(summary)).toBeInViewport({ ratio: 1 });
       }
       expect.soft(await findDamagedTexts(page), `${viewport.width} px`).toEqual([]);
       expect.soft(await findLayoutProblems(page)).toEqual([]);
@@ -356,6 +374,30 @@ for (const viewport of [
     await expect(page.locator('.safety-status')).toContainText('Safety violated');
     await expect(page.locator('.safety-status')).toBeInViewport({ ratio: 1 });
   });
+
+test('the invitation stands beside a message until the first click, also after a reload', async ({
+  page,
+}) => {
+  await page.setViewportSize(WINDOWS[0]);
+  const scope = await openSandbox(page);
+  const invitation = page.getByText('Click to drop it');
+  await expect(invitation).toHaveCount(0);
+  await put(scope, 'a');
+  const id = await invitation.getAttribute('data-beside');
+  await invitation.click();
+  const arrow = page.locator(`.timeline-arrow[data-message="${id}"]`);
+  await expect(arrow).toHaveAttribute('data-status', 'dropped');
+  await expect(invitation).toHaveCount(0);
+  await page.reload();
+  await put(scope, 'b');
+  await expect(invitation).toHaveCount(0);
+});
+
+test('at 1280 px, the row of Details shows every experiment of a leader', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./#view=bench&protocol=multi');
+  await expect(new Paxoscope(page).button('See a bug')).toBeInViewport({ ratio: 1 });
+});
 
 test('a lesson in the sandbox leaves the slider room in every window', async ({ page }) => {
   const scope = new Paxoscope(page);
@@ -401,7 +443,6 @@ test('on a phone, the bar keeps three rows with an answer, a branch and two clie
   expect(box.height).toBeLessThan(120);
   await scope.button('Get').click();
   await scope.toEnd();
-  await expect(page.locator('.playback-hint:visible')).toBeInViewport({ ratio: 1 });
   const answer = bar.getByText('no such key');
   await expect(answer).toBeInViewport({ ratio: 1 });
   expect(await answer.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(2);
@@ -469,6 +510,8 @@ test('on a phone, a hole looks empty beside the decision that it blocks', async 
 
   await scope.toEnd();
   await expect(scope.cell(/^S2, instance 0/)).toContainText('no-op');
+  const chip = scope.cell(/^S2, instance 0/).locator('.value-chip');
+  expect(await chip.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   expect(await findDamagedTexts(page, '.log')).toEqual([]);
 });
 

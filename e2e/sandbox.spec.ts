@@ -268,7 +268,7 @@ test('a second client joins the run, and a branch is announced', async ({ page }
   await page.keyboard.press('Escape');
 
   await user.position.fill('2');
-  await user.playUntil(page.locator('.playback-hint:visible', { hasText: 'starts a new branch' }));
+  await expect(user.position).toHaveValue('2');
   await user.lane('S2').click();
   await user.playUntil(page.getByRole('button', { name: /^Branches 2, / }));
   await user.expectAccessible();
@@ -304,10 +304,12 @@ test('the keys step and play after a click on a list or the slider', async ({ pa
 test.describe('on a touch screen', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the hint says “Tap”, and the timeline and the log are in view', async ({ page }) => {
+  test('the invitation says “Tap”, and the timeline and the log are in view', async ({ page }) => {
     const scope = await openSandbox(page);
-    await scope.send('Put', 'ok');
-    await expect(page.locator('.playback-hint:visible')).toHaveText(/^Tap twice to drop an arrow/);
+    await scope.button('Put').tap();
+    await scope.playUntil(page.getByText('Tap to drop it'));
+    await scope.playUntil(scope.request('ok'));
+    await scope.playUntil(scope.button('Play'));
     for (const shown of [scope.panel('Timeline'), scope.cell('S3, key/value store')])
       await expect(shown).toBeInViewport({ ratio: 1 });
   });

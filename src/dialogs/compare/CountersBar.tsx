@@ -21,7 +21,7 @@ export function CountersBar(): ReactElement {
     <div className="counters" role="group" aria-label="Counters">
       <MessageCountsPopover counters={counters} />
       <Counter
-        label="messages per command"
+        label="per command"
         number={formatOneDecimal(perCommand)}
         description={`messages per ${decided} command: ${formatOneDecimal(perCommand)}`}
         hint={`Those messages, divided by the commands that are ${decided} at some server`}

@@ -3,6 +3,7 @@ import {
   type ReactElement,
   type RefObject,
   type SyntheticEvent,
+  useContext,
   useEffect,
   useMemo,
   useRef,
@@ -32,6 +33,7 @@ import {
 } from '../../ui/diagrams/timeline/useTimelinePointer';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
+import { InvitationContext } from './invitationContext';
 import { TimelineToolbar } from './TimelineToolbar';
 import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
 import { useColumnClicks } from './useColumnClicks';
@@ -188,6 +190,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const { view, rows, picture, width, columnCount, onPoint, onPan, onOpenMenu } = props;
   const session = usePageSession();
   const clicks = useTimelineClicks(true);
+  const invitation = useContext(InvitationContext);
   const motion = useTimelineMotion();
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
@@ -260,7 +263,18 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   function getAction(target: TimelineTarget): TimelineAction | null {
     if (target.kind === 'ownMark')
       return { label: 'open its menu', perform: () => onOpenMenu(target) };
-    return getColumnAction(target) ?? clicks.getAction?.(target) ?? null;
+    return getColumnAction(target) ?? getWhatIfAction(target);
+  }
+  function getWhatIfAction(target: TimelineTarget): TimelineAction | null {
+    const action = clicks.getAction?.(target);
+    if (!action) return null;
+    return {
+      ...action,
+      perform() {
+        invitation?.dismiss();
+        action.perform();
+      },
+    };
   }
   const emphasized = useMemo(
     () => new Set([...hover.messages, ...selection.messages, ...selection.causes]),
@@ -298,6 +312,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
           hasDetails && session.playback.seek(Math.min(Math.floor(step), source.eventIndex))
         }
         onLeaveView={onPan}
+        renderOverlay={invitation?.render}
       />
       {isEmpty && hasDetails && <p className="timeline-empty">No messages to show yet.</p>}
     </>

@@ -19,7 +19,6 @@ import { loadPanelLayout } from './loadPanelLayout';
 import type { PictureFit } from './picture/fitPicture';
 import { SandboxPicture } from './picture/SandboxPicture';
 import { usePictureFit } from './picture/usePictureFit';
-import { NextActionHint } from './playback/NextActionHint';
 import { PlaybackBar } from './playback/PlaybackBar';
 import { MoreMenu } from './toolbar/MoreMenu';
 import { Toolbar } from './toolbar/Toolbar';
@@ -50,7 +49,6 @@ export function Sandbox(): ReactElement {
               <div className="sandbox-top">
                 <div className="sandbox-caption">
                   <NarrationBar />
-                  <NextActionHint />
                 </div>
                 <CaptionTools offersCluster={!fit?.hasClusterBelow} />
               </div>

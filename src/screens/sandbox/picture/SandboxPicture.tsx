@@ -7,8 +7,11 @@ import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { SandboxMachineStrip } from '../../../panels/state-machines/SandboxMachineStrip';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
+import { BREAKPOINTS } from '../../../ui/breakpoints';
+import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { PANEL_COMPONENTS } from '../layout/panelComponents';
 import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
+import { ClickInvitation } from './ClickInvitation';
 import type { PictureFit } from './fitPicture';
 import { countRows } from './usePictureFit';
 import './sandboxPicture.css';
@@ -20,6 +23,8 @@ export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElem
   const rowCount = useSession(countRows);
   const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
   const isNewRun = useIsNewRun();
+  // In a low window the strip follows the diagrams out of view, so a brief one would gain nothing.
+  const isLow = useMediaQuery(BREAKPOINTS.low);
   useClusterForRoles();
   const showsCluster = isClusterChosen && !fit.hasClusterBelow;
   const counts = { '--rows': rowCount, '--servers': serverCount } as CSSProperties;
@@ -30,15 +35,18 @@ export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElem
           {showsCluster ? (
             <ClusterAndLog />
           ) : (
-            <BareTimelineAndLog
-              isStacked={fit.isStacked}
-              overlay={isNewRun && <ExperimentCards />}
-            />
+            <ClickInvitation>
+              {' '}
+              <BareTimelineAndLog
+                isStacked={fit.isStacked}
+                overlay={isNewRun && <ExperimentCards />}
+              />
+            </ClickInvitation>
           )}
         </div>
         {!hidden.includes('State machines') && (
           <ThrottledRender pace="legible">
-            <SandboxMachineStrip isBrief={fit.hasBriefStrip} />
+            <SandboxMachineStrip isBrief={fit.hasBriefStrip && !isLow} />
           </ThrottledRender>
         )}
       </div>

@@ -12,7 +12,7 @@ import { END_MARGIN, measurePlot } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
 import type { LabelRequest } from './labelRequests';
-import { layoutTimeline, type Spacing } from './layout';
+import { layoutTimeline, type Spacing, type TimelineLayout } from './layout';
 import {
   getArrowLook,
   getArrowTone,
@@ -23,7 +23,7 @@ import {
 import { getShownStep, getTravelState, type Hop, type TimelineMotion } from './motion';
 import { PhaseView } from './PhaseView';
 import { getArrowPoints } from './paths';
-import { placeTokens } from './placeTokens';
+import { type Tokens as PlacedTokens, placeTokens } from './placeTokens';
 import { Tokens, type TokensHandle } from './Tokens';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
@@ -36,7 +36,18 @@ export interface TimelineClickProps extends TimelinePointerProps {
   renderLaneControls?(lane: number): ReactNode;
 }
 
+/** Where everything is, for what is laid over the timeline. */
+export interface TimelineDrawing extends PlacedTokens {
+  readonly layout: TimelineLayout;
+  readonly hop: Hop | null;
+  /** The size of an em in px, and the width of the names in em. */
+  readonly fontSize: number;
+  readonly nameWidth: number;
+  readonly getAction: TimelinePointerProps['getAction'];
+}
+
 interface TimelineProps extends TimelineClickProps {
+  readonly renderOverlay?: ((drawing: TimelineDrawing) => ReactNode) | undefined;
   readonly model: TimelineModel;
   /** Moves the messages in flight. Without it they rest. */
   readonly motion?: TimelineMotion;
@@ -310,6 +321,15 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
           </div>
         ))}
       {pointer.label}
+      {props.renderOverlay?.({
+        layout,
+        tokens,
+        labels,
+        hop,
+        fontSize,
+        nameWidth,
+        getAction: props.getAction,
+      })}
     </div>
   );
 });

@@ -117,7 +117,7 @@ function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabe
   return { ...label, request: { ...request, rows }, box: { ...box, x, width, height } };
 }
 
-interface Tokens {
+export interface Tokens {
   readonly tokens: readonly PlacedToken[];
   /** The layout's labels, without the chips that tokens show. */
   readonly labels: readonly PlacedLabel[];

@@ -11,7 +11,7 @@ export function ExperimentCards(): ReactElement {
   // With a leader, a new run already shows its election.
   const hasEvents = useSession(({ length }) => length > 0);
   return (
-    <div className="experiment-cards" data-brief={hasEvents}>
+    <div className="experiment-cards" data-above={hasEvents}>
       <div>
         {experiments.map(({ title, summary, play }) => (
           <Card key={title} name={title} summary={summary} onClick={play} />
