@@ -1,4 +1,4 @@
-import { formatBallot } from '../../paxos/ballot';
+import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatList } from '../../paxos/ruleText';
 import type { ServerView } from '../../paxos/viewModels';
@@ -11,8 +11,10 @@ function describeAcceptor(server: ServerView, terms: ProtocolLabels): string | n
   if (gone || !(promised || accepted)) return null;
   const promise = `${terms.promised} ${promised ? formatBallot(promised) : 'nothing'}`;
   if (!accepted) return promise;
-  const vote = `${formatValueLabel(accepted.value)} in ${formatBallot(accepted.ballot)}`;
-  return `${promise}, ${terms.accepted} ${vote}`;
+  const vote = `${terms.accepted} ${formatValueLabel(accepted.value)}`;
+  // A narrow strip has no room to name one ballot twice.
+  const isInPromisedBallot = isSameBallot(accepted.ballot, promised);
+  return `${promise}, ${vote}${isInPromisedBallot ? '' : ` in ${formatBallot(accepted.ballot)}`}`;
 }
 
 const formatReplies = (servers: readonly Address[]): string =>
