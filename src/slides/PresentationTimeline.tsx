@@ -9,6 +9,7 @@ import type { SharedRows } from '../ui/diagrams/rowScale';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
+import { findPage } from './timelinePages';
 import { type ShownTimeline, useSlideColumnClicks } from './useSlideColumnClicks';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useSlidePlan } from './useSlidePlan';
@@ -20,11 +21,17 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): ShownTim
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const plan = useSlidePlan(source, options, isPhone);
+  const slide = useSession(({ lesson }) => lesson.slide);
+  const question = useSession(({ lesson }) => lesson.question);
   const own = useMemo(() => {
     const model = buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone);
     // Columns keep their places without a plan.
-    return plan && !plan.hasOnlyColumns && !model.hasOnlyColumns ? { ...model, plan } : model;
-  }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan]);
+    if (model.hasOnlyColumns || plan?.hasOnlyColumns) return model;
+    if (plan) return { ...model, plan };
+    if (leftAtEvent !== null) return model;
+    const frame = { source, focusStep, options, highlight: spotlight };
+    return { ...model, fitToPage: findPage({ slide, question }, frame, isPhone) };
+  }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan, slide, question]);
   return useSlideColumnClicks(source, own, options);
 }
 

@@ -1,22 +1,23 @@
+import { pairs } from 'd3-array';
 import { expect, test } from 'vitest';
 import { buildLessonLog } from '../diagram-models/log/buildLessonLog';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
+import { isTourScenario, TOUR } from '../scenario/course/tour';
 import { getHeadingHeight } from '../screens/presentation/headingHeight';
-import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
 import { getQuestionsToAsk } from '../session/lesson/questions';
-import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { getSlides } from '../session/lesson/slides';
 import { getProtocolLabels } from '../session/narration/protocolLabels';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
-import { resolveSlideHighlight } from '../session/queries/slideHighlight';
 import { measureLog } from '../ui/diagrams/log/layout';
 import { layoutSharedRows } from '../ui/diagrams/rowScale';
 import { measurePlot, segmentCrossesBox } from '../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../ui/diagrams/timeline/layout';
 import { getText } from '../ui/diagrams/timeline/model';
+import { getRunFrames } from './runFrames';
 import { canViolate } from './slideBanner';
-import { buildSlideTimeline, findFocusStep } from './slideTimeline';
+import { buildSlidePlan } from './slidePlan';
+import { buildSlideTimeline } from './slideTimeline';
+import { findPage } from './timelinePages';
 
 /** What the style sheets leave for the heading and the inside of the card at 1280×720, in px. */
 const PAGE = { width: 1150, height: 581, em: 18, captionEm: 30.2, banner: 32, controls: 220 };
@@ -32,16 +33,14 @@ function getCard(scenario) {
   };
 }
 
-function layoutSlide(scenario, slide) {
-  const options = resolveSlideOptions(scenario, { slide });
+function layoutFrame(frame) {
+  const { source, focusStep, options, highlight, slide, question } = frame;
+  const { scenario, snapshot } = source;
   if (!options.diagrams.includes('timeline')) return [];
-  const { store, record } = createThumbnailSession(scenario, slide, DEFAULT_PREFERENCES);
-  const state = store.getState();
-  const { snapshot, trace } = state;
-  const highlight = resolveSlideHighlight(snapshot, options.point, trace.messages);
-  const source = { ...state, records: record, vocabulary: 'papers' };
-  const focusStep = findFocusStep(state, record.getSlideEventIndex);
   const model = buildSlideTimeline(source, focusStep, options, highlight);
+  const positions = options.isGrowing
+    ? { plan: buildSlidePlan(scenario, 'papers', false) }
+    : { fitToPage: findPage(frame, frame, false) };
 
   const labels = getProtocolLabels(snapshot.protocol);
   const log = buildLessonLog({
@@ -70,16 +69,21 @@ function layoutSlide(scenario, slide) {
     'presentation',
     shared?.rows.fontSize,
   );
-  const layout = layoutTimeline(model, {
-    width: plotWidth,
-    height: box.height / fontSize,
-    laneScale: shared?.rows.scale,
-    spacing: 'even',
-    zoom: 1,
-    maxStretch: 4,
-  });
-  return [{ slide, model, layout, isBesideLog: shared !== null }];
+  const layout = layoutTimeline(
+    { ...model, ...positions },
+    {
+      width: plotWidth,
+      height: box.height / fontSize,
+      laneScale: shared?.rows.scale,
+      spacing: 'even',
+      zoom: 1,
+      maxStretch: 4,
+    },
+  );
+  return [{ slide, question, options, model, layout, fontSize, isBesideLog: shared !== null }];
 }
+
+const layoutRun = (scenario) => getRunFrames(scenario, 'papers').flatMap(layoutFrame);
 
 function findProblems({ slide, model, layout }) {
   const getHeading = ({ lines }) => lines[0][0].text;
@@ -108,11 +112,71 @@ function findProblems({ slide, model, layout }) {
   ].map((problem) => `slide ${slide + 1}: ${problem}`);
 }
 
+/** The timelines of each run, with those of its questions. */
+const RUNS = new Map(
+  [TOUR, ...COURSE_LESSONS]
+    .flatMap(({ scenarios }) => scenarios)
+    .map((id) => [id, layoutRun(getBundledScenarios('.').load(`${id}.json`))]),
+);
+
 const TIMELINES = new Map(
-  COURSE_LESSONS.flatMap(({ scenarios }) => scenarios).map((id) => {
-    const scenario = getBundledScenarios('.').load(`${id}.json`);
-    return [id, getSlides(scenario).flatMap((_, slide) => layoutSlide(scenario, slide))];
-  }),
+  [...RUNS]
+    .filter(([id]) => !isTourScenario(id))
+    .map(([id, frames]) => [id, frames.filter(({ question }) => !question)]),
+);
+
+/** Each press of Next from one timeline to another. */
+const PRESSES = [...RUNS].flatMap(([id, frames]) =>
+  pairs(frames, (before, after) => ({
+    name: `${id}, ${after.question ? 'question after ' : ''}slide ${after.slide + 1}`,
+    before,
+    after,
+    isLast: after === frames.at(-1),
+    keepsDiagrams:
+      after.slide - before.slide <= 1 &&
+      before.options.diagrams.join() === after.options.diagrams.join(),
+  })),
+);
+
+const getNames = (presses) => presses.map(({ name }) => name);
+
+test('no run switches between arrows and columns, other than for a last summary', () => {
+  const switches = PRESSES.filter(({ before, after, isLast }) => {
+    const isSummary = isLast && after.options.picture === 'instances';
+    return before.options.picture !== after.options.picture && !isSummary;
+  });
+  expect(getNames(switches)).toEqual([]);
+});
+
+test('the lanes stay where they are while a run shows the same diagrams', () => {
+  const getLanes = ({ model, layout, fontSize }) =>
+    model.lanes.map(({ id }) => `${id} at ${Math.round(layout.lanes.yOf(id) * fontSize)}`).join();
+  const moves = PRESSES.filter(
+    ({ before, after, keepsDiagrams }) => keepsDiagrams && getLanes(before) !== getLanes(after),
+  );
+  expect(getNames(moves)).toEqual([]);
+});
+
+/** Whether an arrow that both timelines draw begins, or arrives, in another place. */
+const movesArrows = ({ before, after }) =>
+  after.layout.arrows.some(({ arrow, x1, x2 }) => {
+    const old = before.layout.arrows.find((one) => one.arrow.id === arrow.id);
+    const hasArrived = old?.arrow.status === 'delivered';
+    return old && (Math.abs(old.x1 - x1) > 0.01 || (hasArrived && Math.abs(old.x2 - x2) > 0.01));
+  });
+
+test('few presses in the whole course move an arrow that is already drawn', () => {
+  const moving = getNames(PRESSES.filter((press) => press.keepsDiagrams && movesArrows(press)));
+  expect(moving.length, `of ${PRESSES.length}:\n${moving.join('\n')}`).toBeLessThanOrEqual(0);
+});
+
+test.each(['course/02-two-phases-promise', 'course/04-dueling-proposers', 'course/06-holes'])(
+  'the short run %s is laid out once',
+  (id) => {
+    expect(pairs(RUNS.get(id), (before, after) => movesArrows({ before, after }))).not.toContain(
+      true,
+    );
+  },
 );
 
 test.each([...TIMELINES.keys()])(
@@ -161,7 +225,7 @@ test('beside the log, the star names its value only where several are in play', 
   const last = scenario.script.at(-1);
   const point = [...last.arg.point, { sent: { kind: 'accept', from: 'S1', to: 'S2', seq: 0 } }];
   const script = scenario.script.with(-1, { ...last, arg: { ...last.arg, point } });
-  const slides = layoutSlide({ ...scenario, script }, getSlides(scenario).length - 1);
+  const slides = layoutRun({ ...scenario, script }).slice(-1);
   expect(getNotes(slides)).toContain('★ no-op chosen');
 });
 

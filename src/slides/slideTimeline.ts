@@ -70,6 +70,14 @@ export function findFocusStep(
       findStepAfterMessages(trace, filter, eventIndex + 1, -WHAT_IF_MESSAGES) ?? 0,
     );
   }
+  return findStepAfterSlide(slide, eventIndex, getSlideEventIndex);
+}
+
+export function findStepAfterSlide(
+  slide: number,
+  eventIndex: number,
+  getSlideEventIndex: (slide: number) => number | undefined,
+): number {
   for (let earlier = slide; earlier >= 0; earlier--) {
     const at = getSlideEventIndex(earlier);
     if (at !== undefined && at < eventIndex) return at + 1;
@@ -83,6 +91,7 @@ export function findFocusStep(
  * @param highlight null if the slide points at nothing
  * @param leftAtEvent where a what-if or an exercise began. What the slide left out before then stays
  * out, and so do the links that it hides, but everything else that follows is drawn.
+ * @param firstStep where the window begins, if not where the slide by itself would have it
  */
 export function buildSlideTimeline(
   source: TimelineSource,
@@ -91,6 +100,7 @@ export function buildSlideTimeline(
   highlight: SlideHighlight | null,
   leftAtEvent: number | null = null,
   isPhone = false,
+  firstStep?: number,
 ): TimelineModel {
   const columns = buildSlideColumns(source, options, highlight, leftAtEvent);
   if (columns) return columns;
@@ -138,7 +148,7 @@ export function buildSlideTimeline(
 
   const timeline = {
     filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
-    firstStep: findFirstStep(slide, drawn),
+    firstStep: firstStep ?? findFirstStep(slide, drawn),
     lastStep: eventIndex,
     messageCount: MAX_MESSAGES,
     pinned: [...pointed, ...causes],

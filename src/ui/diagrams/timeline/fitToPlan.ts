@@ -11,6 +11,7 @@ import { interpolatePoints } from '../../../lib/interpolate';
 import { type Fit, fitToLabels, type Room } from './fitToLabels';
 import type { LaneLayout } from './geometry';
 import { getLabelRequests } from './labelRequests';
+import type { LayoutOptions } from './layout';
 import type { TimelineModel } from './model';
 import { cutBefore, getMoments } from './window';
 
@@ -20,12 +21,20 @@ const UNPLANNED_WIDTH = 3;
 const FITS = new WeakMap<TimelineModel, { readonly key: string; readonly fit: Fit }>();
 
 /** Puts each step where it will be in the model's plan, or fits the model itself if it is not in that view yet. */
-export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): Fit {
+export function fitToPlan(
+  whole: TimelineModel,
+  lanes: LaneLayout,
+  room: Room & LayoutOptions,
+): Fit {
   const plan = whole.plan && fitOnce(whole.plan, lanes, room);
-  const steps = plan ? getMoments(plan.model).map(({ step }) => step) : [];
-  if (!plan || steps.length < 2 || whole.currentStep < plan.model.firstStep)
-    return fitToLabels(whole, lanes, room);
+  if (!plan || getMoments(plan.model).length < 2 || whole.currentStep < plan.model.firstStep)
+    return whole.fitToPage?.(whole, lanes, room) ?? fitToLabels(whole, lanes, room);
+  return followPlan(whole, plan, lanes, room.width);
+}
 
+/** Puts each step where it is in a plan that has been fitted. */
+export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
+  const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
   const scale = interpolatePoints(
     [plan.model.firstStep - 1, ...steps],
@@ -33,7 +42,7 @@ export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): 
   );
   const getEnd = (start: number, planned: number | undefined): number =>
     planned === undefined
-      ? Math.min(room.width - plan.left, scale(start) + UNPLANNED_WIDTH)
+      ? Math.min(width - plan.left, scale(start) + UNPLANNED_WIDTH)
       : scale(planned);
   const ends = new Map<number, number>();
   for (const { id, sent, end, status } of model.arrows) {

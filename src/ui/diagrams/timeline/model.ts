@@ -1,5 +1,8 @@
 import type { MessageCategory, MessageLabelPart } from '../../../paxos/viewModels';
 import type { ColumnsModel } from '../columns/model';
+import type { Fit } from './fitToLabels';
+import type { LaneLayout } from './geometry';
+import type { LayoutOptions } from './layout';
 
 /** A sequence diagram as plain data. Items are listed in the order in which they begin. */
 export interface TimelineModel {
@@ -33,6 +36,10 @@ export interface TimelineModel {
   readonly hasRivals?: boolean;
   /** What the diagram will grow into. Only its positions are used, so that nothing has to move. */
   readonly plan?: TimelineModel;
+  /** Gives the positions that a slide shares with its neighbours, or null if it is fitted by itself. */
+  readonly fitToPage?:
+    | ((model: TimelineModel, lanes: LaneLayout, room: LayoutOptions) => Fit | null)
+    | undefined;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
   /** The run before the arrows. The columns take the room on the left that the arrows can spare. */

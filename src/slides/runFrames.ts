@@ -1,0 +1,50 @@
+import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { VocabularyName } from '../paxos/vocabulary';
+import type { Scenario } from '../scenario/format';
+import type { Snapshot } from '../scenario/run';
+import { getScriptedRun } from '../session/lesson/scriptedRun';
+import {
+  resolveSlideOptions,
+  type SlideOptions,
+  type SlideStop,
+} from '../session/lesson/slideOptions';
+import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
+import { findStepAfterSlide } from './slideTimeline';
+
+/** What the timeline of one slide or question is built from. */
+export interface Frame {
+  readonly source: TimelineSource;
+  readonly focusStep: number;
+  readonly options: SlideOptions;
+  readonly highlight: SlideHighlight | null;
+}
+
+export type ScriptedFrame = Frame & Required<SlideStop>;
+
+/** The slides and questions of a scenario in their order. Empty if the script does not reach them all. */
+export function getRunFrames(scenario: Scenario, vocabulary: VocabularyName): ScriptedFrame[] {
+  const branch = getScriptedRun(scenario);
+  if (!branch) return [];
+  const { trace, slides, slideEventIndexes, questions, questionEventIndexes } = branch;
+  const createFrame = (stop: Required<SlideStop>, eventIndex: number): ScriptedFrame => {
+    const options = resolveSlideOptions(scenario, stop);
+    const snapshot = branch.snapshotAt(eventIndex) as Snapshot;
+    // Events after a slide's own can outdate what it points at.
+    const isPointing = stop.question?.point || eventIndex === slideEventIndexes[stop.slide];
+    return {
+      ...stop,
+      source: { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
+      focusStep: findStepAfterSlide(stop.slide, eventIndex, (slide) => slideEventIndexes[slide]),
+      options,
+      highlight: resolveSlideHighlight(snapshot, isPointing ? options.point : null, trace.messages),
+    };
+  };
+  return slideEventIndexes.flatMap((eventIndex, slide) => [
+    createFrame({ slide, question: null }, eventIndex),
+    ...questionEventIndexes.flatMap((at, i) => {
+      const question = questions[i] ?? null;
+      const previous = slides.findLastIndex(({ step }) => step < (question?.step ?? 0));
+      return previous === slide ? createFrame({ slide, question }, at) : [];
+    }),
+  ]);
+}

@@ -1,0 +1,192 @@
+/*
+ * Keeps a lesson's arrows still. Fitting each slide by itself would move all arrows on every press,
+ * so consecutive slides share a page: one window and one scale, to which each of them only adds.
+ *
+ *   slide 1   prepare promise
+ *   slide 2   prepare promise   accept accepted
+ *   slide 3   request   prepare                      a new page, since the first is full
+ *
+ * A page takes slides for as long as each of them keeps the labels that it would have by itself.
+ */
+
+import { min } from 'd3-array';
+import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { Scenario } from '../scenario/format';
+import type { SlideStop } from '../session/lesson/slideOptions';
+import type { Fit } from '../ui/diagrams/timeline/fitToLabels';
+import { followPlan } from '../ui/diagrams/timeline/fitToPlan';
+import { type LaneLayout, segmentCrossesBox } from '../ui/diagrams/timeline/geometry';
+import {
+  type LayoutOptions,
+  layoutTimeline,
+  type TimelineLayout,
+} from '../ui/diagrams/timeline/layout';
+import type { TimelineModel } from '../ui/diagrams/timeline/model';
+import { STRONG_ARROW_COST } from '../ui/diagrams/timeline/placement';
+import { packPage } from './packPage';
+import { type Frame, getRunFrames, type ScriptedFrame } from './runFrames';
+import { buildSlideTimeline } from './slideTimeline';
+
+/** A run's frames, with the plans that have been asked for so far. */
+interface Run {
+  /** The settings that the frames' labels depend on. */
+  readonly key: string;
+  readonly frames: readonly ScriptedFrame[];
+  readonly plansBySize: Map<string, Map<Frame, Fit | null>>;
+}
+
+/** A window that is being resized must not leave plans for every size behind. */
+const MAX_SIZES = 4;
+
+/** One frame of a page, at a given size. */
+interface Member {
+  /** With all of its past, so that it can be cut where the page begins. */
+  readonly model: TimelineModel;
+  /** Where its window would begin if it had a page to itself, and where it must begin at the latest. */
+  readonly wantedStep: number;
+  readonly neededStep: number;
+  readonly labels: readonly { readonly key: string; readonly step: number }[];
+  readonly coveringCount: number;
+}
+
+const build = (frame: Frame, isPhone: boolean, firstStep?: number): TimelineModel => {
+  const { source, focusStep, options, highlight } = frame;
+  return buildSlideTimeline(source, focusStep, options, highlight, null, isPhone, firstStep);
+};
+
+const RUNS = new WeakMap<Scenario, Run>();
+
+function getRun({ scenario, vocabulary }: TimelineSource, isPhone: boolean): Run {
+  const key = [vocabulary, isPhone].join();
+  const known = RUNS.get(scenario);
+  if (known?.key === key) return known;
+  const run = { key, frames: getRunFrames(scenario, vocabulary), plansBySize: new Map() };
+  RUNS.set(scenario, run);
+  return run;
+}
+
+/**
+ * How a slide's timeline takes its positions from its page. A run that stands between two slides has none.
+ * @param shown the frame as it is on the screen, which the editor may have changed
+ */
+export function findPage(
+  { slide, question = null }: SlideStop,
+  shown: Frame,
+  isPhone: boolean,
+): TimelineModel['fitToPage'] {
+  const { frames, plansBySize } = getRun(shown.source, isPhone);
+  const frame = frames.find((one) => one.slide === slide && one.question === question);
+  if (frame?.source.eventIndex !== shown.source.eventIndex) return undefined;
+  return (own, lanes, room) => {
+    const size = [room.width, room.height, lanes.gap, lanes.bottom].join();
+    const plans = plansBySize.get(size) ?? new Map<Frame, Fit | null>();
+    if (plansBySize.size > MAX_SIZES) plansBySize.clear();
+    plansBySize.set(size, plans);
+    let rest = getNeighbours(frames, frame).filter((one) => !plans.has(one));
+    while (!plans.has(frame)) {
+      const page = fillPage(rest, isPhone, lanes, room);
+      for (const [i, plan] of page.entries()) plans.set(rest[i] as Frame, plan);
+      rest = rest.slice(page.length);
+    }
+    const plan = plans.get(frame);
+    if (!plan) return null;
+    return followPlan({ ...build(shown, isPhone, 0), lanes: own.lanes }, plan, lanes, room.width);
+  };
+}
+
+/** The frames around one that have the same diagrams. A slide that hides its past begins anew. */
+function getNeighbours(frames: readonly ScriptedFrame[], frame: ScriptedFrame): ScriptedFrame[] {
+  const getKind = ({ options }: Frame): string => [options.diagrams, options.picture].join();
+  const beginsAnew = (one: Frame, i: number): boolean => {
+    const before = frames[i - 1];
+    if (!before || getKind(before) !== getKind(one)) return true;
+    return !one.options.showsPast && before.focusStep !== one.focusStep;
+  };
+  const index = frames.indexOf(frame);
+  const end = frames.findIndex((one, i) => i > index && beginsAnew(one, i));
+  const start = frames.findLastIndex((one, i) => i <= index && beginsAnew(one, i));
+  return frames.slice(start, end < 0 ? undefined : end);
+}
+
+/** A plan for each of the first frames that fit on one page. A frame that is alone needs none. */
+function fillPage(
+  frames: readonly Frame[],
+  isPhone: boolean,
+  lanes: LaneLayout,
+  room: LayoutOptions,
+): readonly (Fit | null)[] {
+  const members: Member[] = [];
+  let page: readonly (Fit | null)[] = [null];
+  for (const frame of frames) {
+    members.push(measure(frame, isPhone, room));
+    if (members.length === 1) continue;
+    const longer = planPage(members, lanes, room);
+    if (!longer) break;
+    page = longer;
+  }
+  return page;
+}
+
+function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
+  const alone = layoutTimeline(build(frame, isPhone), room);
+  const model = build(frame, isPhone, 0);
+  const wantedStep = alone.model.firstStep;
+  const labels = alone.labels
+    .map(({ request }) => request)
+    .filter(({ note, step }) => !note || step >= frame.focusStep);
+  const firstLabelled = min(labels, ({ arrow, step }) => arrow?.sent.step ?? step);
+  const neededStep = Math.min(frame.focusStep, firstLabelled ?? frame.focusStep);
+  return {
+    model,
+    wantedStep,
+    neededStep: Math.max(wantedStep, findPhaseStart(model, neededStep)),
+    labels,
+    coveringCount: countCovering(alone),
+  };
+}
+
+/** A reply is not drawn without the broadcast that it answers. */
+function findPhaseStart({ arrows }: TimelineModel, step: number): number {
+  const answered = arrows.filter(({ from, to, sent, end, category }) => {
+    const isOpen = sent.step < step && ['prepare', 'accept'].includes(category);
+    const isReply = (one: (typeof arrows)[number]): boolean =>
+      one.sent.step === end.step && one.from === to && one.to === from;
+    return isOpen && arrows.some((one) => isReply(one) && one.sent.step >= step);
+  });
+  return min(answered, ({ sent }) => sent.step) ?? step;
+}
+
+/** The labels that lie on another arrow than their own, or could be taken for another's. */
+const countCovering = ({ labels, arrows }: TimelineLayout): number =>
+  labels.filter(
+    ({ request, box, cost }) =>
+      cost >= STRONG_ARROW_COST ||
+      arrows.some((one) => one.arrow !== request.arrow && segmentCrossesBox(one, box)),
+  ).length;
+
+/** The page shows as much of the past as its first slide would, or else only what its slides need. */
+function planPage(
+  members: readonly Member[],
+  lanes: LaneLayout,
+  room: LayoutOptions,
+): readonly Fit[] | null {
+  const needed = Math.min(...members.map(({ neededStep }) => neededStep));
+  const wanted = Math.min(needed, members[0]?.wantedStep ?? needed);
+  const models = members.map(({ model }) => model);
+  const keepsLabels = (plan: Fit, i: number): boolean => {
+    const { model, labels, coveringCount } = members[i] as Member;
+    const fitToPage = () => followPlan(model, plan, lanes, room.width);
+    const placed = layoutTimeline({ ...model, fitToPage }, room);
+    return (
+      countCovering(placed) <= coveringCount &&
+      labels.every(({ key }) => placed.labels.some(({ request }) => request.key === key))
+    );
+  };
+  for (const firstStep of new Set([wanted, needed])) {
+    for (const form of ['inline', 'stacked'] as const) {
+      const plans = packPage(models, firstStep, form, lanes, room);
+      if (plans?.every(keepsLabels)) return plans;
+    }
+  }
+  return null;
+}
