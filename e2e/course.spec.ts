@@ -162,7 +162,7 @@ for (const theme of ['light', 'dark'])
     }
   });
 
-test('a phone shows all three slots of a reconfiguration, with the messages and the windows', async ({
+test('a phone shows all three slots of a reconfiguration, with the windows', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -174,11 +174,7 @@ test('a phone shows all three slots of a reconfiguration, with the messages and 
     /Y.*waits/,
   ]);
   await expect(log.locator('[data-server="6"][data-seq]').first()).toHaveText('not a member');
-  await expect(
-    page
-      .getByRole('region', { name: 'Timeline' })
-      .getByRole('button', { name: /S1 to S5, slot 2/ }),
-  ).toBeInViewport();
+  await expect(log.locator('[data-server="5"][data-seq="2"]')).toBeInViewport();
   await expect(log.getByText('window: S1 slots 1–2, S2 slots 1–2')).toBeInViewport({ ratio: 1 });
 
   await openSlide(page, 'course/13-pmmc-exercise');

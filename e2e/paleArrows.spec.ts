@@ -4,7 +4,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const DIAGRAMS = [
   {
-    scenario: 'course/13-change-at-once',
+    scenario: 'course/06-holes',
     arrow: '.timeline-arrow[data-past]',
     attribute: 'data-tone',
     kinds: ['plain', 'strong', 'phase-1', 'phase-2', 'decided', 'warning', 'fault'],

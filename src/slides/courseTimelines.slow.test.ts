@@ -251,7 +251,12 @@ test('a promise’s label leaves out the slots whose labels are hidden', () => {
 });
 
 test('the lanes of a reconfiguration name the roles, as they change', () => {
-  const roles = TIMELINES.get('course/13-change-at-once').map(({ model }) =>
+  // The lesson shows the log alone.
+  const scenario = getBundledScenarios('.').load('course/13-change-at-once.json');
+  const script = scenario.script.map((step) =>
+    step.verb === 'say' ? { ...step, arg: { ...step.arg, show: ['timeline', 'log'] } } : step,
+  );
+  const roles = layoutRun({ ...scenario, script }).map(({ model }) =>
     model.lanes.map((lane) => lane.roles),
   );
   expect(roles[0]).toEqual([

@@ -13,7 +13,7 @@ import { packTimeline } from '../ui/diagrams/timeline/packSteps';
 import { cutBefore, getMoments } from '../ui/diagrams/timeline/window';
 
 /** Arrows may stand this much closer together than they were packed. */
-const MIN_STRETCH = 0.8;
+const MIN_STRETCH = 0.95;
 /** Keeps the steps of different slides in their order, in em. */
 const MIN_STEP_GAP = 0.1;
 
@@ -31,6 +31,7 @@ export function packPage(
   // A message in flight or a running timer already has the length that it will have in the end.
   const arrows = new Map(inView.flatMap((model) => model.arrows.map((one) => [one.id, one])));
   const waits = new Map(inView.flatMap(({ waits = [] }) => waits.map((w) => [getWaitKey(w), w])));
+  const phases = new Map(inView.flatMap(({ phases = [] }) => phases.map((one) => [one.key, one])));
   const frames = inView.map((model) => ({
     ...model,
     arrows: model.arrows.map((one) => ({ ...one, end: arrows.get(one.id)?.end ?? one.end })),
@@ -48,6 +49,7 @@ export function packPage(
     waits: [...waits.values()],
     notes: frames.flatMap(({ notes }) => notes),
     spans: frames.flatMap(({ spans }) => spans),
+    phases: [...phases.values()],
     markers: frames.flatMap(({ markers }) => markers),
   };
 

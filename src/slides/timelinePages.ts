@@ -42,11 +42,11 @@ const MAX_SIZES = 4;
 interface Member {
   /** With all of its past, so that it can be cut where the page begins. */
   readonly model: TimelineModel;
-  /** Where its window would begin if it had a page to itself, and where it must begin at the latest. */
-  readonly wantedStep: number;
+  /** Where its page must begin at the latest. */
   readonly neededStep: number;
   readonly labels: readonly { readonly key: string; readonly step: number }[];
   readonly coveringCount: number;
+  readonly headingCount: number;
 }
 
 const build = (frame: Frame, isPhone: boolean, firstStep?: number): TimelineModel => {
@@ -90,7 +90,8 @@ export function findPage(
     }
     const plan = plans.get(frame);
     if (!plan) return null;
-    return followPlan({ ...build(shown, isPhone, 0), lanes: own.lanes }, plan, lanes, room.width);
+    const model = { ...build(shown, isPhone, 0), lanes: own.lanes, plan: plan.model };
+    return followPlan(model, plan, lanes, room.width);
   };
 }
 
@@ -130,18 +131,20 @@ function fillPage(
 function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
   const alone = layoutTimeline(build(frame, isPhone), room);
   const model = build(frame, isPhone, 0);
-  const wantedStep = alone.model.firstStep;
   const labels = alone.labels
     .map(({ request }) => request)
     .filter(({ note, step }) => !note || step >= frame.focusStep);
-  const firstLabelled = min(labels, ({ arrow, step }) => arrow?.sent.step ?? step);
+  const firstLabelled = min(
+    labels,
+    ({ arrow, wait, step }) => (arrow?.sent ?? wait?.from)?.step ?? step,
+  );
   const neededStep = Math.min(frame.focusStep, firstLabelled ?? frame.focusStep);
   return {
     model,
-    wantedStep,
-    neededStep: Math.max(wantedStep, findPhaseStart(model, neededStep)),
+    neededStep: Math.max(alone.model.firstStep, findPhaseStart(model, neededStep)),
     labels,
     coveringCount: countCovering(alone),
+    headingCount: alone.phases.length,
   };
 }
 
@@ -164,29 +167,27 @@ const countCovering = ({ labels, arrows }: TimelineLayout): number =>
       arrows.some((one) => one.arrow !== request.arrow && segmentCrossesBox(one, box)),
   ).length;
 
-/** The page shows as much of the past as its first slide would, or else only what its slides need. */
+/** Null if the members do not fit on one page. */
 function planPage(
   members: readonly Member[],
   lanes: LaneLayout,
   room: LayoutOptions,
 ): readonly Fit[] | null {
-  const needed = Math.min(...members.map(({ neededStep }) => neededStep));
-  const wanted = Math.min(needed, members[0]?.wantedStep ?? needed);
+  const firstStep = Math.min(...members.map(({ neededStep }) => neededStep));
   const models = members.map(({ model }) => model);
   const keepsLabels = (plan: Fit, i: number): boolean => {
-    const { model, labels, coveringCount } = members[i] as Member;
-    const fitToPage = () => followPlan(model, plan, lanes, room.width);
+    const { model, labels, coveringCount, headingCount } = members[i] as Member;
+    const fitToPage = () => followPlan({ ...model, plan: plan.model }, plan, lanes, room.width);
     const placed = layoutTimeline({ ...model, fitToPage }, room);
     return (
       countCovering(placed) <= coveringCount &&
+      placed.phases.length >= headingCount &&
       labels.every(({ key }) => placed.labels.some(({ request }) => request.key === key))
     );
   };
-  for (const firstStep of new Set([wanted, needed])) {
-    for (const form of ['inline', 'stacked'] as const) {
-      const plans = packPage(models, firstStep, form, lanes, room);
-      if (plans?.every(keepsLabels)) return plans;
-    }
+  for (const form of ['inline', 'stacked'] as const) {
+    const plans = packPage(models, firstStep, form, lanes, room);
+    if (plans?.every(keepsLabels)) return plans;
   }
   return null;
 }

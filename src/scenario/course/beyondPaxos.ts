@@ -28,7 +28,7 @@ const TWO_PHASE_COMMIT: readonly SlideText[] = [
 const RAFT_LOG: SlideText = {
   heading: 'A Raft log beside a Paxos log',
   figure: 'raft-log',
-  text: 'A Paxos log can have a gap. A **Raft** log cannot, and each entry keeps the **term** in which it was created. A term is like a ballot.',
+  text: 'Next, **Raft**. A Paxos log can have a gap, but a Raft log cannot. Each entry keeps the **term**, or ballot, in which it was created.',
   notes:
     'A Raft follower refuses an entry unless it has the one before it (Ongaro and Ousterhout, 2014, section 5.3). On the right, S1 led term 1 and was cut off before it could replicate X and Y. S2 then led term 2, and committed Z.',
 };
@@ -45,7 +45,7 @@ const SNAPSHOTS: readonly SlideText[] = [
   {
     heading: 'A snapshot replaces the log',
     figure: 'snapshot',
-    text: 'While S3 is down, the lab must keep every slot for it. Real systems replace old slots with a **snapshot**: a saved copy of the store.',
+    text: 'Next, long logs. While S3 is down, the lab keeps every slot. Real systems replace old slots with a **snapshot**: a copy of the store.',
     notes:
       'Three writes to k leave one value, so the snapshot is smaller than the log. Each server takes its own, of slots that it has applied (Ongaro and Ousterhout, section 7). It must include the duplicate table of lesson 7.',
   },

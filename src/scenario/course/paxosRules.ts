@@ -32,21 +32,21 @@ const PROPOSER: readonly Rule[] = [
   ['Ask all acceptors to promise it', 'skip-phase-1', 'send prepare(n)'],
   ['Wait for promises from a majority', 'small-quorum', 'collect promise(n, n_a, v_a)'],
   [
-    'Adopt the reported vote with the highest ballot',
+    'Adopt the highest-ballot vote reported',
     'lowest-ballot-wins',
     'v = v_a of highest n_a, or own if none',
   ],
   [
-    'Decide once a majority accepts in this ballot',
+    'Decide if a majority accepts this ballot',
     'same-value-is-chosen',
-    'send accept(n, v); on majority: decided(v)',
+    'send accept(n, v); majority: decided(v)',
   ],
   ['If either phase fails, back off and retry', 'no-back-off', 'wait a random time; go to 1'],
 ];
 
 const ACCEPTOR: readonly Rule[] = [
   [
-    'Promise only a higher ballot, and remember it',
+    'Promise only a higher ballot; remember it',
     'amnesia-np',
     'on prepare(n): need n > n_p; n_p = n',
   ],
@@ -66,9 +66,7 @@ const formatRules = (rules: readonly Rule[]): string =>
 
 export const ALGORITHM: SlideText = {
   heading: 'The whole algorithm',
-  text: `An acceptor keeps the ballot it has promised, \`n_p\`, and the ballot and value of its last vote, \`n_a\` and \`v_a\`.
-
-If a \`need\` is not met, it rejects the request. Each rule links to a run that breaks without it.
+  text: `An acceptor keeps its promise \`n_p\` and last vote \`n_a\`, \`v_a\`. It rejects if a \`need\` is not met.
 
 ## Proposer
 ${formatRules(PROPOSER)}
@@ -76,5 +74,5 @@ ${formatRules(PROPOSER)}
 ## Acceptor
 ${formatRules(ACCEPTOR)}`,
   notes:
-    'This is the notation of the MIT lab and its exams. An acceptor that refuses a prepare or an accept replies with a rejection. Let the class pick a rule, predict what breaks without it, and follow its link.',
+    'This is the notation of the MIT lab and its exams. An acceptor that refuses a prepare or an accept replies with a rejection, which carries n_p so that the proposer can outbid it. Each rule links to a run that breaks without it: let the class pick one, and predict what breaks.',
 };

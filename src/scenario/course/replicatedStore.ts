@@ -92,9 +92,9 @@ export const REPLICATED_STORE: CoursePart = {
         ],
       ],
       recap: [
-        'Done(n) says that this server no longer needs the instances up to n. Others may still need them.',
+        'Done(seq) says that this server no longer needs the instances up to seq. Others may still need them.',
         'Min is the lowest Done of all servers, plus one. Instances below Min are forgotten.',
-        'Done values are piggybacked on Paxos messages, so Min lags until those arrive. The sandbox also relays them.',
+        'Done values are piggybacked on Paxos messages, so Min lags until those arrive.',
         'One crashed or silent server stops garbage collection for everyone.',
       ],
       related: [

@@ -67,6 +67,8 @@ const ROW_COMFORT = 0.6;
 const CARD_PADDING = 0.35;
 
 const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.3, compact: 1.5 };
+/** A slide with many rows puts each cell on one line if its text is then this much larger. */
+const MIN_ONE_LINE_GAIN = 1.12;
 const PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.6, compact: 0.22 };
 /** A panel's text grows only once this many slots fit. */
 const PANEL_COLUMNS = 5;
@@ -294,7 +296,9 @@ export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogL
       beside.cellWidth < STATUS_WIDTH || (gainsSlots && beside.visibleColumns < 2);
     return isTooNarrow || (gainsSlots && !below.overflows) ? below : beside;
   }) as [LogLayout, LogLayout];
-  return twoLines.overflows ? oneLine : twoLines;
+  const isSlide = options.density === 'presentation' && !options.isPhone;
+  const gainsSize = isSlide && oneLine.scale >= MIN_ONE_LINE_GAIN * twoLines.scale;
+  return twoLines.overflows || gainsSize ? oneLine : twoLines;
 }
 
 function arrange(
