@@ -193,6 +193,12 @@ for (const viewport of [
       await slide.onTimeline(/^Instance 1: /).press('Enter');
       await expect(accept).toBeVisible();
     }
+    // No lesson has a summary in columns, so the tour's run about holes gets one.
+    await page.route('**/ten-minutes/holes.json*', async (route) => {
+      const json = await (await route.fetch()).json();
+      json.script.findLast(({ say }) => say).say.draw = ['instances'];
+      await route.fulfill({ json });
+    });
     await page.setViewportSize(viewport);
     await page.goto('./#view=stage&scenario=ten-minutes&slide=26');
     await openColumn();

@@ -120,27 +120,26 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 3, columns: [CHOSEN], labels: [REPORT], majorities: ['S1 and S2', 'S2 and S3'] },
   { chapter: 3, columns: [/^accept 1.S3, adopts a=x, ★/, /^decided a=x/] },
 
-  { chapter: 4, columns: [/^Instance 0, unfinished/, /^S1 crashed/], rows: all(/promised/) },
+  { chapter: 4, labels: [/prepare 1.S1/, /crashed/], rows: all(/promised/) },
   {
     chapter: 4,
-    columns: [/^Instance 1: a=y/],
-    labels: [/hole in 0/],
+    labels: [/decided a=y/],
     rows: [ANY, /hole.*a=y ✓ dec/, /hole.*a=y ✓ dec/],
   },
   {
     chapter: 4,
-    columns: [/^Instance 0, in progress: phase 1, proposed by S3/],
+    labels: [/prepare 1.S3/, /nothing accepted/],
     rows: [ANY, /hole.*a=y.*empty/, /hole.*a=y.*empty/],
   },
   {
     chapter: 4,
     answer: /does nothing/,
-    columns: [/^Instance 0, in progress: no-op/],
+    labels: [/nothing accepted/, /accept 1.S3 no-op/],
     rows: [ANY, ANY, /no-op/],
   },
   {
     chapter: 4,
-    columns: [/^Instance 0: no-op, .*decided at S2 and S3/],
+    labels: [/decided no-op/],
     rows: [ANY, /no-op ✓✓.*a=y ✓✓.*a: y/, /no-op ✓✓.*a=y ✓✓.*a: y/],
   },
 
@@ -148,17 +147,17 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 5, labels: [/with Done 0/], rows: all(/forgotten.*a: x (Done )?0 (Min )?1/) },
   {
     chapter: 5,
-    columns: [/^S3 crashed/],
+    labels: [/crashed/],
     rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done )?–/],
   },
   {
     chapter: 5,
-    columns: [/^S3 restarted/, /^S3 catches up on instances 0 and 1 from S1/],
+    labels: [/restarted/, /decided a=x/, /decided a=y/],
     rows: all(/a=x ✓✓.*a=y ✓✓.*a: y (Done )?1 (Min )?0/),
   },
   {
     chapter: 5,
-    columns: [/^Instance 2: b=z/],
+    labels: [/with Done 1/],
     rows: all(/forgotten forgotten.*a: y (Done )?1 (Min )?2/),
   },
 ];
@@ -306,7 +305,7 @@ test('the invited crash plays its outcome, unless Back stops it', async ({ page 
 });
 
 test('the recap leads to lesson 1, and the tour is no progress in the course', async ({ page }) => {
-  await openSlide(page, 'Min moves to 2');
+  await openSlide(page, 'so Min is 2');
   await next(page);
   await page.getByRole('button', { name: 'Start lesson 1' }).click();
   await expect(page.getByText(/^Lesson 1 of/)).toBeVisible();
