@@ -4,7 +4,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const DIAGRAMS = [
   {
-    scenario: 'course/06-holes',
+    scenario: 'course/06-holes-recovery',
     arrow: '.timeline-arrow[data-past]',
     attribute: 'data-tone',
     kinds: ['plain', 'strong', 'phase-1', 'phase-2', 'decided', 'warning', 'fault'],
