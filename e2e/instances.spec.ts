@@ -196,7 +196,8 @@ for (const viewport of [
     // No lesson has a summary in columns, so the tour's run about holes gets one.
     await page.route('**/ten-minutes/holes.json*', async (route) => {
       const json = await (await route.fetch()).json();
-      json.script.findLast(({ say }) => say).say.draw = ['instances'];
+      const { say } = json.script.findLast((step) => step.say);
+      Object.assign(say, { draw: ['instances'], hide: undefined });
       await route.fulfill({ json });
     });
     await page.setViewportSize(viewport);
