@@ -162,9 +162,7 @@ for (const theme of ['light', 'dark'])
     }
   });
 
-test('a phone shows all three slots of a reconfiguration, with the windows', async ({
-  page,
-}) => {
+test('a phone shows all three slots of a reconfiguration, with the windows', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openSlide(page, 'course/13-change-after-window');
   const log = page.getByRole('region', { name: 'Log', exact: true });
