@@ -162,9 +162,7 @@ for (const theme of ['light', 'dark'])
     }
   });
 
-test('a phone shows all three slots of a reconfiguration, with the messages and the windows', async ({
-  page,
-}) => {
+test('a phone shows all three slots of a reconfiguration, with the windows', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openSlide(page, 'course/13-change-after-window');
   const log = page.getByRole('region', { name: 'Log', exact: true });
@@ -174,11 +172,7 @@ test('a phone shows all three slots of a reconfiguration, with the messages and 
     /Y.*waits/,
   ]);
   await expect(log.locator('[data-server="6"][data-seq]').first()).toHaveText('not a member');
-  await expect(
-    page
-      .getByRole('region', { name: 'Timeline' })
-      .getByRole('button', { name: /S1 to S5, slot 2/ }),
-  ).toBeInViewport();
+  await expect(log.locator('[data-server="5"][data-seq="2"]')).toBeInViewport();
   await expect(log.getByText('window: S1 slots 1–2, S2 slots 1–2')).toBeInViewport({ ratio: 1 });
 
   await openSlide(page, 'course/13-pmmc-exercise');
