@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import type { SlideDiagram } from '../session/lesson/slideOptions';
 import { useElementSize } from '../ui/useElementSize';
 import { useDiagramSwitch } from './useDiagramSwitch';
@@ -19,7 +19,7 @@ interface DiagramStackProps {
 }
 
 /**
- * Diagrams one above the other, each with its least height and an equal part of the rest. If the
+ * Diagrams one above the other, each with its least height and a part of the rest. If the
  * slide is too low for that, they take turns.
  */
 export function DiagramStack({ diagrams, preferred }: DiagramStackProps): ReactNode {
@@ -37,7 +37,7 @@ export function DiagramStack({ diagrams, preferred }: DiagramStackProps): ReactN
         <div
           className="stacked-diagram"
           key={`${name} ${isMeasured} ${needed} ${takesTurns}`}
-          style={{ flexBasis: getMinHeight(width) }}
+          style={{ '--min-height': `${getMinHeight(width)}px` } as CSSProperties}
         >
           {element}
         </div>
