@@ -5,6 +5,9 @@ import { UNKNOWN_RUN_ID } from '../page/saving/runIds';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
 import type { RunPosition, SavedRunDetails } from '../page/url/place';
+import { parseUrlOptions } from '../page/url/urlHash';
+import { getDrawingUrlOptions } from '../page/url/urlOptions';
+import type { Drawing } from '../session/pictures';
 import { parseSavedPlaylist } from '../session/playlist/savedPlaylist';
 
 /**
@@ -23,6 +26,8 @@ const POSITION = '.position';
 const EARLIER_RUNS = '.earlier';
 /** Likewise, with the run's id. */
 const RUN_ID = '.id';
+/** Likewise, with the URL options of its picture. */
+const DRAWING = '.picture';
 const getDeviceStorage = (): Storage => localStorage;
 const getTabStorage = (): Storage => sessionStorage;
 const STORAGES = [getDeviceStorage, getTabStorage];
@@ -78,6 +83,7 @@ export const browserSessionStorage: SavedSessionStorage = {
   getLifetime,
   loadDetails: (text) => ({
     position: parsePosition(readDetail(text, POSITION)),
+    drawing: parseDrawing(readDetail(text, DRAWING)),
     memory: {
       id: readDetail(text, RUN_ID) ?? UNKNOWN_RUN_ID,
       earlierRuns: readDetail(text, EARLIER_RUNS),
@@ -119,8 +125,9 @@ function writeRun(
     lacking?.add(storage);
     return false;
   }
-  const { position, memory } = details ?? {};
+  const { position, memory, drawing } = details ?? {};
   writeDetail(POSITION, position && `${position.slide} ${position.caption}`);
+  writeDetail(DRAWING, drawing && getDrawingUrlOptions(drawing).join('&'));
   writeDetail(RUN_ID, memory?.id);
   writeDetail(EARLIER_RUNS, memory?.earlierRuns);
   return true;
@@ -133,6 +140,11 @@ function readDetail(text: string, suffix: string): string | null {
     [SESSION, SANDBOX].map((key) => read(storage, key + suffix)),
   );
   return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
+}
+
+function parseDrawing(text: string | null): Drawing {
+  const { picture, round } = parseUrlOptions(text ?? '');
+  return { picture, round };
 }
 
 function parsePosition(text: string | null): RunPosition | null {

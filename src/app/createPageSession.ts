@@ -43,6 +43,7 @@ import { showsRun } from '../page/url/urlOptions';
 import type { ClusterSettings, Scenario } from '../scenario/format';
 import { hasDraftEdits, type LessonDraft } from '../session/drafts/lessonDraft';
 import { isOwnRun } from '../session/lesson/slides';
+import { getDrawing } from '../session/lookBack';
 import { toSavedPlaylist } from '../session/playlist/savedPlaylist';
 import { createSandboxScenario } from '../session/sandbox/newRun';
 import { createSession, type Session } from '../session/session';
@@ -113,7 +114,9 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   /** After a reload, the user's run is only in storage. */
   function findSavedSandbox(view: PageView): StoredPlace | null {
     const run = lastSession.loadSandbox?.() ?? null;
-    return run === null ? null : createPlace({ view, run, ...lastSession.loadDetails?.(run) });
+    if (run === null) return null;
+    const { drawing, ...details } = lastSession.loadDetails?.(run) ?? {};
+    return createPlace({ view, run, ...drawing, ...details });
   }
 
   async function openLastSandbox(): Promise<void> {
@@ -280,7 +283,9 @@ function getDetails(
   keepsUndo: boolean,
 ): SavedRunDetails {
   const earlierRuns = keepsUndo ? encodeEarlierRuns(branches.getEarlierRuns()) : null;
-  return { position, memory: { id: getRunId(store.getState().scenario), earlierRuns } };
+  const state = store.getState();
+  const memory = { id: getRunId(state.scenario), earlierRuns };
+  return { position, memory, drawing: getDrawing(state) };
 }
 
 /** From now on the session belongs to this tab. */

@@ -1,6 +1,6 @@
 import type { PageView } from '../page/layout';
 import type { PageOptions } from '../page/pageSession';
-import { getInitialView } from '../page/url/initialView';
+import { getInitialView, isBareUrl } from '../page/url/initialView';
 import { getEntryPlace } from '../page/url/navigation';
 import { createPlace, type LinkPlace, type StoredPlace } from '../page/url/place';
 import { asksForRun } from '../page/url/urlOptions';
@@ -24,14 +24,16 @@ export function findFirstPlace(options: PageOptions): FirstPlace {
     const place = (entry?.deck && getEntryPlace(link, entry)) || { ...link, kind: 'link' };
     return { place, view, restored: null };
   }
+  const { drawing, ...details } = lastSession.loadDetails?.(run) ?? {};
   const place = createPlace({
     ...link,
+    ...(isBareUrl(link) && drawing),
     view,
     slide: null,
     step: null,
     run,
     deck: playlistStorage?.load() ?? null,
-    ...lastSession.loadDetails?.(run),
+    ...details,
     // Someone who left off in the course returns to it, also in a new tab.
     presentsDeck: !link.view && !lastView,
   });

@@ -12,3 +12,23 @@ export function parsePictureName(text: string): PictureName | null {
   if (name === 'slots') return 'instances';
   return PICTURE_NAMES.find((one) => one === name) ?? null;
 }
+
+/** The round of a column that the user has clicked. */
+export interface OpenedRound {
+  readonly slot: number;
+  /** Its last event. */
+  readonly lastStep: number;
+}
+
+/** How the user has chosen to see a run. */
+export interface Drawing {
+  readonly picture: PictureName | null;
+  readonly round: OpenedRound | null;
+}
+
+export const formatRound = ({ slot, lastStep }: OpenedRound): string => `${slot}-${lastStep}`;
+
+export function parseRound(text: string): OpenedRound | null {
+  const match = /^(\d{1,9})-(\d{1,9})$/.exec(text);
+  return match && { slot: Number(match[1]), lastStep: Number(match[2]) };
+}

@@ -11,13 +11,15 @@ import { findAdjacentMatch } from './indexes/eventSearch';
 import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlayer';
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
+import { FOLLOWING, type LookBack } from './lookBack';
 import type { EventNarration } from './narration/narrator';
-import type { PictureName } from './pictures';
+import type { Drawing, PictureName } from './pictures';
 import type { VirtualClock } from './playback/clock';
 import { createPlayback, type PlaybackControls } from './playback/playback';
 import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
 import { createRunLoader } from './playback/runLoader';
 import type { Preferences } from './preferences';
+import { getHighestSlot } from './queries/logCells';
 import { isSameTarget, type SelectionTarget } from './queries/selectionTarget';
 import { createUserActions, type UserActions } from './sandbox/userActions';
 import { createSessionCore, type SessionCore, type SessionOptions } from './sessionCore';
@@ -64,6 +66,10 @@ export interface Session {
   hover(target: SelectionTarget | null): void;
   /** The choice lasts until another run is opened. */
   choosePicture(picture: PictureName | null): void;
+  /** Takes the timeline away from the cursor, or back to it. */
+  lookAt(change: Partial<LookBack>): void;
+  /** Shows what a link names. A round that the run does not have is ignored. */
+  showDrawing(drawing: Drawing): void;
   /** Shows this server as separate roles; null for none. */
   unfold(server: Address | null): void;
   openForm(form: OpenDialog | null): void;
@@ -143,6 +149,16 @@ export function createSession(
     if (stepping === 'beats' && slide < 0) lesson.goToSlide(0);
   }
 
+  function choosePicture(picture: PictureName | null): void {
+    // The other pictures go on showing the slot that the user has opened.
+    const round = picture === 'instances' ? null : store.getState().lookBack.round;
+    core.changeView({ picture, lookBack: round ? { ...FOLLOWING, round } : FOLLOWING });
+  }
+
+  function lookAt(change: Partial<LookBack>): void {
+    core.changeView({ lookBack: { ...store.getState().lookBack, ...change } });
+  }
+
   return {
     store,
     clock: core.clock,
@@ -187,12 +203,22 @@ export function createSession(
     onReplace: core.onReplace,
     keepRun: loader.keepRun,
     select(selection) {
+      const { round } = store.getState().lookBack;
+      const isOtherSlot = round && selection && 'seq' in selection && selection.seq !== round.slot;
+      if (isOtherSlot) lookAt({ round: null });
       store.setState({ selection, focus: core.getFocus(selection) });
     },
     hover(hover) {
       if (!isSameTarget(hover, store.getState().hover)) store.setState({ hover });
     },
-    choosePicture: (picture) => store.setState({ picture }),
+    choosePicture,
+    lookAt,
+    showDrawing({ picture, round }) {
+      const { eventIndex, snapshot } = branch();
+      if (picture) choosePicture(picture);
+      if (round && round.lastStep <= eventIndex && round.slot <= getHighestSlot(snapshot))
+        lookAt({ round, showsMessages: picture === null || picture === 'instances' });
+    },
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),
     updatePreferences(change) {

@@ -9,6 +9,7 @@ import { createRun, type Snapshot } from '../scenario/run';
 import { type Branch, createBranch } from './branches/branch';
 import { createBranchManager } from './branches/branchManager';
 import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchController';
+import { choosePicture } from './explanation/choosePicture';
 import {
   endsWithAction,
   getDefaultSteppingMode,
@@ -16,6 +17,7 @@ import {
   type LessonPosition,
   type RequestedStop,
 } from './lesson/slides';
+import { FOLLOWING, getRemainingLookBack } from './lookBack';
 import { describeScriptRemark } from './narration/describeScriptRemark';
 import { type EventNarration, narrateSummary } from './narration/narrator';
 import { summarizeViolation } from './narration/violationSummaries';
@@ -70,6 +72,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     selection: null,
     hover: null,
     picture: null,
+    lookBack: FOLLOWING,
     unfolded: null,
     toast: null,
     problem: null,
@@ -122,10 +125,25 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     selection: SelectionTarget | null,
     topic = store.getState().captionTopic,
   ): number {
-    const isStep = topic === 'event' && !store.getState().playing;
+    const { playing, picture, lookBack } = store.getState();
+    if (lookBack.round) return lookBack.round.slot;
+    const isStep = topic === 'event' && !playing;
     const described = typeof topic === 'object' ? topic : isStep ? branch : undefined;
-    return getFocusedSlot(selection, branch, described?.eventIndex);
+    const isAtFullSpeed = topic === 'event' && playing;
+    const shown = picture ?? (isAtFullSpeed ? 'messages' : choosePicture(branch).picture);
+    return getFocusedSlot(selection, branch, described?.eventIndex, shown);
   }
+
+  /** Changes what the timeline shows, and with it the current slot. */
+  function changeView(change: Partial<Pick<SessionState, 'picture' | 'lookBack'>>): void {
+    store.setState(change);
+    store.setState({ focus: getFocus(store.getState().selection) });
+  }
+
+  store.subscribe((now, before) => {
+    const lookBack = getRemainingLookBack(now, before);
+    if (lookBack !== now.lookBack) changeView({ lookBack });
+  });
 
   /** Ends playback, and lets the caption say what came of the run. */
   function rest(type: 'REST' | 'FINISH'): void {
@@ -228,6 +246,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
         selection: null,
         hover: null,
         picture: null,
+        lookBack: FOLLOWING,
         form: null,
         problem: null,
         toast: null,
@@ -248,6 +267,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     show,
     rest,
     getFocus,
+    changeView,
     publishMove,
     moveCursor,
     pause,

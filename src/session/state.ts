@@ -6,6 +6,7 @@ import type { BranchView } from './branches/branchManager';
 import type { EventSearchState } from './eventSearchController';
 import type { RunTrace } from './indexes/runTrace';
 import type { LessonPosition } from './lesson/slides';
+import type { LookBack } from './lookBack';
 import type { EventNarration } from './narration/narrator';
 import type { PictureName } from './pictures';
 import type { WorkProgress } from './playback/chunkedWork';
@@ -86,7 +87,8 @@ export interface SessionState {
   readonly hover: SelectionTarget | null;
   /** The picture that the user chose for this run; null leaves the choice to the product. */
   readonly picture: PictureName | null;
-  /** The slot shown on the server cards. */
+  readonly lookBack: LookBack;
+  /** The current slot, which the log, the server cards, the machines and *Why this value?* are about. */
   readonly focus: number;
   /** The server to show as separate roles. `getExpandedServer` checks whether that is possible. */
   readonly unfolded: Address | null;

@@ -28,7 +28,9 @@ export function checkInstances(source) {
   const { columns, stretches } = buildInstanceColumns(toColumnSource(source), { minEntries: 1000 });
   const events = trace.slotEvents.filter((event) => event.eventIndex <= eventIndex);
   for (const { address } of snapshot.world.nodes) {
-    const own = events.filter(({ kind, server }) => server === address && kind !== 'proposal');
+    const own = events.filter(
+      ({ kind, server }) => server === address && kind !== 'proposal' && kind !== 'ignored',
+    );
     checkInstanceLane(source, listLane(columns, address), own);
   }
   const decided = columns.filter(({ key }) => key.startsWith('decided'));

@@ -4,6 +4,7 @@ import { isLeading, isProposingInSlot } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
 import { formatList, formatServers } from '../../paxos/ruleText';
+import { NO_OP } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import { findContest } from '../../session/explanation/contest';
@@ -19,6 +20,7 @@ import {
   getSlotHistory,
   type HistoryEntry,
   type HistoryOptions,
+  type RefusedEntry,
   type SlotHistory,
   type UnfinishedEntry,
 } from '../../session/explanation/slotHistory';
@@ -67,7 +69,10 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   const { terms } = source;
   const history = getSlotHistory(source, options);
   const { entries, start, changes } = history;
-  const columns = entries.map((entry) => getColumn(source, entry, options));
+  const columns = entries.map((entry) => ({
+    ...getColumn(source, entry, options),
+    importance: getImportance(entry, entries),
+  }));
   const stretches = [
     ...getStatusStretches(start, changes),
     ...getStretches('hole', describeHoles, start, changes),
@@ -99,7 +104,28 @@ export function describeHoles({ holes, status }: ServerStanding): string | null 
   return first === last ? `hole in ${first}` : `holes in ${first}–${last}`;
 }
 
-function getColumn(source: ColumnSource, entry: HistoryEntry, options: InstanceOptions): Column {
+/** Folding spares what the user did and what came of it. A client's request that simply succeeded is routine. */
+function getImportance(
+  entry: HistoryEntry,
+  entries: readonly HistoryEntry[],
+): Column['importance'] {
+  if (entry.kind === 'unfinished') {
+    const hasEnded = Number.isFinite(entry.overtakenAt);
+    return hasEnded && entry.proposal.value === NO_OP ? 'minor' : 'kept';
+  }
+  if (entry.kind !== 'decided') return 'kept';
+  const isContested = entries.some(
+    (other) => other.kind === 'unfinished' && other.proposal.slot === entry.slot,
+  );
+  const isRequest = decodeOperation(entry.value) !== null;
+  return isRequest && !isContested && !entry.decisions[0]?.isConflict ? undefined : 'kept';
+}
+
+export function getColumn(
+  source: ColumnSource,
+  entry: HistoryEntry,
+  options: InstanceOptions,
+): Column {
   switch (entry.kind) {
     case 'decided':
       return withRequest(source, getDecidedColumn(source, entry), entry.proposal, options);
@@ -110,6 +136,8 @@ function getColumn(source: ColumnSource, entry: HistoryEntry, options: InstanceO
         entry.proposal,
         options,
       );
+    case 'refused':
+      return getRefusedColumn(source, entry);
     case 'catchUp':
       return getCatchUpColumn(source, entry);
     case 'status':
@@ -222,6 +250,23 @@ function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEn
     marks: [{ lane: server, kind: 'decided', label }],
     line: { kind: 'dashed', tone: 'plain' },
     slot: last.slot,
+  };
+}
+
+function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
+  const { reason, server, slot, value, eventIndex } = entry;
+  const chip = getChip(source, value);
+  const state = reason === 'ignored' ? reason : `lost ${source.terms.position} ${slot}`;
+  return {
+    key: `${reason} ${slot} ${eventIndex}`,
+    name: `${source.terms.Position} ${slot}, ${reason}: ${formatValueLabel(value)}, proposed by ${formatAddress(server)}`,
+    firstStep: eventIndex,
+    lastStep: eventIndex,
+    heading: [[chip]],
+    marks: [{ lane: server, kind: 'proposed', label: [{ text: String(slot) }] }],
+    footer: [{ text: state }],
+    line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
+    proposer: server,
   };
 }
 

@@ -8,6 +8,7 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { type BallotOptions, buildBallotColumns } from '../columns/ballotColumns';
 import type { ColumnSource } from '../columns/columnParts';
 import { buildInstanceColumns, type InstanceOptions } from '../columns/instanceColumns';
+import { addMovedColumns } from '../columns/movedColumns';
 import type { TimelineSource } from './buildTimelineModel';
 import { getLaneState } from './laneState';
 
@@ -33,21 +34,25 @@ export function buildInstancesTimeline(
   );
 }
 
+interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
+  /** A value that has lost the slot and tried a later one gets a column for that. */
+  readonly showsMoves?: boolean;
+}
+
 /** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
 export function buildBallotsTimeline(
   source: TimelineSource,
   slot: number,
-  options: Omit<BallotOptions, 'namesSlot'> = {},
+  options: ContestOptions = {},
 ): TimelineModel {
   const seen = toColumnSource(
     findContest(source, slot, 1) ? source : goBackToDecision(source, slot),
   );
   const contest = findContest(seen, slot, 1);
   const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
-  const columns = contest
-    ? buildBallotColumns(seen, contest, { ...options, namesSlot })
-    : undefined;
-  return toTimeline(source, columns);
+  if (!contest) return toTimeline(source, undefined);
+  const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
+  return toTimeline(source, options.showsMoves ? addMovedColumns(seen, contest, columns) : columns);
 }
 
 /** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */

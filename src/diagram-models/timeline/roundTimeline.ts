@@ -16,6 +16,7 @@ import {
 } from './buildTimelineModel';
 import { toColumnSource } from './columnTimeline';
 import { getRoundPhases } from './roundPhases';
+import { findTimerRace } from './timerRace';
 
 /** The round that *Messages* draws as arrows. */
 export interface OpenRound {
@@ -63,6 +64,13 @@ export function buildRoundTimeline(
     // The request that starts a round may have been sent before the last round closed.
     return sentEventIndex >= start || (isClerk(from) && (endEventIndex ?? Infinity) >= start);
   };
+  const race = hidesColumns || isScripted ? null : findTimerRace(seen, slot, start);
+  function getEmphasis(message: TracedMessage): ReturnType<typeof options.getEmphasis> {
+    if (!isInRound(message)) return 'absent';
+    const emphasis = options.getEmphasis(message);
+    const isNeeded = emphasis === 'evidence' || emphasis === 'pointed';
+    return !isNeeded && race?.isLosersMessage(message) ? 'absent' : emphasis;
+  }
   const needsTitle = slot !== null && getHighestSlot(seen.snapshot) > seen.terms.first;
   const model = buildTimelineModel(source, {
     ...options,
@@ -70,7 +78,7 @@ export function buildRoundTimeline(
     focusStep: Math.max(start, options.focusStep),
     keptStep: options.keptStep === undefined ? undefined : Math.max(start, options.keptStep),
     notedSlot: slot,
-    getEmphasis: (message) => (isInRound(message) ? options.getEmphasis(message) : 'absent'),
+    getEmphasis,
     style: { ...options.style, slotNaming: 'never', hasFootnote: false },
   });
 
@@ -82,13 +90,16 @@ export function buildRoundTimeline(
   // The thick lane already shows the first leader. A click beside its column would undo the first request.
   const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
     kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
-  const columns = hidesColumns
+  const history = hidesColumns
     ? undefined
     : buildInstanceColumns(seen, {
         minEntries: MAX_COLUMNS_IN_VIEW,
-        isLeftOut: (event) => belongsToRound(event) || isFirstElection(event),
+        isLeftOut: (event) =>
+          belongsToRound(event) || isFirstElection(event) || race?.isLosersProposal(event) === true,
         requestsFrom: requestedAt,
       });
+  const columns =
+    history && race ? { ...history, columns: [...history.columns, race.column] } : history;
   const stubs = model.arrows.filter(({ id, focus }) => {
     const message = trace.messages[id - 1] as TracedMessage;
     // A client's request to a server that is down is why the client has to retry.

@@ -1,6 +1,8 @@
 import { getCurrentPlaylist, serializePlaylist } from '../../page/course/playlists';
 import type { PageSession } from '../../page/pageSession';
+import { getDrawingUrlOptions } from '../../page/url/urlOptions';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
+import { getDrawing, getShownPicture } from '../../session/lookBack';
 import { isRunSlide } from '../../session/playlist/playlistSlides';
 
 /** Something that can be embedded. */
@@ -15,10 +17,16 @@ export interface EmbedChoice {
 }
 
 export async function getEmbedChoices(page: PageSession): Promise<readonly EmbedChoice[]> {
-  const { title } = page.store.getState().scenario;
+  const state = page.store.getState();
+  const { title } = state.scenario;
+  const { picture, round } = getDrawing(state);
+  // An embed opens on the cluster unless it names a picture, so the product's choice is named too.
+  const hasDetails = !['sandbox', 'stage'].includes(page.layout.getState().view);
+  const drawing = { picture: picture ?? getShownPicture(state, hasDetails), round };
   const link = await page.sharing.share();
   const runLink = link.ok ? link.text : null;
-  const run = { label: 'This run, in the sandbox', title, options: `view=sandbox&run=${runLink}` };
+  const options = ['view=sandbox', `run=${runLink}`, ...getDrawingUrlOptions(drawing)].join('&');
+  const run = { label: 'This run, in the sandbox', title, options };
   return [
     ...(await getSlideChoices(page)),
     { label: 'A new sandbox', title: 'Paxos sandbox', options: 'view=sandbox' },

@@ -79,7 +79,8 @@ export function startAutosave(
   session.store.subscribe((now, before) => {
     // Another branch can have the same event index.
     const moved = now.snapshot !== before.snapshot || now.scenario !== before.scenario;
-    if (moved || now.selection !== before.selection) scheduleSave();
+    const isRedrawn = now.picture !== before.picture || now.lookBack !== before.lookBack;
+    if (moved || isRedrawn || now.selection !== before.selection) scheduleSave();
     else if (!isJsonEqual(getRunPosition(now), getRunPosition(before))) scheduleSave();
     const hasActed = now.undoable > before.undoable || now.redoable > before.redoable;
     if (hasActed) void save();

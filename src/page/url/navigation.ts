@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClusterSettings } from '../../scenario/format';
 import { isOwnRun } from '../../session/lesson/slides';
+import { getDrawing } from '../../session/lookBack';
 import { type SavedPlaylist, toSavedPlaylist } from '../../session/playlist/savedPlaylist';
 import { afterLeaving, type WayBack } from '../course/wayBack';
 import type { PageView } from '../layout';
@@ -23,10 +24,10 @@ import { parseUrlOptions, type UrlOptions } from './urlHash';
 import {
   createHash,
   getDisplayUrlOptions,
-  getPictureUrlOptions,
+  getDrawingUrlOptions,
   getScenarioUrlOptions,
   hasContentOption,
-  setHashPicture,
+  setHashDrawing,
   setHashView,
   showsRun,
   withoutSlide,
@@ -121,9 +122,13 @@ export function createNavigation(options: NavigationOptions): Navigation {
   }
 
   function address(view = layout.getState().view): string {
-    const { preferences, picture } = session.store.getState();
-    const display = getDisplayUrlOptions(history.hash(), layout.getState(), preferences.theme);
-    const drawing = showsRun(view) ? getPictureUrlOptions(picture) : [];
+    const state = session.store.getState();
+    const display = getDisplayUrlOptions(
+      history.hash(),
+      layout.getState(),
+      state.preferences.theme,
+    );
+    const drawing = showsRun(view) ? getDrawingUrlOptions(getDrawing(state)) : [];
     return createHash(view, [...contentOptions(), ...display, ...drawing]);
   }
 
@@ -282,9 +287,11 @@ export function createNavigation(options: NavigationOptions): Navigation {
     replace(address());
     onArrive();
   });
-  session.store.subscribe(({ picture }, before) => {
+  session.store.subscribe((now, before) => {
     // The address holds the picture, so that a reload keeps it.
-    if (picture !== before.picture) replace(setHashPicture(history.hash(), picture));
+    const [drawing, earlier] = [getDrawing(now), getDrawing(before)];
+    if (drawing.picture !== earlier.picture || drawing.round !== earlier.round)
+      replace(setHashDrawing(history.hash(), drawing));
   });
   drafts.store.subscribe(({ openId }, before) => {
     if (openId !== null || before.openId !== null) followDraft();

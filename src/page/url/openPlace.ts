@@ -161,6 +161,8 @@ async function openLivePlace(
   if (!opened.hasDeck) order.setState(null, true);
   restorePosition(page, place);
   session.choosePicture(place.picture);
+  const isAtSameEvent = session.store.getState().eventIndex === place.eventIndex;
+  if (isAtSameEvent) session.lookAt(place.lookBack);
   layout.setState({ columns, full });
   return true;
 }
@@ -206,7 +208,7 @@ async function openNamedPlace(
   }
   if (place.regions) layout.setState({ columns: place.regions });
   if (place.full) layout.setState({ full: place.full });
-  if (place.picture) session.choosePicture(place.picture);
+  session.showDrawing(place);
   applyPreferences(session, place);
   if (isNewRun && place.kind === 'link') startLinkedRun(session, place, view);
   return true;

@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../scenario/format';
 import type { Run } from '../../scenario/run';
 import type { RunPath } from '../../scenario/sharing/replay';
+import type { Drawing } from '../../session/pictures';
 import type { ActivePlaylist, PlaylistStore } from '../../session/playlist/playlistPlayer';
 import type { SavedPlaylist } from '../../session/playlist/savedPlaylist';
 import type { Session } from '../../session/session';
@@ -44,7 +45,7 @@ export interface StoredPlace extends UrlOptions {
 export interface LivePlace
   extends Pick<
       SessionState,
-      'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson' | 'picture'
+      'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson' | 'picture' | 'lookBack'
     >,
     Pick<PageLayout, 'view' | 'columns' | 'full' | 'practice'> {
   readonly kind: 'live';
@@ -90,6 +91,8 @@ export interface RunMemory {
 export interface SavedRunDetails {
   readonly position: RunPosition | null;
   readonly memory: RunMemory;
+  /** For a new tab, whose address does not say which picture was on the screen. */
+  readonly drawing?: Drawing;
 }
 
 export interface WantedDeck extends Omit<SavedPlaylist, 'file'> {
@@ -109,7 +112,7 @@ export const createPlace = (options: Partial<Omit<StoredPlace, 'kind'>>): Stored
 
 export function capturePlace({ session, layout, order, imported, drafts }: PageStores): LivePlace {
   const state = session.store.getState();
-  const { scenario, scenarioId, selection, lesson, picture } = state;
+  const { scenario, scenarioId, selection, lesson, picture, lookBack } = state;
   const { view, columns, full, practice } = layout.getState();
   return {
     kind: 'live',
@@ -126,6 +129,7 @@ export function capturePlace({ session, layout, order, imported, drafts }: PageS
     selection,
     lesson,
     picture,
+    lookBack,
     ...session.record.getCurrentRun(),
     imported: imported.getState(),
   };

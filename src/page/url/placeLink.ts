@@ -1,11 +1,12 @@
 import type { LinkError } from '../../scenario/sharing/link/codec';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
+import { getDrawing } from '../../session/lookBack';
 import { type ActivePlaylist, getFigureStep } from '../../session/playlist/playlistPlayer';
 import { isRunSlide } from '../../session/playlist/playlistSlides';
 import { serializePlaylist } from '../course/playlists';
 import type { PageSession } from '../pageSession';
 import { MAX_HASH_LENGTH } from './urlHash';
-import { createHash, getPictureUrlOptions } from './urlOptions';
+import { createHash, getDrawingUrlOptions } from './urlOptions';
 
 export type PlaceLink = { readonly ok: true; readonly hash: string } | LinkError;
 
@@ -18,7 +19,7 @@ export async function encodePlaceLink(
   maxLength = MAX_HASH_LENGTH,
 ): Promise<PlaceLink> {
   const { view } = page.layout.getState();
-  const { lesson, selection, eventIndex, picture } = page.store.getState();
+  const { lesson, selection, eventIndex } = page.store.getState();
   const shown = view === 'stage' ? page.order.getState() : null;
   const { deck, offset } = shown?.excerptOf ?? { deck: shown, offset: 0 };
   const isAtSlide = lesson.isAtSlideStart && lesson.leftAtSlide === null;
@@ -32,7 +33,7 @@ export async function encodePlaceLink(
   if (!shown || !deck) {
     const sharesEvent = page.record.getSlideEventIndex(lesson.slide - 1) === eventIndex;
     if (isAtSlide && sharesEvent) options.push(`slide=${lesson.slide + 1}`);
-    options.push(...getPictureUrlOptions(picture));
+    options.push(...getDrawingUrlOptions(getDrawing(page.store.getState())));
     const linkView = view === 'stage' || view === 'bench' ? view : 'sandbox';
     return { ok: true, hash: createHash(linkView, options) };
   }

@@ -1,7 +1,12 @@
 import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { repairHash } from '../../scenario/sharing/link/repairHash';
-import { type PictureName, parsePictureName } from '../../session/pictures';
+import {
+  type OpenedRound,
+  type PictureName,
+  parsePictureName,
+  parseRound,
+} from '../../session/pictures';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
 import {
   PAGE_VIEWS,
@@ -28,6 +33,8 @@ export interface UrlOptions {
   readonly full: PanelName | null;
   /** `picture=instances` chooses how the timeline draws the run. */
   readonly picture: PictureName | null;
+  /** `round=1-47` opens the round of slot 1 that ends with event 47. */
+  readonly round: OpenedRound | null;
   /** `view=stage` opens the presentation, `view=sandbox` the sandbox, `view=bench` with Details. */
   readonly view: PageView | null;
   /** Disables autoplay. */
@@ -80,6 +87,7 @@ export function parseUrlOptions(hash: string): UrlOptions {
     regions: parsePanelColumns(parameters.get('regions') ?? ''),
     full: parsePanelName(parameters.get('full') ?? '') ?? null,
     picture: parsePictureName(parameters.get('picture') ?? ''),
+    round: parseRound(parameters.get('round') ?? ''),
     view:
       PAGE_VIEWS.find((view) => view === parameters.get('view')) ??
       (['order', 'playlist', 'slide'].some((name) => parameters.has(name)) ? 'stage' : null),

@@ -1,7 +1,7 @@
 import { isJsonEqual } from '../../lib/json';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings } from '../../scenario/format';
-import type { PictureName } from '../../session/pictures';
+import { type Drawing, formatRound } from '../../session/pictures';
 import type { PageLayout, PageView } from '../layout';
 import { parseUrlOptions, splitHashOptions, type UrlOptions } from './urlHash';
 
@@ -46,13 +46,15 @@ export function getDisplayUrlOptions(hash: string, layout: PageLayout, theme: st
   return splitHashOptions(hash).filter((option) => inEffect.get(nameOf(option)));
 }
 
-export const getPictureUrlOptions = (picture: PictureName | null): string[] =>
-  picture === null ? [] : [`picture=${picture}`];
+export const getDrawingUrlOptions = ({ picture, round }: Drawing): string[] => [
+  ...(picture === null ? [] : [`picture=${picture}`]),
+  ...(round === null ? [] : [`round=${formatRound(round)}`]),
+];
 
-/** The same URL hash with another picture, or with none. */
-export function setHashPicture(hash: string, picture: PictureName | null): string {
-  const others = splitHashOptions(hash).filter((option) => nameOf(option) !== 'picture');
-  return `#${[...others, ...getPictureUrlOptions(picture)].join('&')}`;
+/** The same URL hash with another picture and round, or with none. */
+export function setHashDrawing(hash: string, drawing: Drawing): string {
+  const others = splitHashOptions(hash).filter((option) => !/^(picture|round)(=|$)/.test(option));
+  return `#${[...others, ...getDrawingUrlOptions(drawing)].join('&')}`;
 }
 
 /** The same URL hash with another view. */

@@ -1,4 +1,5 @@
 import { MAX_CLERKS } from '../../scenario/format/limits';
+import { getDrawing } from '../../session/lookBack';
 import type { Session } from '../../session/session';
 
 /**
@@ -7,6 +8,7 @@ import type { Session } from '../../session/session';
  */
 export async function addClient(session: Session): Promise<void> {
   const { scenario, eventIndex, selection, speed, work, captionTopic } = session.store.getState();
+  const drawing = getDrawing(session.store.getState());
   const clerks = scenario.cluster.clerks + 1;
   if (work) return;
   if (clerks > MAX_CLERKS)
@@ -17,6 +19,7 @@ export async function addClient(session: Session): Promise<void> {
   const stopped = await session.openRunPath(larger, null, path, eventIndex, selection);
   if (session.store.getState().scenario !== larger) return;
   session.playback.setSpeed(speed);
+  session.showDrawing(drawing);
   if (stopped !== null)
     return session.notices.report({
       title: 'The run could not be fully replayed with another client',

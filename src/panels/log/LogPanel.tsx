@@ -17,7 +17,11 @@ import { getHighestMin, getLogProgress } from '../../session/queries/logMarkers'
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogMeasures } from '../../ui/diagrams/log/layout';
-import { measureScrollingLog, measureYieldingLog } from '../../ui/diagrams/log/layout';
+import {
+  measureScrollingLog,
+  measureYieldingLog,
+  withoutEmptyColumns,
+} from '../../ui/diagrams/log/layout';
 import type { LogGridModel, LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
@@ -86,7 +90,8 @@ export function useLogMeasures(maxUsedColumns: number, picture: PictureName): Lo
         essential,
         clamp(usedColumns, minColumns, maxUsedColumns),
       );
-      if (picture === 'messages') return usual;
+      if (picture === 'messages')
+        return usedColumns >= maxUsedColumns ? withoutEmptyColumns(usual) : usual;
       // The forgotten slots share one column.
       const lowestMin = Math.min(
         ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),

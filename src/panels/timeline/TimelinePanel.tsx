@@ -93,8 +93,9 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
   /** Moves the view by a number of messages or columns; negative is back in time. */
   function pan(count: number): void {
     const limit = Math.max(0, columnCount.current - 1);
+    const { pannedBy } = session.store.getState().lookBack;
     if (hasArrows) view.pan(count);
-    else view.update(({ pannedBy }) => ({ pannedBy: clamp(pannedBy - count, 0, limit) }));
+    else view.lookAt({ pannedBy: clamp(pannedBy - count, 0, limit) });
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -105,7 +106,7 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
     else if (shiftKey && key === 'ArrowRight') pan(MESSAGES_PER_KEY_PRESS);
     else if (hasArrows && (key === '+' || key === '=')) view.zoomBy(1);
     else if (hasArrows && (key === '-' || key === '_')) view.zoomBy(-1);
-    else if (hasArrows && key === '0') view.update({ zoom: 0, lastStep: null });
+    else if (hasArrows && key === '0') view.zoomAtCursor(0);
     else if (!handleKeyOnTarget(session, target, event)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -192,7 +193,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
   const { hover, selection } = useHighlights();
-  const { filter, zoom, spacing, openedRound, pannedBy } = view;
+  const { filter, zoom, spacing, round: openedRound, pannedBy } = view;
   const wantedStep = view.lastStep ?? openedRound?.lastStep ?? source.eventIndex;
   const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;
   const openSlot = view.lastStep === null ? openedRound?.slot : undefined;

@@ -18,12 +18,7 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
   const zoomButtons = [
     ['Zoom out', '−', Minus, () => view.zoomBy(-1)],
     ['Zoom in', '+', Plus, () => view.zoomBy(1)],
-    [
-      'Show the whole run',
-      '0',
-      Maximize2,
-      () => view.update({ zoom: view.zoom === 0 ? 1 : 0, lastStep: null }),
-    ],
+    ['Show the whole run', '0', Maximize2, () => view.zoomAtCursor(view.zoom === 0 ? 1 : 0)],
   ] as const;
   return (
     <div className="timeline-tools">

@@ -26,6 +26,6 @@ export function useColumnClicks(
         perform: () => view.showPicture('instances'),
       };
     const label = target.direction < 0 ? 'go back' : 'go forward';
-    return { label, perform: () => view.update({ pannedBy: target.pannedBy }) };
+    return { label, perform: () => view.lookAt({ pannedBy: target.pannedBy }) };
   };
 }

@@ -8,12 +8,8 @@ import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
-import { choosePicture } from '../../session/explanation/choosePicture';
-import { findLatestContest } from '../../session/explanation/contest';
-import { explainRun } from '../../session/explanation/explainRun';
-import { findLaterSlot } from '../../session/explanation/openRound';
+import { findCurrentSlot } from '../../session/explanation/currentSlot';
 import type { PictureName } from '../../session/pictures';
-import { getHighestSlot } from '../../session/queries/logCells';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { useTimelinePlan } from './useTimelinePlan';
 
@@ -37,16 +33,11 @@ export function useTimelineModel(
   const model = useMemo(() => {
     if (picture === 'instances') return buildInstancesTimeline(source, { pannedBy });
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
-    return buildBallotsTimeline(source, slot ?? findCurrentSlot(source), { pannedBy });
+    return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
+      pannedBy,
+      showsMoves: true,
+    });
   }, [source, picture, slot, pannedBy, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions);
   return useMemo(() => (plan ? { ...model, plan } : model), [model, plan]);
-}
-
-/** *Ballots* stays on a contest while its loser tries another slot. */
-function findCurrentSlot(source: TimelineSource): number {
-  const contested = choosePicture(source).contestedSlot ?? findLatestContest(source)?.slot;
-  if (contested !== undefined) return contested;
-  const { slot } = explainRun(source);
-  return findLaterSlot(source, slot) ?? slot ?? getHighestSlot(source.snapshot);
 }

@@ -1,4 +1,5 @@
-import { useMemo } from 'react';
+import { range } from 'd3-array';
+import { useEffect, useMemo, useRef } from 'react';
 import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
 import {
   buildFocusedTimeline,
@@ -73,5 +74,42 @@ export function useTimelinePlan(
       !playing && (trace.actions.at(-1) ?? 0) > (trace.requests.at(-1)?.eventIndex ?? 0),
   );
   const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
-  return plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
+  const current = plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
+  return usePlanBeforeFaults(source, model, current) ?? current;
+}
+
+/**
+ * A fault changes the run's future, and so its plan. Until time advances, the arrows keep the
+ * places that they had before it, so that a series of clicks finds them there.
+ */
+function usePlanBeforeFaults(
+  source: TimelineSource,
+  model: TimelineModel,
+  plan: TimelineModel | null,
+): TimelineModel | null {
+  const shown = useRef<{ readonly source: TimelineSource; readonly plan: TimelineModel }>(null);
+  const before = shown.current;
+  const keepsPlan =
+    before !== null &&
+    !model.hasOnlyColumns &&
+    model.openSlot === before.plan.openSlot &&
+    hasOnlyFaultsSince(source, before.source);
+  useEffect(() => {
+    if (!keepsPlan) shown.current = model.hasOnlyColumns ? null : { source, plan: plan ?? model };
+  });
+  return keepsPlan ? before.plan : null;
+}
+
+/** Whether the run ends with the user's faults, and has had nothing else since the earlier frame. */
+function hasOnlyFaultsSince(now: TimelineSource, earlier: TimelineSource): boolean {
+  const { trace, eventIndex, scenario } = now;
+  const isFault = (index: number): boolean => trace.actions.includes(index);
+  // A click on an arrow that has arrived goes back to just before its arrival.
+  const isInPast = eventIndex <= earlier.eventIndex && trace.messages !== earlier.trace.messages;
+  const first = isInPast ? eventIndex : earlier.eventIndex + 1;
+  return (
+    scenario === earlier.scenario &&
+    first <= eventIndex &&
+    range(first, eventIndex + 1).every(isFault)
+  );
 }

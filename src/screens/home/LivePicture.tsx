@@ -111,8 +111,8 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
 function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const source = useTimelineSource();
   const view = useTimelineView();
-  const openSlot = view.openedRound?.slot;
-  const lastStep = view.openedRound?.lastStep;
+  const openSlot = view.round?.slot;
+  const lastStep = view.round?.lastStep;
   const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
   const options = useMemo(() => ({ ...ROUND_OPTIONS, openSlot, lastStep }), [openSlot, lastStep]);
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);

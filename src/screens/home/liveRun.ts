@@ -230,7 +230,10 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     setPointing(wanted: boolean): void {
       if (wanted === isPointing) return;
       isPointing = wanted;
+      // The film goes on by itself when the pointer leaves, which must not close the round that it has opened.
+      const { lookBack } = store.getState();
       if (isRunning) playOrPause();
+      session.lookAt(lookBack);
     },
     perform,
   };

@@ -1,8 +1,9 @@
 import { NO_OP } from '../../paxos/value';
 import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../indexes/slotTrace';
 import type { TimelinePicture } from '../pictures';
-import { countRequests } from './openRound';
+import { countRequests, findIgnoredProposal } from './openRound';
 import type { RunSource } from './recentEvents';
+import { completesRecovery } from './recovery';
 
 /** The picture that suits a run at its cursor. */
 export interface PictureChoice {
@@ -19,6 +20,7 @@ type Position = Omit<RunSource, 'records'>;
 
 /** The choice is read on every change of the session's state, and a snapshot determines it. */
 const CHOICES = new WeakMap<Position['snapshot'], PictureChoice>();
+const INSTANCES: Verdict = { picture: 'instances', contestedSlot: null };
 const MESSAGES: Verdict = { picture: 'messages', contestedSlot: null };
 /** Bounds the work in a stream of requests, of which some always overlap. */
 const MAX_SLOT_EVENTS = 200;
@@ -26,7 +28,8 @@ const MAX_SLOT_EVENTS = 200;
 /**
  * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
  * requests overlap in different slots. Whichever happens first decides, until a request begins with
- * nothing else running, so the picture changes at most once per request.
+ * nothing else running, so the picture changes at most once per request. A request that would stay on
+ * *Messages* ends on *Instances* if it completes a recovery, or if it is ignored and so has no messages.
  */
 export function choosePicture(position: Position): PictureChoice {
   const choice = CHOICES.get(position.snapshot) ?? scanSlotEvents(position);
@@ -34,7 +37,8 @@ export function choosePicture(position: Position): PictureChoice {
   return choice;
 }
 
-function scanSlotEvents({ trace, eventIndex }: Position): PictureChoice {
+function scanSlotEvents(position: Position): PictureChoice {
+  const { trace, eventIndex } = position;
   const end = countSlotEvents(trace.slotEvents, eventIndex);
   const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
   let choice = MESSAGES;
@@ -78,7 +82,10 @@ function scanSlotEvents({ trace, eventIndex }: Position): PictureChoice {
     running.push(event);
   }
   passRequestsUpTo(eventIndex);
-  return { ...choice, since };
+  const isSummedUp =
+    completesRecovery(position, events) ||
+    (running.length === 0 && findIgnoredProposal(position) !== undefined);
+  return { ...(choice === MESSAGES && isSummedUp ? INSTANCES : choice), since };
 }
 
 const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind === 'resume';
@@ -90,11 +97,14 @@ function judgeProposal(
 ): Verdict {
   const { slot, server, value, after } = proposal;
   const isHole = after.servers.some(({ lastDecided }) => lastDecided > slot);
-  if (value === NO_OP || isHole) return MESSAGES;
-  const hasRival = earlier.some((other) => other.slot === slot && other.server !== server);
+  if (isHole) return MESSAGES;
+  // A no-op competes only with a proposer that is still trying. Otherwise it merely tidies up.
+  const rivals = value === NO_OP ? running.filter((other) => other.value !== NO_OP) : earlier;
+  const hasRival = rivals.some((other) => other.slot === slot && other.server !== server);
   if (hasRival) return { picture: 'ballots', contestedSlot: slot };
+  if (value === NO_OP) return MESSAGES;
   const overlaps = running.some(
     (other) => other.slot !== slot && other.value !== value && other.value !== NO_OP,
   );
-  return overlaps ? { picture: 'instances', contestedSlot: null } : MESSAGES;
+  return overlaps ? INSTANCES : MESSAGES;
 }

@@ -3,7 +3,7 @@ import { getQuorumSizeAt } from '../../cluster/members';
 import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
+import { NO_OP, type Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
@@ -293,4 +293,14 @@ function explainProposal(
     highest,
     beaten,
   };
+}
+
+/** The values that were wanted or proposed in the slot, and not chosen. */
+export function listLosers({ ballots, choices }: Contest): readonly Value[] {
+  const values = ballots.flatMap(({ ownValue, proposal }) =>
+    [ownValue ?? [], proposal?.value ?? []].flat(),
+  );
+  const isLoser = (value: Value): boolean =>
+    value !== NO_OP && !choices.some((one) => one.value === value);
+  return [...new Set(values)].filter(isLoser);
 }

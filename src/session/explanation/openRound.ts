@@ -1,5 +1,5 @@
 import { binarySearchFirst } from '../../lib/binarySearch';
-import { countSlotEvents, type SlotEvent } from '../indexes/slotTrace';
+import { countSlotEvents, type IgnoredEvent, type SlotEvent } from '../indexes/slotTrace';
 import type { RunSource } from './recentEvents';
 
 type Position = Pick<RunSource, 'trace' | 'eventIndex'>;
@@ -83,3 +83,12 @@ export function findRoundEnd(
 /** How many requests have been made by this event. */
 export const countRequests = ({ requests }: Position['trace'], eventIndex: number): number =>
   binarySearchFirst(requests.length, (i) => (requests[i]?.eventIndex ?? 0) > eventIndex);
+
+/** The user's latest action, if that was a proposal which its server ignored. */
+export function findIgnoredProposal({ trace, eventIndex }: Position): IgnoredEvent | undefined {
+  const proposedAt = trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
+  const event = trace.slotEvents[countSlotEvents(trace.slotEvents, proposedAt) - 1];
+  if (event?.kind !== 'ignored' || event.eventIndex !== proposedAt) return undefined;
+  const hasActedSince = trace.actions.some((at) => at > proposedAt && at <= eventIndex);
+  return hasActedSince ? undefined : event;
+}

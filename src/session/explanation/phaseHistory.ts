@@ -182,6 +182,7 @@ function createBuilder() {
         event.kind === 'lead' ||
         event.kind === 'quiet' ||
         event.kind === 'proposal' ||
+        event.kind === 'ignored' ||
         event.kind === 'decision';
       if (hasNoEntry) return entries.length - (event.kind === 'lead' ? 1 : 0.5);
       const position = push({ kind: 'status', event });

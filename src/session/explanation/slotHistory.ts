@@ -14,9 +14,12 @@
  */
 
 import { getMessageCategory } from '../../cluster/messages';
+import { describeMessage } from '../../cluster/presenters';
 import type { Value } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Address } from '../../sim/address';
+import { createAppendOnlyIndex, getItemsAt } from '../indexes/appendOnlyIndex';
+import type { TracedMessage } from '../indexes/runTrace';
 import {
   type ClusterStanding,
   countSlotEvents,
@@ -29,7 +32,12 @@ import {
 import { createLaneOrder } from './laneOrder';
 import type { RunSource } from './recentEvents';
 
-export type HistoryEntry = DecidedEntry | CatchUpEntry | UnfinishedEntry | StatusEntry;
+export type HistoryEntry =
+  | DecidedEntry
+  | CatchUpEntry
+  | UnfinishedEntry
+  | RefusedEntry
+  | StatusEntry;
 
 /** The first decision of a value in a slot, with those that followed it in the ordinary way. */
 export interface DecidedEntry {
@@ -59,6 +67,16 @@ export interface UnfinishedEntry {
   lastEvent: number;
 }
 
+/** A proposal that got no round: its server ignored it, or a PMMC leader took up another replica's. */
+export interface RefusedEntry {
+  readonly kind: 'refused';
+  readonly reason: 'ignored' | 'lost';
+  readonly server: Address;
+  readonly slot: number;
+  readonly value: Value;
+  readonly eventIndex: number;
+}
+
 export interface StatusEntry {
   readonly kind: 'status';
   readonly event: StatusEvent | NetworkEvent;
@@ -86,6 +104,10 @@ export interface HistoryOptions {
 
 /** Bounds the work for a long stretch without a new decision, such as a catch-up. */
 const MAX_EVENTS_PER_ENTRY = 30;
+
+const indexReplicaProposals = createAppendOnlyIndex(({ message }: TracedMessage) =>
+  message.kind === 'propose' ? message.slot : null,
+);
 
 export function getSlotHistory(source: RunSource, options: HistoryOptions): SlotHistory {
   const all = source.trace.slotEvents;
@@ -156,8 +178,28 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
     );
     overtake(decision.eventIndex, (one) => one.slot <= slot);
     settle(decision.eventIndex - 1);
+    if (decision.isFirst) entries.push(...listLostProposals(decision));
     const proposal = proposals.findLast(isWinner);
     return push({ kind: 'decided', slot, value, proposer, proposal, decisions: [decision] });
+  }
+
+  /** One entry for each other value that replicas have proposed in the slot, and no leader has. */
+  function listLostProposals({
+    slot,
+    value,
+    eventIndex: decidedAt,
+  }: DecisionEvent): RefusedEntry[] {
+    const sent = getItemsAt(trace.messages, indexReplicaProposals(trace.messages).get(slot));
+    const drawn = new Set([
+      value,
+      ...proposals.flatMap((one) => (one.slot === slot ? one.value : [])),
+    ]);
+    return sent.flatMap(({ message, from: server, sentEventIndex: eventIndex }) => {
+      const own = describeMessage(message).values[0]?.value ?? value;
+      if (eventIndex > decidedAt || drawn.has(own)) return [];
+      drawn.add(own);
+      return { kind: 'refused', reason: 'lost', server, slot, value: own, eventIndex };
+    });
   }
 
   /** In PMMC, the first to decide is a replica that a leader has told. */
@@ -236,6 +278,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
         const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);
         lanes.addMark(event.server, position);
         return position;
+      }
+      if (event.kind === 'ignored') {
+        const { server, proposal, eventIndex } = event;
+        return push({ kind: 'refused', reason: 'ignored', server, ...proposal, eventIndex });
       }
       if (event.kind === 'proposal') {
         proposals.push(event);

@@ -10,6 +10,7 @@ import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { describeHighestVote } from './describeContest';
 import { describeMilestone } from './describeMilestone';
+import { describeOpenedRound } from './describeOpenedRound';
 import { findOutcome } from './outcome';
 import { getLeaders } from './requestOutlook';
 
@@ -19,7 +20,7 @@ import { getLeaders } from './requestOutlook';
  */
 export function isScriptCaption(state: SessionState, record: CurrentBranchReader): boolean {
   const { lesson, playing, player, eventIndex } = state;
-  if (lesson.text === null || lesson.leftAtSlide !== null) return false;
+  if (lesson.text === null || lesson.leftAtSlide !== null || state.lookBack.round) return false;
   if (lesson.stepping === 'beats' || lesson.isAtSlideStart || playing || player === 'resting')
     return true;
   return findLastChange(record, eventIndex) <= (record.getSlideEventIndex(lesson.slide) ?? 0);
@@ -64,6 +65,9 @@ function describeTopic(
   describesRoutine: boolean,
 ): string | undefined {
   const { captionTopic, player, eventIndex, narration, preferences } = state;
+  const { round } = state.lookBack;
+  if (round)
+    return renderPhrase(describeOpenedRound(round, state.snapshot, record), preferences.words);
   if (captionTopic === 'newRun') return undefined;
   const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;

@@ -6,7 +6,12 @@ import { NO_OP, type Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { type Address, formatAddress } from '../../sim/address';
-import { type Contest, type ContestBallot, findLatestContest } from '../explanation/contest';
+import {
+  type Contest,
+  type ContestBallot,
+  findLatestContest,
+  listLosers,
+} from '../explanation/contest';
 import {
   type BallotPhase,
   findDecidingVote,
@@ -16,6 +21,7 @@ import {
 import type { RunSource } from '../explanation/recentEvents';
 import { countSlotEvents } from '../indexes/slotTrace';
 import type { Milestone } from '../playback/milestones';
+import { hasBusyClient } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
 import type { Consequence, OutcomeSource } from './consequences';
 import { describeAnswers } from './describeAnswers';
@@ -41,7 +47,10 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
   const result = phrase`${formatValue(choice.value)} was chosen${place} in ballot ${formatBallot(choice.ballot)}`;
   const about = { at: contest.lastEvent, isRequired: true, beginsWithValue: true };
   const losses = describeLosers(contest, choice, source);
-  const answers = describeAnswers(source);
+  const allAnswers = describeAnswers(source);
+  // The line that says why a client is still waiting takes the room of the other clients' answers.
+  const isHeldUp = hasBusyClient(source.snapshot.world);
+  const answers = allAnswers.filter(({ isRequired }) => isRequired || !isHeldUp);
   return [
     // The second sentence is for the clients if there are any, and otherwise for the losers.
     { ...about, text: result, isListed: answers.length > 0 },
@@ -74,15 +83,6 @@ function countLosers(count: number, movedCount: number, position: string): strin
   const subject = movedCount < count ? `${movedCount} of them ` : '';
   const places = movedCount === 1 ? `a later ${position}` : `later ${position}s`;
   return `${lost}, and ${subject}moved to ${places}`;
-}
-
-function listLosers({ ballots, choices }: Contest): readonly Value[] {
-  const values = ballots.flatMap(({ ownValue, proposal }) =>
-    [ownValue ?? [], proposal?.value ?? []].flat(),
-  );
-  const isLoser = (value: Value): boolean =>
-    value !== NO_OP && !choices.some((one) => one.value === value);
-  return [...new Set(values)].filter(isLoser);
 }
 
 /** Goes by the ballot that came furthest with the value. */

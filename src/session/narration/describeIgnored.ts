@@ -4,20 +4,6 @@ import { formatAddress } from '../../sim/address';
 import { getMessageFateAt, type TracedMessage } from '../indexes/runTrace';
 import type { Consequence, OutcomeSource } from './consequences';
 
-// A closing caption also says so if nothing came of what the user did.
-
-const IGNORING_RULES: readonly string[] = ['library.startForgotten', 'library.startDecided'];
-
-/** The event of the user's latest action, if that was a proposal which its server ignored; otherwise null. */
-export function findIgnoredProposal({ trace, records, eventIndex }: OutcomeSource): number | null {
-  const proposedAt = trace.requests.findLast((one) => one.eventIndex <= eventIndex)?.eventIndex;
-  const lastActionAt = trace.actions.findLast((at) => at <= eventIndex) ?? 0;
-  if (proposedAt === undefined || proposedAt < lastActionAt) return null;
-  const explanations = records.recordAt(proposedAt)?.explanations ?? [];
-  const wasIgnored = explanations.some(({ rule }) => IGNORING_RULES.includes(rule));
-  return wasIgnored ? proposedAt : null;
-}
-
 /** Says so if promises that the user held back arrived after their proposer had begun a higher ballot. */
 export function describeLatePromises(source: OutcomeSource): readonly Consequence[] {
   // With a bug, the proposer may count them.

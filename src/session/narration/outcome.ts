@@ -9,6 +9,7 @@ import type { Snapshot } from '../../scenario/run';
 import { choosePicture } from '../explanation/choosePicture';
 import { findContest, findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
+import { findIgnoredProposal } from '../explanation/openRound';
 import type { Action } from '../explanation/recentEvents';
 import { hasPart } from '../playback/milestones';
 import { isAtRest } from '../playback/rest';
@@ -25,7 +26,7 @@ import { type Consequence, findConsequences, type OutcomeSource } from './conseq
 import { describeActions, summarizeActions } from './describeActions';
 import { describeAnswer, describeAnswers, describeGets } from './describeAnswers';
 import { describeContest, hasRivalValues } from './describeContest';
-import { describeLatePromises, findIgnoredProposal } from './describeIgnored';
+import { describeLatePromises } from './describeIgnored';
 import { describeFilledHole, describeSlots } from './describeSlots';
 import { findRemarks } from './describeState';
 import { fitCaption, joinClauses } from './fitCaption';
@@ -77,8 +78,8 @@ export function findOutcome(
   }
   const { run } = records.getCurrentRun();
   const source = { ...explanation, trace, records, eventIndex, snapshot, run };
-  const ignoredAt = findIgnoredProposal(source);
-  if (ignoredAt !== null) return records.narrationAt(ignoredAt)?.headline ?? null;
+  const ignored = findIgnoredProposal(source);
+  if (ignored) return records.narrationAt(ignored.eventIndex)?.headline ?? null;
   const known = OUTCOMES.get(snapshot) ?? { text: describeResult(source) };
   OUTCOMES.set(snapshot, known);
   return known.text ?? records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;

@@ -4,11 +4,12 @@ import { getPresenter } from '../../cluster/presenters';
 import { isProposingInSlot } from '../../cluster/serverQueries';
 import type { Snapshot } from '../../scenario/run';
 import type { Branch } from '../branches/branch';
-import { explainRun } from '../explanation/explainRun';
+import { findCurrentSlot } from '../explanation/currentSlot';
 import type { RunTrace } from '../indexes/runTrace';
 import { getLessonPosition } from '../lesson/slides';
 import { getMessageSlot } from '../narration/messageTitles';
 import { getProtocolLabels } from '../narration/protocolLabels';
+import type { PictureName } from '../pictures';
 import type { EventLookup } from './highlight';
 import { getHighestSlot } from './logCells';
 import type { SelectionTarget } from './selectionTarget';
@@ -16,13 +17,14 @@ import { resolveSlideHighlight } from './slideHighlight';
 
 /**
  * The slot that the cluster, the state machines and the log show: the selected one, otherwise the one
- * that the caption is about.
+ * that the caption and the timeline's picture are about.
  * @param eventIndex the event that the caption describes, if it describes one
  */
 export function getFocusedSlot(
   selection: SelectionTarget | null,
   branch: Branch,
   eventIndex?: number,
+  picture: PictureName = 'messages',
 ): number {
   const { snapshot, trace, eventAt } = branch;
   const selected =
@@ -32,7 +34,8 @@ export function getFocusedSlot(
   if (selected >= 0) return selected;
   const slot = isFollowingLesson(branch)
     ? getNewestActiveSlot(snapshot)
-    : (getEventSlot(branch, eventIndex) ?? explainRun({ ...branch, records: branch }).slot);
+    : (getEventSlot(branch, eventIndex) ??
+      findCurrentSlot({ ...branch, records: branch }, picture));
   return Math.max(getProtocolLabels(snapshot.protocol).first, slot ?? getHighestSlot(snapshot));
 }
 

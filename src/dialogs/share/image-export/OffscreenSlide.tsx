@@ -1,8 +1,13 @@
 import { useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
 import { RichText } from '../../../page/components/RichText';
+import { RunCaption } from '../../../page/components/RunCaption';
 import { useLessonDraft } from '../../../page/hooks/useLessonDraft';
-import { useSession } from '../../../page/hooks/useSession';
+import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
+import { isOwnRun } from '../../../session/lesson/slides';
+import { getCaption, isScriptCaption } from '../../../session/narration/caption';
 import { SlideFigure } from '../../../slides/SlideFigure';
 import { useDraftDisplay } from '../../../slides/useDraftDisplay';
 import { useSlideDisplay } from '../../../slides/useSlideDisplay';
@@ -31,7 +36,16 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
   const current = lesson.findLast(({ eventIndex }) => eventIndex <= slide.eventIndex);
   const diagrams = what === 'Presentation' ? display.options.diagrams : (['cluster'] as const);
   const hasRoomForMachines = what === 'Presentation' && display.options.hasRoomForMachines;
-  const caption = draft.hasEdits ? slide.text || current?.text : text;
+  const record = useSessionPart('record');
+  const hasPlaylist = useStore(useSessionPart('order')) !== null;
+  // The user's own run is presented in the sandbox's picture, with the sandbox's caption.
+  const isOwn = useSession(({ scenario }) => isOwnRun(scenario)) && !hasPlaylist && !draft.hasEdits;
+  const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
+  const showsTimeline = isOwn && what === 'Presentation' && !isClusterChosen;
+  const runCaption = useSession((state) =>
+    isOwn && !isScriptCaption(state, record) ? getCaption(state, record) : null,
+  );
+  const caption = runCaption ?? (draft.hasEdits ? slide.text || current?.text : text);
   const onReadyRef = useRef(onReady);
   useEffect(() => {
     let isMounted = true;
@@ -51,11 +65,18 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
     >
       {hasCaption && caption && (
         <p className="presentation-caption">
-          <RichText text={caption} />
+          {runCaption ? <RunCaption text={caption} /> : <RichText text={caption} />}
         </p>
       )}
-      <div className="slide-body">
-        <SlideFigure {...display} options={{ ...display.options, diagrams, hasRoomForMachines }} />
+      <div className="slide-body" data-own-run={showsTimeline}>
+        {showsTimeline ? (
+          <BareTimelineAndLog isStacked={false} />
+        ) : (
+          <SlideFigure
+            {...display}
+            options={{ ...display.options, diagrams, hasRoomForMachines }}
+          />
+        )}
       </div>
     </div>,
     document.body,

@@ -67,20 +67,34 @@ function foldUntilFitting(
   end: number,
   order: readonly (readonly number[])[],
 ): readonly ShownColumn[] {
-  const folded = new Set(range(end, model.columns.length));
+  let folded = new Set(range(end, model.columns.length));
   const getWidth = ({ first, fold }: ShownColumn): number =>
     fold ? foldWidth : (widths[first] ?? 0);
-  // Most columns of a long run are folded, so folds are counted only once the others fit by themselves.
-  let columnsWidth = sum(widths.slice(0, end));
-  for (const next of [...order, []]) {
-    const shown = columnsWidth <= width ? listShown(model, folded, end) : null;
-    if (shown && sum(shown, getWidth) <= width) return shown;
-    for (const index of next.filter((one) => !folded.has(one))) {
-      folded.add(index);
-      columnsWidth -= widths[index] ?? 0;
-    }
+  function showIfFitting(hidden: ReadonlySet<number>): readonly ShownColumn[] | null {
+    // Most columns of a long run are folded, so folds are counted only once the others fit by themselves.
+    if (sum(widths, (one, index) => (hidden.has(index) ? 0 : one)) > width) return null;
+    const shown = listShown(model, hidden, end);
+    return sum(shown, getWidth) <= width ? shown : null;
   }
-  return [];
+  const taken: (readonly number[])[] = [];
+  let shown = showIfFitting(folded);
+  for (const next of order) {
+    if (shown) break;
+    taken.push(next.filter((index) => !folded.has(index)));
+    for (const index of next) folded.add(index);
+    shown = showIfFitting(folded);
+  }
+  if (!shown) return [];
+  // A fold takes room itself, so a later step may have made an earlier one unnecessary.
+  for (const step of taken.toReversed()) {
+    const rest = new Set([...folded].filter((index) => !step.includes(index)));
+    const isFoldOfItsOwn = step.every((index) => !rest.has(index - 1) && !rest.has(index + 1));
+    const fuller = isFoldOfItsOwn ? showIfFitting(rest) : null;
+    if (!fuller) continue;
+    folded = rest;
+    shown = fuller;
+  }
+  return shown;
 }
 
 /** Minor ballots go whole, and then minor columns. Other ballots lose their prepare before their votes, and the last column stays. */

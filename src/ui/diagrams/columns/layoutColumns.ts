@@ -201,13 +201,20 @@ export function layoutColumns(
   const isNarrow = room.plotWidth < NARROW_PLOT;
   const gap = isNarrow ? NARROW_GAP : GAP;
   const widths = getWidths(model, rows.headingCount, gap);
-  const foldWidth = isNarrow || model.isAbbreviated ? NARROW_FOLD_WIDTH : FOLD_WIDTH;
-  const folded = foldColumns(model, {
-    widths,
-    foldWidth: foldWidth + gap,
-    width: room.width + 0.01,
-    isNarrow,
+  const foldAt = (foldWidth: number): Folding => ({
+    foldWidth,
+    folded: foldColumns(model, {
+      widths,
+      foldWidth: foldWidth + gap,
+      width: room.width + 0.01,
+      isNarrow,
+    }),
   });
+  const brief = foldAt(NARROW_FOLD_WIDTH);
+  const worded = isNarrow || model.isAbbreviated ? brief : foldAt(FOLD_WIDTH);
+  // A fold's words are worth less than a column that tells what happened.
+  const { folded, foldWidth } =
+    countTelling(model, brief) > countTelling(model, worded) ? brief : worded;
   if (folded.length === 0 && !room.isWholePlot) return null;
   // A picture without arrows shows its last column even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
@@ -261,6 +268,18 @@ export function layoutColumns(
     right,
   };
 }
+
+interface Folding {
+  readonly foldWidth: number;
+  readonly folded: readonly ShownColumn[];
+}
+
+/** How many of the columns in view are kept ones, or the last. */
+const countTelling = ({ columns }: ColumnsModel, { folded }: Folding): number =>
+  folded.filter(
+    ({ first, fold }) =>
+      !fold && (columns[first]?.importance === 'kept' || first === columns.length - 1),
+  ).length;
 
 /** Pans by one view, so that the columns next to those in view come in. */
 function getPannedBy(

@@ -176,6 +176,12 @@ export function measureScrollingLog(
   };
 }
 
+/** Beside a round, the run so far gets its room before the log's empty cells do. */
+export const withoutEmptyColumns = (usual: LogMeasures): LogMeasures => ({
+  ...usual,
+  minWidth: usual.minWidth - MIN_EMPTY_ROOM,
+});
+
 /**
  * Beside columns, a log that scrolls gives way further: down to its slots in use as compact cells,
  * without empty columns.

@@ -1,0 +1,57 @@
+import { choosePicture } from './explanation/choosePicture';
+import { countRequests } from './explanation/openRound';
+import type { Drawing, OpenedRound, PictureName } from './pictures';
+import type { SessionState } from './state';
+
+/** Where the user has taken the timeline without moving the run. */
+export interface LookBack {
+  /** Its slot is the current one for the caption and all diagrams. */
+  readonly round: OpenedRound | null;
+  /** The last event in view; null follows the cursor. */
+  readonly lastStep: number | null;
+  /** So many of the last columns are out of view. */
+  readonly pannedBy: number;
+  /** Arrows replace the columns until the next request, so that a click on one shows what comes of it. */
+  readonly showsMessages: boolean;
+}
+
+export const FOLLOWING: LookBack = {
+  round: null,
+  lastStep: null,
+  pannedBy: 0,
+  showsMessages: false,
+};
+
+export const isLookingBack = ({ round, lastStep, pannedBy }: LookBack): boolean =>
+  round !== null || lastStep !== null || pannedBy > 0;
+
+/** A step or a request ends a look back. Playback that is already running does not, or nobody could pan meanwhile. */
+export function getRemainingLookBack(now: SessionState, before: SessionState): LookBack {
+  const { lookBack, trace, eventIndex, playing } = now;
+  if (lookBack === FOLLOWING) return lookBack;
+  const requestedAt = trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
+  const hasMoved = now.snapshot !== before.snapshot;
+  const hasNewRequest = hasMoved && requestedAt > before.eventIndex;
+  const hasActed = now.undoable !== before.undoable || eventIndex < before.eventIndex;
+  const hasStepped = hasActed || (playing ? !before.playing : hasMoved);
+  // A workload's requests come too fast for anyone to pan between two of them.
+  const isPanningInPlay = !hasStepped && lookBack.lastStep !== null;
+  if (hasNewRequest && !isPanningInPlay) return FOLLOWING;
+  if (!hasStepped || !isLookingBack(lookBack)) return lookBack;
+  return { ...FOLLOWING, showsMessages: lookBack.showsMessages };
+}
+
+/** What a link needs, besides the run, to show the same picture. */
+export const getDrawing = ({ picture, lookBack }: SessionState): Drawing => ({
+  picture: lookBack.showsMessages ? 'messages' : picture,
+  round: lookBack.round,
+});
+
+/** The timeline's picture: the one that the user chose, or else the product's choice. */
+export function getShownPicture(state: SessionState, hasDetails: boolean): PictureName {
+  const { picture } = getDrawing(state);
+  if (picture !== null && picture !== 'cluster') return picture;
+  // Details is for looking at messages, and a lesson's captions point at them.
+  const needsArrows = hasDetails || state.lesson.stepping === 'beats';
+  return needsArrows || state.lookBack.round ? 'messages' : choosePicture(state).picture;
+}
