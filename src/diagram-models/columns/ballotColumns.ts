@@ -235,7 +235,20 @@ function getImportance({ contest, entries }: Context, ballot: ContestBallot): Co
   if (hasPendingAccept || isDecisive(contest, ballot)) return 'kept';
   // A ballot that ended in phase 1 has left no vote that anyone could adopt.
   const hasEnded = ballot.supersededAt !== null || contest.choices.length > 0;
-  return hasEnded && !ballot.proposal ? 'minor' : undefined;
+  if (!hasEnded || ballot.proposal) return undefined;
+  return isUnansweredFirstTry(contest, ballot) ? undefined : 'minor';
+}
+
+/** Whether a user's value first failed because too few acceptors answered, which its later ballots only repeat. */
+function isUnansweredFirstTry({ ballots }: Contest, ballot: ContestBallot): boolean {
+  const { ownValue, supersededAt, messages } = ballot;
+  const isFirstTry = ballots.find((one) => one.ownValue === ownValue) === ballot;
+  const wasRejected = messages.some(
+    ({ message }) => describeMessage(message).category === 'reject',
+  );
+  return (
+    ownValue !== null && ownValue !== NO_OP && isFirstTry && supersededAt !== null && !wasRejected
+  );
 }
 
 /** Whether a ballot chose the value, or cast the vote that the choosing or the latest ballot adopted. */

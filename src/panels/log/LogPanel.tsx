@@ -18,9 +18,9 @@ import { isSameTarget, type SelectionTarget } from '../../session/queries/select
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogMeasures } from '../../ui/diagrams/log/layout';
 import {
+  measureLogBesideHistory,
   measureScrollingLog,
   measureYieldingLog,
-  withoutEmptyColumns,
 } from '../../ui/diagrams/log/layout';
 import type { LogGridModel, LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
@@ -91,7 +91,9 @@ export function useLogMeasures(maxUsedColumns: number, picture: PictureName): Lo
         clamp(usedColumns, minColumns, maxUsedColumns),
       );
       if (picture === 'messages')
-        return usedColumns >= maxUsedColumns ? withoutEmptyColumns(usual) : usual;
+        return usedColumns >= maxUsedColumns
+          ? measureLogBesideHistory(shape, usual, essential)
+          : usual;
       // The forgotten slots share one column.
       const lowestMin = Math.min(
         ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),

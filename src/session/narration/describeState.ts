@@ -16,6 +16,7 @@ import type { Run, Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
+import { choosePicture } from '../explanation/choosePicture';
 import type { RequestRoute } from '../explanation/explainRequest';
 import { isRepair } from '../explanation/recentEvents';
 import { hasBusyClient } from '../playback/visibleChanges';
@@ -170,7 +171,7 @@ function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | nu
     : `${nameHighestMin(snapshot, blockers)} stays at ${getHighestMin(snapshot)} without a new Done from ${who}`;
 }
 
-/** Only the first move after the repair is news. */
+/** Only the first move after the repair is news, and the one that completes the recovery. */
 function describeMovedMin({
   run,
   records,
@@ -192,8 +193,9 @@ function describeMovedMin({
   );
   if (!broken || !start) return null;
   const [from, to] = [getHighestMin(broken), getHighestMin(snapshot)];
-  const blockers =
-    to > from && getHighestMin(start) === from ? findAbsentBlockers(run, broken) : [];
+  const isSummedUp = choosePicture({ trace, eventIndex, snapshot }).picture === 'instances';
+  const isNews = getHighestMin(start) === from || (isSummedUp && to > getHighestMin(start));
+  const blockers = to > from && isNews ? findAbsentBlockers(run, broken) : [];
   if (blockers.length === 0) return null;
   const reason = `now that ${formatServers(blockers)} ${isOrAre(blockers.length)} back`;
   return getProtocol(snapshot.protocol).hasLeader

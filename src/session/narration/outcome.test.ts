@@ -41,7 +41,7 @@ test('a Get that was cut off says what it returned, and where it went', () => {
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, in ballot 1.S2; get a lost: S3 was cut off from the majority. C2 got its answer; C1 is still waiting.',
+    'a=y was chosen in instance 1, in ballot 1.S2; get a lost: S3 was cut off from the majority. C1 is still waiting.',
   );
   run.act({ type: 'heal' });
   expect(close(run)).toBe(

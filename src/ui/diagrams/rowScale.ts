@@ -17,6 +17,9 @@ export interface SharedRows {
 /** The least width of the timeline with its names, in em. */
 const MIN_TIMELINE_WIDTH = 17.5;
 
+/** A timeline of this width has room for a few columns beside a round. */
+const ROUND_AND_COLUMNS_WIDTH = 52;
+
 /** What the timeline would like to have, in em. */
 export interface TimelineRoom {
   /** It gets this before the log gets more than it needs. */
@@ -109,7 +112,11 @@ export function layoutSharedRows(
   const scale = scaleBand(lanes, [bottom - lanes.length * rowHeight, bottom]);
 
   const width = box.width / fontSize;
-  const wanted = Math.max(log.minWidth, Math.min(log.width, width - timelineWidth));
+  const least = Math.max(
+    log.compactWidth ?? log.minWidth,
+    Math.min(log.minWidth, width - ROUND_AND_COLUMNS_WIDTH),
+  );
+  const wanted = Math.max(least, Math.min(log.width, width - timelineWidth));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
   return { rows: { fontSize, scale }, logShare: logWidth / width };
 }

@@ -213,8 +213,7 @@ export function layoutColumns(
   const brief = foldAt(NARROW_FOLD_WIDTH);
   const worded = isNarrow || model.isAbbreviated ? brief : foldAt(FOLD_WIDTH);
   // A fold's words are worth less than a column that tells what happened.
-  const { folded, foldWidth } =
-    countTelling(model, brief) > countTelling(model, worded) ? brief : worded;
+  const { folded, foldWidth } = showsMore(model, brief, worded) ? brief : worded;
   if (folded.length === 0 && !room.isWholePlot) return null;
   // A picture without arrows shows its last column even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
@@ -274,12 +273,14 @@ interface Folding {
   readonly folded: readonly ShownColumn[];
 }
 
-/** How many of the columns in view are kept ones, or the last. */
-const countTelling = ({ columns }: ColumnsModel, { folded }: Folding): number =>
-  folded.filter(
-    ({ first, fold }) =>
-      !fold && (columns[first]?.importance === 'kept' || first === columns.length - 1),
-  ).length;
+/** Whether a folding hides fewer of the columns that matter, or interrupts them less often. */
+function showsMore({ columns }: ColumnsModel, one: Folding, other: Folding): boolean {
+  const matters = ({ first, fold }: ShownColumn): boolean =>
+    !fold && (columns[first]?.importance === 'kept' || first === columns.length - 1);
+  const gain = one.folded.filter(matters).length - other.folded.filter(matters).length;
+  const countFolds = ({ folded }: Folding): number => folded.filter(({ fold }) => fold).length;
+  return gain === 0 ? countFolds(one) < countFolds(other) : gain > 0;
+}
 
 /** Pans by one view, so that the columns next to those in view come in. */
 function getPannedBy(

@@ -133,6 +133,8 @@ const getHeadHeight = (model: LogShape): number =>
 /** The room that the log needs beside a timeline's lanes, in em. */
 export interface LogMeasures {
   readonly minWidth: number;
+  /** It gives way down to this for a timeline that has no room for any column. */
+  readonly compactWidth?: number;
   readonly width: number;
   /** Above the first server's band, and below the last one's. */
   readonly headHeight: number;
@@ -176,10 +178,18 @@ export function measureScrollingLog(
   };
 }
 
-/** Beside a round, the run so far gets its room before the log's empty cells do. */
-export const withoutEmptyColumns = (usual: LogMeasures): LogMeasures => ({
+/**
+ * Beside a round, the run so far gets its room before the log's empty cells do. Where the round
+ * would take all that is left, the cells become compact as well.
+ */
+export const measureLogBesideHistory = (
+  model: LogShape,
+  usual: LogMeasures,
+  fields: readonly LogField[],
+): LogMeasures => ({
   ...usual,
   minWidth: usual.minWidth - MIN_EMPTY_ROOM,
+  compactWidth: measureYieldingLog(model, usual, fields, MIN_COLUMNS).minWidth,
 });
 
 /**

@@ -114,6 +114,8 @@ const MIN_GUTTER = 0.8;
 const MIN_ROUND_WIDTH = 21;
 /** Enough for the decision with which a server catches up. */
 const MIN_ARROWS_WIDTH = 9;
+/** About three instances and the gutter. */
+const MAX_SHORT_HISTORY = 14;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const worded = abbreviateIfCrowded(given, options.width);
@@ -264,6 +266,21 @@ function divideWidth(
     const fit = fitToPlan(whole, lanes, { ...options, wantedLeft });
     const columns = placeColumns(fit.left - gutter, fit.left);
     if (columns) return { fit: omitRepeatedSpanNames(fit, columns), columns };
+    // A short history is worth shorter labels, as long as the round keeps all of them.
+    if (wantedLeft <= MAX_SHORT_HISTORY) {
+      const tight = fitToPlan(whole, lanes, {
+        ...options,
+        width: width - wantedLeft,
+        wantedLeft: 0,
+      });
+      const isWhole = !tight.detail.omitted && tight.model.firstStep <= fit.model.firstStep;
+      const beside = isWhole ? placeColumns(wantedLeft - gutter, wantedLeft) : null;
+      if (beside)
+        return {
+          fit: omitRepeatedSpanNames({ ...tight, left: wantedLeft }, beside),
+          columns: beside,
+        };
+    }
   }
   return { fit: fitToPlan(whole, lanes, { ...options, wantedLeft: 0 }), columns: null };
 }
