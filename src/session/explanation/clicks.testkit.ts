@@ -56,6 +56,7 @@ export function buildPicture(source, picture) {
     return buildBallotsTimeline(
       source,
       choosePicture(source).contestedSlot ?? getHighestSlot(source.snapshot),
+      { showsMoves: true },
     );
   return buildFocusedTimeline(source, { filter: FILTER, closesRounds: true });
 }

@@ -273,7 +273,7 @@ function divideWidth(
         width: width - wantedLeft,
         wantedLeft: 0,
       });
-      const isWhole = !tight.detail.omitted && tight.model.firstStep <= fit.model.firstStep;
+      const isWhole = !tight.detail.omitted?.size && tight.model.firstStep <= fit.model.firstStep;
       const beside = isWhole ? placeColumns(wantedLeft - gutter, wantedLeft) : null;
       if (beside)
         return {

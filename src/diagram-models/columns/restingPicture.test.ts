@@ -1,0 +1,137 @@
+import { range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { describeMessage } from '../../cluster/presenters';
+import { choosePicture } from '../../session/explanation/choosePicture';
+import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { getLeaders } from '../../session/narration/requestOutlook';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { checkLayouts } from './columnChecks.testkit';
+import { makeTwoHoles } from './contests.testkit';
+
+// Where a run comes to rest, its picture must still show what happened.
+
+const listNames = ({ columns }) => columns.columns.map(({ column }) => column.name);
+const start = (run, node, value, seq = 0) =>
+  run.act({ type: 'call', node, request: { type: 'start', seq, value } });
+
+/** Returns the picture on which the Put rests. */
+function put(run, value) {
+  run.call(0, 'put', value);
+  run.goByPhase();
+  return choosePicture(run.state()).picture;
+}
+
+test.each(['basic', 'multi'])('in %s, only the Put that completes a recovery rests on Instances', (protocol) => {
+  const run = openRun({ protocol });
+  const node = [3, 2].find((one) => !getLeaders(run.state().snapshot.world).includes(one));
+  const pictures = [put(run, 'a')];
+  run.act({ type: 'crash', node });
+  pictures.push(put(run, 'b'), put(run, 'c'));
+  run.act({ type: 'restart', node });
+  run.goByPhase();
+  pictures.push(choosePicture(run.state()).picture, put(run, 'd'));
+  expect(listNames(run.layout())).toContain(`S${node} crashed`);
+  pictures.push(put(run, 'e'));
+  expect(pictures).toEqual(['messages', 'messages', 'messages', 'messages', 'instances', 'messages']);
+});
+
+test('a server that has missed nothing needs no summary', () => {
+  const run = openRun({});
+  put(run, 'a');
+  run.act({ type: 'crash', node: 3 });
+  run.act({ type: 'restart', node: 3 });
+  expect(put(run, 'b')).toBe('messages');
+});
+
+test('routine instances are folded before an older fault', () => {
+  const run = openRun({});
+  run.act({ type: 'crash', node: 3 });
+  for (const request of range(20)) put(run, `${request}`);
+  const layout = run.layout('instances');
+  expect(layout.columns.folds).toHaveLength(1);
+  expect(listNames(layout)[0]).toBe('S3 crashed');
+});
+
+test('a proposal in a forgotten instance is drawn as ignored, and is the current one', () => {
+  const run = openRun({});
+  for (const value of 'xyz') put(run, value);
+  start(run, 2, 'Z');
+  run.rest();
+  expect(listNames(run.layout()).at(-1)).toBe('Instance 0, ignored: Z, proposed by S2');
+  expect(run.state().focus).toBe(0);
+});
+
+test('a PMMC proposal that has lost its slot is drawn', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  run.act({ type: 'call', node: 1, request: { type: 'propose', value: 'X' } });
+  run.act({ type: 'call', node: 3, request: { type: 'propose', value: 'Y' } });
+  run.goByPhase();
+  expect(listNames(run.layout())).toEqual([
+    'Slot 1, lost: X, proposed by S1',
+    expect.stringMatching(/^Slot 1: Y/),
+  ]);
+});
+
+test('Ballots follows a loser to its next instance in one column', () => {
+  const run = openRun({ clerks: 2 });
+  run.call(0);
+  run.call(1, 'put', 'y');
+  const footers = new Set();
+  while (run.goByPhase(1).length > 0) {
+    const model = buildPicture(run.source(), 'ballots');
+    checkLayouts(model, run.state());
+    const moved = model.columns?.columns.filter(({ slot }) => slot === 1) ?? [];
+    expect(moved.length).toBeLessThanOrEqual(1);
+    for (const { heading, footer } of moved) footers.add(getText([...heading, footer]));
+  }
+  expect([...footers]).toEqual(
+    ['in progress', '★ chosen', 'decided'].map((state) => `instance 1 a=x ${state}`),
+  );
+});
+
+test('a proposal that had no majority keeps its first ballot in view', () => {
+  const run = openRun({ peers: 5 });
+  for (const node of [3, 4, 5]) run.act({ type: 'crash', node });
+  start(run, 1, 'X');
+  run.step(150);
+  run.act({ type: 'restart', node: 3 });
+  run.goByPhase();
+  const layout = run.layout();
+  expect(layout.columns.folds).not.toEqual([]);
+  expect(listNames(layout)).toEqual(
+    expect.arrayContaining(['prepare 1.S1, wants X, 2 of 5', 'S3 restarted']),
+  );
+});
+
+/** The servers whose ballots have arrows. */
+const listProposers = (run, { arrows }) => [
+  ...new Set(
+    arrows.flatMap(
+      ({ id }) => describeMessage(run.state().trace.messages[id - 1].message).ballot?.server ?? [],
+    ),
+  ),
+];
+
+test('of the servers that race to fill a hole, the winner has arrows and the losers one column', () => {
+  const run = makeTwoHoles();
+  run.goByPhase();
+  const model = buildPicture(run.source(), 'messages');
+  const [winner, ...others] = listProposers(run, model);
+  expect(others).toEqual([]);
+  const { name, marks } = model.columns.columns.at(-1);
+  expect(name).toMatch(/no-op, proposed by S\d, S\d and S\d$/);
+  expect([winner, ...marks.map(({ lane }) => lane)].sort()).toEqual([2, 3, 4, 5]);
+});
+
+test('of the servers that race to lead, the losers share one column', () => {
+  const run = openRun({ protocol: 'pmmc', peers: 5 });
+  put(run, 'x');
+  run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });
+  run.goByPhase();
+  const model = buildPicture(run.source(), 'messages');
+  const { name, marks } = model.columns.columns.at(-1);
+  expect(name).toMatch(/^Election, preempted/);
+  const proposers = listProposers(run, model);
+  expect(proposers).toContain(getLeaders(run.state().snapshot.world)[0]);
+  expect(marks.filter(({ lane }) => proposers.includes(lane))).toEqual([]);
+});
