@@ -73,9 +73,14 @@ class Whiteboard extends Paxoscope {
     throw new Error(`${name} cannot be clicked`);
   }
 
+  /** Also checks that no drop moves the next one's target. */
   async drop(message, ...receivers) {
-    for (const receiver of receivers) {
+    const targets = [];
+    for (const receiver of receivers) targets.push(await this.point(`${message} to ${receiver}`));
+    for (const [index, receiver] of receivers.entries()) {
       const at = await this.point(`${message} to ${receiver}`);
+      const [x, y] = targets[index];
+      expect(Math.hypot(at[0] - x, at[1] - y), `the move of ${receiver}’s target`).toBeLessThan(12);
       await this.change(() => this.page.mouse.click(...at));
     }
   }

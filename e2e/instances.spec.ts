@@ -139,6 +139,8 @@ test('the keyboard goes through the columns, opens one, and crashes a server aft
   await expect(sandbox.onTimeline(/^Instance 1: /)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 1/)).toBeVisible();
+  await expect(sandbox.narration).toContainText('was chosen in instance 1');
+  await expect(page).toHaveURL(/picture=messages&round=1-\d+$/);
 
   await sandbox.pictureChoice('Instances').click();
   await sandbox.lane('S2').focus();
@@ -159,7 +161,12 @@ test('a reload and a link keep the picture, and a new run does not', async ({ pa
   await sandbox.button('Share').click();
   const link = page.getByRole('dialog').getByRole('textbox').first();
   await expect(link).toHaveValue(/picture=instances/);
+  await page.getByLabel('What to embed').selectOption({ label: 'This run, in the sandbox' });
+  await expect(page.getByLabel('HTML to embed')).toHaveValue(/picture=instances/);
   const other = new Paxoscope(await page.context().newPage());
+  await other.page.goto((await link.inputValue()).replace('#', '#embed&'));
+  await expect(other.page.getByRole('tab', { name: 'Timeline', selected: true })).toBeVisible();
+  await other.page.goto('about:blank');
   await other.page.goto(await link.inputValue());
   await expect(other.pictureChoice('Instances')).toBeChecked();
   await other.choose('Experiments', 'Start over');

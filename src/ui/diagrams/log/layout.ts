@@ -77,7 +77,7 @@ const MIN_COLUMNS = 3;
 /** The store, Done and Min go last: a panel would rather show fewer slots. */
 const ESSENTIAL_FIELDS = 3;
 
-/** Beside the timeline, so many empty columns remain to be clicked on, however narrow. */
+/** Beside the timeline, so many empty columns can be clicked on, however narrow, until the run needs their room. */
 export const EMPTY_COLUMNS = 2;
 const MIN_EMPTY_WIDTH = 1.75;
 const MIN_EMPTY_ROOM = EMPTY_COLUMNS * (MIN_EMPTY_WIDTH + GAP);
@@ -372,10 +372,10 @@ function arrange(
 
   const preferred = isSingleLine ? SINGLE_LINE_PANEL_COLUMNS : PANEL_COLUMNS;
   const minColumns = prefersSlots ? preferred : MIN_COLUMNS;
-  // A slide cannot scroll, so a phone shortens the statuses if all its slots then fit.
+  // A slide cannot scroll, so a phone, or a log of a few slots, shortens the statuses if all then fit.
   const fitsBriefly =
     model.hasShortValues &&
-    isPhone &&
+    (isPhone || wanted <= MIN_COLUMNS) &&
     density === 'presentation' &&
     getWidth(wanted, BRIEF_WIDTH, hasFieldsBelow ? [] : kept) <= width;
   const visibleColumns = fitsBriefly
