@@ -35,6 +35,17 @@ describe('the session of a tab', () => {
     expect(browserSessionStorage.load(false)).toBe('of another tab');
   });
 
+  test.each([
+    { picture: 'instances', round: null },
+    { picture: null, round: { slot: 1, lastStep: 47 } },
+    { picture: null, round: null },
+  ] as const)('keeps its picture for a new tab: %j', (drawing) => {
+    const memory = { id: 'run', earlierRuns: null };
+    browserSessionStorage.save('mine', { position: null, memory, drawing });
+    sessionStorage.clear();
+    expect(browserSessionStorage.loadDetails?.('mine').drawing).toEqual(drawing);
+  });
+
   test('can be discarded', () => {
     browserSessionStorage.save('mine');
     browserSessionStorage.save(null);

@@ -5,9 +5,7 @@ import { UNKNOWN_RUN_ID } from '../page/saving/runIds';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
 import type { RunPosition, SavedRunDetails } from '../page/url/place';
-import { parseUrlOptions } from '../page/url/urlHash';
-import { getDrawingUrlOptions } from '../page/url/urlOptions';
-import type { Drawing } from '../session/pictures';
+import { type Drawing, formatRound, parsePictureName, parseRound } from '../session/pictures';
 import { parseSavedPlaylist } from '../session/playlist/savedPlaylist';
 
 /**
@@ -26,7 +24,7 @@ const POSITION = '.position';
 const EARLIER_RUNS = '.earlier';
 /** Likewise, with the run's id. */
 const RUN_ID = '.id';
-/** Likewise, with the URL options of its picture. */
+/** Likewise, with its picture and the opened round. */
 const DRAWING = '.picture';
 const getDeviceStorage = (): Storage => localStorage;
 const getTabStorage = (): Storage => sessionStorage;
@@ -127,7 +125,7 @@ function writeRun(
   }
   const { position, memory, drawing } = details ?? {};
   writeDetail(POSITION, position && `${position.slide} ${position.caption}`);
-  writeDetail(DRAWING, drawing && getDrawingUrlOptions(drawing).join('&'));
+  writeDetail(DRAWING, drawing && formatDrawing(drawing));
   writeDetail(RUN_ID, memory?.id);
   writeDetail(EARLIER_RUNS, memory?.earlierRuns);
   return true;
@@ -142,9 +140,12 @@ function readDetail(text: string, suffix: string): string | null {
   return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
 }
 
+const formatDrawing = ({ picture, round }: Drawing): string =>
+  `${picture ?? ''} ${round ? formatRound(round) : ''}`.trimEnd();
+
 function parseDrawing(text: string | null): Drawing {
-  const { picture, round } = parseUrlOptions(text ?? '');
-  return { picture, round };
+  const [picture = '', round = ''] = text?.split(' ') ?? [];
+  return { picture: parsePictureName(picture), round: parseRound(round) };
 }
 
 function parsePosition(text: string | null): RunPosition | null {
