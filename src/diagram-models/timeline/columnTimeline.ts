@@ -1,4 +1,4 @@
-import { findContest, listDecisions } from '../../session/explanation/contest';
+import { type Contest, findContest, listDecisions } from '../../session/explanation/contest';
 import { findRoundEnd } from '../../session/explanation/openRound';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
@@ -8,7 +8,6 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { type BallotOptions, buildBallotColumns } from '../columns/ballotColumns';
 import type { ColumnSource } from '../columns/columnParts';
 import { buildInstanceColumns, type InstanceOptions } from '../columns/instanceColumns';
-import { addMovedColumns } from '../columns/movedColumns';
 import type { TimelineSource } from './buildTimelineModel';
 import { getLaneState } from './laneState';
 
@@ -34,9 +33,11 @@ export function buildInstancesTimeline(
   );
 }
 
-interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
-  /** A value that has lost the slot and tried a later one gets a column for that. */
-  readonly showsMoves?: boolean;
+export interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
+  /** Adds columns that only one screen needs, so that the others do not download their code. */
+  readonly addColumns?:
+    | ((source: ColumnSource, contest: Contest, model: ColumnsModel) => ColumnsModel)
+    | undefined;
 }
 
 /** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
@@ -52,7 +53,7 @@ export function buildBallotsTimeline(
   const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
   if (!contest) return toTimeline(source, undefined);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
-  return toTimeline(source, options.showsMoves ? addMovedColumns(seen, contest, columns) : columns);
+  return toTimeline(source, options.addColumns?.(seen, contest, columns) ?? columns);
 }
 
 /** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */

@@ -9,6 +9,7 @@ import {
   useState,
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
+import { addMovedColumns } from '../../diagram-models/columns/movedColumns';
 import { clamp } from '../../lib/geometry';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
@@ -253,7 +254,11 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     openSlot,
   ]);
   const slot = openedRound?.slot ?? filter.slot ?? column;
-  const model = useTimelineModel(source, { picture, slot, pannedBy }, options);
+  const model = useTimelineModel(
+    source,
+    { picture, slot, pannedBy, addColumns: addMovedColumns },
+    options,
+  );
   useEffect(() => {
     columnCount.current = model.columns?.columns.length ?? 0;
   });

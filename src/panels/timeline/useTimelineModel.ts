@@ -3,6 +3,7 @@ import type { TimelineSource } from '../../diagram-models/timeline/buildTimeline
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
+  type ContestOptions,
 } from '../../diagram-models/timeline/columnTimeline';
 import {
   buildFocusedTimeline,
@@ -14,7 +15,7 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { useTimelinePlan } from './useTimelinePlan';
 
 /** What the timeline draws, besides the options of *Messages*. */
-export interface PictureOptions {
+export interface PictureOptions extends Pick<ContestOptions, 'addColumns'> {
   readonly picture: PictureName;
   /** The slot that the user has picked for *Ballots*. */
   readonly slot: number | null;
@@ -27,7 +28,7 @@ export interface PictureOptions {
  */
 export function useTimelineModel(
   source: TimelineSource,
-  { picture, slot, pannedBy }: PictureOptions,
+  { picture, slot, pannedBy, addColumns }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const model = useMemo(() => {
@@ -35,9 +36,9 @@ export function useTimelineModel(
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,
-      showsMoves: true,
+      addColumns,
     });
-  }, [source, picture, slot, pannedBy, messageOptions]);
+  }, [source, picture, slot, pannedBy, addColumns, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions);
   return useMemo(() => (plan ? { ...model, plan } : model), [model, plan]);
 }

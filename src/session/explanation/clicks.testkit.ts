@@ -1,4 +1,5 @@
 import { describeMessage } from '../../cluster/presenters';
+import { addMovedColumns } from '../../diagram-models/columns/movedColumns';
 import { getLogShape } from '../../diagram-models/log/buildLogModel';
 import {
   buildBallotsTimeline,
@@ -56,7 +57,7 @@ export function buildPicture(source, picture) {
     return buildBallotsTimeline(
       source,
       choosePicture(source).contestedSlot ?? getHighestSlot(source.snapshot),
-      { showsMoves: true },
+      { addColumns: addMovedColumns },
     );
   return buildFocusedTimeline(source, { filter: FILTER, closesRounds: true });
 }
