@@ -37,15 +37,18 @@ test('a step closes the round, and a request brings the chosen picture back', ()
   expect(getShownPicture(run.state(), false)).toBe('instances');
 });
 
-test.each([{ pannedBy: 2 }, { lastStep: 3 }])('the pan %j ends with a step, Play or a request', (pan) => {
-  const { run } = openSecondRound();
-  run.session.choosePicture(null);
-  for (const move of [() => run.call(), () => run.step(), () => run.session.playback.play()]) {
-    run.session.lookAt(pan);
-    move();
-    expect(run.state().lookBack).toEqual(FOLLOWING);
-  }
-});
+test.each([{ pannedBy: 2 }, { lastStep: 3 }])(
+  'the pan %j ends with a step, Play or a request',
+  (pan) => {
+    const { run } = openSecondRound();
+    run.session.choosePicture(null);
+    for (const move of [() => run.call(), () => run.step(), () => run.session.playback.play()]) {
+      run.session.lookAt(pan);
+      move();
+      expect(run.state().lookBack).toEqual(FOLLOWING);
+    }
+  },
+);
 
 test('a pan lasts while the run goes on playing', () => {
   const run = openRun({});

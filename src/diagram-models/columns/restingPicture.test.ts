@@ -21,19 +21,29 @@ function put(run, value) {
   return choosePicture(run.state()).picture;
 }
 
-test.each(['basic', 'multi'])('in %s, only the Put that completes a recovery rests on Instances', (protocol) => {
-  const run = openRun({ protocol });
-  const node = [3, 2].find((one) => !getLeaders(run.state().snapshot.world).includes(one));
-  const pictures = [put(run, 'a')];
-  run.act({ type: 'crash', node });
-  pictures.push(put(run, 'b'), put(run, 'c'));
-  run.act({ type: 'restart', node });
-  run.goByPhase();
-  pictures.push(choosePicture(run.state()).picture, put(run, 'd'));
-  expect(listNames(run.layout())).toContain(`S${node} crashed`);
-  pictures.push(put(run, 'e'));
-  expect(pictures).toEqual(['messages', 'messages', 'messages', 'messages', 'instances', 'messages']);
-});
+test.each(['basic', 'multi'])(
+  'in %s, only the Put that completes a recovery rests on Instances',
+  (protocol) => {
+    const run = openRun({ protocol });
+    const node = [3, 2].find((one) => !getLeaders(run.state().snapshot.world).includes(one));
+    const pictures = [put(run, 'a')];
+    run.act({ type: 'crash', node });
+    pictures.push(put(run, 'b'), put(run, 'c'));
+    run.act({ type: 'restart', node });
+    run.goByPhase();
+    pictures.push(choosePicture(run.state()).picture, put(run, 'd'));
+    expect(listNames(run.layout())).toContain(`S${node} crashed`);
+    pictures.push(put(run, 'e'));
+    expect(pictures).toEqual([
+      'messages',
+      'messages',
+      'messages',
+      'messages',
+      'instances',
+      'messages',
+    ]);
+  },
+);
 
 test('a server that has missed nothing needs no summary', () => {
   const run = openRun({});

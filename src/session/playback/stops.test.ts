@@ -126,7 +126,9 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
   expect(say(() => run.act({ type: 'restart', node: 3 }))).toMatch(
     /S3 catches up.*Min has moved to 1, now that S3 is back\.$/s,
   );
-  expect(say(() => run.call(0, 'put', 'z'))).toMatch(/S1’s Min moves to 2\..*C1 got its answer\. S1’s Min has moved to 2, now that S3 is back\.$/s);
+  expect(say(() => run.call(0, 'put', 'z'))).toMatch(
+    /S1’s Min moves to 2\..*C1 got its answer\. S1’s Min has moved to 2, now that S3 is back\.$/s,
+  );
   expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is answered\.$/);
   const start = { type: 'start', seq: 5, value: 'pear' };
   expect(say(() => run.act({ type: 'call', node: 2, request: start }))).toMatch(
