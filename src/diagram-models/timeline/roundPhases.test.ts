@@ -153,9 +153,6 @@ describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
           cluster.protocol === 'basic' ? ['majority', '★ chosen'] : ['★ chosen'],
         );
         expect(labels.filter(({ request }) => request.arrow?.category === 'accept')).toEqual([]);
-        // The tally says “chosen”, so the lane only marks the moment.
-        const stars = labels.filter(({ request }) => request.note?.kinds.includes('chosen'));
-        expect(stars.map(({ request }) => getText(request.rows))).toEqual(['★']);
       }
     }
   });

@@ -39,8 +39,6 @@ export interface LabelRequest {
   readonly isPhaseName?: boolean;
   /** Where it would hide a strong arrow, the first of these that hides none takes its place. */
   readonly shorter?: readonly LabelRequest[];
-  /** For a note on what is chosen: the star alone, which is enough beside a tally that says so. */
-  readonly star?: LabelRequest;
   readonly arrow?: TimelineArrow;
   readonly note?: TimelineNote;
   readonly wait?: TimelineWait;
@@ -102,11 +100,10 @@ export function getLabelRequests(
     const full = shorten(note);
     const request = getNoteRequest(note, form === 'narrow' ? abbreviate(full) : full, lanes);
     const isStar = note.kinds.every((kind) => kind === 'chosen');
-    if (!isStar) return request;
-    const star = getNoteRequest(note, STAR, lanes);
-    if (!model.hasRivals || hasLeader) return { ...request, star };
+    if (!isStar || !model.hasRivals || hasLeader) return request;
     // Rivals may leave no gap for the words, and the log says what the star stands for.
-    return { ...request, shorter: [getNoteRequest(note, abbreviate(full), lanes), star] };
+    const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
+    return { ...request, shorter };
   }
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),

@@ -136,25 +136,16 @@ export function placePhases(
 }
 
 /** A heading replaces the label of its broadcast, unless that says more or the user has stepped to it. */
-function isReplacedByHeading(request: LabelRequest, phases: readonly PlacedPhase[]): boolean {
+export function isReplacedByHeading(
+  request: LabelRequest,
+  phases: readonly PlacedPhase[],
+): boolean {
   const { kind, arrow, rows } = request;
   if (kind !== 'arrow' || !arrow || arrow.focus === 'pointed') return false;
   const saysMore = getParts(rows).some((part) => part.kind === 'data' || part.kind === 'term');
   const valueCount = getParts(rows).filter((part) => part.kind === 'value').length;
   const isBroadcast = phases.some(({ phase }) => phase.broadcastIds.includes(arrow.id));
   return isBroadcast && !saysMore && valueCount <= 1;
-}
-
-/** What remains of a label once the phases are drawn: all of it, only its star, or nothing. */
-export function getLabelBesidePhases(
-  request: LabelRequest,
-  phases: readonly PlacedPhase[],
-): LabelRequest | null {
-  if (isReplacedByHeading(request, phases)) return null;
-  const isSaidByTally = phases.some(
-    ({ phase: { tally } }) => tally.value && tally.steps[tally.majority - 1] === request.step,
-  );
-  return (isSaidByTally && request.star) || request;
 }
 
 export function movePhase(placed: PlacedPhase, move: (x: number) => number): PlacedPhase {
