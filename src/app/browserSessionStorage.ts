@@ -5,6 +5,7 @@ import { UNKNOWN_RUN_ID } from '../page/saving/runIds';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
 import type { RunPosition, SavedRunDetails } from '../page/url/place';
+import { type Drawing, formatRound, parsePictureName, parseRound } from '../session/pictures';
 import { parseSavedPlaylist } from '../session/playlist/savedPlaylist';
 
 /**
@@ -23,6 +24,8 @@ const POSITION = '.position';
 const EARLIER_RUNS = '.earlier';
 /** Likewise, with the run's id. */
 const RUN_ID = '.id';
+/** Likewise, with its picture and the opened round. */
+const DRAWING = '.picture';
 const getDeviceStorage = (): Storage => localStorage;
 const getTabStorage = (): Storage => sessionStorage;
 const STORAGES = [getDeviceStorage, getTabStorage];
@@ -78,6 +81,7 @@ export const browserSessionStorage: SavedSessionStorage = {
   getLifetime,
   loadDetails: (text) => ({
     position: parsePosition(readDetail(text, POSITION)),
+    drawing: parseDrawing(readDetail(text, DRAWING)),
     memory: {
       id: readDetail(text, RUN_ID) ?? UNKNOWN_RUN_ID,
       earlierRuns: readDetail(text, EARLIER_RUNS),
@@ -119,8 +123,9 @@ function writeRun(
     lacking?.add(storage);
     return false;
   }
-  const { position, memory } = details ?? {};
+  const { position, memory, drawing } = details ?? {};
   writeDetail(POSITION, position && `${position.slide} ${position.caption}`);
+  writeDetail(DRAWING, drawing && formatDrawing(drawing));
   writeDetail(RUN_ID, memory?.id);
   writeDetail(EARLIER_RUNS, memory?.earlierRuns);
   return true;
@@ -133,6 +138,14 @@ function readDetail(text: string, suffix: string): string | null {
     [SESSION, SANDBOX].map((key) => read(storage, key + suffix)),
   );
   return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
+}
+
+const formatDrawing = ({ picture, round }: Drawing): string =>
+  `${picture ?? ''} ${round ? formatRound(round) : ''}`.trimEnd();
+
+function parseDrawing(text: string | null): Drawing {
+  const [picture = '', round = ''] = text?.split(' ') ?? [];
+  return { picture: parsePictureName(picture), round: parseRound(round) };
 }
 
 function parsePosition(text: string | null): RunPosition | null {

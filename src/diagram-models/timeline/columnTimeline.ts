@@ -1,4 +1,4 @@
-import { findContest, listDecisions } from '../../session/explanation/contest';
+import { type Contest, findContest, listDecisions } from '../../session/explanation/contest';
 import { findRoundEnd } from '../../session/explanation/openRound';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
@@ -33,21 +33,27 @@ export function buildInstancesTimeline(
   );
 }
 
+export interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
+  /** Adds columns that only one screen needs, so that the others do not download their code. */
+  readonly addColumns?:
+    | ((source: ColumnSource, contest: Contest, model: ColumnsModel) => ColumnsModel)
+    | undefined;
+}
+
 /** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
 export function buildBallotsTimeline(
   source: TimelineSource,
   slot: number,
-  options: Omit<BallotOptions, 'namesSlot'> = {},
+  options: ContestOptions = {},
 ): TimelineModel {
   const seen = toColumnSource(
     findContest(source, slot, 1) ? source : goBackToDecision(source, slot),
   );
   const contest = findContest(seen, slot, 1);
   const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
-  const columns = contest
-    ? buildBallotColumns(seen, contest, { ...options, namesSlot })
-    : undefined;
-  return toTimeline(source, columns);
+  if (!contest) return toTimeline(source, undefined);
+  const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
+  return toTimeline(source, options.addColumns?.(seen, contest, columns) ?? columns);
 }
 
 /** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */

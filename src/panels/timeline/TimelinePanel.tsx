@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
+import { addMovedColumns } from '../../diagram-models/columns/movedColumns';
 import { clamp } from '../../lib/geometry';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
@@ -95,8 +96,9 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
   /** Moves the view by a number of messages or columns; negative is back in time. */
   function pan(count: number): void {
     const limit = Math.max(0, columnCount.current - 1);
+    const { pannedBy } = session.store.getState().lookBack;
     if (hasArrows) view.pan(count);
-    else view.update(({ pannedBy }) => ({ pannedBy: clamp(pannedBy - count, 0, limit) }));
+    else view.lookAt({ pannedBy: clamp(pannedBy - count, 0, limit) });
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -107,7 +109,7 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
     else if (shiftKey && key === 'ArrowRight') pan(MESSAGES_PER_KEY_PRESS);
     else if (hasArrows && (key === '+' || key === '=')) view.zoomBy(1);
     else if (hasArrows && (key === '-' || key === '_')) view.zoomBy(-1);
-    else if (hasArrows && key === '0') view.update({ zoom: 0, lastStep: null });
+    else if (hasArrows && key === '0') view.zoomAtCursor(0);
     else if (!handleKeyOnTarget(session, target, event)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -195,7 +197,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
   const { hover, selection } = useHighlights();
-  const { filter, zoom, spacing, openedRound, pannedBy } = view;
+  const { filter, zoom, spacing, round: openedRound, pannedBy } = view;
   const wantedStep = view.lastStep ?? openedRound?.lastStep ?? source.eventIndex;
   const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;
   const openSlot = view.lastStep === null ? openedRound?.slot : undefined;
@@ -255,7 +257,11 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     openSlot,
   ]);
   const slot = openedRound?.slot ?? filter.slot ?? column;
-  const model = useTimelineModel(source, { picture, slot, pannedBy }, options);
+  const model = useTimelineModel(
+    source,
+    { picture, slot, pannedBy, addColumns: addMovedColumns },
+    options,
+  );
   useEffect(() => {
     columnCount.current = model.columns?.columns.length ?? 0;
   });

@@ -3,22 +3,19 @@ import type { TimelineSource } from '../../diagram-models/timeline/buildTimeline
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
+  type ContestOptions,
 } from '../../diagram-models/timeline/columnTimeline';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
-import { choosePicture } from '../../session/explanation/choosePicture';
-import { findLatestContest } from '../../session/explanation/contest';
-import { explainRun } from '../../session/explanation/explainRun';
-import { findLaterSlot } from '../../session/explanation/openRound';
+import { findCurrentSlot } from '../../session/explanation/currentSlot';
 import type { PictureName } from '../../session/pictures';
-import { getHighestSlot } from '../../session/queries/logCells';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { useTimelinePlan } from './useTimelinePlan';
 
 /** What the timeline draws, besides the options of *Messages*. */
-export interface PictureOptions {
+export interface PictureOptions extends Pick<ContestOptions, 'addColumns'> {
   readonly picture: PictureName;
   /** The slot that the user has picked for *Ballots*. */
   readonly slot: number | null;
@@ -31,22 +28,17 @@ export interface PictureOptions {
  */
 export function useTimelineModel(
   source: TimelineSource,
-  { picture, slot, pannedBy }: PictureOptions,
+  { picture, slot, pannedBy, addColumns }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const model = useMemo(() => {
     if (picture === 'instances') return buildInstancesTimeline(source, { pannedBy });
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
-    return buildBallotsTimeline(source, slot ?? findCurrentSlot(source), { pannedBy });
-  }, [source, picture, slot, pannedBy, messageOptions]);
+    return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
+      pannedBy,
+      addColumns,
+    });
+  }, [source, picture, slot, pannedBy, addColumns, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions);
   return useMemo(() => (plan ? { ...model, plan } : model), [model, plan]);
-}
-
-/** *Ballots* stays on a contest while its loser tries another slot. */
-function findCurrentSlot(source: TimelineSource): number {
-  const contested = choosePicture(source).contestedSlot ?? findLatestContest(source)?.slot;
-  if (contested !== undefined) return contested;
-  const { slot } = explainRun(source);
-  return findLaterSlot(source, slot) ?? slot ?? getHighestSlot(source.snapshot);
 }

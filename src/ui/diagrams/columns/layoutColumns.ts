@@ -201,13 +201,19 @@ export function layoutColumns(
   const isNarrow = room.plotWidth < NARROW_PLOT;
   const gap = isNarrow ? NARROW_GAP : GAP;
   const widths = getWidths(model, rows.headingCount, gap);
-  const foldWidth = isNarrow || model.isAbbreviated ? NARROW_FOLD_WIDTH : FOLD_WIDTH;
-  const folded = foldColumns(model, {
-    widths,
-    foldWidth: foldWidth + gap,
-    width: room.width + 0.01,
-    isNarrow,
+  const foldAt = (foldWidth: number): Folding => ({
+    foldWidth,
+    folded: foldColumns(model, {
+      widths,
+      foldWidth: foldWidth + gap,
+      width: room.width + 0.01,
+      isNarrow,
+    }),
   });
+  const brief = foldAt(NARROW_FOLD_WIDTH);
+  const worded = isNarrow || model.isAbbreviated ? brief : foldAt(FOLD_WIDTH);
+  // A fold's words are worth less than a column that tells what happened.
+  const { folded, foldWidth } = showsMore(model, brief, worded) ? brief : worded;
   if (folded.length === 0 && !room.isWholePlot) return null;
   // A picture without arrows shows its last column even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
@@ -260,6 +266,20 @@ export function layoutColumns(
     ],
     right,
   };
+}
+
+interface Folding {
+  readonly foldWidth: number;
+  readonly folded: readonly ShownColumn[];
+}
+
+/** Whether a folding hides fewer of the columns that matter, or interrupts them less often. */
+function showsMore({ columns }: ColumnsModel, one: Folding, other: Folding): boolean {
+  const matters = ({ first, fold }: ShownColumn): boolean =>
+    !fold && (columns[first]?.importance === 'kept' || first === columns.length - 1);
+  const gain = one.folded.filter(matters).length - other.folded.filter(matters).length;
+  const countFolds = ({ folded }: Folding): number => folded.filter(({ fold }) => fold).length;
+  return gain === 0 ? countFolds(one) < countFolds(other) : gain > 0;
 }
 
 /** Pans by one view, so that the columns next to those in view come in. */

@@ -79,7 +79,7 @@ const MIN_COLUMNS = 3;
 /** The store, Done and Min go last: a panel would rather show fewer slots. */
 const ESSENTIAL_FIELDS = 3;
 
-/** Beside the timeline, so many empty columns remain to be clicked on, however narrow. */
+/** Beside the timeline, so many empty columns can be clicked on, however narrow, until the run needs their room. */
 export const EMPTY_COLUMNS = 2;
 const MIN_EMPTY_WIDTH = 1.75;
 const MIN_EMPTY_ROOM = EMPTY_COLUMNS * (MIN_EMPTY_WIDTH + GAP);
@@ -135,6 +135,8 @@ const getHeadHeight = (model: LogShape): number =>
 /** The room that the log needs beside a timeline's lanes, in em. */
 export interface LogMeasures {
   readonly minWidth: number;
+  /** It gives way down to this for a timeline that has no room for any column. */
+  readonly compactWidth?: number;
   readonly width: number;
   /** Above the first server's band, and below the last one's. */
   readonly headHeight: number;
@@ -177,6 +179,20 @@ export function measureScrollingLog(
     width: getWidth(PANEL_COLUMNS + 1, model.fields),
   };
 }
+
+/**
+ * Beside a round, the run so far gets its room before the log's empty cells do. Where the round
+ * would take all that is left, the cells become compact as well.
+ */
+export const measureLogBesideHistory = (
+  model: LogShape,
+  usual: LogMeasures,
+  fields: readonly LogField[],
+): LogMeasures => ({
+  ...usual,
+  minWidth: usual.minWidth - MIN_EMPTY_ROOM,
+  compactWidth: measureYieldingLog(model, usual, fields, MIN_COLUMNS).minWidth,
+});
 
 /**
  * Beside columns, a log that scrolls gives way further: down to its slots in use as compact cells,
@@ -372,10 +388,10 @@ function arrange(
 
   const preferred = isSingleLine ? SINGLE_LINE_PANEL_COLUMNS : PANEL_COLUMNS;
   const minColumns = prefersSlots ? preferred : MIN_COLUMNS;
-  // A slide cannot scroll, so a phone shortens the statuses if all its slots then fit.
+  // A slide cannot scroll, so a phone, or a log of a few slots, shortens the statuses if all then fit.
   const fitsBriefly =
     model.hasShortValues &&
-    isPhone &&
+    (isPhone || wanted <= MIN_COLUMNS) &&
     density === 'presentation' &&
     getWidth(wanted, BRIEF_WIDTH, hasFieldsBelow ? [] : kept) <= width;
   const visibleColumns = fitsBriefly
