@@ -317,18 +317,6 @@ export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogL
   return twoLines.overflows || gainsSize ? oneLine : twoLines;
 }
 
-/** The height at which a slide's log of this width has room for every server and note. */
-export function getMinLogHeight(
-  model: LogGridModel,
-  width: number,
-  maxColumns: number,
-  isPhone: boolean,
-): number {
-  const options = { width, height: 0, density: 'presentation', maxColumns, isPhone } as const;
-  const { padding, headHeight, rowHeight } = layoutLogGrid(model, options);
-  return 2 * padding + headHeight + model.rows.length * rowHeight + model.footerLines * LINE;
-}
-
 function arrange(
   model: LogGridModel,
   options: LayoutOptions,
