@@ -36,7 +36,6 @@ export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElem
             <ClusterAndLog />
           ) : (
             <ClickInvitation>
-              {' '}
               <BareTimelineAndLog
                 isStacked={fit.isStacked}
                 overlay={isNewRun && <ExperimentCards />}
