@@ -144,10 +144,10 @@ const DRAWN: readonly Drawn[] = [
   },
 
   { chapter: 5, rows: all(/a=x ✓✓.*a: x (Done )?0/) },
-  { chapter: 5, labels: [/with Done 0/], rows: all(/forgotten.*a: x (Done )?0 (Min )?1/) },
+  { chapter: 5, labels: [/promise.*with Done 0/], rows: all(/forgotten.*a: x (Done )?0 (Min )?1/) },
   {
     chapter: 5,
-    labels: [/crashed/],
+    labels: [/crashed/, /decided a=x/, /decided a=y/],
     rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done )?–/],
   },
   {

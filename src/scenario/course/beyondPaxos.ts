@@ -28,7 +28,7 @@ const TWO_PHASE_COMMIT: readonly SlideText[] = [
 const RAFT_LOG: SlideText = {
   heading: 'A Raft log beside a Paxos log',
   figure: 'raft-log',
-  text: 'Next, **Raft**. A Paxos log can have a gap, but a Raft log cannot. Each entry keeps the **term**, or ballot, in which it was created.',
+  text: 'A Paxos log can have a gap. A **Raft** log cannot, and each Raft entry keeps the **term** in which it was created. A term is like a ballot.',
   notes:
     'A Raft follower refuses an entry unless it has the one before it (Ongaro and Ousterhout, 2014, section 5.3). On the right, S1 led term 1 and was cut off before it could replicate X and Y. S2 then led term 2, and committed Z.',
 };

@@ -144,19 +144,22 @@ export function buildTimeline(
     kinds: [isCrash ? 'crash' : 'slot'],
     importance: 'essential',
   });
+  const crashes = notes.filter(({ isCrash }) => isCrash);
   return {
-    lanes: [1, 2, 3].map((id) => ({ id, name: formatAddress(id) })),
+    lanes: [1, 2, 3].map((id) => ({
+      id,
+      name: formatAddress(id),
+      state: crashes.some(({ lane }) => lane === id) ? 'crashed' : undefined,
+    })),
     arrows: arrows.map(toArrow),
     notes: notes.map(toNote),
-    spans: notes
-      .filter(({ isCrash }) => isCrash)
-      .map(({ lane, step }) => ({
-        lane,
-        kind: 'crashed',
-        from: toMoment(step),
-        to: null,
-        label: 'crashed',
-      })),
+    spans: crashes.map(({ lane, step }) => ({
+      lane,
+      kind: 'crashed',
+      from: toMoment(step),
+      to: null,
+      label: 'crashed',
+    })),
     markers: [],
     firstStep: 0,
     currentStep: Math.max(...arrows.map(({ steps }) => steps[1]), ...notes.map(({ step }) => step)),
