@@ -1,5 +1,5 @@
 import { type Box, boxesOverlap, getBoxAround, type Point } from '../../../lib/geometry';
-import { getLabelWidth, getPartWidth, type Segment } from './geometry';
+import { getLabelWidth, getPartWidth, type Segment, segmentCrossesBox } from './geometry';
 import type { TimelineLayout } from './layout';
 import type { Journey, LabelPart } from './model';
 import { getTravelState, type Hop } from './motion';
@@ -33,6 +33,7 @@ const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3, 0.15] as const;
 /** A resting token leaves its arrow's head in sight. */
 const HEAD_SIZE = { width: 1.2, height: 1.2 };
 const MARK_CLEARANCE = 1.5;
+const LANE_CLEARANCE = 0.3;
 const CLEARANCE = 0.08;
 
 export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
@@ -117,6 +118,17 @@ function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabe
   return { ...label, request: { ...request, rows }, box: { ...box, x, width, height } };
 }
 
+/** A chip on a lane would seem to have arrived there, and one on an earlier arrow would hide it. */
+function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayout): boolean {
+  // In a column, it would also seem to belong to a mark just above or below it.
+  const margin = route.x1 === route.x2 ? MARK_CLEARANCE : LANE_CLEARANCE;
+  const isOnLane = lanes.ys.some((y) => box.y - margin < y && y < box.y + box.height + margin);
+  const hidesArrow = arrows.some(
+    (other) => other.arrow.sent.step !== route.journey.sent.step && segmentCrossesBox(other, box),
+  );
+  return isOnLane || hidesArrow;
+}
+
 export interface Tokens {
   readonly tokens: readonly PlacedToken[];
   /** The layout's labels, without the chips that tokens show. */
@@ -144,7 +156,8 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     return RESTS.find((share) => {
       const box = getTokenBox(token, share);
       const isInPlot = box.x >= 0 && box.x + box.width <= layout.width;
-      return isInPlot && !boxes.some((other) => boxesOverlap(box, other, CLEARANCE));
+      const isFree = isInPlot && !boxes.some((other) => boxesOverlap(box, other, CLEARANCE));
+      return isFree && !(token.chip && isChipInTheWay(token, box, layout));
     });
   }
 
@@ -152,7 +165,7 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     const chip = getChip(route, layout);
     // A transition ends this flight, so it only passes by.
     if (route.journey.status !== 'pending') return { ...route, chip, rest: RESTS[0] };
-    if (chip) {
+    if (chip && !labels.some((label) => listsValuesSentWith(route, label))) {
       const shortened = labels.map((label) =>
         isLabelOf(route, label) ? omitChip(label, route, chip) : label,
       );
@@ -175,6 +188,11 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   }
   return { tokens, labels };
 }
+
+/** Such a label keeps all its values, which chips on the arrows would only repeat. */
+const listsValuesSentWith = ({ journey }: Route, { request }: PlacedLabel): boolean =>
+  request.arrow?.sent.step === journey.sent.step &&
+  request.rows.flat().filter(({ kind }) => kind === 'value').length > 1;
 
 const isLabelOf = ({ journey }: Route, { request }: PlacedLabel): boolean =>
   request.kind === 'arrow' && request.arrow?.id === journey.id;
