@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
 import { explainServer } from '../diagram-models/cluster/serverReason';
 import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
+import { COURSE_LESSONS } from '../scenario/course/course';
 import { decodeScenario, type Scenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
@@ -97,6 +98,18 @@ test('a vote has the colour of its value, and only a server at work has a ring',
   const votes = model.messages.filter(({ category }) => category === 'accepted');
   expect(votes.map(({ votedStyleIndex }) => votedStyleIndex)).toEqual([0, 0]);
   expect(model.servers.filter(({ isActive }) => isActive).map(({ name }) => name)).toEqual(['S2']);
+});
+
+test('two replies that their receiver cannot tell apart have one colour', () => {
+  const scenarios = COURSE_LESSONS[10].scenarios.map(loadBundled);
+  const pairs = scenarios.flatMap((scenario) =>
+    getSlides(scenario).flatMap(({ text }, i) =>
+      /look exactly alike/.test(text) ? [showSlide(scenario, i + 1).model.messages] : [],
+    ),
+  );
+  const replies = pairs[0].filter(({ category, isFaint }) => category === 'accepted' && !isFaint);
+  expect(replies).toHaveLength(2);
+  expect(replies[0].votedStyleIndex).toBe(replies[1].votedStyleIndex);
 });
 
 test('a server’s reason says all that its card can show', () => {
@@ -371,7 +384,7 @@ test('the opening shows only decisions, and a proposer in phase 1 names its own 
 });
 
 test.each([
-  ['course/02-two-phases-partition', 1, '●●○○○ needs 1 more'],
+  ['course/02-two-phases-partition', 1, 'needs 1 promise'],
   ['course/14-neighbours-blocking', 1, 'decided commit'],
 ])('on a projector, slide 1 of %s has room at S%i for “%s”', (lesson, server, text) => {
   const { model } = showSlide(lesson, 1);

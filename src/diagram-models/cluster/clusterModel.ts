@@ -220,13 +220,14 @@ function getMessageModel(
   };
 }
 
-/** The vote that a reply reports. */
+/** The vote that a reply stands for. A bare rejection that its receiver takes for one must look the same. */
 function findVote({ message, from }: DrawnMessage, { facts }: Snapshot): BallotVotes | undefined {
   const { slots, ballot } = describeMessage(message);
   if (!slots) return undefined;
-  return getSlotFacts(facts, slots[0]).ballots.find(
-    (cast) => isSameBallot(cast.ballot, ballot) && cast.acceptors.includes(from),
+  const votes = getSlotFacts(facts, slots[0]).ballots.filter((cast) =>
+    isSameBallot(cast.ballot, ballot),
   );
+  return votes.find(({ acceptors }) => acceptors.includes(from)) ?? votes[0];
 }
 
 /** A second copy on the same link is no part of a broadcast, so it keeps its own label. */

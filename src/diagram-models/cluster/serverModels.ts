@@ -288,8 +288,10 @@ function getTallyRow({ phase, count, needed }: ReplyTally, acceptorCount: number
   return {
     parts: [
       { text: '●'.repeat(count).padEnd(acceptorCount, '○'), kind: 'dots' },
-      term(`needs ${missing} more`),
-      { text: noun, isOptional: true },
+      term(`needs ${missing}`),
+      { ...term('more'), isOptional: true },
+      // Only this word tells the tallies of two rivals apart.
+      term(noun),
     ],
     priority: PRIORITY.activity,
     tone: `phase-${phase}`,

@@ -17,7 +17,7 @@ const DOT_WIDTH = 0.85;
 /** Has room to say what a tally counts, be it promises or votes. */
 export const WIDE_CARD_WIDTH = 15;
 /** The server's name, and an icon beside it. */
-const NAME_WIDTH = 1.85;
+const NAME_WIDTH = 1.75;
 const ICON_WIDTH = 1.1;
 const TIMEOUT = 'timeout';
 
