@@ -45,7 +45,7 @@ export function fitCell(
       getTextWidth(one.detail) +
       (one.detail ? 2 * SPACING : SPACING);
     const width = STATUS_SHARE * getTextWidth(one.status) + (isSingleLine ? first : 0);
-    const padding = kind === 'accepted' && !isSingleLine ? VOTE_PADDING : CELL_PADDING;
+    const padding = kind === 'accepted' && !isSingleLine && !isHole ? VOTE_PADDING : CELL_PADDING;
     return width + padding <= cellWidth;
   };
   return { ...cell, ...(wordings.find(fits) ?? wordings.at(-1)) };
