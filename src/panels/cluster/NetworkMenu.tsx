@@ -49,8 +49,8 @@ function describeNetworkFaults({ loss, replyLoss, duplicate }: NetworkConditions
   const percentage = (name: string, ratio: number) =>
     ratio > 0 ? [`${name} ${Math.round(ratio * 1000) / 10}\u00a0%`] : [];
   return [
-    ...percentage('loss', loss),
-    ...percentage('answers lost', replyLoss),
+    ...percentage('requests lost', loss),
+    ...percentage('replies lost', replyLoss),
     ...percentage('doubled', duplicate),
   ].join(', ');
 }
