@@ -256,15 +256,15 @@ function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEn
 function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
   const { reason, server, slot, value, eventIndex } = entry;
   const chip = getChip(source, value);
-  const state = reason === 'ignored' ? reason : `lost ${source.terms.position} ${slot}`;
+  // This stands on the proposer's lane, since a footer would be read as a label on the last one.
+  const state = `${reason === 'ignored' ? 'ignored in' : `lost ${source.terms.position}`} ${slot}`;
   return {
     key: `${reason} ${slot} ${eventIndex}`,
     name: `${source.terms.Position} ${slot}, ${reason}: ${formatValueLabel(value)}, proposed by ${formatAddress(server)}`,
     firstStep: eventIndex,
     lastStep: eventIndex,
     heading: [[chip]],
-    marks: [{ lane: server, kind: 'proposed', label: [{ text: String(slot) }] }],
-    footer: [{ text: state }],
+    marks: [{ lane: server, kind: 'proposed', label: [{ text: state }] }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
   };

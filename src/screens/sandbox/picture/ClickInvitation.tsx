@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
+import { useSession } from '../../../page/hooks/useSession';
 import { type Invitation, InvitationContext } from '../../../panels/timeline/invitationContext';
 import { getTextWidth } from '../../../ui/diagrams/textWidth';
 import { getTravelState } from '../../../ui/diagrams/timeline/motion';
@@ -34,16 +35,19 @@ export function ClickInvitation({ children }: { readonly children: ReactNode }):
   const [hasClicked, setHasClicked] = useState(hasClickedBefore);
   // A new run has its cards instead.
   const isNewRun = useIsNewRun();
+  // A run with faults in it, such as an experiment, has a point of its own to make.
+  const hasFaults = useSession(({ trace }) => trace.actions.length > 0);
+  const isShown = !isNewRun && !hasFaults;
   const isEmbedded = useEmbeddedIn() !== null;
   const invitation = useMemo(
     (): Invitation => ({
-      render: (drawing) => !isNewRun && <InvitationLabel {...drawing} />,
+      render: (drawing) => isShown && <InvitationLabel {...drawing} />,
       dismiss() {
         rememberClick();
         setHasClicked(true);
       },
     }),
-    [isNewRun],
+    [isShown],
   );
   return (
     <InvitationContext value={hasClicked || isEmbedded ? null : invitation}>

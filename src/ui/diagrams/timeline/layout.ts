@@ -273,7 +273,8 @@ function divideWidth(
         width: width - wantedLeft,
         wantedLeft: 0,
       });
-      const isWhole = !tight.detail.omitted?.size && tight.model.firstStep <= fit.model.firstStep;
+      const hasRoomForLabels = !tight.detail.omitted?.size && tight.detail.form !== 'narrow';
+      const isWhole = hasRoomForLabels && tight.model.firstStep <= fit.model.firstStep;
       const beside = isWhole ? placeColumns(wantedLeft - gutter, wantedLeft) : null;
       if (beside)
         return {
