@@ -72,7 +72,8 @@ export function getStatusColumn(
   return {
     ...column,
     name: `${name} with an empty disk`,
-    heading: [[{ text: 'disk lost', tone: 'fault' }]],
+    // In the heading, this would be read as a label on the first lane.
+    marks: [{ ...mark, word: 'disk lost', lane: event.server }],
   };
 }
 

@@ -93,12 +93,12 @@ function checkProposer({ snapshot, trace, eventIndex }, { name, proposer, slot }
 }
 
 function checkDisks({ records }, columns) {
-  for (const { name, firstStep, heading } of columns.filter(({ key }) => /^restart/.test(key))) {
+  for (const { name, firstStep, marks } of columns.filter(({ key }) => /^restart/.test(key))) {
     const { node, storage } = records.eventAt(firstStep);
     const { disk } = records.snapshotAt(firstStep - 1).world.nodes[node - 1];
     const isEmpty = storage === 'lost' || !disk;
     expect(name.endsWith('with an empty disk'), name).toBe(isEmpty);
-    expect(getText(heading)).toBe(isEmpty ? 'disk lost' : '');
+    expect(marks).toMatchObject([{ lane: node, word: isEmpty ? 'disk lost' : 'restarted' }]);
   }
 }
 
