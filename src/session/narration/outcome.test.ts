@@ -62,6 +62,19 @@ test.each([
   expect(close(run).slice(-result.length)).toBe(result);
 });
 
+test('a run that has done harm ends on that, and not on its last routine event', () => {
+  const run = openRun({});
+  run.act({ type: 'partition', groups: [[1, 2], [3]] });
+  start(run, 1, 'A');
+  run.goByPhase();
+  run.act({ type: 'partition', groups: [[1], [2, 3]] });
+  run.act({ type: 'crash', node: 2 });
+  run.act({ type: 'restart', node: 2, storage: 'lost' });
+  start(run, 3, 'B');
+  run.goByPhase();
+  expect(run.caption()).toMatch(/^Safety violated: /);
+});
+
 test('a command that lost its slot in PMMC says so', () => {
   const run = openRun({ protocol: 'pmmc' });
   run.act({ type: 'call', node: 1, request: { type: 'propose', value: 'X' } });

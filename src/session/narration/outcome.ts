@@ -31,6 +31,7 @@ import { describeFilledHole, describeSlots } from './describeSlots';
 import { findRemarks } from './describeState';
 import { fitCaption, joinClauses } from './fitCaption';
 import { getProtocolLabels } from './protocolLabels';
+import { describeViolation } from './violationSummaries';
 
 /** A further consequence is left out if it would make the caption longer than this. */
 const MAX_WORDS = 28;
@@ -62,7 +63,9 @@ export function findOutcome(
   if (!isKnown && (!mayRest || eventIndex === 0)) return null;
 
   const explanation = explainRun({ trace, records, eventIndex, snapshot });
-  if (snapshot.violations.some(({ step }) => step >= explanation.firstStep)) return null;
+  const violations = snapshot.violations.filter(({ step }) => step >= explanation.firstStep);
+  const harm = violations.find(({ kind }) => kind === 'outcome');
+  if (violations.length > 0 && !harm) return null;
   // A run that nobody has touched is described event by event.
   if (!isKnown && trace.actions.length === 0 && explanation.requests.length === 0) return null;
   const changedAt = findLastChange(records, eventIndex);
@@ -76,6 +79,8 @@ export function findOutcome(
     RESTS.set(changed, rests);
     if (!rests) return null;
   }
+  // What the servers did afterwards is beside the point.
+  if (harm) return describeViolation(harm);
   const { run } = records.getCurrentRun();
   const source = { ...explanation, trace, records, eventIndex, snapshot, run };
   const ignored = findIgnoredProposal(source);
