@@ -45,7 +45,7 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|ValueText|copyText|messageModels|courseLength|bugLesson|formatMs|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|ValueText|messageModels|courseLength|bugLesson|formatMs|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
             // Practice needs this, and nothing else of the next two groups.
@@ -53,7 +53,7 @@ export default defineConfig(({ mode }) => ({
             // The strip needs this, and nothing else of the statechart's group.
             { name: 'variables', test: /[\\/]useRoleVariables\.ts$/ },
             // Screens without a run download the link when Share is opened.
-            { name: 'link', test: /[\\/](LinkSection|useShareLink)\.tsx?$/ },
+            { name: 'link', test: /[\\/](LinkSection|useShareLink|copyText)\.tsx?$/ },
             // Every screen with a run draws these.
             {
               name: 'diagrams',
