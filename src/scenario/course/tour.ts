@@ -27,7 +27,7 @@ const RECAP: SlideText = {
   text: [
     '- Paxos chooses at most one value per instance, so all servers apply the same log.',
     '- In phase 1, a majority promises to reject lower ballots. If any of them reports a vote, the proposer adopts the one with the highest ballot.',
-    '- In phase 2, a value is chosen once a majority accepts it. Majorities overlap, so later proposers find it and keep it.',
+    '- In phase 2, a value is chosen once a majority accepts it in one ballot. Majorities overlap, so later proposers keep it.',
     '- No-ops fill holes. An instance is forgotten once every server is known to have applied it.',
   ].join('\n'),
   notes:
