@@ -12,11 +12,15 @@ import { buildPage } from './build/build.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const docs = join(root, 'docs');
 
+const FRAME_MS = 100;
+const MAX_FRAMES = 600;
+const POINTING_FRAMES = 12;
+
 const address = await serve(await buildPage());
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 
 try {
-  await animateHome();
+  await animateSandbox();
   await sandbox();
   await lessonSlide('course/07-at-most-once', 6, 'timeline-and-log.png');
   await lessonSlide('course/10-takeover', 7, 'presentation.png');
@@ -42,23 +46,55 @@ async function open(hash) {
   return page;
 }
 
-/** Home's cluster, from the first request until a no-op has filled the hole. */
-async function animateHome() {
-  const [frameMs, lengthMs] = [250, 76_000];
-  const page = await open('view=home');
-  const clip = await page.getByRole('region', { name: 'Live cluster' }).boundingBox();
-  if (!clip) throw new Error('Home shows no cluster');
+/** A Put in the sandbox. A prepare is dropped, the proposer crashes, and a no-op fills the hole. */
+async function animateSandbox() {
+  const page = await open('view=sandbox');
+  /** @type {PNG[]} */
   const pictures = [];
-  for (let time = 0; time < lengthMs; time += frameMs) {
-    pictures.push(PNG.sync.read(await page.screenshot({ clip })));
-    await page.clock.runFor(frameMs);
+  /** @param {number} ms */
+  async function record(ms) {
+    for (let time = 0; time < ms; time += FRAME_MS) {
+      pictures.push(PNG.sync.read(await page.screenshot()));
+      await page.clock.runFor(FRAME_MS);
+    }
   }
+  /** @param {import('playwright-core').Locator} locator */
+  async function recordUntil(locator) {
+    while (!(await locator.isVisible())) {
+      if (pictures.length > MAX_FRAMES) throw new Error(`The run never showed ${locator}`);
+      await record(FRAME_MS);
+    }
+  }
+  /**
+   * Points for a moment first, so that the film shows what the click will do.
+   * @param {import('playwright-core').Locator} locator
+   */
+  async function click(locator) {
+    await locator.hover({ force: true });
+    await page.clock.runFor(50);
+    const picture = PNG.sync.read(await page.screenshot({ animations: 'disabled' }));
+    pictures.push(...Array(POINTING_FRAMES).fill(picture));
+    await page.mouse.down();
+    await page.mouse.up();
+    await page.mouse.move(0, 0);
+  }
+
+  await page.getByRole('button', { name: 'Put', exact: true }).click();
+  await page.mouse.move(0, 0);
+  await recordUntil(page.getByRole('img', { name: /^Phase prepare 1\.S1: 1 of 3/ }));
+  await record(500);
+  await click(page.locator('.timeline-token[data-token]').last());
+  await record(1000);
+  await click(page.getByRole('button', { name: /^S1 in the timeline/ }));
+  await recordUntil(page.getByRole('button', { name: 'Play', exact: true }));
+  await record(3000);
+
   const { width = 0, height = 0 } = pictures[0] ?? {};
   const frames = pictures.map(({ data }) => ({
     data: new Uint8ClampedArray(data),
-    delay: frameMs,
+    delay: FRAME_MS,
   }));
-  await writeFile(join(docs, 'home.gif'), Buffer.from(await encode({ width, height, frames })));
+  await writeFile(join(docs, 'sandbox.gif'), Buffer.from(await encode({ width, height, frames })));
   await page.close();
 }
 
