@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { ScenarioLibrary } from '../dialogs/library/ScenarioLibrary';
-import { loadLinkQrCode } from '../dialogs/share/loadLinkQrCode';
+import { loadQrCodes } from '../dialogs/share/loadQrCodes';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
 import { HeaderToolsContext } from '../page/components/HeaderTools';
 import { useDownload, usePrefetch } from '../page/hooks/useDownload';
@@ -24,8 +24,6 @@ import { Screen, useScreenName } from './Screen';
 import './app.css';
 import '../screens/presentation/embed/embed.css';
 
-const loadQrCodeDialog = () => import('../dialogs/share/QrCodeDialog');
-
 /** The root component: the current screen, with the header, dialogs and notices that all screens share. */
 export function App() {
   usePreferredTheme();
@@ -33,9 +31,8 @@ export function App() {
   useEffect(ignoreMenuClicksOnDiagrams, []);
   const showsQrCode = useSession(({ form }) => form?.kind === 'code');
   const openForm = useSessionPart('openForm');
-  const qrCode = useDownload(showsQrCode ? loadQrCodeDialog : null, () => openForm(null));
-  usePrefetch(loadQrCodeDialog);
-  usePrefetch(loadLinkQrCode);
+  const qrCode = useDownload(showsQrCode ? loadQrCodes : null, () => openForm(null));
+  usePrefetch(loadQrCodes);
   const isEmbedded = useEmbeddedIn() !== null;
   const screen = useScreenName();
   const mayExplain = useMayExplain() && screen !== 'practice';

@@ -5,7 +5,7 @@ import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { useDownload } from '../../page/hooks/useDownload';
 import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
-import { loadLinkQrCode } from './loadLinkQrCode';
+import { loadQrCodes } from './loadQrCodes';
 import './share.css';
 
 interface LinkSectionProps {
@@ -19,7 +19,7 @@ interface LinkSectionProps {
 /** A link, as text and as a QR code. */
 export function LinkSection({ link, about, children }: LinkSectionProps) {
   const field = useRef<HTMLInputElement>(null);
-  const qrCode = useDownload(loadLinkQrCode, () => {});
+  const qrCode = useDownload(loadQrCodes, () => {});
   const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
 
   async function copy() {

@@ -1,2 +1,0 @@
-/** A link can be copied without its QR code, so no first screen waits for the encoder. */
-export const loadLinkQrCode = (): Promise<typeof import('./LinkQrCode')> => import('./LinkQrCode');
