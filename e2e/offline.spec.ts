@@ -35,6 +35,8 @@ test('the session, a link and a file are saved without loading more code', async
   expect(blocked).toEqual([]);
 
   await page.unrouteAll();
+  await scope.button('Show the QR code').click();
+  await expect(page.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
   await page.reload();
   await expect(scope.position).toHaveValue('3');
 });

@@ -2,7 +2,7 @@ import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
-import { useDownload } from '../../page/hooks/useDownload';
+import { useDownload, useDownloaded } from '../../page/hooks/useDownload';
 import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
 import { loadQrCodes } from './loadQrCodes';
@@ -19,7 +19,10 @@ interface LinkSectionProps {
 /** A link, as text and as a QR code. */
 export function LinkSection({ link, about, children }: LinkSectionProps) {
   const field = useRef<HTMLInputElement>(null);
-  const qrCode = useDownload(loadQrCodes, () => {});
+  // Sharing must not need the network, so the code waits for its prefetch unless the user asks for it.
+  const [wantsQrCode, setWantsQrCode] = useState(false);
+  useDownload(wantsQrCode ? loadQrCodes : null, () => setWantsQrCode(false));
+  const qrCode = useDownloaded(loadQrCodes);
   const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
 
   async function copy() {
@@ -67,7 +70,11 @@ export function LinkSection({ link, about, children }: LinkSectionProps) {
       {qrCode ? (
         <qrCode.LinkQrCode link={link}>{children}</qrCode.LinkQrCode>
       ) : (
-        <div className="share-code" />
+        <div className="share-code" data-is-missing>
+          <button type="button" className="button" onClick={() => setWantsQrCode(true)}>
+            Show the QR code
+          </button>
+        </div>
       )}
     </section>
   );

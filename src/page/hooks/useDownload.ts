@@ -1,4 +1,5 @@
 import { useEffect, useReducer, useRef } from 'react';
+import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { loadCode, PREFETCH_DELAY_MS } from '../loadCode';
 import { useEmbeddedIn } from './useEmbeddedIn';
@@ -7,6 +8,7 @@ import { useDiagramSession } from './useSession';
 type Loader<Module = unknown> = () => Promise<Module>;
 
 const downloaded = new WeakMap<Loader, unknown>();
+const downloadCount = createStore<number>(() => 0);
 
 /** A part that arrives sooner needs no notice. */
 const LATE_AFTER_MS = 1000;
@@ -34,8 +36,14 @@ export async function preloadPart(load: Loader): Promise<void> {
 }
 
 async function download(load: Loader): Promise<void> {
-  if (!downloaded.has(load)) downloaded.set(load, await loadCode(load));
+  if (downloaded.has(load)) return;
+  downloaded.set(load, await loadCode(load));
+  downloadCount.setState(downloadCount.getState() + 1);
 }
+
+/** The module, once something else has downloaded it. This never asks the network itself. */
+export const useDownloaded = <Module>(load: Loader<Module>): Module | undefined =>
+  useStore(downloadCount, () => downloaded.get(load) as Module | undefined);
 
 /**
  * The module of a dynamic import, or undefined until it has arrived. `load` must be a constant, or
