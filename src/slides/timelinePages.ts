@@ -77,6 +77,8 @@ export function findPage(
   const { frames, plansBySize } = getRun(shown.source, isPhone);
   const frame = frames.find((one) => one.slide === slide && one.question === question);
   if (frame?.source.eventIndex !== shown.source.eventIndex) return undefined;
+  // A slide that only the user has switched to a timeline says nothing about its past, so it shows all that fits.
+  if (!frame.options.diagrams.includes('timeline')) return undefined;
   return (own, lanes, room) => {
     const size = [room.width, room.height, lanes.gap, lanes.bottom].join();
     const plans = plansBySize.get(size) ?? new Map<Frame, Fit | null>();
