@@ -64,7 +64,9 @@ export function buildRoundTimeline(
     // The request that starts a round may have been sent before the last round closed.
     return sentEventIndex >= start || (isClerk(from) && (endEventIndex ?? Infinity) >= start);
   };
-  const race = hidesColumns || isScripted ? null : findTimerRace(seen, slot, start);
+  // The election that opens a new run stays plain, because the experiments' cards stand above it.
+  const isOpening = !isScripted && trace.requests.length + trace.actions.length === 0;
+  const race = hidesColumns || isScripted || isOpening ? null : findTimerRace(seen, slot, start);
   function getEmphasis(message: TracedMessage): ReturnType<typeof options.getEmphasis> {
     if (!isInRound(message)) return 'absent';
     const emphasis = options.getEmphasis(message);
@@ -111,7 +113,7 @@ export function buildRoundTimeline(
   return {
     ...model,
     arrows,
-    phases: getRoundPhases(seen, slot, arrows),
+    phases: isOpening ? [] : getRoundPhases(seen, slot, arrows),
     stubs,
     namesPhases: true,
     spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],
