@@ -140,7 +140,7 @@ test('the keyboard goes through the columns, opens one, and crashes a server aft
   await page.keyboard.press('Enter');
   await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 1/)).toBeVisible();
   await expect(sandbox.narration).toContainText('was chosen in instance 1');
-  await expect(page).toHaveURL(/picture=messages&round=1-\d+$/);
+  await expect(page).toHaveURL(/picture=instances&round=1-\d+$/);
 
   await sandbox.pictureChoice('Instances').click();
   await sandbox.lane('S2').focus();

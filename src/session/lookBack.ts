@@ -1,5 +1,5 @@
 import { choosePicture } from './explanation/choosePicture';
-import { countRequests } from './explanation/openRound';
+import { getRequestedAt } from './explanation/openRound';
 import type { Drawing, OpenedRound, PictureName } from './pictures';
 import type { SessionState } from './state';
 
@@ -29,9 +29,8 @@ export const isLookingBack = ({ round, lastStep, pannedBy }: LookBack): boolean 
 export function getRemainingLookBack(now: SessionState, before: SessionState): LookBack {
   const { lookBack, trace, eventIndex, playing } = now;
   if (lookBack === FOLLOWING) return lookBack;
-  const requestedAt = trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
   const hasMoved = now.snapshot !== before.snapshot;
-  const hasNewRequest = hasMoved && requestedAt > before.eventIndex;
+  const hasNewRequest = hasMoved && getRequestedAt(trace, eventIndex) > before.eventIndex;
   const hasActed = now.undoable !== before.undoable || eventIndex < before.eventIndex;
   const hasStepped = hasActed || (playing ? !before.playing : hasMoved);
   // A workload's requests come too fast for anyone to pan between two of them.
@@ -42,14 +41,21 @@ export function getRemainingLookBack(now: SessionState, before: SessionState): L
 }
 
 /** What a link needs, besides the run, to show the same picture. */
-export const getDrawing = ({ picture, lookBack }: SessionState): Drawing => ({
-  picture: lookBack.showsMessages ? 'messages' : picture,
-  round: lookBack.round,
-});
+export function getDrawing({ picture, lookBack: { round, showsMessages } }: SessionState): Drawing {
+  if (!showsMessages) return { picture, round };
+  // Naming Messages would keep it after the next request, although the user has not chosen it.
+  return opensOnMessages(picture)
+    ? { picture, round: round ?? 'latest' }
+    : { picture: 'messages', round };
+}
+
+/** Whether a link that names this picture and a round shows that round's arrows. */
+export const opensOnMessages = (picture: PictureName | null): boolean =>
+  picture === null || picture === 'instances';
 
 /** The timeline's picture: the one that the user chose, or else the product's choice. */
 export function getShownPicture(state: SessionState, hasDetails: boolean): PictureName {
-  const { picture } = getDrawing(state);
+  const picture = state.lookBack.showsMessages ? 'messages' : state.picture;
   if (picture !== null && picture !== 'cluster') return picture;
   // Details is for looking at messages, and a lesson's captions point at them.
   const needsArrows = hasDetails || state.lesson.stepping === 'beats';

@@ -20,15 +20,20 @@ export interface OpenedRound {
   readonly lastStep: number;
 }
 
+/** After a step, the arrows of an opened column stay in view, and show the latest round. */
+export type ShownRound = OpenedRound | 'latest';
+
 /** How the user has chosen to see a run. */
 export interface Drawing {
   readonly picture: PictureName | null;
-  readonly round: OpenedRound | null;
+  readonly round: ShownRound | null;
 }
 
-export const formatRound = ({ slot, lastStep }: OpenedRound): string => `${slot}-${lastStep}`;
+export const formatRound = (round: ShownRound): string =>
+  round === 'latest' ? round : `${round.slot}-${round.lastStep}`;
 
-export function parseRound(text: string): OpenedRound | null {
+export function parseRound(text: string): ShownRound | null {
+  if (text === 'latest') return text;
   const match = /^(\d{1,9})-(\d{1,9})$/.exec(text);
   return match && { slot: Number(match[1]), lastStep: Number(match[2]) };
 }

@@ -11,7 +11,7 @@ import { findAdjacentMatch } from './indexes/eventSearch';
 import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlayer';
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
-import { FOLLOWING, type LookBack } from './lookBack';
+import { FOLLOWING, type LookBack, opensOnMessages } from './lookBack';
 import type { EventNarration } from './narration/narrator';
 import type { Drawing, PictureName } from './pictures';
 import type { VirtualClock } from './playback/clock';
@@ -216,8 +216,10 @@ export function createSession(
     showDrawing({ picture, round }) {
       const { eventIndex, snapshot } = branch();
       if (picture) choosePicture(picture);
-      if (round && round.lastStep <= eventIndex && round.slot <= getHighestSlot(snapshot))
-        lookAt({ round, showsMessages: picture === null || picture === 'instances' });
+      const showsMessages = opensOnMessages(picture);
+      if (round === 'latest') lookAt({ showsMessages });
+      else if (round && round.lastStep <= eventIndex && round.slot <= getHighestSlot(snapshot))
+        lookAt({ round, showsMessages });
     },
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),

@@ -165,7 +165,11 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     .slice(0, position + 1)
     .flatMap((one) => (one.kind === 'phase' && one.phase === phase ? one.responses : []));
   const tally = getPhaseTally(context, context.contest, phase, responsesSoFar);
-  const { footer, briefFooter = footer } = describeResult(context, entry, responsesSoFar, tally);
+  const {
+    footer,
+    briefFooter = footer,
+    isCited,
+  } = describeResult(context, entry, responsesSoFar, tally);
   const marks = [
     ...responses.filter(isShown).flatMap((one) => getMark(context, entry, one) ?? []),
     ...delayed.filter(isShown).map((one) => getDelayedMark(context, one)),
@@ -194,7 +198,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     line: { kind: 'solid', tone, ...(value[0] && { styleIndex: value[0].styleIndex ?? null }) },
     proposer: origin === null ? ballot.proposer : undefined,
     group: ballotName,
-    importance: isTooLate ? 'minor' : getImportance(context, ballot),
+    importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, ballot),
     minWidth: PHASE_WIDTH,
   };
 }
@@ -289,17 +293,25 @@ function describeResult(
   { phase, responses }: PhaseEntry,
   responsesSoFar: readonly AcceptorResponse[],
   tally: Tally,
-): { readonly footer: Label; readonly briefFooter?: Label } {
+): { readonly footer: Label; readonly briefFooter?: Label; readonly isCited?: boolean } {
   const { kind, majority, acceptorCount } = phase;
   const agreed = responsesSoFar.filter((one) => agrees(phase, one));
   const agreedBefore = agreed.length - responses.filter((one) => agrees(phase, one)).length;
   const count: Label = [{ text: `${agreed.length} of ${acceptorCount}` }];
   if (agreedBefore >= majority) return { footer: [] };
   if (agreed.length >= majority) {
-    if (kind === 'prepare') return { footer: [{ text: 'majority', tone: 'phase-1' }] };
+    const { ballot, proposal } = phase.ballot;
+    const { choices, ballots } = context.contest;
+    const isChoice = choices.some(
+      (choice) => compareBallots(choice.ballot, ballot) === 0 && choice.value === proposal?.value,
+    );
+    // The winner's promises are why the ballots before it lost.
+    const isCited = isChoice && phase.ballot !== ballots[0];
+    if (kind === 'prepare') return { footer: [{ text: 'majority', tone: 'phase-1' }], isCited };
     if (context.hidesChosen) return { footer: count };
-    const footer = describeChoice(context, phase, agreedBefore > 0 ? agreed : []);
-    return { footer, briefFooter: [{ text: '★', tone: 'chosen' }] };
+    const star = isChoice ? `★ ${context.terms.chosen}` : '★ again';
+    const footer = describeChoice(star, agreedBefore > 0 ? agreed : []);
+    return { footer, briefFooter: [{ text: '★', tone: 'chosen' }], isCited: isChoice };
   }
   if (tally.isInProgress && !context.hidesChosen) {
     const missing = countMissing(tally);
@@ -314,20 +326,11 @@ function describeResult(
 }
 
 /** @param voters are named if their votes are spread over several columns */
-function describeChoice(
-  { contest, terms }: Context,
-  { ballot }: BallotPhase,
-  voters: readonly AcceptorResponse[],
-): Label {
-  const isFirst = contest.choices.some(
-    (choice) =>
-      compareBallots(choice.ballot, ballot.ballot) === 0 && choice.value === ballot.proposal?.value,
-  );
+function describeChoice(star: string, voters: readonly AcceptorResponse[]): Label {
   const names = voters
     .map(({ acceptor }) => acceptor)
     .sort((a, b) => a - b)
     .map(formatAddress);
-  const star = isFirst ? `★ ${terms.chosen}` : '★ again';
   return [{ text: names.length > 0 ? `${star}: ${names.join(' ')}` : star, tone: 'chosen' }];
 }
 

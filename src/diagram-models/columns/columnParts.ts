@@ -22,6 +22,12 @@ export interface ColumnSource extends TimelineSource {
   readonly terms: ProtocolLabels;
 }
 
+/** The run as it was at an event up to the cursor. */
+export function goBackTo<T extends TimelineSource>(source: T, eventIndex: number): T {
+  const earlier = eventIndex < source.eventIndex && source.records.snapshotAt(eventIndex);
+  return { ...source, eventIndex, snapshot: earlier || source.snapshot };
+}
+
 export const getChip = (source: ColumnSource, value: Value): LabelPart =>
   getValuePart(value, source);
 

@@ -2,7 +2,7 @@ import { bisector, greatest, groups } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
 import { isLeading, isProposingInSlot } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
-import { decodeOperation } from '../../paxos/kv';
+import { decodeOperation, type KvOperation } from '../../paxos/kv';
 import { formatList, formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
@@ -24,7 +24,12 @@ import {
   type SlotHistory,
   type UnfinishedEntry,
 } from '../../session/explanation/slotHistory';
-import type { TraceMark } from '../../session/indexes/runTrace';
+import { createAppendOnlyIndex, getItemsAt } from '../../session/indexes/appendOnlyIndex';
+import {
+  getMessageFateAt,
+  type TracedMessage,
+  type TraceMark,
+} from '../../session/indexes/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
@@ -45,6 +50,7 @@ import {
   getStatusColumn,
   getStatusStretches,
   getStretches,
+  goBackTo,
 } from './columnParts';
 
 export interface InstanceOptions extends HistoryOptions {
@@ -62,6 +68,10 @@ const MAX_SQUARES = 6;
 /** A Min that has never moved is worth a row only once it keeps so many slots. */
 const MIN_SLOTS_HELD = 3;
 
+const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
+  message.kind === 'reply' ? `${to} ${message.id}` : null,
+);
+
 const MARK_BISECTOR = bisector((mark: TraceMark) => mark.eventIndex);
 
 /** A column for each instance of the run, for each catch-up, and for each fault. */
@@ -69,10 +79,13 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   const { terms } = source;
   const history = getSlotHistory(source, options);
   const { entries, start, changes } = history;
-  const columns = entries.map((entry) => ({
-    ...getColumn(source, entry, options),
-    importance: getImportance(entry, entries),
-  }));
+  const adoptions = listAdoptions(source, entries);
+  const columns = entries.map((entry): Column => {
+    const column = getColumn(source, entry, options);
+    const isAdopted = adoptions.some((pair) => pair.includes(entry));
+    if (!isAdopted) return { ...column, importance: getImportance(entry, entries) };
+    return { ...column, footer: column.footer ?? [{ text: 'adopted' }], importance: 'cited' };
+  });
   const stretches = [
     ...getStatusStretches(start, changes),
     ...getStretches('hole', describeHoles, start, changes),
@@ -102,6 +115,34 @@ export function describeHoles({ holes, status }: ServerStanding): string | null 
   if (!holes || status === 'crashed') return null;
   const [first, last] = holes;
   return first === last ? `hole in ${first}` : `holes in ${first}–${last}`;
+}
+
+/** Each unfinished proposal whose vote another server had to adopt, with the decision that came of it. */
+function listAdoptions(
+  source: ColumnSource,
+  entries: readonly HistoryEntry[],
+): readonly (readonly HistoryEntry[])[] {
+  return entries.flatMap((entry) => {
+    if (entry.kind !== 'unfinished') return [];
+    const { slot, value } = entry.proposal;
+    const decided = entries.find((one) => one.kind === 'decided' && one.slot === slot);
+    const isSameValue = decided?.kind === 'decided' && decided.value === value && value !== NO_OP;
+    return isSameValue && wasAdopted(source, decided) ? [[entry, decided]] : [];
+  });
+}
+
+/** Looking back at an old decision replays events, so that is done once. */
+const ADOPTED = new WeakMap<DecisionEvent, boolean>();
+
+/** Whether the proposer had to propose the value. Its client may also have sent it again. */
+function wasAdopted(source: ColumnSource, { slot, proposer, decisions }: DecidedEntry): boolean {
+  const decision = decisions[0] as DecisionEvent;
+  if (!ADOPTED.has(decision)) {
+    const ballots = findContest(goBackTo(source, decision.eventIndex), slot, 1)?.ballots;
+    const own = ballots?.findLast((one) => one.proposer === proposer && one.proposal);
+    ADOPTED.set(decision, own?.proposal?.basis === 'forced');
+  }
+  return ADOPTED.get(decision) === true;
 }
 
 /** Folding spares what the user did and what came of it. A client's request that simply succeeded is routine. */
@@ -186,6 +227,17 @@ const getSquare = (source: ColumnSource, { slot, value }: DecisionEvent): LabelP
 const formatSorted = (servers: readonly Address[]): string =>
   formatServers(servers.toSorted((a, b) => a - b));
 
+/** A retry that is answered from the cache takes no slot, so nothing else would be left of it. */
+function wasRetriedForLostReply(
+  { trace, snapshot, eventIndex }: ColumnSource,
+  { clerk, id }: KvOperation,
+): boolean {
+  const [reply] = getItemsAt(trace.messages, indexReplies(trace.messages).get(`${clerk} ${id}`));
+  if (!reply || getMessageFateAt(reply, eventIndex) !== 'dropped') return false;
+  const call = snapshot.facts.calls.findLast((one) => one.clerk === clerk && one.id === id);
+  return call?.tries.some(({ at }) => at > reply.sentAt) ?? false;
+}
+
 function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
   const { slot, value, proposer, decisions } = entry;
   const { terms, snapshot } = source;
@@ -200,6 +252,10 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
     : isDuplicate
       ? { text: 'duplicate' }
       : undefined;
+  const retry =
+    operation && wasRetriedForLostReply(source, operation)
+      ? [{ text: 'reply lost, retried' }]
+      : undefined;
   const what = `${formatValueLabel(value)}${remark ? `, a ${remark.text}` : ''}`;
   return {
     key: isConflict ? `decided ${slot} ${firstStep}` : `decided ${slot}`,
@@ -212,7 +268,7 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
       kind: 'decided',
       label: [getSquare(source, one)],
     })),
-    footer: remark && [remark],
+    footer: remark ? [remark] : retry,
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
     proposer,
     slot,
@@ -282,13 +338,11 @@ interface Progress {
 const PROGRESS = new WeakMap<ProposalEvent, Progress & { readonly seenIn: object | undefined }>();
 
 function findProgress(source: ColumnSource, { proposal, lastEvent }: UnfinishedEntry): Progress {
-  const { records, eventIndex } = source;
   // An event belongs to one branch, so it tells whether the run up to there is still the same.
-  const seenIn = records.eventAt(lastEvent);
+  const seenIn = source.records.eventAt(lastEvent);
   const known = PROGRESS.get(proposal);
   if (known && known.seenIn === seenIn) return known;
-  const snapshot = (lastEvent < eventIndex && records.snapshotAt(lastEvent)) || source.snapshot;
-  const then = { ...source, eventIndex: lastEvent, snapshot };
+  const then = goBackTo(source, lastEvent);
   const contest = findContest(then, proposal.slot, 1);
   const own = (contest ? listPhases(then, contest) : []).filter(
     ({ ballot, startedAt }) =>

@@ -2,8 +2,9 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { choosePicture } from '../../session/explanation/choosePicture';
-import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { buildPicture, layOut, openRun } from '../../session/explanation/clicks.testkit';
 import { getLeaders } from '../../session/narration/requestOutlook';
+import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { checkLayouts } from './columnChecks.testkit';
 import { makeTwoHoles } from './contests.testkit';
@@ -111,6 +112,85 @@ test('a proposal that had no majority keeps its first ballot in view', () => {
   expect(listNames(layout)).toEqual(
     expect.arrayContaining(['prepare 1.S1, wants X, 2 of 5', 'S3 restarted']),
   );
+});
+
+const listFooters = ({ columns }) =>
+  columns.columns.map(({ column }) => getText([column.footer ?? []]));
+const layOutAt = (model, width) =>
+  layoutTimeline(model, { width, height: 18, zoom: 1, maxStretch: 4, spacing: 'even' });
+
+test('a vote that was adopted stays in view, and the decision says so', () => {
+  const run = makeTwoHoles();
+  run.goByPhase();
+  const layout = run.layout('messages');
+  expect(layout.columns.folds).not.toEqual([]);
+  expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
+  expect(listFooters(layout).slice(0, 2)).toEqual(['unfinished', 'adopted']);
+});
+
+test('a value that its client sent again is not called adopted', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.call();
+  run.goByPhase(1);
+  for (const { id } of run.state().snapshot.world.wires) run.act({ type: 'drop', wire: id });
+  run.act({ type: 'crash', node: 2 });
+  run.goByPhase();
+  expect(listFooters(run.layout('instances'))).toEqual([
+    'phase 1',
+    'unfinished',
+    '',
+    'phase 1',
+    '',
+  ]);
+});
+
+test('a retry that took no instance is still told beside the next request', () => {
+  const run = openRun({});
+  run.call(0, 'append');
+  const findReply = () =>
+    run.state().snapshot.world.wires.find(({ message }) => message.kind === 'reply');
+  while (!findReply()) run.step();
+  run.act({ type: 'drop', wire: findReply().id });
+  expect(listFooters(run.layout('instances'))).toEqual(['']);
+  run.goByPhase();
+  for (const value of 'yz') put(run, value);
+  expect(listFooters(run.layout())).toEqual(['reply lost, retried', '']);
+});
+
+test('beside a leader’s third round stand its election and its slots, and the heartbeat keeps its name', () => {
+  const run = openRun({ protocol: 'multi' });
+  for (const value of 'xyz') put(run, value);
+  const layout = layOut(buildPicture(run.source(), 'messages'), run.state(), {
+    width: 1322,
+    height: 370,
+    em: 16.4,
+  });
+  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
+  const labels = layout.labels.map(({ request }) => getText(request.rows));
+  expect(labels).toContain('heartbeat');
+  expect(labels).not.toContain('leader 1.S2');
+});
+
+test('a phone keeps the winner’s promises and votes, which the caption cites', () => {
+  const run = openRun({});
+  start(run, 1, 'A');
+  run.goByPhase(1);
+  for (const { id } of run.state().snapshot.world.wires) run.act({ type: 'drop', wire: id });
+  run.act({ type: 'crash', node: 1 });
+  start(run, 3, 'B');
+  run.goByPhase();
+  run.act({ type: 'restart', node: 1 });
+  start(run, 1, 'A');
+  run.goByPhase();
+  expect(run.caption()).toBe(
+    'B was chosen in ballot 1.S3. A lost: S3’s majority reported no vote for it.',
+  );
+  const layout = layOutAt(buildPicture(run.source(), 'ballots'), 23);
+  expect(listNames(layout).slice(0, 2)).toEqual([
+    'prepare 1.S3, wants B, majority',
+    'accept 1.S3, own B, ★ chosen',
+  ]);
+  expect(listNames(layout).at(-1)).toBe('decided B');
 });
 
 /** The servers whose ballots have arrows. */

@@ -6,7 +6,7 @@ import { formatAddress } from '../../sim/address';
 import type { ColumnsModel } from '../../ui/diagrams/columns/model';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { type BallotOptions, buildBallotColumns } from '../columns/ballotColumns';
-import type { ColumnSource } from '../columns/columnParts';
+import { type ColumnSource, goBackTo } from '../columns/columnParts';
 import { buildInstanceColumns, type InstanceOptions } from '../columns/instanceColumns';
 import type { TimelineSource } from './buildTimelineModel';
 import { getLaneState } from './laneState';
@@ -59,12 +59,7 @@ export function buildBallotsTimeline(
 /** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */
 function goBackToDecision(source: TimelineSource, slot: number): TimelineSource {
   const [decision] = listDecisions(source, slot);
-  const eventIndex = decision ? findRoundEnd(source, slot, decision.eventIndex) : source.eventIndex;
-  return {
-    ...source,
-    eventIndex,
-    snapshot: source.records.snapshotAt(eventIndex) ?? source.snapshot,
-  };
+  return decision ? goBackTo(source, findRoundEnd(source, slot, decision.eventIndex)) : source;
 }
 
 function toTimeline(

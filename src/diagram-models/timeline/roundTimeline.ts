@@ -1,13 +1,13 @@
 import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import { findRoundStart } from '../../session/explanation/openRound';
+import { countRequests, findRoundStart } from '../../session/explanation/openRound';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { microsToMs } from '../../sim/time';
 import type { Stretch } from '../../ui/diagrams/columns/model';
 import type { Moment, TimelineModel, TimelineSpan } from '../../ui/diagrams/timeline/model';
-import { getStretches } from '../columns/columnParts';
+import { getStretches, goBackTo } from '../columns/columnParts';
 import { buildInstanceColumns, describeHoles } from '../columns/instanceColumns';
 import {
   buildTimelineModel,
@@ -43,13 +43,9 @@ export function buildRoundTimeline(
   options: TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis' | 'focusStep'>>,
   { slot, requestedAt, exempt, hidesColumns, isScripted }: OpenRound,
 ): TimelineModel {
-  const { trace, records, snapshot } = source;
+  const { trace } = source;
   const { lastStep } = options;
-  const seen = toColumnSource({
-    ...source,
-    eventIndex: lastStep,
-    snapshot: records.snapshotAt(lastStep) ?? snapshot,
-  });
+  const seen = toColumnSource(goBackTo(source, lastStep));
   const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, findRoundStart(seen, slot)));
   const isInRound = ({
     id,
@@ -89,9 +85,11 @@ export function buildRoundTimeline(
     if (!('slot' in event) || event.slot === slot) return true;
     return isScripted && slot !== null && event.slot > slot;
   }
-  // The thick lane already shows the first leader. A click beside its column would undo the first request.
+  // Beside the first request, the thick lane shows the leader, and a click beside its column would undo
+  // that request. Beside later ones, the column shows that one phase 1 serves them all.
+  const isFirstRequest = countRequests(trace, lastStep) < 2;
   const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
-    kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
+    isFirstRequest && kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
   const history = hidesColumns
     ? undefined
     : buildInstanceColumns(seen, {

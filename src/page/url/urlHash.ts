@@ -2,10 +2,10 @@ import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { repairHash } from '../../scenario/sharing/link/repairHash';
 import {
-  type OpenedRound,
   type PictureName,
   parsePictureName,
   parseRound,
+  type ShownRound,
 } from '../../session/pictures';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
 import {
@@ -34,7 +34,7 @@ export interface UrlOptions {
   /** `picture=instances` chooses how the timeline draws the run. */
   readonly picture: PictureName | null;
   /** `round=1-47` opens the round of slot 1 that ends with event 47. */
-  readonly round: OpenedRound | null;
+  readonly round: ShownRound | null;
   /** `view=stage` opens the presentation, `view=sandbox` the sandbox, `view=bench` with Details. */
   readonly view: PageView | null;
   /** Disables autoplay. */

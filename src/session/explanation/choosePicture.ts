@@ -3,7 +3,7 @@ import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../indexes/
 import type { TimelinePicture } from '../pictures';
 import { countRequests, findIgnoredProposal } from './openRound';
 import type { RunSource } from './recentEvents';
-import { completesRecovery } from './recovery';
+import { completesRecovery, listCatchUpProposals } from './recovery';
 
 /** The picture that suits a run at its cursor. */
 export interface PictureChoice {
@@ -77,7 +77,11 @@ function scanSlotEvents(position: Position): PictureChoice {
         choice = judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), []);
       continue;
     }
-    if (choice === MESSAGES) choice = judgeProposal(event, undecided, running);
+    // A client that loses patience with a server that is catching up starts no contest.
+    const isRetry =
+      undecided.some(({ value }) => value === event.value) &&
+      listCatchUpProposals({ trace, eventIndex: event.eventIndex }).length > 0;
+    if (choice === MESSAGES && !isRetry) choice = judgeProposal(event, undecided, running);
     undecided.push(event);
     running.push(event);
   }

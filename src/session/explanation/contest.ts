@@ -15,6 +15,7 @@ import { listMessagesSentAt } from '../indexes/traceSelections';
 import { getHighestSlot } from '../queries/logCells';
 import { type BallotProposal, getSlotVotes } from '../queries/slotVotes';
 import { explainRun } from './explainRun';
+import { getRequestedAt } from './openRound';
 import { isRepair, type RunSource } from './recentEvents';
 
 /** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
@@ -122,11 +123,10 @@ function searchRecentSlots(source: RunSource): Contest | null {
   const { slot, requests, actions } = explainRun(source);
   const highest = getHighestSlot(snapshot);
   const recent = Array.from({ length: MAX_RECENT_SLOTS }, (_, back) => highest - back);
-  const requestedAt = trace.requests.findLast((one) => one.eventIndex <= eventIndex)?.eventIndex;
   // A repair after the last request is a new subject, unless it lets a late message of the contest through.
   const repair =
     requests.length === 0 ? actions.find((one) => isRepair(one) && !one.message) : undefined;
-  const since = repair?.eventIndex ?? requestedAt ?? 0;
+  const since = repair?.eventIndex ?? getRequestedAt(trace, eventIndex);
   for (const candidate of new Set([...recent, slot ?? highest])) {
     const contest = findContest(source, candidate);
     if (!contest) continue;
@@ -204,10 +204,9 @@ export function findElection(source: RunSource, prepare: TracedMessage): Contest
 
 /** The event of the request or proposal that came shortly before this event, or else this event. */
 function findRequestBefore({ trace }: RunSource, eventIndex: number): number {
-  const request = trace.requests.findLast((one) => one.eventIndex <= eventIndex);
-  return request && eventIndex - request.eventIndex <= MAX_EVENTS_SINCE_REQUEST
-    ? request.eventIndex
-    : eventIndex;
+  const requestedAt = getRequestedAt(trace, eventIndex);
+  const isRecent = requestedAt > 0 && eventIndex - requestedAt <= MAX_EVENTS_SINCE_REQUEST;
+  return isRecent ? requestedAt : eventIndex;
 }
 
 const hasArrived = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>

@@ -249,7 +249,7 @@ function findHole(
 
 /** How the request reached its proposer. Until it has, any of its latest copies may be the one. */
 function selectDelivery(request: Request, progress: Messages, recent: Messages): Messages {
-  const { attempts, first, value, replies } = request;
+  const { attempts, first, value, replies, answer } = request;
   const opening = progress.find(({ view }) => view.slots !== null);
   const forwarded = ofCategory(recent, 'request').filter(
     ({ sentEventIndex, view }) =>
@@ -257,7 +257,10 @@ function selectDelivery(request: Request, progress: Messages, recent: Messages):
   );
   if (!opening) {
     const latest = getLatestBroadcast(attempts.length > 0 ? attempts : forwarded);
-    return replies.length > 0 ? [] : prefer(latest, (one) => isDeliverable(one) || isDropped(one));
+    // A server that answers without a round, as under a lease, has only the request for its cause.
+    if (replies.length > 0)
+      return attempts.filter((one) => one.endEventIndex === answer?.sentEventIndex);
+    return prefer(latest, (one) => isDeliverable(one) || isDropped(one));
   }
   const received = [...attempts, ...forwarded].filter(
     ({ to, fate, endEventIndex }) =>

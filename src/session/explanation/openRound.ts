@@ -84,9 +84,13 @@ export function findRoundEnd(
 export const countRequests = ({ requests }: Position['trace'], eventIndex: number): number =>
   binarySearchFirst(requests.length, (i) => (requests[i]?.eventIndex ?? 0) > eventIndex);
 
+/** The event of the latest request up to this one; 0 if there is none. */
+export const getRequestedAt = (trace: Position['trace'], eventIndex: number): number =>
+  trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
+
 /** The user's latest action, if that was a proposal which its server ignored. */
 export function findIgnoredProposal({ trace, eventIndex }: Position): IgnoredEvent | undefined {
-  const proposedAt = trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
+  const proposedAt = getRequestedAt(trace, eventIndex);
   const event = trace.slotEvents[countSlotEvents(trace.slotEvents, proposedAt) - 1];
   if (event?.kind !== 'ignored' || event.eventIndex !== proposedAt) return undefined;
   const hasActedSince = trace.actions.some((at) => at > proposedAt && at <= eventIndex);

@@ -15,7 +15,7 @@ import type { Address } from '../../sim/address';
 import { countSlotEvents, type DecisionEvent, type SlotEvent } from '../indexes/slotTrace';
 import type { Contest } from './contest';
 import { createLaneOrder } from './laneOrder';
-import { countRequests } from './openRound';
+import { countRequests, getRequestedAt } from './openRound';
 import { type AcceptorResponse, type BallotPhase, findDecidingVote, listPhases } from './phases';
 import type { RunSource } from './recentEvents';
 import type { SlotHistory, StandingChange, StatusEntry } from './slotHistory';
@@ -56,8 +56,7 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
   const firstEvent = findStart(contest);
   const phases = listPhases(source, contest).filter(({ startedAt }) => startedAt >= firstEvent);
   // A fault between the request and the first ballot may be the cause of the contest.
-  const request = trace.requests[countRequests(trace, firstEvent) - 1];
-  const firstFault = request?.eventIndex ?? firstEvent;
+  const firstFault = getRequestedAt(trace, firstEvent) || firstEvent;
   const first = Math.max(1, countSlotEvents(trace.slotEvents, firstFault - 1));
   const events = trace.slotEvents.slice(
     first,

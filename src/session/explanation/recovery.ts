@@ -1,8 +1,36 @@
-import type { ClusterStanding, SlotEvent } from '../indexes/slotTrace';
-import { countRequests } from './openRound';
+import { NO_OP } from '../../paxos/value';
+import {
+  type ClusterStanding,
+  countSlotEvents,
+  type ProposalEvent,
+  type SlotEvent,
+} from '../indexes/slotTrace';
+import { countRequests, getRequestedAt } from './openRound';
 import type { RunSource } from './recentEvents';
 
 type Position = Omit<RunSource, 'records'>;
+
+/** Bounds the work for a request that never ends. */
+const MAX_SLOT_EVENTS = 200;
+
+/**
+ * The proposals with which a server that was behind has carried the latest request through several
+ * decided slots in a row. Empty if there is no such server.
+ */
+export function listCatchUpProposals({
+  trace,
+  eventIndex,
+}: Pick<Position, 'trace' | 'eventIndex'>): readonly ProposalEvent[] {
+  const end = countSlotEvents(trace.slotEvents, eventIndex);
+  const start = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
+  const all = trace.slotEvents
+    .slice(Math.max(start, end - MAX_SLOT_EVENTS), end)
+    .filter((event) => event.kind === 'proposal')
+    .filter(({ isRedundant, value }) => isRedundant && value !== NO_OP);
+  const own = all.filter(({ server }) => server === all[0]?.server);
+  const isConsecutive = own.every(({ slot }, index) => slot - index === own[0]?.slot);
+  return own.length > 1 && isConsecutive ? own : [];
+}
 
 const hasAbsentServer = ({ servers }: ClusterStanding): boolean =>
   servers.some(({ status, isCutOff }) => status !== 'up' || isCutOff);
@@ -13,8 +41,9 @@ const isRecovered = (standing: ClusterStanding, missedSlot: number): boolean =>
   standing.servers.every(({ holes, lastDecided }) => holes === null && lastDecided >= missedSlot);
 
 /**
- * Whether the latest request has been answered, went without incident, and is the first after which
- * nothing is left of a fault. Its own round then shows nothing of what the run was about.
+ * Whether the latest request has been answered, and either made its server catch up, or went without
+ * incident and is the first after which nothing is left of a fault. Its own round then shows nothing
+ * of what the run was about.
  * @param events the recent slot events up to the cursor
  */
 export function completesRecovery(position: Position, events: readonly SlotEvent[]): boolean {
@@ -22,8 +51,11 @@ export function completesRecovery(position: Position, events: readonly SlotEvent
   const count = countRequests(trace, eventIndex);
   const request = trace.requests[count - 1];
   const isAnswered = request?.call && snapshot.facts.calls.at(-1)?.returnedAt !== null;
-  const end = isAnswered ? findRecoveryEnd(position, events) : undefined;
-  if (!request || !end || end.eventIndex < request.eventIndex) return false;
+  if (!request || !isAnswered) return false;
+  const hasActed = (trace.actions.findLast((at) => at <= eventIndex) ?? 0) > request.eventIndex;
+  if (!hasActed && listCatchUpProposals(position).length > 0) return true;
+  const end = findRecoveryEnd(position, events);
+  if (!end || end.eventIndex < request.eventIndex) return false;
   const since = events.filter((event) => event.eventIndex > request.eventIndex);
   const proposalCount = since.filter(
     (event) => event.kind === 'proposal' && event.eventIndex <= end.eventIndex,
@@ -54,7 +86,7 @@ function findRecoveryEnd({ trace }: Position, events: readonly SlotEvent[]): Slo
     repairedAt = Math.min(repairedAt, event.eventIndex);
     if (isNewDecision) decidedAt = event.eventIndex;
     if (missedSlot === null) continue;
-    const requestedAt = trace.requests[countRequests(trace, event.eventIndex) - 1]?.eventIndex ?? 0;
+    const requestedAt = getRequestedAt(trace, event.eventIndex);
     const isNewRequestDecided = repairedAt < requestedAt && requestedAt < decidedAt;
     if (isNewRequestDecided && isRecovered(event.after, missedSlot)) {
       end = event;

@@ -11,10 +11,11 @@ import { formatServers, formatValue } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
+import { choosePicture } from '../explanation/choosePicture';
 import type { RequestRoute } from '../explanation/explainRequest';
 import type { RunExplanation } from '../explanation/explainRun';
 import { type Action, getCause, isRepair, type RunSource } from '../explanation/recentEvents';
-import type { Phase } from '../explanation/rounds';
+import { type Phase, prefer } from '../explanation/rounds';
 import type { BranchRecords } from '../indexes/branchRecords';
 import { describeState, isBehind } from './describeState';
 import type { Clause } from './fitCaption';
@@ -65,8 +66,11 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
 /** `isAside` is true of what the answer did not wait for. */
 type Change = (Consequence & { readonly isAside?: boolean }) | undefined;
 
-function describeAdoption({ adoption, choices }: OutcomeSource): Change {
-  if (!adoption) return undefined;
+function describeAdoption(source: OutcomeSource): Change {
+  const { adoption, choices } = source;
+  // Ballots draws the promises of one slot only.
+  const drawnSlot = choosePicture(source).contestedSlot ?? adoption?.slot;
+  if (!adoption || adoption.slot !== drawnSlot) return undefined;
   const { promise, eventIndex, slot } = adoption;
   const [proposer, value] = [formatAddress(adoption.proposer), formatValue(adoption.value)];
   const again = choices.some((one) => one.slot === slot && one.eventIndex < eventIndex)
@@ -80,13 +84,22 @@ function describeAdoption({ adoption, choices }: OutcomeSource): Change {
   };
 }
 
-function describeTakeover({ marks, snapshot, records, actions, firstStep }: OutcomeSource): Change {
+function describeTakeover({
+  marks,
+  snapshot,
+  records,
+  actions,
+  firstStep,
+  request,
+}: OutcomeSource): Change {
   const since = actions[0]?.eventIndex ?? firstStep;
   const leaders = getLeaders(snapshot.world);
-  const lead = marks.findLast(
+  const leads = marks.filter(
     ({ kind, server, eventIndex }) =>
       kind === 'lead' && eventIndex >= since && leaders.includes(server),
   );
+  // In PMMC several servers may lead at once. The one that got the request chosen is drawn.
+  const lead = prefer(leads, ({ server }) => server === request?.choice?.ballot.server).at(-1);
   if (!lead) return undefined;
   const before = records.snapshotAt(Math.max(0, since - 1));
   const hasRestarted = actions.some(

@@ -26,7 +26,7 @@ function listLatestCalls({ snapshot, requests }: OutcomeSource): readonly ClerkC
     .filter(({ calledAt, returnedAt }) => calledAt >= start || (returnedAt ?? Infinity) > start);
 }
 
-function describeGet({ clerk, result }: ClerkCall): string {
+export function describeGet({ clerk, result }: ClerkCall): string {
   const outcome = result === null ? 'found nothing' : `returned ${formatShortValue(result)}`;
   return `${formatAddress(clerk)}’s Get ${outcome}`;
 }

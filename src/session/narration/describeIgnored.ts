@@ -1,23 +1,38 @@
 import { getMessageBallot, getMessageCategory, getMessageSlots } from '../../cluster/messages';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
-import { formatAddress } from '../../sim/address';
+import { formatServers } from '../../paxos/ruleText';
+import { findReply } from '../explanation/contest';
 import { getMessageFateAt, type TracedMessage } from '../indexes/runTrace';
 import type { Consequence, OutcomeSource } from './consequences';
 
-/** Says so if promises that the user held back arrived after their proposer had begun a higher ballot. */
-export function describeLatePromises(source: OutcomeSource): readonly Consequence[] {
+/** Says so if messages that the user held back came too late: promises that were ignored, or accepts that were rejected. */
+export function describeLateMessages(source: OutcomeSource): readonly Consequence[] {
   // With a bug, the proposer may count them.
   if ((source.snapshot.world.broken ?? []).length > 0) return [];
   const late = source.actions.flatMap(({ event, message }) =>
-    event.type === 'release' && message && isLatePromise(source, message) ? message : [],
+    event.type === 'release' &&
+    message &&
+    (isLatePromise(source, message) || isRejectedAccept(source, message))
+      ? message
+      : [],
   );
   const last = late.at(-1);
   if (!last) return [];
   const ballot = getMessageBallot(last.message);
-  const alike = late.filter((one) => compareBallots(getMessageBallot(one.message), ballot) === 0);
-  const promises = alike.length > 1 ? 'promises' : 'promise';
-  const text = `${formatAddress(last.to)} ignored the late ${promises} for ${formatBallot(ballot)}`;
+  const alike = late.filter(
+    ({ message }) =>
+      message.kind === last.message.kind && compareBallots(getMessageBallot(message), ballot) === 0,
+  );
+  const category = getMessageCategory(last.message);
+  const receivers = formatServers([...new Set(alike.map(({ to }) => to))].sort());
+  const verb = category === 'promise' ? 'ignored' : 'rejected';
+  const text = `${receivers} ${verb} the late ${category}${alike.length > 1 ? 's' : ''} for ${formatBallot(ballot)}`;
   return [{ at: last.endEventIndex as number, text, isRequired: true }];
+}
+
+function isRejectedAccept(source: OutcomeSource, accept: TracedMessage): boolean {
+  const reply = getMessageCategory(accept.message) === 'accept' && findReply(source, accept);
+  return reply ? getMessageCategory(reply.message) === 'reject' : false;
 }
 
 function isLatePromise({ trace, eventIndex }: OutcomeSource, promise: TracedMessage): boolean {

@@ -8,6 +8,7 @@ import { NO_OP, type Value } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { formatAddress } from '../../sim/address';
 import { choosePicture } from '../explanation/choosePicture';
+import { listCatchUpProposals } from '../explanation/recovery';
 import { type ClusterStanding, countSlotEvents, type SlotEvent } from '../indexes/slotTrace';
 import { getLogProgress } from '../queries/logMarkers';
 import type { Consequence, OutcomeSource } from './consequences';
@@ -92,6 +93,21 @@ export function describeSlots(source: OutcomeSource): readonly Consequence[] {
     isRequired: true,
     isListed: true,
   }));
+}
+
+/** Says so if a server that was behind has had to try the request in decided slots first. */
+export function describeCatchUpByProposing(
+  source: OutcomeSource,
+): readonly Consequence[] | undefined {
+  const proposals = listCatchUpProposals(source);
+  const [first, last] = [proposals[0], proposals.at(-1)];
+  if (!first || !last || choosePicture(source).picture !== 'instances') return undefined;
+  const { position } = getProtocolLabels(source.snapshot.protocol);
+  const text = `${formatAddress(first.server)} was behind: it proposed in ${position}s ${first.slot} to ${last.slot}, and learned their values`;
+  const hasLearned = getSlotFacts(source.snapshot.facts, last.slot).learned.some(
+    ({ server }) => server === first.server,
+  );
+  return hasLearned ? [{ at: first.eventIndex, text }] : undefined;
 }
 
 const isUndecided = ({ snapshot }: OutcomeSource, slot: number): boolean =>

@@ -2,8 +2,10 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { makeTwoHoles } from '../../diagram-models/columns/contests.testkit';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { choosePicture } from '../explanation/choosePicture';
 import { openRun } from '../explanation/clicks.testkit';
 import { findFalseSentences, observeRun } from './claims/outcome.testkit';
+import { getLeaders } from './requestOutlook';
 
 const getWorld = (run) => run.state().snapshot.world;
 const start = (run, node, value, seq = 0) =>
@@ -72,7 +74,66 @@ test('a run that has done harm ends on that, and not on its last routine event',
   run.act({ type: 'restart', node: 2, storage: 'lost' });
   start(run, 3, 'B');
   run.goByPhase();
-  expect(run.caption()).toMatch(/^Safety violated: /);
+  expect(run.caption()).toBe(
+    'Safety violated: instance 0 has two values, A and B. Rule broken: S2 forgot that it accepted 1.S1.',
+  );
+});
+
+test('a stale Get says what it returned, and its request is drawn', () => {
+  const run = openRun({ protocol: 'multi', clerks: 2 });
+  run.act({ type: 'rules', broken: ['local-read'] });
+  run.call(0, 'put', '1');
+  run.goByPhase();
+  run.act({
+    type: 'partition',
+    groups: [
+      [2, 101],
+      [1, 3, 102],
+    ],
+  });
+  run.call(1, 'put', '2');
+  run.goByPhase();
+  run.call(0, 'get', '');
+  run.goByPhase();
+  expect(run.caption()).toBe(
+    'Safety violated: C1’s Get returned 1, which is not linearizable. Rule broken: S2’s reply does not come from the log.',
+  );
+  const strong = run.layout().model.arrows.filter(({ focus }) => focus !== 'past');
+  expect(strong.map(({ category }) => category)).toEqual(['request', 'reply']);
+});
+
+test('of two PMMC leaders, the one that got the request chosen took over', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  run.call();
+  for (const { id } of waitForMessages(run, 'p2a')) run.act({ type: 'hold', wire: id });
+  for (let i = 0; i < 3; i++) run.act({ type: 'fire', node: 1, timer: 'heartbeatCheck' });
+  run.step(10);
+  for (const { id } of getWorld(run).held) run.act({ type: 'release', wire: id });
+  run.step(7);
+  run.act({ type: 'crash', node: 3 });
+  expect(close(run)).toBe(
+    '2 accepts were held, and 2 accepts were released. S1 and S2 rejected the late accepts for 0.S3; S1 took over; S3 crashed; C1 got its answer.',
+  );
+  expect(getLeaders(getWorld(run))).toEqual([1, 2]);
+});
+
+test('a Get with which its server catches up ends on the instances that it went through', () => {
+  const run = openRun({});
+  run.act({ type: 'crash', node: 3 });
+  for (const value of '123') {
+    run.call(0, 'put', value);
+    run.goByPhase();
+  }
+  run.act({ type: 'partition', groups: [[1], [2, 3]] });
+  run.act({ type: 'restart', node: 3 });
+  const call = { op: 'get', key: 'a', value: '', servers: [3, 1, 2] };
+  run.act({ type: 'call', node: 101, request: { type: 'call', call } });
+  const pictures = [];
+  while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
+  expect([...new Set(pictures)]).toEqual(['messages', 'instances']);
+  expect(close(run)).toBe(
+    'The network is partitioned. S3 was behind: it proposed in instances 0 to 2, and learned their values; C1’s Get returned 3; S1 is still trying.',
+  );
 });
 
 test('a command that lost its slot in PMMC says so', () => {

@@ -26,12 +26,12 @@ import { type Consequence, findConsequences, type OutcomeSource } from './conseq
 import { describeActions, summarizeActions } from './describeActions';
 import { describeAnswer, describeAnswers, describeGets } from './describeAnswers';
 import { describeContest, hasRivalValues } from './describeContest';
-import { describeLatePromises } from './describeIgnored';
-import { describeFilledHole, describeSlots } from './describeSlots';
+import { describeHarm } from './describeHarm';
+import { describeLateMessages } from './describeIgnored';
+import { describeCatchUpByProposing, describeFilledHole, describeSlots } from './describeSlots';
 import { findRemarks } from './describeState';
 import { fitCaption, joinClauses } from './fitCaption';
 import { getProtocolLabels } from './protocolLabels';
-import { describeViolation } from './violationSummaries';
 
 /** A further consequence is left out if it would make the caption longer than this. */
 const MAX_WORDS = 28;
@@ -80,7 +80,7 @@ export function findOutcome(
     if (!rests) return null;
   }
   // What the servers did afterwards is beside the point.
-  if (harm) return describeViolation(harm);
+  if (harm) return describeHarm(harm, snapshot);
   const { run } = records.getCurrentRun();
   const source = { ...explanation, trace, records, eventIndex, snapshot, run };
   const ignored = findIgnoredProposal(source);
@@ -98,7 +98,7 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
   const hasFaults = describeActions(source, records, snapshot) !== null;
   // A contest takes many faults to set up. They are drawn, and a partial list would mislead.
   if (rivalry.length > 0) return joinConsequences(rivalry);
-  const slots = describeSlots(source);
+  const slots = describeCatchUpByProposing(source) ?? describeSlots(source);
   if (slots.length > 0) {
     const results = [
       ...slots,
@@ -193,12 +193,12 @@ export const joinConsequences = (
   faults?: readonly Consequence[],
 ): PhraseOrString => joinClauses(selectConsequences(consequences, faults));
 
-/** Adds what the Gets returned and which promises were ignored, unless that is told already. */
+/** Adds what the Gets returned and which messages came too late, unless that is told already. */
 function addResults(
   source: OutcomeSource,
   consequences: readonly Consequence[],
 ): readonly Consequence[] {
-  const results = [...describeLatePromises(source), ...describeGets(source)];
+  const results = [...describeLateMessages(source), ...describeGets(source)];
   const isNew = ({ text }: Consequence): boolean => consequences.every((one) => one.text !== text);
   return [...consequences, ...results.filter(isNew)];
 }

@@ -510,6 +510,34 @@ const CONSEQUENCES = [
       );
     },
   ],
+  [
+    new RegExp(`^${SERVERS} rejected the late accepts? for (\\S+)$`),
+    (run, names, ballot) =>
+      toAddresses(names).every((server) =>
+        run.messages.some(
+          (one) =>
+            one.category === 'accept' &&
+            one.to === server &&
+            formatBallot(one.ballot) === ballot &&
+            run.actions.some(({ event }) => event.type === 'release' && event.wire === one.id) &&
+            run.messages.some(
+              ({ category, sentEventIndex }) =>
+                category === 'reject' && sentEventIndex === one.endEventIndex,
+            ),
+        ),
+      ),
+  ],
+  [
+    /^(S\d) was behind: it proposed in instances (\d+) to (\d+), and learned their values$/,
+    (run, name, first, last) =>
+      range(Number(first), Number(last) + 1).every(
+        (slot) =>
+          run.slots[slot].learned.findIndex(({ server }) => server === toAddress(name)) > 0 &&
+          fired(run, toAddress(name), /^proposer\.start$/).some(
+            ({ because }) => because.seq === slot,
+          ),
+      ),
+  ],
 ];
 
 const CAUSE = new RegExp(`^${SERVERS} could not (?:reach a majority|be reached), so `);

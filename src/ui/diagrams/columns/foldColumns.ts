@@ -5,10 +5,10 @@
  *   all     [0] [1] [2] [crash] [3] [4] [5]
  *   shown   [4 earlier instances]   [4] [5]
  *
- * A kept column, such as the one in which a value was chosen, is folded after all others.
+ * Important columns, such as the one in which a value was chosen, are folded after all others.
  */
 
-import { groups, range, sum } from 'd3-array';
+import { groups, range, sort, sum } from 'd3-array';
 import type { Column, ColumnsModel } from './model';
 
 /** A column in view, or a fold. It stands for the columns from `first` to `last`. */
@@ -31,7 +31,7 @@ export interface FoldingRoom {
   readonly widths: readonly number[];
   readonly foldWidth: number;
   readonly width: number;
-  /** Folds between the columns would take most of a phone's width, so it shows neighbouring columns only. */
+  /** Folds between the columns would take most of a phone's width, so it prefers neighbouring columns. */
   readonly isNarrow: boolean;
 }
 
@@ -50,11 +50,16 @@ export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly Sh
   if (pannedBy > 0) return foldOldest(end);
   if (!room.isNarrow) return foldUntilFitting(model, room, end, getFoldingOrder(columns));
 
-  const pointed = range(end).filter((index) => columns[index]?.importance === 'pointed');
-  const showsPointed = (shown: readonly ShownColumn[]): boolean =>
-    pointed.every((index) => shown.some(({ first, fold }) => first === index && !fold));
+  const list = (importance: Column['importance']): number[] =>
+    range(end).filter((index) => columns[index]?.importance === importance);
+  const pointed = list('pointed');
+  const needed = pointed.length > 0 ? pointed : list('cited');
+  const showsNeeded = (shown: readonly ShownColumn[]): boolean =>
+    needed.every((index) => shown.some(({ first, fold }) => first === index && !fold));
   const ends = range(end, pointed.at(-1) ?? end - 1, -1);
-  return ends.map(foldOldest).find(showsPointed) ?? foldOldest(end);
+  const neighbours = ends.map(foldOldest).find(showsNeeded);
+  const order = sort(range(end - 1), (index) => needed.includes(index)).map((index) => [index]);
+  return neighbours ?? foldUntilFitting(model, room, end, order);
 }
 
 /**
@@ -108,8 +113,9 @@ function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[
     indexes.every((index) => columns[index]?.importance === importance);
   return [
     ...[...whole, ...singly].filter((indexes) => isAll(indexes, 'minor')),
-    ...singly.filter((indexes) => !isAll(indexes, 'kept') && !isAll(indexes, 'pointed')),
-    ...singly.filter((indexes) => isAll(indexes, 'kept')),
+    ...([undefined, 'kept', 'cited'] as const).flatMap((importance) =>
+      singly.filter((indexes) => isAll(indexes, importance)),
+    ),
     ...singly,
   ];
 }

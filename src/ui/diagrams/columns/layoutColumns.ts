@@ -276,7 +276,8 @@ interface Folding {
 /** Whether a folding hides fewer of the columns that matter, or interrupts them less often. */
 function showsMore({ columns }: ColumnsModel, one: Folding, other: Folding): boolean {
   const matters = ({ first, fold }: ShownColumn): boolean =>
-    !fold && (columns[first]?.importance === 'kept' || first === columns.length - 1);
+    !fold &&
+    (['kept', 'cited'].includes(columns[first]?.importance ?? '') || first === columns.length - 1);
   const gain = one.folded.filter(matters).length - other.folded.filter(matters).length;
   const countFolds = ({ folded }: Folding): number => folded.filter(({ fold }) => fold).length;
   return gain === 0 ? countFolds(one) < countFolds(other) : gain > 0;

@@ -48,8 +48,11 @@ export interface Column {
   readonly request?: ColumnMessage | undefined;
   /** The instance or ballot that it belongs to. Such columns are folded and counted together. */
   readonly group?: string | undefined;
-  /** A `minor` column is folded first, a `kept` one after all ordinary ones, and a `pointed` one last. */
-  readonly importance?: 'minor' | 'kept' | 'pointed' | undefined;
+  /**
+   * In the order of folding, with ordinary columns after `minor`. A closing caption rests on a
+   * `cited` column, and a slide points at a `pointed` one.
+   */
+  readonly importance?: 'minor' | 'kept' | 'cited' | 'pointed' | undefined;
   /** Room for marks that may still come, in em, so that later columns need not move. */
   readonly minWidth?: number | undefined;
   /** The lanes of a quorum, which are framed. */

@@ -74,7 +74,7 @@ const COLUMNS_SHARE = 0.45;
 /** Arrows that stand as close together as their labels allow are hard to follow. */
 const MIN_STRETCH_BESIDE_COLUMNS = 1.1;
 /** In less room, as on a phone, every phase's name has a clear place only in the narrow form. */
-const MIN_FULL_ROUND_WIDTH = 30;
+export const MIN_FULL_ROUND_WIDTH = 30;
 /** The latest labels stay, even if the beginning of the focus then has to go. */
 const MIN_LABELS = 3;
 /** More room for a label is of no use to what is already this much too wide. */

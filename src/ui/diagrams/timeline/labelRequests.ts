@@ -92,7 +92,12 @@ export function getLabelRequests(
     const request = getArrowRequest(arrow, lines, lanes, form);
     const isPhaseName =
       model.namesPhases && arrow.focus === undefined && phaseArrows.includes(arrow);
-    return isPhaseName ? { ...request, importance: 'essential', isPhaseName } : request;
+    if (isPhaseName) return { ...request, importance: 'essential', isPhaseName };
+    // A round's message is better known by its name alone than left without a label.
+    const mayShorten = model.namesPhases && request.importance === 'normal' && lines.length > 1;
+    return mayShorten
+      ? { ...request, shorter: [getArrowRequest(arrow, lines.slice(0, 1), lanes, form)] }
+      : request;
   }
   // In a takeover, a star's voters explain why the value survived, so it keeps them.
   const hasLeader = model.spans.some(({ kind }) => kind === 'leading');
@@ -100,8 +105,9 @@ export function getLabelRequests(
     const full = shorten(note);
     const request = getNoteRequest(note, form === 'narrow' ? abbreviate(full) : full, lanes);
     const isStar = note.kinds.every((kind) => kind === 'chosen');
-    if (!isStar || !model.hasRivals || hasLeader) return request;
-    // Rivals may leave no gap for the words, and the log says what the star stands for.
+    const mayShorten = model.hasRivals ? !hasLeader : model.namesPhases;
+    if (!isStar || !mayShorten) return request;
+    // Rivals or columns may leave no gap for the words, and the log says what the star stands for.
     const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
     return { ...request, shorter };
   }

@@ -25,7 +25,7 @@ import {
   NARROW_PLOT,
 } from '../columns/layoutColumns';
 import { getTextWidth } from '../textWidth';
-import type { Fit } from './fitToLabels';
+import { type Fit, MIN_FULL_ROUND_WIDTH } from './fitToLabels';
 import { fitToPlan } from './fitToPlan';
 import {
   createLaneScale,
@@ -114,8 +114,8 @@ const MIN_GUTTER = 0.8;
 const MIN_ROUND_WIDTH = 21;
 /** Enough for the decision with which a server catches up. */
 const MIN_ARROWS_WIDTH = 9;
-/** About three instances and the gutter. */
-const MAX_SHORT_HISTORY = 14;
+/** About an election, two slots and the gutter. */
+const MAX_SHORT_HISTORY = 16;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const worded = abbreviateIfCrowded(given, options.width);
@@ -268,17 +268,19 @@ function divideWidth(
     if (columns) return { fit: omitRepeatedSpanNames(fit, columns), columns };
     // A short history is worth shorter labels, as long as the round keeps all of them.
     if (wantedLeft <= MAX_SHORT_HISTORY) {
+      const rest = Math.max(MIN_FULL_ROUND_WIDTH, width - wantedLeft);
+      const left = width - rest;
       const tight = fitToPlan(whole, lanes, {
         ...options,
-        width: width - wantedLeft,
+        width: rest,
         wantedLeft: 0,
       });
       const hasRoomForLabels = !tight.detail.omitted?.size && tight.detail.form !== 'narrow';
       const isWhole = hasRoomForLabels && tight.model.firstStep <= fit.model.firstStep;
-      const beside = isWhole ? placeColumns(wantedLeft - gutter, wantedLeft) : null;
+      const beside = isWhole ? placeColumns(left - gutter, left) : null;
       if (beside)
         return {
-          fit: omitRepeatedSpanNames({ ...tight, left: wantedLeft }, beside),
+          fit: omitRepeatedSpanNames({ ...tight, left }, beside),
           columns: beside,
         };
     }
@@ -286,12 +288,12 @@ function divideWidth(
   return { fit: fitToPlan(whole, lanes, { ...options, wantedLeft: 0 }), columns: null };
 }
 
-/** A crash or a hole that a column in view has named needs no second name among the arrows. */
+/** A crash, a hole or a leader that a column in view has named needs no second name among the arrows. */
 function omitRepeatedSpanNames(fit: ArrowsFit, { stretches, folds }: ColumnsLayout): ArrowsFit {
   const firstInView = folds.at(-1)?.x2 ?? 0;
   function isRepeated({ note }: LabelRequest): boolean {
     const span = note?.span;
-    if (!span || span.kind === 'leading' || span.from.step >= fit.model.firstStep) return false;
+    if (!span || span.from.step >= fit.model.firstStep) return false;
     return stretches.some(
       ({ lane, kind, x1, to }) =>
         lane === span.lane && kind === span.kind && to === null && x1 > firstInView,

@@ -138,7 +138,7 @@ export interface LabelPart extends Partial<MessageLabelPart> {
   readonly tone?: Tone;
   /** What a `slot` part names, if its text says more. */
   readonly slots?: string;
-  /** Replaces a note's text in a round on a phone, or where rivals leave no room. */
+  /** Replaces a note's text in a round on a phone, or where it would hide an arrow. */
   readonly narrowText?: string;
 }
 
