@@ -114,8 +114,9 @@ const MIN_GUTTER = 0.8;
 const MIN_ROUND_WIDTH = 21;
 /** Enough for the decision with which a server catches up. */
 const MIN_ARROWS_WIDTH = 9;
-/** About an election, two slots and the gutter. */
-const MAX_SHORT_HISTORY = 16;
+/** With the gutter, about five columns, and a fold with two. */
+const MAX_SHORT_HISTORY = 19;
+const FOLDED_HISTORY = 11.5;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const worded = abbreviateIfCrowded(given, options.width);
@@ -265,25 +266,22 @@ function divideWidth(
     );
     const fit = fitToPlan(whole, lanes, { ...options, wantedLeft });
     const columns = placeColumns(fit.left - gutter, fit.left);
-    if (columns) return { fit: omitRepeatedSpanNames(fit, columns), columns };
     // A short history is worth shorter labels, as long as the round keeps all of them.
-    if (wantedLeft <= MAX_SHORT_HISTORY) {
-      const rest = Math.max(MIN_FULL_ROUND_WIDTH, width - wantedLeft);
+    const mayGainColumns = wantedLeft <= MAX_SHORT_HISTORY && columns?.folds.length !== 0;
+    for (const share of mayGainColumns ? [wantedLeft, FOLDED_HISTORY] : []) {
+      const rest = Math.max(MIN_FULL_ROUND_WIDTH, width - Math.min(share, wantedLeft));
       const left = width - rest;
-      const tight = fitToPlan(whole, lanes, {
-        ...options,
-        width: rest,
-        wantedLeft: 0,
-      });
-      const hasRoomForLabels = !tight.detail.omitted?.size && tight.detail.form !== 'narrow';
-      const isWhole = hasRoomForLabels && tight.model.firstStep <= fit.model.firstStep;
-      const beside = isWhole ? placeColumns(left - gutter, left) : null;
-      if (beside)
-        return {
-          fit: omitRepeatedSpanNames({ ...tight, left }, beside),
-          columns: beside,
-        };
+      const beside = placeColumns(left - gutter, left);
+      if (!beside || beside.columns.length <= (columns?.columns.length ?? 0)) break;
+      const tight = fitToPlan(whole, lanes, { ...options, width: rest, wantedLeft: 0 });
+      const isWhole =
+        !tight.detail.omitted?.size &&
+        tight.detail.form !== 'narrow' &&
+        tight.model.firstStep <= fit.model.firstStep;
+      if (isWhole)
+        return { fit: omitRepeatedSpanNames({ ...tight, left }, beside), columns: beside };
     }
+    if (columns) return { fit: omitRepeatedSpanNames(fit, columns), columns };
   }
   return { fit: fitToPlan(whole, lanes, { ...options, wantedLeft: 0 }), columns: null };
 }
