@@ -128,6 +128,19 @@ test('a double click crashes a server once, and its menu has no Done', async ({ 
   await user.playUntil(user.panel('Inspector'));
 });
 
+test('a server’s name has its own menu, also after a message has had the focus', async ({
+  page,
+}) => {
+  const user = await openSandbox(page, 'mouse');
+  await user.send('Put', 'a=x ok');
+  const message = user.onTimeline(/^prepare 1\.S1, S1 to S2/);
+  await message.press('Shift');
+  const name = user.button('S3 in the timeline: crash it');
+  await name.dispatchEvent('pointerdown', { button: 2 });
+  await name.dispatchEvent('contextmenu');
+  await expect(page.getByRole('menuitem', { name: 'Propose…' })).toBeVisible();
+});
+
 test('a proposal in a decided instance says why nothing happens, and leaves no focus frame', async ({
   page,
 }) => {

@@ -189,6 +189,7 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       expect.soft(await findDamagedTexts(page, '.app-header, .hero')).toEqual([]);
       await expectPhases(page, ['prepare', 'promise', 'accept']);
       await expect(page.getByRole('list', { name: 'Chapters' })).toBeInViewport({ ratio: 1 });
+      await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 0.9 });
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
       expect(await readTexts(page, '.machine-strip')).toContain('a majority promised');
@@ -218,6 +219,8 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
     test('the sandbox shows a whole request, and holds still', async ({ page }) => {
       const scope = await openSandbox(page);
       await checkRequest(scope, scope.button('Next phase'), scope.narration);
+      await scope.panel('State machines').scrollIntoViewIfNeeded();
+      expect(await readTexts(page, '.machine-strip')).toContain('promised 1.S1, accepted a=x');
     });
 
     test('five servers and two clients fit', async ({ page }) => {
@@ -235,9 +238,6 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       expect.soft(await findDamagedTexts(page)).toEqual([]);
       expect(await findLayoutProblems(page)).toEqual([]);
     });
-
-    // In a low window, Present's caption keeps no room, so its picture cannot hold still.
-    if (viewport.height < 420) return;
 
     test('Present shows a whole request, and holds still', async ({ page }) => {
       const scope = await openSandbox(page);

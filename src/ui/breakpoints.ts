@@ -10,6 +10,7 @@ export const BREAKPOINTS = {
   wide: '(min-width: 1100px)',
   'one-row-header': '(min-width: 1260px)',
   'tight-header': '(max-width: 1339px)',
+  roomy: '(min-width: 1340px) and (min-height: 640px)',
   'very-wide': '(min-width: 1800px)',
   low: '(max-height: 419px)',
   short: '(max-height: 560px)',

@@ -21,10 +21,14 @@ export function NetworkConditionsForm() {
     >
       <NumberField name="least" label="Minimum delay, ms" value={networkConditions.delay[0]} />
       <NumberField name="most" label="Maximum delay, ms" value={networkConditions.delay[1]} />
-      <NumberField name="loss" label="Requests lost, %" value={percent(networkConditions.loss)} />
+      <NumberField
+        name="loss"
+        label="Requests lost (such as prepare), %"
+        value={percent(networkConditions.loss)}
+      />
       <NumberField
         name="replyLoss"
-        label="Replies lost, %"
+        label="Replies lost (such as promise), %"
         value={percent(networkConditions.replyLoss)}
       />
       <NumberField

@@ -4,6 +4,7 @@ import {
   formatPresentationTooltip,
   type PresentationContext,
 } from '../../page/commands/presentationCommands';
+import { ControlsToggle } from '../../page/components/ControlsToggle';
 import { Dock } from '../../page/components/Dock';
 import { DockButton } from '../../page/components/DockButton';
 import { PositionSlider } from '../../page/components/PositionSlider';
@@ -45,6 +46,7 @@ export function RunControls({
           <>
             <NetworkMenu />
             <MachinesToggle ui={presentation.ui} />
+            <ControlsToggle startsFolded />
             <button
               type="button"
               className="button"
@@ -101,6 +103,7 @@ function Position(): ReactElement {
     <>
       <DockButton
         shape="icon"
+        data-command="start"
         aria-label="Go to start"
         title="Go to start (Home)"
         onPress={() => goToSlide(0)}
@@ -110,6 +113,7 @@ function Position(): ReactElement {
       <PositionSlider />
       <DockButton
         shape="icon"
+        data-command="end"
         aria-label="Go to end"
         title="Go to end (End)"
         onPress={() => goToSlide(Number.POSITIVE_INFINITY)}

@@ -87,7 +87,7 @@ export interface ColumnsRoom {
 
 const GAP = 0.7;
 /** A few columns in a wide plot stand this much further apart. */
-const MAX_EXTRA_GAP = 1.6;
+const MAX_EXTRA_GAP = 2.8;
 const MARK_HEIGHT = 1.5;
 const MARK_PADDING = 0.25;
 export const SYMBOL_SIZE = 1.1;

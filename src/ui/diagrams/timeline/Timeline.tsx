@@ -8,7 +8,7 @@ import type { SharedRows } from '../rowScale';
 import { ArrowView } from './ArrowView';
 import { ClosingRound } from './ClosingRound';
 import { getTargetKey, listTargets, type TimelineTarget } from './findTarget';
-import { END_MARGIN, measurePlot } from './geometry';
+import { measurePlot } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
 import type { LabelRequest } from './labelRequests';
@@ -225,7 +225,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
           ))}
           <Lanes
             layout={layout}
-            width={plotWidth + END_MARGIN}
+            width={plotWidth}
             nameWidth={nameWidth}
             shownStep={shownStep}
             fontSize={fontSize}

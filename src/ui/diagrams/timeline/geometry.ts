@@ -57,7 +57,7 @@ const WIDE_PLOT = 60;
 const NAME_MARGIN = { narrow: 0.8, wide: 1.5 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
 /** Keeps the last arrow clear of the edge, or of the log. */
-export const END_MARGIN = 0.5;
+const END_MARGIN = 0.5;
 
 /**
  * The size of the text in px, and the widths of the names and of the plot beside them.

@@ -100,8 +100,9 @@ export function getLabelRequests(
     const full = shorten(note);
     const request = getNoteRequest(note, form === 'narrow' ? abbreviate(full) : full, lanes);
     const isStar = note.kinds.every((kind) => kind === 'chosen');
-    if (!isStar || !model.hasRivals || hasLeader) return request;
-    // Rivals may leave no gap for the words, and the log says what the star stands for.
+    const isCrowded = form === 'narrow' || (model.hasRivals && !hasLeader);
+    if (!isStar || !isCrowded) return request;
+    // Rivals or a phone may leave no gap for the words, and the log says what the star stands for.
     const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
     return { ...request, shorter };
   }

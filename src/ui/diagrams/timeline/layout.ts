@@ -29,7 +29,6 @@ import type { Fit } from './fitToLabels';
 import { fitToPlan } from './fitToPlan';
 import {
   createLaneScale,
-  END_MARGIN,
   LANE_MARGIN,
   type LaneLayout,
   LINE_HEIGHT,
@@ -242,7 +241,7 @@ function divideWidth(
       : null;
   if (isWholePlot) {
     const fit = { model: whole, requests: [], reserved: [], xOf: () => 0, left: width };
-    return { fit, columns: placeColumns(width, width + END_MARGIN) };
+    return { fit, columns: placeColumns(width, width) };
   }
 
   const isPacked =

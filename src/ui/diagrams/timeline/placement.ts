@@ -239,7 +239,9 @@ export function placeLabels(
     ...label,
     box: label.request.getCandidates(xOf)[label.candidate] ?? label.box,
   }));
-  for (const request of sort(requests, getTurn)) {
+  // A phase's name has a second turn, because a later label may have left its reserved position.
+  const phaseNames = requests.filter(({ isPhaseName }) => isPhaseName);
+  for (const request of [...sort(requests, getTurn), ...phaseNames]) {
     labels = labels.filter((label) => label.request !== request);
     const peers = labels.filter((label) => getTurn(label.request) <= getTurn(request));
     const whole =

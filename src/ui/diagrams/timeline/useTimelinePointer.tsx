@@ -1,4 +1,11 @@
-import type { FocusEvent, KeyboardEvent, MouseEvent, PointerEvent, RefObject } from 'react';
+import type {
+  FocusEvent,
+  KeyboardEvent,
+  MouseEvent,
+  PointerEvent,
+  RefObject,
+  SyntheticEvent,
+} from 'react';
 import { useRef, useState } from 'react';
 import { createStore } from 'zustand';
 import { isJsonEqual } from '../../../lib/json';
@@ -207,6 +214,12 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     event.stopPropagation();
   }
 
+  /** A lane's name lies above the drawing, so its menu would otherwise be the last target's. */
+  function forgetTargetOnLaneName({ target }: SyntheticEvent): void {
+    const isOnLaneName = findLane(target) !== null && !svg.current?.contains(target as Node);
+    if (isOnLaneName) props.onPoint?.(null);
+  }
+
   // After a key has changed the picture, something else may be under a pointer that rests.
   useWindowKeys(() => aim.getState()?.by !== 'keyboard' && aim.setState(null, true), {
     capture: true,
@@ -223,7 +236,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     ),
     containerProps: {
       onKeyDown,
-      onFocus({ target }: FocusEvent<Element>): void {
+      onPointerDown: forgetTargetOnLaneName,
+      onFocus(event: FocusEvent<Element>): void {
+        const { target } = event;
+        forgetTargetOnLaneName(event);
         const named = findClickable(target);
         if (named && target.matches(':focus-visible')) point({ by: 'keyboard', target: named });
       },
