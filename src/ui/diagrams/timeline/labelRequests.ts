@@ -105,9 +105,9 @@ export function getLabelRequests(
     const full = shorten(note);
     const request = getNoteRequest(note, form === 'narrow' ? abbreviate(full) : full, lanes);
     const isStar = note.kinds.every((kind) => kind === 'chosen');
-    const mayShorten = model.hasRivals ? !hasLeader : model.namesPhases;
-    if (!isStar || !mayShorten) return request;
-    // Rivals or columns may leave no gap for the words, and the log says what the star stands for.
+    const isCrowded = form === 'narrow' || (model.hasRivals ? !hasLeader : model.namesPhases);
+    if (!isStar || !isCrowded) return request;
+    // Rivals, columns or a phone may leave no gap for the words, and the log says what the star stands for.
     const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
     return { ...request, shorter };
   }

@@ -29,7 +29,6 @@ import { type Fit, MIN_FULL_ROUND_WIDTH } from './fitToLabels';
 import { fitToPlan } from './fitToPlan';
 import {
   createLaneScale,
-  END_MARGIN,
   LANE_MARGIN,
   type LaneLayout,
   LINE_HEIGHT,
@@ -243,7 +242,7 @@ function divideWidth(
       : null;
   if (isWholePlot) {
     const fit = { model: whole, requests: [], reserved: [], xOf: () => 0, left: width };
-    return { fit, columns: placeColumns(width, width + END_MARGIN) };
+    return { fit, columns: placeColumns(width, width) };
   }
 
   const isPacked =
