@@ -117,16 +117,16 @@ test('a proposal that had no majority keeps its first ballot in view', () => {
 
 const listFooters = ({ columns }) =>
   columns.columns.map(({ column }) => getText([column.footer ?? []]));
-/** *Messages* in a presentation at 1366×650. */
-const layOutOnLaptop = (run) =>
-  layOut(buildPicture(run.source(), 'messages'), run.state(), { width: 1322, height: 370, em: 16 });
+/** *Messages* with a presentation’s text, in a plot of about 45 em. */
+const layOutPresented = (run) =>
+  layOut(buildPicture(run.source(), 'messages'), run.state(), { width: 1490, height: 370, em: 16 });
 const layOutAt = (model, width) =>
   layoutTimeline(model, { width, height: 18, zoom: 1, maxStretch: 4, spacing: 'even' });
 
 test('a vote that was adopted stays in view, and the decision says so', () => {
   const run = makeTwoHoles();
   run.goByPhase();
-  const layout = layOutAt(buildPicture(run.source(), 'messages'), 59);
+  const layout = layOutAt(buildPicture(run.source(), 'messages'), 66);
   expect(layout.columns.folds).not.toEqual([]);
   expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
   expect(listFooters(layout).slice(0, 2)).toEqual(['unfinished', 'adopted']);
@@ -164,7 +164,7 @@ test('a retry that took no instance is still told beside the next request', () =
 test('beside a leader’s third round stand its election and its slots, and the heartbeat keeps its name', () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
-  const layout = layOutOnLaptop(run);
+  const layout = layOutPresented(run);
   expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
   const labels = layout.labels.map(({ request }) => getText(request.rows));
   expect(labels).toContain('heartbeat');

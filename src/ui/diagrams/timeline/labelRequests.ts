@@ -93,19 +93,20 @@ export function getLabelRequests(
     const isPhaseName =
       model.namesPhases && arrow.focus === undefined && phaseArrows.includes(arrow);
     if (isPhaseName) return { ...request, importance: 'essential', isPhaseName };
-    // A round's message is better known by its name alone than left without a label.
-    const mayShorten = model.namesPhases && request.importance === 'normal' && lines.length > 1;
+    // A heartbeat's many rows may find no gap, and then its name alone is better than no label.
+    const mayShorten = arrow.category === 'heartbeat' && request.importance === 'normal';
     return mayShorten
       ? { ...request, shorter: [getArrowRequest(arrow, lines.slice(0, 1), lanes, form)] }
       : request;
   }
   // In a takeover, a star's voters explain why the value survived, so it keeps them.
   const hasLeader = model.spans.some(({ kind }) => kind === 'leading');
+  const isBesideColumns = form === 'brief' && hasLeader && model.columns !== undefined;
   function labelNote(note: TimelineNote): LabelRequest {
     const full = shorten(note);
     const request = getNoteRequest(note, form === 'narrow' ? abbreviate(full) : full, lanes);
     const isStar = note.kinds.every((kind) => kind === 'chosen');
-    const isCrowded = form === 'narrow' || (model.hasRivals ? !hasLeader : model.namesPhases);
+    const isCrowded = form === 'narrow' || (model.hasRivals ? !hasLeader : isBesideColumns);
     if (!isStar || !isCrowded) return request;
     // Rivals, columns or a phone may leave no gap for the words, and the log says what the star stands for.
     const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
