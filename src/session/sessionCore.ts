@@ -26,9 +26,9 @@ import { createPlayer } from './playback/player';
 import type { MemoryCheck } from './playback/runLimits';
 import { DEFAULT_PREFERENCES, type PreferenceStorage } from './preferences';
 import { getFocusedSlot } from './queries/focusedSlot';
-import { getPropertyStatement } from './queries/safety';
 import type { SelectionTarget } from './queries/selectionTarget';
 import { assignValueStyles } from './queries/valueBadges';
+import { getPropertyStatement } from './queries/violations';
 import type { CaptionTopic, Problem, SessionState } from './state';
 
 export interface SessionOptions {

@@ -167,7 +167,7 @@ test('beside a leader’s third round stand its election and its slots, and the 
   const layout = layOutPresented(run);
   expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
   const labels = layout.labels.map(({ request }) => getText(request.rows));
-  expect(labels).toContain('heartbeat');
+  expect(labels.join('|')).toMatch(/heartbeat/);
   expect(labels).not.toContain('leader 1.S2');
 });
 

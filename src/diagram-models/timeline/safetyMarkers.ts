@@ -3,7 +3,7 @@ import { renderPhrase } from '../../paxos/phrase';
 import { VIOLATION_TITLES } from '../../protocol-api/properties/property';
 import { describeBugChange } from '../../session/narration/bugLabels';
 import { summarizeViolation } from '../../session/narration/violationSummaries';
-import { getPropertyStatement } from '../../session/queries/safety';
+import { getPropertyStatement } from '../../session/queries/violations';
 import type { Moment, TimelineMarker } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { startWorkload } from '../../panels/key-value/clerkCalls';
+import { startWorkload } from '../../panels/key-value/workload';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { NumberField } from './NumberField';

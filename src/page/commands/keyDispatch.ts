@@ -1,11 +1,6 @@
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { Session } from '../../session/session';
-import {
-  MESSAGE_COMMANDS,
-  NETWORK_COMMANDS,
-  SELECT_COMMAND,
-  SERVER_COMMANDS,
-} from './clusterCommands';
+import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
 import {
   type Command,
   getCommandKeys,
@@ -16,6 +11,7 @@ import {
   withoutShift,
 } from './command';
 import { PAGE_COMMANDS, type PageCommandContext } from './pageCommands';
+import { NETWORK_COMMANDS, SELECT_COMMAND } from './sandboxCommands';
 
 /** Prefers an exact match, so "Shift+m" wins over "m". */
 function findCommandsForKey<C extends { readonly keys?: KeyBinding }>(

@@ -1,9 +1,5 @@
-import type { QueuedCall } from '../../paxos/kv';
 import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
-import { getProtocol } from '../../protocols/registry';
-import type { ClusterSettings } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import type { Address } from '../../sim/address';
 import { getManualEventTime } from '../../sim/manualEventTime';
 import { findEnvelope, getNode, isHeld } from '../../sim/world';
 import type { BranchStep } from './branch';
@@ -59,33 +55,4 @@ export function isAction({
   if (event.type === 'fire' && due?.type === 'fire')
     return event.node !== due.node || event.timer !== due.timer;
   return true;
-}
-
-/**
- * Adapts an external event for a comparison run. Returns null for actions on single messages and
- * for calls that only one protocol has.
- */
-export function translateEventToProtocol(
-  action: ClusterEvent,
-  from: ClusterSettings['protocol'],
-  to: ClusterSettings['protocol'],
-  servers: readonly Address[],
-): ClusterEvent | null {
-  if ('wire' in action) return null;
-  // Bugs are specific to a protocol.
-  if (action.type === 'rules') return from === to ? action : null;
-  if (action.type !== 'call') return action;
-  const { request } = action;
-  // Clients of a leader-based protocol find the leader by asking every server. Only basic Paxos
-  // clients know a subset.
-  const adapt = (call: QueuedCall): QueuedCall =>
-    !getProtocol(from).hasLeader && getProtocol(to).hasLeader ? { ...call, servers } : call;
-  switch (request.type) {
-    case 'call':
-      return { ...action, request: { ...request, call: adapt(request.call) } };
-    case 'workload':
-      return { ...action, request: { ...request, calls: request.calls.map(adapt) } };
-    default:
-      return null;
-  }
 }

@@ -3,7 +3,7 @@ import { renderPhrase } from '../../paxos/phrase';
 import { playToEnd } from '../branches/branch.testkit';
 import { createTestSession } from '../session.testkit';
 import { getHighlight } from './highlight';
-import { findViolation, getSafetyView } from './safety';
+import { getSafetyView } from './safety';
 import {
   LOCAL_READ_CLUSTER,
   SMALL_QUORUM_CLUSTER,
@@ -11,6 +11,7 @@ import {
   TWO_DECISIONS_SCRIPT,
 } from './safety.testkit';
 import { getProofView } from './violationProof';
+import { findViolation } from './violations';
 
 const APPEND = [
   { call: { clerk: 'C1', op: 'append', key: 'k', value: 'x', wait: 9000 } },

@@ -1,9 +1,9 @@
 import { getClusterProperties } from '../../check/properties/all';
-import { findPropertyById } from '../../check/properties/lookup';
 import { SOMETIMES_PROPERTIES } from '../../check/properties/sometimes';
 import { type PhraseOrString, toPhrase } from '../../paxos/phrase';
-import type { PropertyInfo, PropertyKind, Violation } from '../../protocol-api/properties/property';
+import type { PropertyInfo, PropertyKind } from '../../protocol-api/properties/property';
 import type { Snapshot } from '../../scenario/run';
+import { findViolation } from './violations';
 
 export interface PropertyView {
   readonly id: string;
@@ -85,17 +85,6 @@ export function getSafetyView(snapshot: Snapshot): SafetyView {
 }
 
 export type { Violation } from '../../protocol-api/properties/property';
-
-/** If a broken rule went on to do harm of its own, returns that. */
-export function findViolation(snapshot: Snapshot, property: string): Violation | null {
-  return snapshot.violations.findLast((one) => one.property === property) ?? null;
-}
-
-/** Falls back to the id for an unknown property. */
-export function getPropertyStatement(property: string): PhraseOrString {
-  const known = findPropertyById(property);
-  return known ? toPhrase(known.says) : property;
-}
 
 type Applying = (typeof SOMETIMES_PROPERTIES)[number];
 

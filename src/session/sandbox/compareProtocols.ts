@@ -10,11 +10,11 @@ import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import { ImpossibleEvent } from '../../sim/events';
 import type { Micros } from '../../sim/time';
-import { translateEventToProtocol } from '../branches/externalEvents';
 import { getCountersAt, type RunCounters } from '../indexes/counters';
 import { createRunTraceBuilder, type RunTrace } from '../indexes/runTrace';
 import { getChosenLog, getFirstElectionTime, getRoleActivity } from '../queries/roleActivity';
 import { withProtocol } from './switchProtocol';
+import { translateEventToProtocol } from './translateEvent';
 
 /** A protocol variant that a run can be compared with. */
 export interface ComparedVariant extends ComparedVariantInfo {
