@@ -118,8 +118,8 @@ test('a proposal that had no majority keeps its first ballot in view', () => {
 const listFooters = ({ columns }) =>
   columns.columns.map(({ column }) => getText([column.footer ?? []]));
 /** *Messages* with a presentation’s text, in a plot of about 45 em. */
-const layOutPresented = (run) =>
-  layOut(buildPicture(run.source(), 'messages'), run.state(), { width: 1490, height: 370, em: 16 });
+const layOutPresented = (run, height = 370) =>
+  layOut(buildPicture(run.source(), 'messages'), run.state(), { width: 1490, height, em: 16 });
 const layOutAt = (model, width) =>
   layoutTimeline(model, { width, height: 18, zoom: 1, maxStretch: 4, spacing: 'even' });
 
@@ -169,6 +169,10 @@ test('beside a leader’s third round stand its election and its slots, and the 
   const labels = layout.labels.map(({ request }) => getText(request.rows));
   expect(labels.join('|')).toMatch(/heartbeat/);
   expect(labels).not.toContain('leader 1.S2');
+  for (const height of range(260, 370, 20)) {
+    const texts = layOutPresented(run, height).labels.map(({ request }) => getText(request.rows));
+    expect(texts.join('|'), `${height} px`).toMatch(/heartbeat/);
+  }
 });
 
 test('a phone keeps the winner’s promises and votes, which the caption cites', () => {
