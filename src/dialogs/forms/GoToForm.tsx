@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { parseJumpTarget } from '../../session/playback/stopConditions';
+import { parseJumpTarget } from '../../session/playback/jumpTarget';
 import { ActionFormDialog } from './ActionFormDialog';
 
 /** Jumps to an event number or a time. */

@@ -6,12 +6,15 @@ import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { getMessageTitle } from '../../session/narration/messageTitles';
 import { getLeaderView } from '../../session/queries/leaderView';
+import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import { canExpandRoles, toggleExpandedServer } from '../../session/sandbox/expandRoles';
 import type { Session } from '../../session/session';
 import { type Address, formatAddress } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { isLinkCut } from '../../sim/links';
 import { type Envelope, findEnvelope, findServer, isHeld } from '../../sim/world';
+import { showPanel } from '../layout';
+import type { PageSession } from '../pageSession';
 import type { Command } from './command';
 
 type ClusterAction = UntimedEvent<ClusterCall>;
@@ -304,3 +307,47 @@ function isolate(session: Session, server: Address): void {
     `Cut ${formatAddress(server)} off from all others.`,
   );
 }
+
+export const NETWORK_COMMANDS: readonly Command<null>[] = [
+  {
+    id: 'partition',
+    label: 'Partition…',
+    hint: 'Choose who can still talk to whom.',
+    keys: 'p',
+    isEnabled: ({ world }) => world.nodes.length > 1,
+    perform: (session) => session.openForm({ kind: 'partition' }),
+  },
+  {
+    id: 'heal',
+    label: 'Heal the network',
+    hint: 'Restores all links and deaf servers. Network conditions are unchanged.',
+    keys: 'l',
+    isEnabled: ({ world }) => world.cuts.length > 0 || world.nodes.some(({ deaf }) => deaf),
+    perform: (session) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
+  },
+  {
+    id: 'networkConditions',
+    label: 'Network conditions…',
+    hint: 'Delay, loss and duplication from now on.',
+    keys: 'w',
+    isEnabled: () => true,
+    perform: (session) => session.openForm({ kind: 'networkConditions' }),
+  },
+];
+
+/** Applies to any item in a diagram. */
+export const SELECT_COMMAND: Command<SelectionTarget> = {
+  id: 'select',
+  label: 'Inspect',
+  hint: 'Shows it in the inspector and highlights it in every panel.',
+  keys: 'v Shift+Enter Shift+Space',
+  isEnabled: () => true,
+  perform(session, target) {
+    session.select(target);
+    if (!isPageSession(session)) return;
+    const { view } = session.layout.getState();
+    if (view === 'sandbox' || view === 'bench') showPanel(session.layout, 'Inspector');
+  },
+};
+
+const isPageSession = (session: Session): session is PageSession => 'layout' in session;

@@ -5,10 +5,14 @@ import type { SteppingMode } from '../../session/lesson/slides';
 import type { Session } from '../../session/session';
 import { createTestSession } from '../../session/session.testkit';
 import { createLayoutStore, setMaximizedPanel } from '../layout';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
+import {
+  MESSAGE_COMMANDS,
+  NETWORK_COMMANDS,
+  SELECT_COMMAND,
+  SERVER_COMMANDS,
+} from './clusterCommands';
 import { getCommandKeys, type KeyBinding } from './command';
 import { PAGE_COMMANDS } from './pageCommands';
-import { NETWORK_COMMANDS, SELECT_COMMAND } from './sandboxCommands';
 
 type Keyed = { readonly id: string; readonly keys?: KeyBinding; readonly yieldsToFocus?: true };
 

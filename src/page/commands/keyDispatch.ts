@@ -1,6 +1,11 @@
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { Session } from '../../session/session';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
+import {
+  MESSAGE_COMMANDS,
+  NETWORK_COMMANDS,
+  SELECT_COMMAND,
+  SERVER_COMMANDS,
+} from './clusterCommands';
 import {
   type Command,
   getCommandKeys,
@@ -11,7 +16,6 @@ import {
   withoutShift,
 } from './command';
 import { PAGE_COMMANDS, type PageCommandContext } from './pageCommands';
-import { NETWORK_COMMANDS, SELECT_COMMAND } from './sandboxCommands';
 
 /** Prefers an exact match, so "Shift+m" wins over "m". */
 function findCommandsForKey<C extends { readonly keys?: KeyBinding }>(

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_PREFERENCES } from '../../session/preferences';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
+import { MESSAGE_COMMANDS, NETWORK_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
 import { formatCommandTooltip } from './keyLabels';
 import { getPageCommand, PAGE_COMMANDS } from './pageCommands';
-import { NETWORK_COMMANDS } from './sandboxCommands';
 import { getAllShortcutGroups } from './shortcutHelp';
 
 const SILENT = { ...DEFAULT_PREFERENCES, letterKeys: false };

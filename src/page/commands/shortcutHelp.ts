@@ -1,11 +1,15 @@
 import type { SteppingMode } from '../../session/lesson/slides';
 import type { Preferences } from '../../session/preferences';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
+import {
+  MESSAGE_COMMANDS,
+  NETWORK_COMMANDS,
+  SELECT_COMMAND,
+  SERVER_COMMANDS,
+} from './clusterCommands';
 import type { Command } from './command';
 import { formatKey, getActiveKeys, type LabelledCommand } from './keyLabels';
 import { PAGE_COMMANDS } from './pageCommands';
 import { PRESENTATION_COMMANDS } from './presentationCommands';
-import { NETWORK_COMMANDS, SELECT_COMMAND } from './sandboxCommands';
 
 export interface ShortcutRow {
   readonly keys: readonly string[];

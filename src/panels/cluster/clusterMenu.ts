@@ -1,10 +1,10 @@
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../page/commands/clusterCommands';
-import type { Command } from '../../page/commands/command';
 import {
-  type DirectedLink,
-  LINK_COMMANDS,
+  MESSAGE_COMMANDS,
   SELECT_COMMAND,
-} from '../../page/commands/sandboxCommands';
+  SERVER_COMMANDS,
+} from '../../page/commands/clusterCommands';
+import type { Command } from '../../page/commands/command';
+import { type DirectedLink, LINK_COMMANDS } from '../../page/commands/linkCommands';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
 import { getMessageTitleWithRoute } from '../../session/narration/messageTitles';

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { flushSync } from 'react-dom';
 import { getPresenter } from '../../cluster/presenters';
 import type { LogFieldId } from '../../diagram-models/log/logSource';
-import { SELECT_COMMAND } from '../../page/commands/sandboxCommands';
+import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { showsOnePicture } from '../../page/layout';

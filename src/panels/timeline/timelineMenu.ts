@@ -2,10 +2,13 @@ import { clamp } from '../../lib/geometry';
 import type { ClickAction } from '../../page/clicks/clickActions';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { getWhatIfCommands } from '../../page/clicks/whatIfCommands';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../page/commands/clusterCommands';
+import {
+  MESSAGE_COMMANDS,
+  SELECT_COMMAND,
+  SERVER_COMMANDS,
+} from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
 import { getCommand } from '../../page/commands/command';
-import { SELECT_COMMAND } from '../../page/commands/sandboxCommands';
 import { renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { getProtocol } from '../../protocols/registry';

@@ -11,10 +11,8 @@ import {
   createElectionRemedy,
   createLosslessRemedy,
   createReleaseRemedy,
-  createRestartRemedy,
-  HEAL_REMEDY,
-  type Remedy,
-} from '../sandbox/remedies';
+} from '../sandbox/holdUpRemedies';
+import { createRestartRemedy, HEAL_REMEDY, type Remedy } from '../sandbox/remedies';
 import {
   canCall,
   describeNetworkFault,

@@ -4,13 +4,9 @@ import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
 import { getProtocolLabels } from '../narration/protocolLabels';
 import { createTestSession } from '../session.testkit';
-import {
-  formatBreakpoint,
-  getBreakpointKinds,
-  parseJumpTarget,
-  STOP_CONDITIONS,
-  type StopConditionId,
-} from './stopConditions';
+import { getBreakpointKinds } from './breakpointKinds';
+import { parseJumpTarget } from './jumpTarget';
+import { formatBreakpoint, STOP_CONDITIONS, type StopConditionId } from './stopConditions';
 
 const HOLE = getBundledScenarios('.').load('hole-and-no-op.json');
 const LEADER = getBundledScenarios('multi').load('kill-the-leader.json');

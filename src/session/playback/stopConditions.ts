@@ -18,7 +18,7 @@ import { type ClusterEvent, type ClusterOutcome, getServerState } from '../../pr
 import { getProtocol, getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import { type Micros, microsToMs, msToMicros } from '../../sim/time';
+import { type Micros, microsToMs } from '../../sim/time';
 import { type EventQuery, matchesEventQuery, type SearchableEvent } from '../indexes/eventSearch';
 import type { EventSummary } from '../narration/eventSummary';
 import { describeSummaryItem } from '../narration/narrator';
@@ -191,14 +191,6 @@ export interface Breakpoint {
   readonly position?: number;
 }
 
-/** The current protocol's message kinds, plus faults. */
-export function getBreakpointKinds({ protocol, world }: Snapshot): readonly string[] {
-  const { messageKinds, hasLeader } = getProtocol(protocol);
-  const messages = hasLeader ? [...messageKinds, 'reject'] : messageKinds;
-  const clerks = world.clerks.length > 0 ? ['request', 'reply'] : [];
-  return [...messages, ...clerks, 'crash', 'restart'];
-}
-
 function queryOf({ kind, peer, position }: Breakpoint): EventQuery {
   return {
     kinds: kind === undefined ? [] : [kind.toLowerCase()],
@@ -248,16 +240,3 @@ export function describeMissedGoal(goal: RunGoal, snapshot: Snapshot): PhraseOrS
   const asked = STOP_CONDITIONS.find(({ id }) => id === goal.condition);
   return phrase`No ${asked?.noun(slotNoun(snapshot)) ?? goal.condition}`;
 }
-
-/** "318" is an event and "1 240 ms" a time. Returns null for anything else. */
-export function parseJumpTarget(
-  text: string,
-): Extract<RunGoal, { event: number } | { time: Micros }> | null {
-  const match = /^(\d+(?:\.\d+)?)(ms)?$/.exec(text.toLowerCase().replaceAll(/[\s\u00a0]/g, ''));
-  const number = Number(match?.[1]);
-  if (!match || number > MAX_NUMBER) return null;
-  if (match[2]) return { time: msToMicros(number) };
-  return Number.isInteger(number) ? { event: number } : null;
-}
-
-const MAX_NUMBER = 1_000_000_000;
