@@ -157,6 +157,7 @@ test('presentation and cluster export at slide size, with or without the caption
   expect(found.texts.join(' ')).toContain('have promised');
   // The heading of the log's first column.
   expect(found.texts).toContain('slot ');
+  expect(found.texts).not.toContain('…');
 
   const bytes = await readFile((await take(page, 'Presentation as PNG')).path);
   expect([bytes.readUInt32BE(16), bytes.readUInt32BE(20)]).toEqual([2560, 1440]);

@@ -29,8 +29,12 @@ async function pageThrough(): Promise<{ problems: string[]; measured: number }> 
   await document.fonts.ready;
   while (all('.slide-dots li:last-child [aria-current]').length === 0) {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
-    do await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-    while (all('main').length === 0);
+    // A diagram is drawn again once it has been measured, which on a busy machine takes some frames.
+    let before: string | undefined;
+    do {
+      before = all('main')[0]?.innerHTML;
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    } while (before === undefined || before !== all('main')[0]?.innerHTML);
     checkInside('.value-chip, .log-status', '.log-cell');
     checkInside('.value-chip, small', '.votes-cell');
     checkInside('.timeline-name', '.timeline');

@@ -80,7 +80,7 @@ for (const [protocol, roles] of Object.entries(ROLES))
       await page.keyboard.press('Escape');
       await expect(scope.button(role)).toBeFocused();
     }
-    await scope.button('Machines').click();
+    await scope.withControls(() => scope.button('Machines').click());
     await expect(strip).toBeHidden();
   });
 

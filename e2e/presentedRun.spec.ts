@@ -248,6 +248,7 @@ for (const viewport of [
     await talk.present();
     await page.setViewportSize(viewport);
     await expect.poll(() => findLayoutProblems(page)).toEqual([]);
+    if (viewport.width < 540) await talk.button('Controls').click();
     await talk.choose('Network', 'Partition…');
     await talk.press(() => page.getByRole('dialog').locator('[type="submit"]').click());
     await talk.press(() => talk.choose('Network', 'Heal the network'));

@@ -35,6 +35,9 @@ export const PAGE_VIEWS = [
 ] as const;
 export type PageView = (typeof PAGE_VIEWS)[number];
 
+/** Only the plain sandbox and the presentation leave out the detailed panels. */
+export const hasDetails = ({ view }: PageLayout): boolean => view !== 'sandbox' && view !== 'stage';
+
 /** Which panels are shown, and where. */
 export interface PageLayout {
   /** 'stage' is the presentation, 'bench' the sandbox with Details open and 'write' the editor. */

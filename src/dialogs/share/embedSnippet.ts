@@ -1,4 +1,5 @@
 import { getCurrentPlaylist, serializePlaylist } from '../../page/course/playlists';
+import { hasDetails } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
 import { getDrawingUrlOptions } from '../../page/url/urlOptions';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
@@ -21,8 +22,8 @@ export async function getEmbedChoices(page: PageSession): Promise<readonly Embed
   const { title } = state.scenario;
   const { picture, round } = getDrawing(state);
   // An embed opens on the cluster unless it names a picture, so the product's choice is named too.
-  const hasDetails = !['sandbox', 'stage'].includes(page.layout.getState().view);
-  const drawing = { picture: picture ?? getShownPicture(state, hasDetails), round };
+  const shown = getShownPicture(state, hasDetails(page.layout.getState()));
+  const drawing = { picture: picture ?? shown, round };
   const link = await page.sharing.share();
   const runLink = link.ok ? link.text : null;
   const options = ['view=sandbox', `run=${runLink}`, ...getDrawingUrlOptions(drawing)].join('&');

@@ -4,6 +4,7 @@ import type { VirtualClock } from '../../session/playback/clock';
 import type { SessionToRender } from '../../session/playback/renderScheduler';
 import type { SessionState } from '../../session/state';
 import type { Micros } from '../../sim/time';
+import { hasDetails } from '../layout';
 import type { DiagramSession, PageSession } from '../pageSession';
 
 const SessionContext = createContext<DiagramSession | null>(null);
@@ -65,5 +66,4 @@ export function useClockEffect(draw: (now: Micros) => void): void {
 }
 
 /** Whether the sandbox has Details open. */
-export const useHasDetails = (): boolean =>
-  useStore(useSessionPart('layout'), ({ view }) => view !== 'sandbox' && view !== 'stage');
+export const useHasDetails = (): boolean => useStore(useSessionPart('layout'), hasDetails);

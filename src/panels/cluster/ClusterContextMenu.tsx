@@ -7,7 +7,12 @@ import {
 } from '../../page/components/CommandContextMenu';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { type ClusterMenuTarget, getClusterMenu, readMenuTarget } from './clusterMenu';
+import {
+  type ClusterMenuTarget,
+  findMenuKey,
+  parseMenuKey,
+} from '../../ui/diagrams/cluster/menuTarget';
+import { getClusterMenu } from './clusterMenu';
 
 /**
  * One context menu for the whole canvas. Its items depend on the server, message or link it was
@@ -21,7 +26,7 @@ export function ClusterContextMenu({ children }: { children: ReactElement }) {
   const resume = useRef<(() => void) | null>(null);
 
   function onPress(event: SyntheticEvent): void {
-    pressed.current = readMenuTarget(event.target);
+    pressed.current = parseMenuKey(findMenuKey(event.target));
   }
 
   /** Pauses playback, so that a message does not arrive while its menu is open. */

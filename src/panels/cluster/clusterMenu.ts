@@ -11,26 +11,7 @@ import type { Snapshot } from '../../scenario/run';
 import { getMessageTitleWithRoute } from '../../session/narration/messageTitles';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
-
-/**
- * The subject of a context menu, stored in an element's `data-menu` as "server:3", "message:17" or
- * "link:1-3".
- */
-export type ClusterMenuTarget =
-  | { readonly kind: 'server'; readonly server: Address }
-  | { readonly kind: 'message'; readonly id: number }
-  | { readonly kind: 'link'; readonly ends: readonly [Address, Address] };
-
-export function readMenuTarget(element: EventTarget | null): ClusterMenuTarget | null {
-  const text =
-    element instanceof Element ? element.closest('[data-menu]')?.getAttribute('data-menu') : null;
-  const match = /^(server|message|link):(\d+)(?:-(\d+))?$/.exec(text ?? '');
-  if (!match) return null;
-  const first = Number(match[2]);
-  if (match[1] === 'server') return { kind: 'server', server: first };
-  if (match[1] === 'message') return { kind: 'message', id: first };
-  return { kind: 'link', ends: [first, Number(match[3])] };
-}
+import type { ClusterMenuTarget } from '../../ui/diagrams/cluster/menuTarget';
 
 export interface ClusterMenuModel {
   readonly title: PhraseOrString;

@@ -62,5 +62,7 @@ function clipText(chars: readonly CharBox[], { right, hasEllipsis }: TextClip): 
   const visible = chars
     .filter(({ box }) => box.right <= rightLimit + TOLERANCE_PX)
     .map(({ text }) => text);
-  return visible.join('') + (hasEllipsis ? '…' : '');
+  // Text that is only for screen readers is clipped entirely, and must leave no ellipsis behind.
+  const endsInEllipsis = hasEllipsis && visible.length > 0;
+  return visible.join('') + (endsInEllipsis ? '…' : '');
 }

@@ -1,5 +1,6 @@
 import { type DOMAttributes, type SyntheticEvent, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { findMenuKey, parseMenuKey } from './menuTarget';
 import type { ClusterTarget } from './model';
 
 interface PointedReason {
@@ -9,26 +10,20 @@ interface PointedReason {
   getReason(key: string): string | undefined;
 }
 
-function toTarget(key: string): ClusterTarget | null {
-  const [kind, number] = key.split(':');
-  if (kind === 'message') return { kind, id: Number(number) };
-  return kind === 'server' ? { kind, server: Number(number) } : null;
-}
-
 /** Finding a reason replays an event, so only the server or message that was last pointed at has one. */
 export function usePointedReason(
   findReason: ((target: ClusterTarget) => string | null) | undefined,
 ): PointedReason {
   const [pointedKey, setPointedKey] = useState('');
   const reason = useMemo(() => {
-    const target = toTarget(pointedKey);
-    return (target && findReason?.(target)) ?? undefined;
+    const target = parseMenuKey(pointedKey);
+    if (!target || target.kind === 'link') return undefined;
+    return findReason?.(target) ?? undefined;
   }, [pointedKey, findReason]);
 
   function point({ target }: SyntheticEvent): void {
-    const key = (target as Element).closest('[data-menu]')?.getAttribute('data-menu');
     // `ReasonCard` reads the reason from the element right after this event.
-    flushSync(() => setPointedKey(key ?? ''));
+    flushSync(() => setPointedKey(findMenuKey(target)));
   }
 
   return {
