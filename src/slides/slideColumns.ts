@@ -144,7 +144,9 @@ function pointAtMarks(
       (servers) => all.findLast((one) => hasAgreed(one, servers)) === column,
     );
     const isPointed = quorum !== undefined || marks.some(({ isEmphasized }) => isEmphasized);
-    return { ...column, marks, quorum, importance: isPointed ? 'pointed' : column.importance };
+    if (isPointed) return { ...column, marks, quorum, importance: 'pointed' };
+    // The tint of a phase in progress would draw the eye away from what the caption is about.
+    return { ...column, tally: column.tally && { ...column.tally, isInProgress: false } };
   });
 }
 

@@ -10,8 +10,8 @@ import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';
 
 /**
- * What a growing timeline is laid out from: that of the run's last slide, with room for the label of
- * every message that any slide points at. Null if the script does not reach that slide.
+ * What a growing timeline is laid out from: that of the run's last slide, with room for the labels and
+ * headings of the other slides. Null if the script does not reach that slide.
  */
 export function buildSlidePlan(
   scenario: Scenario,
@@ -21,7 +21,10 @@ export function buildSlidePlan(
   const branch = getScriptedRun(scenario);
   if (!branch) return null;
   const { trace, eventIndex, snapshot, slides } = branch;
-  const options = resolveSlideOptions(scenario, { slide: slides.length - 1 });
+  const options = {
+    ...resolveSlideOptions(scenario, { slide: slides.length - 1 }),
+    showsPhases: slides.some(({ draw }) => draw?.includes('phases')),
+  };
   const plan = buildSlideTimeline(
     { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
     0,

@@ -4,7 +4,7 @@ const VALUES = ['Ann', 'Bob'];
 
 export const THREE_CASES: SlideText = {
   heading: 'A later proposer’s three cases',
-  text: 'A new example: a later proposer wants **Bob**, and S2 and S3 promise. Of its three cases, it cannot tell the first two apart.',
+  text: 'A new example: a later proposer wants **Bob**, and S2 and S3 promise. It sees only their columns, so cases 1 and 2 look alike.',
   notes:
     'The proposer sees only the tinted columns, which are the same in the first two tables. So it must adopt a reported value, chosen or not.',
   figure: 'proof-cases',

@@ -20,10 +20,10 @@ const SERVERS = [1, 2, 3];
 const ARROWS: readonly FixedArrow[] = [
   { from: C1, to: 1, steps: [0, 1], category: 'request', words: ['request', X] },
   { from: C2, to: 3, steps: [0, 1], category: 'request', words: ['request', Y] },
-  { from: 1, to: 2, steps: [1, 2], category: 'request', words: [X] },
-  { from: 1, to: 3, steps: [1, 4], category: 'request', words: [X] },
-  { from: 3, to: 2, steps: [1, 3], category: 'request', words: [Y] },
-  { from: 3, to: 1, steps: [1, 4], category: 'request', words: [Y] },
+  { from: 1, to: 2, steps: [1, 3], category: 'decided', words: [X] },
+  { from: 1, to: 3, steps: [1, 2], category: 'decided', words: [X] },
+  { from: 3, to: 2, steps: [1, 4], category: 'decided', words: [Y] },
+  { from: 3, to: 1, steps: [1, 2], category: 'decided', words: [Y] },
 ];
 
 /** A server applies each write when it arrives. */
@@ -33,10 +33,18 @@ const APPLIED = ARROWS.map(({ to, steps, words }) => ({
   words: ['applies', words.includes(X) ? X : Y],
 }));
 
+const UNCOLOURED = buildTimeline(ARROWS, APPLIED);
+
 const CROSSED: TimelineModel = {
-  ...buildTimeline(ARROWS, APPLIED),
+  ...UNCOLOURED,
+  // The writes cross as they are passed on, and their colours tell them apart.
+  arrows: UNCOLOURED.arrows.map((arrow) => ({ ...arrow, value: arrow.lines[0]?.at(-1) })),
   keptStep: 0,
-  lanes: [C1, C2, ...SERVERS].map((id) => ({ id, name: formatAddress(id) })),
+  lanes: [C1, C2, ...SERVERS].map((id) => ({
+    id,
+    name: formatAddress(id),
+    isClient: !SERVERS.includes(id),
+  })),
 };
 
 /** The first arrows, each where it will be in the end. */

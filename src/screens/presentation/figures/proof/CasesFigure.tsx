@@ -12,9 +12,9 @@ export function CasesFigure(): ReactNode {
   const cases = buildThreeCases((text) => renderPhrase(text, words));
   return (
     <div className="proof proof-cases">
-      {cases.map(({ title, votes, outcome, proposal, reason }) => (
+      {cases.map(({ title, votes, outcome, proposal, reason }, i) => (
         <section key={title} className="slide-card" aria-label={title}>
-          <h3>{title}</h3>
+          <h3>{`${i + 1}. ${title}`}</h3>
           <VotesDiagram model={votes} fitRows={2} />
           <p className="proof-reason">
             {outcome} <ValueChip {...proposal} />
