@@ -144,7 +144,11 @@ const DRAWN: readonly Drawn[] = [
   },
 
   { chapter: 5, rows: all(/a=x ✓✓.*a: x (Done )?0/) },
-  { chapter: 5, labels: [/promise.*with Done 0/], rows: all(/forgotten.*a: x (Done )?0 (Min )?1/) },
+  {
+    chapter: 5,
+    labels: [/promise.*with Done 0/, /decided.*with Done 0/],
+    rows: all(/forgotten.*a: x (Done )?0 (Min )?1/),
+  },
   {
     chapter: 5,
     labels: [/crashed/, /decided a=x/, /decided a=y/],
@@ -157,7 +161,7 @@ const DRAWN: readonly Drawn[] = [
   },
   {
     chapter: 5,
-    labels: [/with Done 1/],
+    labels: [/promise.*with Done 1/, /decided.*with Done 1/],
     rows: all(/forgotten forgotten.*a: y (Done )?1 (Min )?2/),
   },
 ];

@@ -15,7 +15,7 @@ import { layoutTimeline } from '../ui/diagrams/timeline/layout';
 import { getText } from '../ui/diagrams/timeline/model';
 import { getRunFrames } from './runFrames';
 import { canViolate } from './slideBanner';
-import { buildSlidePlan } from './slidePlan';
+import { buildSlidePlan, findLastSlideOfPlan } from './slidePlan';
 import { buildSlideTimeline } from './slideTimeline';
 import { findPage } from './timelinePages';
 
@@ -39,7 +39,7 @@ function layoutFrame(frame) {
   if (!options.diagrams.includes('timeline')) return [];
   const model = buildSlideTimeline(source, focusStep, options, highlight);
   const positions = options.isGrowing
-    ? { plan: buildSlidePlan(scenario, 'papers', false) }
+    ? { plan: buildSlidePlan(scenario, findLastSlideOfPlan(scenario, slide), 'papers', false) }
     : { fitToPage: findPage(frame, frame, false) };
 
   const labels = getProtocolLabels(snapshot.protocol);
@@ -230,6 +230,26 @@ test('beside the log, the star names its value only where several are in play', 
   const script = scenario.script.with(-1, { ...last, arg: { ...last.arg, point } });
   const slides = layoutRun({ ...scenario, script }).slice(-1);
   expect(getNotes(slides)).toContain('★ no-op chosen');
+});
+
+test('a growing timeline begins anew with a slide that hides its past', () => {
+  const frames = RUNS.get('ten-minutes/holes').filter(({ question }) => !question);
+  const getIds = ({ layout }) => layout.arrows.map(({ arrow }) => arrow.id);
+  const keepsArrows = (before, after) => getIds(before).map((id) => getIds(after).includes(id));
+  const kept = pairs(frames, keepsArrows).map((arrows) => [...new Set(arrows)]);
+  expect(kept).toEqual([[true], [false], [true], [true]]);
+});
+
+test('a column in progress is tinted only if the slide points at it', () => {
+  const frames = RUNS.get('ten-minutes/second-proposer').filter(({ question }) => !question);
+  const countTinted = ({ model }) =>
+    model.columns.columns.filter(({ tally }) => tally?.isInProgress).length;
+  expect(frames.map(countTinted)).toEqual([0, 0, 1, 0, 1, 0, 0, 0]);
+});
+
+test('a growing timeline has the phase headings that its last slide leaves out', () => {
+  const counts = RUNS.get('ten-minutes').map(({ layout }) => layout.phases.length);
+  expect(counts).toEqual([0, 0, 0, 0, 0, 2, 2, 0]);
 });
 
 const getPointed = ({ model }) => model.arrows.filter(({ focus }) => focus === 'pointed');

@@ -5,34 +5,51 @@ import type { Snapshot } from '../scenario/run';
 import type { Branch } from '../session/branches/branch';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
+import { getSlides, type Slide } from '../session/lesson/slides';
 import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';
 
+/** The slide that ends a growing timeline. It begins anew with a slide that hides its past. */
+export function findLastSlideOfPlan(scenario: Scenario, slide: number): number {
+  const slides = getSlides(scenario);
+  const next = slides.findIndex((one, i) => i > slide && hidesPast(one));
+  return (next < 0 ? slides.length : next) - 1;
+}
+
+const hidesPast = ({ hide }: Slide): boolean => hide?.includes('past') ?? false;
+
 /**
- * What a growing timeline is laid out from: that of the run's last slide, with room for the labels and
+ * What a growing timeline is laid out from: that of its last slide, with room for the labels and
  * headings of the other slides. Null if the script does not reach that slide.
  */
 export function buildSlidePlan(
   scenario: Scenario,
+  lastSlide: number,
   vocabulary: VocabularyName,
   isPhone: boolean,
 ): TimelineModel | null {
   const branch = getScriptedRun(scenario);
   if (!branch) return null;
-  const { trace, eventIndex, snapshot, slides } = branch;
+  const { trace, slides, slideEventIndexes } = branch;
+  const endsRun = lastSlide === slides.length - 1;
+  const eventIndex = endsRun ? branch.eventIndex : (slideEventIndexes[lastSlide] ?? 0);
+  const snapshot = branch.snapshotAt(eventIndex) as Snapshot;
+  const firstSlide = slides.findLastIndex((one, i) => i <= lastSlide && hidesPast(one));
+  const firstStep = (slideEventIndexes[firstSlide - 1] ?? -1) + 1;
   const options = {
-    ...resolveSlideOptions(scenario, { slide: slides.length - 1 }),
+    ...resolveSlideOptions(scenario, { slide: lastSlide }),
     showsPhases: slides.some(({ draw }) => draw?.includes('phases')),
   };
   const plan = buildSlideTimeline(
     { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
-    0,
+    firstStep,
     // A phone has no room to set aside for notes.
     isPhone ? { ...options, showsNotes: false } : options,
     mergeHighlights(branch),
     null,
     isPhone,
+    firstStep,
   );
   // If the plan's beginning were cut off, the first slides would have no place in it.
   return { ...plan, keptStep: plan.firstStep };

@@ -4,7 +4,7 @@ import { useSession, useSessionPart } from '../page/hooks/useSession';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { getForecast } from '../session/playback/forecast';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
-import { buildSlidePlan, buildWhatIfPlan } from './slidePlan';
+import { buildSlidePlan, buildWhatIfPlan, findLastSlideOfPlan } from './slidePlan';
 
 /** What a growing timeline will grow into. Null for any other timeline. */
 export function useSlidePlan(
@@ -15,11 +15,12 @@ export function useSlidePlan(
   const { scenario, vocabulary } = source;
   const record = useSessionPart('record');
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
+  const lastSlide = useSession(({ lesson }) => findLastSlideOfPlan(scenario, lesson.slide));
   const followsScript = options.isGrowing && leftAtEvent === null;
   const isWhatIf = options.isGrowing && leftAtEvent !== null;
   const scriptPlan = useMemo(
-    () => (followsScript ? buildSlidePlan(scenario, vocabulary, isPhone) : null),
-    [followsScript, scenario, vocabulary, isPhone],
+    () => (followsScript ? buildSlidePlan(scenario, lastSlide, vocabulary, isPhone) : null),
+    [followsScript, scenario, lastSlide, vocabulary, isPhone],
   );
   const forecast = useMemo(
     () => (isWhatIf ? getForecast(record, source, true) : null),
