@@ -15,7 +15,8 @@ export function useSlidePlan(
   const { scenario, vocabulary } = source;
   const record = useSessionPart('record');
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
-  const lastSlide = useSession(({ lesson }) => findLastSlideOfPlan(scenario, lesson.slide));
+  const slide = useSession(({ lesson }) => lesson.slide);
+  const lastSlide = useMemo(() => findLastSlideOfPlan(scenario, slide), [scenario, slide]);
   const followsScript = options.isGrowing && leftAtEvent === null;
   const isWhatIf = options.isGrowing && leftAtEvent !== null;
   const scriptPlan = useMemo(
