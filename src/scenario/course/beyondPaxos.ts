@@ -28,7 +28,7 @@ const TWO_PHASE_COMMIT: readonly SlideText[] = [
 const RAFT_LOG: SlideText = {
   heading: 'A Raft log beside a Paxos log',
   figure: 'raft-log',
-  text: 'A Paxos log can have a gap. A **Raft** log cannot, and each Raft entry keeps the **term** in which it was created. A term is like a ballot.',
+  text: '**Topic 2: Raft**, another consensus algorithm. Its logs have no gaps. Each entry keeps the **term**, or ballot, in which it was created.',
   notes:
     'A Raft follower refuses an entry unless it has the one before it (Ongaro and Ousterhout, 2014, section 5.3). On the right, S1 led term 1 and was cut off before it could replicate X and Y. S2 then led term 2, and committed Z.',
 };
@@ -36,7 +36,8 @@ const RAFT_LOG: SlideText = {
 const RAFT_ELECTION: SlideText = {
   heading: 'An election in Raft',
   figure: 'raft-election',
-  text: 'Raft compares the **last term** before the length, so S3 refuses S1’s longer log. A leader must have every chosen, or **committed**, entry (★).',
+  values: ['W', 'X', 'Y', 'Z'],
+  text: 'Now an election in Raft. S1’s log is longer, but ends in an older term, so S3 says no. Rightly so: S1 lacks the chosen **Z**.',
   notes:
     'S1 asks in a new term, 3, but what counts here is the term of its last entry (section 5.4.1). As leader it would overwrite Z. Only S3 can win now, and it then replaces S1’s X and Y. Both algorithms rely on the overlap of two majorities.',
 };
@@ -45,7 +46,7 @@ const SNAPSHOTS: readonly SlideText[] = [
   {
     heading: 'A snapshot replaces the log',
     figure: 'snapshot',
-    text: 'Next, long logs. While S3 is down, the lab keeps every slot. Real systems replace old slots with a **snapshot**: a copy of the store.',
+    text: '**Topic 4: long logs.** The lab keeps slots 1–3 for the crashed S3. Real systems keep only their result, a **snapshot** of the store.',
     notes:
       'Three writes to k leave one value, so the snapshot is smaller than the log. Each server takes its own, of slots that it has applied (Ongaro and Ousterhout, section 7). It must include the duplicate table of lesson 7.',
   },
@@ -69,7 +70,7 @@ const RAFT: SlideText = {
 
 ## Raft
 - Only an up-to-date server can lead: a later last term wins, and length only breaks ties.
-- The new leader already has every committed command.
+- The new leader already has every chosen, or committed, command.
 - Its log has no gaps.`,
   notes:
     'Up to date means at least as up to date as each log of a majority. A Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
@@ -109,7 +110,8 @@ export const BEYOND_PAXOS: CoursePart = {
   lessons: [
     {
       title: 'Paxos and its neighbours',
-      summary: 'How does Paxos relate to two-phase commit and Raft, and where are its limits?',
+      summary:
+        'How does Paxos relate to transactions and Raft, and what about delays, long logs and lies?',
       scenarios: [
         'course/14-neighbours',
         'course/14-neighbours-commit',

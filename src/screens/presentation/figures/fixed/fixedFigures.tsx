@@ -16,7 +16,12 @@ export const FIXED_FIGURES: Readonly<Record<FixedFigureName, () => ReactNode>> =
   'raft-log': () => <FixedDiagrams logs={{ 'Multi-Paxos': PAXOS_LOG, Raft: RAFT_LOG }} />,
   'raft-election': () => <FixedDiagrams timeline={RAFT_ELECTION} log={RAFT_ELECTION_LOG} />,
   snapshot: () => (
-    <FixedDiagrams logs={{ 'Keeping every slot': FULL_LOG, 'With a snapshot': COMPACTED_LOG }} />
+    <FixedDiagrams
+      logs={{
+        'The lab: three writes to k': FULL_LOG,
+        'A snapshot: only the last value': COMPACTED_LOG,
+      }}
+    />
   ),
   'state-transfer': () => <FixedDiagrams timeline={TRANSFER} log={TRANSFERRED_LOG} />,
   'three-stores': () => <FixedDiagrams {...THREE_STORES} isNarrowLog />,
