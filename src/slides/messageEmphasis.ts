@@ -27,12 +27,12 @@ export const isInStep = (message: TracedMessage, first: number, last: number): b
 
 /**
  * How a slide's timeline draws a message. The first rule that applies decides.
- * @param isCause its arrival led to a message that is drawn, or to a change of status
+ * @param matters a routine message led to one that is drawn or to a change of status, or a what-if stops at it
  */
 export function getEmphasis(
   message: TracedMessage,
   slide: TimelineSlide,
-  isCause: boolean,
+  matters: boolean,
 ): Emphasis {
   const { options, pointed, focusStep, eventIndex } = slide;
   if (pointed?.has(message.id)) return 'strong';
@@ -53,8 +53,8 @@ export function getEmphasis(
   if (isScripted ? isHidden : hiding.some(isLink)) return 'absent';
   if (fate !== 'received' && isSentToCrashedServer(message, slide)) return 'absent';
   if (!options.showsPiggyback && describeMessage(message.message).category === 'heartbeat-reply')
-    return isCause ? 'pale' : 'absent';
-  if (!slide.showsRoutine && isRoutine(message) && !isCause) return 'absent';
+    return matters ? 'pale' : 'absent';
+  if (!slide.showsRoutine && isRoutine(message) && !matters) return 'absent';
   if (!isScripted) return isNew ? 'strong' : 'pale';
 
   const hasHiddenLabel = options.paleMessages.some((pattern) => matchesMessage(message, pattern));

@@ -100,6 +100,23 @@ test('a what-if keeps the hidden links, but draws what follows from it', () => {
   ]);
 });
 
+test('a what-if that stops at a resend draws it', () => {
+  const fire = (timer) => ({ fire: { peer: 'S1', timer } });
+  const script = [
+    fire('heartbeatCheck'),
+    fire('heartbeatCheck'),
+    deliver('p1a', 'S1', 'S2'),
+    drop('p1b', 'S2', 'S1'),
+    fire('heartbeatCheck'),
+    say(),
+  ];
+  const countPrepares = (leftAtEvent) =>
+    draw(script, { protocol: 'multi' }, null, leftAtEvent).model.arrows.filter(
+      ({ category, to }) => category === 'prepare' && to === 2,
+    ).length;
+  expect([countPrepares(null), countPrepares(4)]).toEqual([1, 2]);
+});
+
 test('a message that a later slide delivers stays in view, pale', () => {
   const first = [...PHASE_1, say({ point: [{ message: { kind: 'accept', to: 'S2' } }] })];
   const late = 'prepare 1.S1, to 3, pending, past';

@@ -1,3 +1,4 @@
+import { describeMessage } from '../cluster/presenters';
 import { formatLogRoles } from '../diagram-models/log/buildLogModel';
 import { getLogRow } from '../diagram-models/log/logRow';
 import {
@@ -139,11 +140,12 @@ export function buildSlideTimeline(
   const causes: number[] = [];
   for (const message of sent.toReversed()) {
     const isCause = message.fate === 'received' && effects.has(message.endEventIndex ?? -1);
-    const emphasis = getEmphasis(message, slide, isCause);
+    const matters = isCause || isWhatIfResend(message, slide);
+    const emphasis = getEmphasis(message, slide, matters);
     if (emphasis === 'absent') continue;
     drawn.set(message.id, emphasis);
     effects.add(message.sentEventIndex);
-    if (isCause && isRoutine(message)) causes.push(message.id);
+    if (matters && isRoutine(message)) causes.push(message.id);
   }
 
   const timeline = {
@@ -184,6 +186,12 @@ function getSlidePhases(slide: TimelineSlide, { arrows }: TimelineModel): Timeli
   if (slot === null || !showsChosen(slide.options, slot)) return [];
   return getRoundPhases(toColumnSource(slide), slot, arrows);
 }
+
+/** A what-if can stop at a resend. That has had no effect yet, but the caption is about it. */
+const isWhatIfResend = (one: TracedMessage, { eventIndex, departure }: TimelineSlide): boolean =>
+  eventIndex >= departure &&
+  one.sentEventIndex === eventIndex &&
+  describeMessage(one.message).routine === 'retry';
 
 function isDroppedByUser({ endEventIndex: end }: TracedMessage, slide: TimelineSlide): boolean {
   const isInWhatIf = end !== null && end >= slide.departure && end <= slide.eventIndex;
