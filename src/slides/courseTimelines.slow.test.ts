@@ -254,12 +254,7 @@ test('a promise’s label leaves out the slots whose labels are hidden', () => {
 });
 
 test('the lanes of a reconfiguration name the roles, as they change', () => {
-  // The lesson shows the log alone.
-  const scenario = getBundledScenarios('.').load('course/13-change-at-once.json');
-  const script = scenario.script.map((step) =>
-    step.verb === 'say' ? { ...step, arg: { ...step.arg, show: ['timeline', 'log'] } } : step,
-  );
-  const roles = layoutRun({ ...scenario, script }).map(({ model }) =>
+  const roles = TIMELINES.get('course/13-change-at-once').map(({ model }) =>
     model.lanes.map((lane) => lane.roles),
   );
   expect(roles[0]).toEqual([
