@@ -13,7 +13,7 @@ const CARD_PADDING = 1.3;
 /** What a box around rows adds to their width in em, and to their height in lines. */
 const BOX_PADDING = 0.8;
 export const BOX_LINES = 0.5;
-const DOT_WIDTH = 0.85;
+const DOT_WIDTH = 0.68;
 /** Has room to say what a tally counts, be it promises or votes. */
 export const WIDE_CARD_WIDTH = 15;
 /** The server's name, and an icon beside it. */

@@ -49,7 +49,7 @@ export const LaneName = memoByValue(function LaneName(props: LaneNameProps): Rea
         {name}
       </text>
       {roles && (
-        <text className="timeline-roles" x={px(x + width + 0.05)} y={baseline}>
+        <text className="timeline-roles" x={px(x + width + RING_GAP)} y={baseline}>
           {roles}
         </text>
       )}
