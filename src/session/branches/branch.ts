@@ -101,8 +101,8 @@ export interface BranchReader {
 }
 
 export function createBranch(run: Run): Branch {
-  const history = createHistory<Snapshot, ClusterEvent, ClusterOutcome>(run.initial, run);
-  const stepAhead = createLookahead(run);
+  const { step, stepAhead } = createLookahead(run);
+  const history = createHistory(run.initial, { step, sameEvent: run.sameEvent });
   /**
    * Keyed by the snapshot after the event, so an entry lives as long as the history caches that
    * snapshot.
