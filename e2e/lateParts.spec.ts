@@ -1,5 +1,6 @@
-import type { Page, Route } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { PREFETCH_DELAY_MS } from '../src/page/loadCode';
+import { holdRequest } from './holdRequest';
 import { Paxoscope } from './paxoscope';
 import { withoutPrefetch } from './prefetch';
 import { expect, test } from './test';
@@ -8,21 +9,6 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' 
 
 const DETAILS_SCRIPT = '**/assets/PanelLayout-*.js';
 const DETAILS_STYLES = '**/assets/PanelLayout-*.css';
-
-/**
- * Holds back the next request for a file. The route stays in place, because a request that starts
- * while Playwright removes its last route may never finish.
- */
-function holdRequest(page: Page, url: string): Promise<Route> {
-  let isFirst = true;
-  return new Promise((resolve) => {
-    void page.route(url, (route) => {
-      if (!isFirst) return route.continue();
-      isFirst = false;
-      resolve(route);
-    });
-  });
-}
 
 const countDetailsRules = (page: Page): Promise<number> =>
   page.evaluate(() =>

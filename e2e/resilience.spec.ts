@@ -1,5 +1,6 @@
 import type { Page, Route } from '@playwright/test';
 import { Lesson } from './lesson';
+import { holdRequest } from './holdRequest';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -126,9 +127,7 @@ test('Explore waits for a worker that is slow to download', async ({ page }) => 
   const scope = new Paxoscope(page);
   await page.clock.install();
   await scope.openPaused();
-  const request = new Promise<Route>(
-    (resolve) => void page.route('**/assets/worker-*.js', resolve, { times: 1 }),
-  );
+  const request = holdRequest(page, '**/assets/worker-*.js');
   await scope.panel('Safety').getByRole('tab', { name: 'Explore' }).click();
   await scope.panel('Safety').getByRole('button', { name: 'Explore', exact: true }).click();
   const download = await request;
