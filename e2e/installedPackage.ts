@@ -1,5 +1,5 @@
 import { exec, execFile, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -7,6 +7,9 @@ import { promisify } from 'node:util';
 export const CHECKOUT_DIR = fileURLToPath(new URL('..', import.meta.url));
 
 export const IS_WINDOWS = process.platform === 'win32';
+
+const AUTHOR = ['-c', 'user.name=Test', '-c', 'user.email=test@localhost'];
+const COMMIT = [...AUTHOR, 'commit', '--no-gpg-sign', '--quiet'];
 
 export interface CommandResult {
   readonly status: number | null;
@@ -17,27 +20,30 @@ export interface CommandResult {
 /** The current checkout, installed as a package into an empty folder. */
 export class InstalledPackage {
   readonly folder: string;
+  /** The clone in which the package was built. */
+  readonly #clone: string;
 
-  private constructor(folder: string) {
+  private constructor(folder: string, clone: string) {
     this.folder = folder;
+    this.#clone = clone;
   }
 
   /** @param place an empty folder */
-  static async from(
-    origin: 'a packed file' | 'a git address',
-    place: string,
-  ): Promise<InstalledPackage> {
+  static async fromPackedFile(place: string): Promise<InstalledPackage> {
     const repository = join(place, 'repository');
-    await commitCheckout(repository);
+    const clone = join(place, 'clone');
     const user = join(place, 'user');
-    mkdirSync(user);
-    writeFileSync(join(user, 'package.json'), '{}\n');
-    const source =
-      origin === 'a git address'
-        ? `git+${pathToFileURL(repository)}`
-        : await pack(repository, place);
-    await npm(['install', source], user);
-    return new InstalledPackage(user);
+    await commitCheckout(repository);
+    await install(await pack(repository, clone), user);
+    return new InstalledPackage(user, clone);
+  }
+
+  /** Installs the same build again, into another folder. */
+  async fromGitAddress(): Promise<InstalledPackage> {
+    const user = `${this.folder} of git`;
+    await commitCopyingBuild(this.#clone);
+    await install(`git+${pathToFileURL(this.#clone)}`, user);
+    return new InstalledPackage(user, this.#clone);
   }
 
   /** Runs the command to completion. */
@@ -115,20 +121,43 @@ async function commitCheckout(repository: string): Promise<void> {
   // In some checkouts `node_modules` is a symlink, which .gitignore does not match.
   writeFileSync(join(repository, '.git', 'info', 'exclude'), 'node_modules\n');
   await git(`--work-tree=${CHECKOUT_DIR}`, 'add', '--all', '--', CHECKOUT_DIR);
-  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@localhost'];
-  await git(...author, 'commit', '--no-gpg-sign', '--quiet', '--message', 'The checkout');
+  await git(...COMMIT, '--message', 'The checkout');
+}
+
+/**
+ * For a git address, npm would install every build tool and build twice more. The scripts that make
+ * it build stay as they are, but the build only copies what has been built in this clone.
+ */
+async function commitCopyingBuild(clone: string): Promise<void> {
+  writeFileSync(
+    join(clone, 'scripts', 'build', 'build.mjs'),
+    `import { cpSync } from 'node:fs';
+    const copy = (name) => cpSync(${JSON.stringify(clone)} + '/' + name, name, { recursive: true });
+    export const buildPage = () => copy('dist');
+    export const buildCommands = () => copy('dist-commands');`,
+  );
+  const manifestFile = join(clone, 'package.json');
+  const manifest = JSON.parse(readFileSync(manifestFile, 'utf8'));
+  writeFileSync(manifestFile, JSON.stringify({ ...manifest, devDependencies: {} }));
+  rmSync(join(clone, 'package-lock.json'));
+  await promisify(execFile)('git', [...COMMIT, '--all', '--message', 'Copy'], { cwd: clone });
+}
+
+async function install(source: string, folder: string): Promise<void> {
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'package.json'), '{}\n');
+  await npm(['install', source], folder);
 }
 
 /** Packs a clone, because other tests may be using the checkout's build meanwhile. */
-async function pack(repository: string, place: string): Promise<string> {
-  const clone = join(place, 'clone');
+async function pack(repository: string, clone: string): Promise<string> {
   // The default of Git for Windows, which .gitattributes must override.
   const crlf = ['--config', 'core.autocrlf=true'];
   await promisify(execFile)('git', ['clone', '--quiet', ...crlf, repository, clone]);
   symlinkSync(join(CHECKOUT_DIR, 'node_modules'), join(clone, 'node_modules'), 'junction');
-  const { stdout } = await npm(['pack', '--json', '--pack-destination', place], clone);
+  const { stdout } = await npm(['pack', '--json'], clone);
   const [{ filename }] = JSON.parse(stdout);
-  return join(place, filename);
+  return join(clone, filename);
 }
 
 /** Reuses packages that `npm ci` already downloaded. */

@@ -8,24 +8,27 @@ import { CHECKOUT_DIR, InstalledPackage, IS_WINDOWS } from './installedPackage';
 import { test as base, expect } from './test';
 
 /** These tests use the page served by the installed command. */
-const test = base.extend<{
-  origin: 'a packed file' | 'a git address';
-  installed: InstalledPackage;
-}>({
-  origin: ['a packed file', { option: true }],
-  installed: [
-    async ({ origin }, use) => {
+const test = base.extend<
+  { origin: 'a packed file' | 'a git address'; installed: InstalledPackage },
+  { packed: InstalledPackage }
+>({
+  packed: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads what a fixture needs from this pattern.
+    async ({}, use) => {
       // Building and running must work in a path with a space.
       const place = mkdtempSync(join(tmpdir(), 'paxoscope package '));
       try {
-        await use(await InstalledPackage.from(origin, place));
+        await use(await InstalledPackage.fromPackedFile(place));
       } finally {
         rmSync(place, { recursive: true });
       }
     },
-    // For a git address, npm installs all build dependencies.
-    { timeout: 600_000 },
+    // Packing builds the page, the single file and the commands.
+    { scope: 'worker', timeout: 600_000 },
   ],
+  origin: ['a packed file', { option: true }],
+  installed: async ({ origin, packed }, use) =>
+    use(origin === 'a git address' ? await packed.fromGitAddress() : packed),
   baseURL: async ({ installed }, use) => {
     const { address, stop } = await installed.serve();
     await use(address);
@@ -33,6 +36,9 @@ const test = base.extend<{
     expect(await stop()).toBe(IS_WINDOWS ? null : 0);
   },
 });
+
+// One worker runs both tests, so that the package is built once.
+test.describe.configure({ mode: 'default' });
 
 const OPENING = join(CHECKOUT_DIR, 'public/scenarios/opening.json');
 const TWO_PROPOSALS = join(CHECKOUT_DIR, 'public/scenarios/two-proposals.json');
