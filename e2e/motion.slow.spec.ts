@@ -1,9 +1,16 @@
 import { COURSE_LESSONS } from '../src/scenario/course/course';
 import { listDeck } from './courseDeck';
-import { type Frame, installFrameClock, pressNext, type Step } from './slideFrames';
+import { createHighlightCheck } from './highlightCheck';
+import {
+  type Frame,
+  installFrameClock,
+  pressNext,
+  type Step,
+  showAllMessages,
+} from './slideFrames';
 import { expect, test } from './test';
 
-// The whole course with motion on, frame by frame.
+// The whole course with motion on, frame by frame. On the projector its highlights are checked too.
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' }, trace: 'off' });
 
@@ -22,10 +29,12 @@ const hasMoved = (a: Frame, b: Frame): boolean =>
   a.names.some(({ x, y }, i) => Math.hypot(x - (b.names[i]?.x ?? 0), y - (b.names[i]?.y ?? 0)) > 1);
 
 function findProblems(
-  { before, frames, after, omitted, logScrolls, cutsLogValue, hidesSlot, text }: Step,
+  { before, frames, after, logScrolls, cutsLogValue, hidesSlot, text }: Step,
+  allMessages: readonly string[],
   isSameRun: boolean,
   screen: (typeof SCREENS)[number],
 ): string[] {
+  const omitted = allMessages.filter((id) => !after.messages.some((drawn) => drawn.id === id));
   const isHidden = ({ id, isHeartbeat }: Frame['messages'][number]): boolean =>
     omitted.includes(id) ||
     (isHeartbeat && ![before, after].some(({ messages }) => messages.some((one) => one.id === id)));
@@ -60,13 +69,20 @@ for (const screen of SCREENS)
       await page.goto(`./#view=stage&scenario=${lesson.id}`);
       await expect(page.getByRole('list', { name: /^Slide 1 of/ })).toBeVisible();
       // By slide number, which starts at 1.
-      const runs = [null, ...listDeck(lesson).map((one) => one?.id ?? null)];
+      const slides = [null, ...listDeck(lesson)];
+      const runs = slides.map((one) => one?.id ?? null);
+      const checkHighlights = createHighlightCheck(page);
+      const unchecked = new Set(screen.isPhone ? [] : slides.filter((one) => one !== null));
       const problems: string[] = [];
       let [slide, animated] = [1, 0];
       while (slide < runs.length) {
         const step = await page.evaluate(pressNext);
         const { before, after, frames } = step;
-        const found = findProblems(step, runs[before.slide] === runs[after.slide], screen);
+        const shown = slides[after.slide];
+        if (!after.asks && unchecked.delete(shown)) await checkHighlights(shown);
+        const allMessages = await page.evaluate(showAllMessages);
+        const isSameRun = runs[before.slide] === runs[after.slide];
+        const found = findProblems(step, allMessages, isSameRun, screen);
         problems.push(
           ...found.map((one) => `${lesson.number}.${after.slide}${after.asks ? 'q' : ''}: ${one}`),
         );
@@ -74,5 +90,6 @@ for (const screen of SCREENS)
         slide = after.slide;
       }
       expect(problems).toEqual([]);
+      expect([...unchecked]).toEqual([]);
       expect(animated).toBeGreaterThan(0);
     });

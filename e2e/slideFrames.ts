@@ -21,8 +21,6 @@ export interface Step {
   readonly frames: readonly Frame[];
   /** Two seconds after the key. */
   readonly after: Frame;
-  /** The messages behind "Show N other messages". */
-  readonly omitted: readonly string[];
   readonly logScrolls: boolean;
   readonly cutsLogValue: boolean;
   readonly hidesSlot: boolean;
@@ -137,11 +135,13 @@ export async function pressNext(): Promise<Step> {
     const passed = isRestForgotten ? Number(firstCells[0]?.ariaColIndex) - 2 : 0;
     return grid.querySelectorAll('[role=columnheader]').length + passed < Number(grid.ariaColCount);
   });
+  return { before, frames, after, logScrolls, cutsLogValue, hidesSlot, text };
+}
 
-  const [more] = all('.presentation-more-messages');
-  more?.click();
-  await rendered();
-  const drawn = after.messages.map(({ id }) => id);
-  const omitted = look().messages.flatMap(({ id }) => (drawn.includes(id) ? [] : id));
-  return { before, frames, after, omitted, logScrolls, cutsLogValue, hidesSlot, text };
+/** Presses "Show N other messages", if there is such a button, and returns all that are drawn then. */
+export async function showAllMessages(): Promise<string[]> {
+  document.querySelector<HTMLElement>('.presentation-more-messages')?.click();
+  await new Promise((resolve) => setTimeout(resolve));
+  const labels = document.querySelectorAll<HTMLElement>('.cluster-label');
+  return [...labels].map((label) => label.dataset.label ?? '');
 }
