@@ -14,6 +14,20 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
   return page.evaluate((rootSelector) => {
     const TOLERANCE = 1.5;
 
+    /** Most texts share their ancestors, and reading a style or a box is slow. */
+    function cache<Result>(read: (element: Element) => Result): (element: Element) => Result {
+      const results = new Map<Element, Result>();
+      return (element) => {
+        if (!results.has(element)) results.set(element, read(element));
+        return results.get(element);
+      };
+    }
+
+    const getStyle = cache((element) => {
+      const { clipPath, overflowX, overflowY, display, position } = getComputedStyle(element);
+      return { clipPath, overflowX, overflowY, display, position };
+    });
+
     /** A line's box is higher than its letters, and may overlap the next line harmlessly. */
     function getLetterBoxes(node: Node): DOMRect[] {
       const range = document.createRange();
@@ -29,25 +43,25 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
 
     function isDrawn(element: Element): boolean {
       const isForScreenReaders = getAncestors(element).some(
-        (one) => getComputedStyle(one).clipPath === 'inset(50%)',
+        (one) => getStyle(one).clipPath === 'inset(50%)',
       );
       const options = { visibilityProperty: true, opacityProperty: true };
       return element.checkVisibility(options) && !isForScreenReaders;
     }
 
     /** An element's box without its scrollbars, which hide what lies below them. */
-    function getVisibleBox(element: Element): DOMRect {
+    const getVisibleBox = cache((element): DOMRect => {
       const box = element.getBoundingClientRect();
       if (!(element instanceof HTMLElement)) return box;
       const width = box.width - (element.offsetWidth - element.clientWidth - element.clientLeft);
       const height = box.height - (element.offsetHeight - element.clientHeight - element.clientTop);
       return new DOMRect(box.x, box.y, width, height);
-    }
+    });
 
     /** Whether an ancestor cuts the text off, hides all of it, or can scroll to it. */
     function findClipping(element: Element, box: DOMRect): DrawnText['problem'] | 'hidden' {
       for (const ancestor of getAncestors(element)) {
-        const { overflowX, overflowY, display, position } = getComputedStyle(ancestor);
+        const { overflowX, overflowY, display, position } = getStyle(ancestor);
         const hasBox = display !== 'contents' && display !== 'inline';
         const edge = getVisibleBox(ancestor);
         const excessX = Math.max(edge.left - box.left, box.right - edge.right);
@@ -78,29 +92,37 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE;
 
-    const pieces: { node: Node; box: DOMRect; problem: DrawnText['problem'] }[] = [];
+    const lines: { node: Node; box: DOMRect; isWanted: boolean }[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const node = walker.currentNode;
+      if (!node.textContent.trim() || !isDrawn(node.parentElement)) continue;
+      const isWanted = node.parentElement.closest(rootSelector) !== null;
+      lines.push(...getLetterBoxes(node).map((box) => ({ node, box, isWanted })));
+    }
+    const wantedLines = lines.filter(({ isWanted }) => isWanted);
+
+    const pieces: ((typeof lines)[number] & Pick<DrawnText, 'problem'>)[] = [];
+    for (const line of lines) {
+      const { node, box, isWanted } = line;
+      // Any other text matters only where it lies on a wanted one.
+      if (!isWanted && !wantedLines.some((wanted) => overlaps(wanted.box, box))) continue;
       const element = node.parentElement;
-      if (!node.textContent.trim() || !isDrawn(element)) continue;
-      for (const box of getLetterBoxes(node)) {
-        const clipping = findClipping(element, box);
-        if (clipping === 'hidden') continue;
-        const cover = clipping ? undefined : findCover(element, box);
-        // A toast lies on the header by design, and a list scrolls behind its sticky form.
-        if (cover?.closest('.toast') && element.closest('.app-header')) continue;
-        const isBehindForm = cover?.closest('.panel-list > [data-pane="Key/value"]');
-        const covering = isBehindForm ? 'scrolled away' : 'covered';
-        pieces.push({ node, box, problem: cover ? covering : clipping });
-      }
+      const clipping = findClipping(element, box);
+      if (clipping === 'hidden') continue;
+      const cover = clipping ? undefined : findCover(element, box);
+      // A toast lies on the header by design, and a list scrolls behind its sticky form.
+      if (cover?.closest('.toast') && element.closest('.app-header')) continue;
+      const isBehindForm = cover?.closest('.panel-list > [data-pane="Key/value"]');
+      const covering = isBehindForm ? 'scrolled away' : 'covered';
+      pieces.push({ ...line, problem: cover ? covering : clipping });
     }
     const readable = pieces.filter(({ problem }) => problem === null);
     for (const piece of readable)
       if (readable.some(({ node, box }) => node !== piece.node && overlaps(box, piece.box)))
         piece.problem = 'overlapped';
     return pieces
-      .filter(({ node }) => node.parentElement.closest(rootSelector))
+      .filter(({ isWanted }) => isWanted)
       .map(({ node, problem }) => ({ text: node.textContent.trim(), problem }));
   }, selector);
 }

@@ -533,4 +533,5 @@ test('the sweep finds text that is hidden, clipped, covered or overlapped', asyn
     { text: 'one', problem: 'overlapped' },
     { text: 'other', problem: 'overlapped' },
   ]);
+  expect(await findDrawnTexts(page, 'b')).toEqual([{ text: 'other', problem: 'overlapped' }]);
 });
