@@ -10,6 +10,7 @@ import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
+import { getCaption } from '../../session/narration/caption';
 import { microsToMs } from '../../sim/time';
 
 const released = [
@@ -51,6 +52,25 @@ test.each(pictureLinks)('a link keeps its picture: $about', async ({ hash, pictu
   // With a leader, the switch calls the picture of the instances "Slots".
   const name = picture === 'Slots' ? 'instances' : picture.toLowerCase();
   expect([state().picture, state().eventIndex]).toEqual([name, event]);
+  // That release did not store an opened column, so its links show the whole run.
+  expect(state().lookBack.round).toBeNull();
+});
+
+test('the links of 09795bbe without Details keep the facts of their captions', async () => {
+  const captions = [];
+  for (const { link } of from09795bbe.filter((one) => one.link?.startsWith('view=sandbox'))) {
+    const { session, state } = await openTestPage(link);
+    captions.push(getCaption(state(), session.record));
+  }
+  const facts = [
+    /S1’s accept to S2 was dropped.*S1 and S3 were still a majority.*not delayed/,
+    /C1.*Get returned z/,
+    /C1.*S2.*a=z is answered/,
+    /S1 is down.*S2 and S3 were still a majority.*C1 got its answer/,
+    /S1 is down.*served once, by S2.*S2’s Min stays at 0/,
+    /b=y was chosen in instance 0, in ballot 1\.S3.*a=x lost.*instance 1.*no vote/,
+  ];
+  expect(captions).toEqual(facts.map((pattern) => expect.stringMatching(pattern)));
 });
 
 test.each(SESSIONS)('a session: $about', async ({ session, ...kept }) => {
