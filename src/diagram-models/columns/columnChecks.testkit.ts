@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { boxesOverlap } from '../../lib/geometry';
 import { layOut, listClicks } from '../../session/explanation/clicks.testkit';
@@ -55,7 +56,11 @@ export function checkLayouts(model, state) {
     expect(parts.filter(({ box }) => box.y < -0.02).map(({ name }) => name)).toEqual([]);
     for (const { mark, box } of marks.filter((one) => getMarkTarget(one.mark))) {
       const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2, reach: 0.45 };
-      expect(findTarget(layout, middle, () => true)).toEqual(getMarkTarget(mark));
+      // This runs for every mark at every stop, where `expect` would take longer than the search.
+      deepStrictEqual(
+        findTarget(layout, middle, () => true),
+        getMarkTarget(mark),
+      );
     }
   }
 }

@@ -1,3 +1,4 @@
+import { deepStrictEqual, strictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -8,7 +9,8 @@ import { buildBallotsTimeline, toColumnSource } from '../timeline/columnTimeline
 import { getChip } from './columnParts';
 import { buildInstanceColumns } from './instanceColumns';
 
-// What both column pictures must get right in any run, also with bugs and lost disks.
+// What both column pictures must get right in any run, also with bugs and lost disks. The
+// checks that run for every mark use `node:assert`, because `expect` is many times slower.
 
 const STATUS_MARKS = ['fault', 'repair', 'leader'];
 const ANSWER_MARKS = ['promised', 'accepted', 'rejected', 'ignored', 'learned'];
@@ -35,10 +37,10 @@ export function checkInstances(source) {
   }
   const decided = columns.filter(({ key }) => key.startsWith('decided'));
   for (const slot of new Set(events.flatMap((event) => event.slot ?? [])))
-    expect(
+    deepStrictEqual(
       decided.filter((column) => column.slot === slot).map(({ heading }) => getText(heading)),
-      `the values of slot ${slot}`,
-    ).toEqual(listDecidedValues(source, slot).map((value) => getChip(source, value).text));
+      listDecidedValues(source, slot).map((value) => getChip(source, value).text),
+    );
   checkProgress(source, columns);
   checkDisks(source, columns);
   checkCutOff(source, stretches);
@@ -50,22 +52,21 @@ function checkInstanceLane(source, marks, events) {
   for (const { kind, label, column } of marks) {
     if (STATUS_MARKS.includes(kind)) {
       const event = pending.shift();
-      expect(column.key, column.name).toBe(`${event.kind} ${event.eventIndex}`);
+      strictEqual(column.key, `${event.kind} ${event.eventIndex}`, column.name);
     }
     if (kind !== 'decided') continue;
     const squares = label.filter(({ text }) => text !== '…');
     const isAbridged = squares.length < label.length;
     const count = isAbridged ? Number(/on (\d+)/.exec(column.name)[1]) : squares.length;
     const decisions = pending.splice(0, count);
-    expect(new Set(decisions.map((one) => one.kind)), column.name).toEqual(new Set(['decision']));
-    expect(
-      decisions.map(
-        ({ slot, value }) => `${slot} ${getValueBadge(source.scenario, value).styleIndex}`,
-      ),
-      column.name,
-    ).toEqual(expect.arrayContaining(squares.map((one) => `${one.text} ${one.styleIndex}`)));
+    deepStrictEqual(new Set(decisions.map((one) => one.kind)), new Set(['decision']), column.name);
+    const due = decisions.map(
+      ({ slot, value }) => `${slot} ${getValueBadge(source.scenario, value).styleIndex}`,
+    );
+    const undue = squares.filter((one) => !due.includes(`${one.text} ${one.styleIndex}`));
+    deepStrictEqual(undue, [], column.name);
     if (column.key.startsWith('decided'))
-      expect(getText(column.heading)).toBe(getChip(source, decisions[0].value).text);
+      strictEqual(getText(column.heading), getChip(source, decisions[0].value).text);
   }
   expect(pending, 'events that are not drawn').toEqual([]);
 }

@@ -24,13 +24,17 @@ function start() {
   const answered = () =>
     state().snapshot.facts.calls.filter(({ returnedAt }) => returnedAt !== null).length;
   const sentence = () => run.getSentence(state());
-  function play(seconds, onFrame = () => {}) {
+  function play(seconds, onChange = () => {}) {
+    let read = null;
     for (const end = now + 1000 * seconds; now < end; ) {
       now += FRAME_MS;
       for (const callback of requested.splice(0)) callback(now);
+      // Home, too, is drawn again only when the state has changed.
+      if (state() === read) continue;
+      read = state();
       if (sentence() !== sentences.at(-1)?.text)
         sentences.push({ text: sentence(), at: now, ...findFilmPosition(state()) });
-      onFrame();
+      onChange();
     }
   }
   /** Plays until the first request has been answered, so that its whole round can be clicked. */
