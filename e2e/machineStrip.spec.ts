@@ -84,9 +84,7 @@ for (const [protocol, roles] of Object.entries(ROLES))
     await expect(strip).toBeHidden();
   });
 
-test('Home has the machines above the fold, and downloads a chart on a click', {
-  tag: '@fast',
-}, async ({ page }) => {
+test('Home has the machines above the fold, and downloads a chart on a click', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.setViewportSize(WINDOWS[0]);
   await page.clock.install();

@@ -96,9 +96,9 @@ async function follow(presentation: Presentation, press: () => Promise<void>): P
   await expect(presentation.button('All lessons')).toBeVisible();
 }
 
-test('one key steps through the introduction, and the diagrams match the captions', {
-  tag: '@fast',
-}, async ({ page }) => {
+test('one key steps through the introduction, and the diagrams match the captions', async ({
+  page,
+}) => {
   const presentation = new Presentation(page);
   await presentation.open();
   await follow(presentation, () => page.keyboard.press('ArrowRight'));

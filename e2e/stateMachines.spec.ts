@@ -44,10 +44,7 @@ async function expectAxeToFindNothing(page: Page, selector: string): Promise<voi
 test.use({ viewport: { width: 1280, height: 720 } });
 
 for (const [index, [name, roles]] of PROTOCOLS.entries()) {
-  const tag = index === 0 ? '@fast' : [];
-  test(`the machines of ${name} are wholly visible, and keep their places`, { tag }, async ({
-    page,
-  }) => {
+  test(`the machines of ${name} are wholly visible, and keep their places`, async ({ page }) => {
     const scope = await openWithPut(page, index);
     const panel = scope.panel('State machines');
     await expect(panel.getByRole('button')).toContainText([...roles]);

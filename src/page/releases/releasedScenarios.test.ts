@@ -43,7 +43,7 @@ const RELEASED = listReleases('digests.json').flatMap((release) =>
   })),
 );
 
-test('every released digest loads the run that it named', async () => {
+test('every released digest loads the run that it named', { tags: ['slow'] }, async () => {
   const stranded = [];
   for (const { release, id, digest, run } of distinct(RELEASED, (one) => [one.id, one.digest]))
     if (digestRun(await load(id, digest)) !== run) stranded.push(`${id} of ${release}`);
