@@ -1,6 +1,6 @@
 import type { Page, Route } from '@playwright/test';
-import { Lesson } from './lesson';
 import { holdRequest } from './holdRequest';
+import { Lesson } from './lesson';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 

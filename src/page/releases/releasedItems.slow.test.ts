@@ -27,7 +27,9 @@ import { loadProgress } from '../../screens/practice/progress';
 import { openEmbed } from '../../screens/presentation/embed/openEmbed';
 import { getActionGroups } from '../../screens/presentation/exercise/availableActions';
 import { getDraftSlides } from '../../session/drafts/lessonDraft';
+import { buildPicture } from '../../session/explanation/clicks.testkit';
 import { resolveSlideOptions } from '../../session/lesson/slideOptions';
+import { getLogCell } from '../../session/queries/logCells';
 import { browserLayoutStorage, browserPreferenceStorage } from '../browser';
 import { fakeDrafts } from '../browser.testkit';
 import { findPlaceToContinue } from '../course/coursePlace';
@@ -275,6 +277,35 @@ test('a slide may ask for each of the timeline’s pictures', () => {
     { diagrams: ['timeline'], picture: 'instances' },
     { diagrams: ['timeline', 'log'], picture: 'instances' },
   ]);
+});
+
+test('the slides that ask for those pictures draw the same facts', async () => {
+  const { session, state } = await openTestPage('view=stage');
+  await session.scenarios.openText(JSON.stringify(pictureKeys));
+  function draw(slide, picture) {
+    session.lessonPlayer.goToSlide(slide);
+    return buildPicture({ ...state(), records: session.record, vocabulary: 'papers' }, picture);
+  }
+  const listNames = ({ columns }) => columns.columns.map(({ name }) => name).join('|');
+  expect(draw(0, 'messages').arrows).not.toEqual([]);
+  expect(listNames(draw(1, 'ballots'))).toMatch(/^prepare 1\.S1.*\|accept 1\.S1.*fig, ★ chosen/);
+  const instances = draw(2, 'instances');
+  expect(listNames(instances)).toMatch(/^Instance 0: fig.*\|Instance 1: kiwi/);
+  expect(instances.columns.stretches).toMatchObject([{ lane: 3, label: 'hole in 0' }]);
+});
+
+test('each Undo of 09795bbe brings back its cells', async () => {
+  const { session, state } = await reopenTab(fullUndoHistory);
+  for (const { cells } of fullUndoHistory.afterEachUndo) {
+    session.actions.undo();
+    const { snapshot } = state();
+    const decided = snapshot.world.nodes.filter(
+      ({ address }) => getLogCell(snapshot, address, 0).state === 'decided',
+    );
+    expect(decided.map(({ status }) => status === 'crashed')).toEqual(
+      cells.map((name) => name.includes('server down')),
+    );
+  }
 });
 
 test.each([
