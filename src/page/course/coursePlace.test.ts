@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
 import { fakeHistory } from '../browser.testkit';
@@ -18,8 +18,12 @@ function getPlace(progress?: string[]) {
   return place && [place.lesson.number, place.slide];
 }
 
-const openHome = async () =>
-  (await openTestPage('view=home', { prefersReducedMotion: () => true })).session;
+async function openHome() {
+  const { session } = await openTestPage('view=home', { prefersReducedMotion: () => true });
+  // happy-dom aborts a save that is still being encoded when its window closes, which fails the run.
+  onTestFinished(session.saveNow);
+  return session;
+}
 
 beforeEach(resetProgress);
 
