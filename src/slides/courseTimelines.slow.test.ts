@@ -15,7 +15,7 @@ import { layoutTimeline } from '../ui/diagrams/timeline/layout';
 import { getText } from '../ui/diagrams/timeline/model';
 import { getRunFrames } from './runFrames';
 import { canViolate } from './slideBanner';
-import { buildSlidePlan } from './slidePlan';
+import { buildSlidePlan, findLastSlideOfPlan } from './slidePlan';
 import { buildSlideTimeline } from './slideTimeline';
 import { findPage } from './timelinePages';
 
@@ -39,7 +39,7 @@ function layoutFrame(frame) {
   if (!options.diagrams.includes('timeline')) return [];
   const model = buildSlideTimeline(source, focusStep, options, highlight);
   const positions = options.isGrowing
-    ? { plan: buildSlidePlan(scenario, 'papers', false) }
+    ? { plan: buildSlidePlan(scenario, findLastSlideOfPlan(scenario, slide), 'papers', false) }
     : { fitToPage: findPage(frame, frame, false) };
 
   const labels = getProtocolLabels(snapshot.protocol);
@@ -232,6 +232,26 @@ test('beside the log, the star names its value only where several are in play', 
   expect(getNotes(slides)).toContain('★ no-op chosen');
 });
 
+test('a growing timeline begins anew with a slide that hides its past', () => {
+  const frames = RUNS.get('ten-minutes/holes').filter(({ question }) => !question);
+  const getIds = ({ layout }) => layout.arrows.map(({ arrow }) => arrow.id);
+  const keepsArrows = (before, after) => getIds(before).map((id) => getIds(after).includes(id));
+  const kept = pairs(frames, keepsArrows).map((arrows) => [...new Set(arrows)]);
+  expect(kept).toEqual([[true], [false], [true], [true]]);
+});
+
+test('a column in progress is tinted only if the slide points at it', () => {
+  const frames = RUNS.get('ten-minutes/second-proposer').filter(({ question }) => !question);
+  const countTinted = ({ model }) =>
+    model.columns.columns.filter(({ tally }) => tally?.isInProgress).length;
+  expect(frames.map(countTinted)).toEqual([0, 0, 1, 0, 1, 0, 0, 0]);
+});
+
+test('a growing timeline has the phase headings that its last slide leaves out', () => {
+  const counts = RUNS.get('ten-minutes').map(({ layout }) => layout.phases.length);
+  expect(counts).toEqual([0, 0, 0, 0, 0, 2, 2, 0]);
+});
+
 const getPointed = ({ model }) => model.arrows.filter(({ focus }) => focus === 'pointed');
 
 test.each(['course/08-done-and-min', 'course/08-crashed-server'])(
@@ -254,12 +274,7 @@ test('a promise’s label leaves out the slots whose labels are hidden', () => {
 });
 
 test('the lanes of a reconfiguration name the roles, as they change', () => {
-  // The lesson shows the log alone.
-  const scenario = getBundledScenarios('.').load('course/13-change-at-once.json');
-  const script = scenario.script.map((step) =>
-    step.verb === 'say' ? { ...step, arg: { ...step.arg, show: ['timeline', 'log'] } } : step,
-  );
-  const roles = layoutRun({ ...scenario, script }).map(({ model }) =>
+  const roles = TIMELINES.get('course/13-change-at-once').map(({ model }) =>
     model.lanes.map((lane) => lane.roles),
   );
   expect(roles[0]).toEqual([
