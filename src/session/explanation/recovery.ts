@@ -1,4 +1,5 @@
 import { NO_OP } from '../../paxos/value';
+import { getProtocol } from '../../protocols/registry';
 import {
   type ClusterStanding,
   countSlotEvents,
@@ -20,7 +21,10 @@ const MAX_SLOT_EVENTS = 200;
 export function listCatchUpProposals({
   trace,
   eventIndex,
-}: Pick<Position, 'trace' | 'eventIndex'>): readonly ProposalEvent[] {
+  snapshot,
+}: Position): readonly ProposalEvent[] {
+  // A new leader proposes in decided slots too, although it may have missed nothing.
+  if (getProtocol(snapshot.protocol).hasLeader) return [];
   const end = countSlotEvents(trace.slotEvents, eventIndex);
   const start = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
   const all = trace.slotEvents
