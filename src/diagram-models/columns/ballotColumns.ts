@@ -305,8 +305,11 @@ function describeResult(
     const isChoice = choices.some(
       (choice) => compareBallots(choice.ballot, ballot) === 0 && choice.value === proposal?.value,
     );
-    // The winner's promises are why the ballots before it lost.
-    const isCited = isChoice && phase.ballot !== ballots[0];
+    // The winner's promises are why the ballots before it lost, unless a rejection shows that better.
+    const hasRejection = context.entries.some(
+      (one) => one.kind === 'phase' && one.responses.some(({ result }) => result === 'rejected'),
+    );
+    const isCited = isChoice && phase.ballot !== ballots[0] && !hasRejection;
     if (kind === 'prepare') return { footer: [{ text: 'majority', tone: 'phase-1' }], isCited };
     if (context.hidesChosen) return { footer: count };
     const star = isChoice ? `★ ${context.terms.chosen}` : '★ again';
