@@ -193,6 +193,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     brief: abbreviate(title, detail, briefFooter),
     line: { kind: 'solid', tone, ...(value[0] && { styleIndex: value[0].styleIndex ?? null }) },
     proposer: origin === null ? ballot.proposer : undefined,
+    isLate: origin !== null,
     group: ballotName,
     importance: isTooLate ? 'minor' : getImportance(context, ballot),
     minWidth: PHASE_WIDTH,

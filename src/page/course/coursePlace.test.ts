@@ -21,7 +21,7 @@ function getPlace(progress?: string[]) {
 async function openHome() {
   const { session } = await openTestPage('view=home', { prefersReducedMotion: () => true });
   // happy-dom aborts a save that is still being encoded when its window closes, which fails the run.
-  onTestFinished(session.saveNow);
+  onTestFinished(session.sharing.saveNow);
   return session;
 }
 

@@ -207,7 +207,8 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   const getMiddle = ({ box }: PlacedMark): number => box.y + box.height / 2;
   const hasFlights = proposerY !== null && marks.some(isAhead);
   const reached = marks.filter((one) => !isAhead(one)).map(getMiddle);
-  const solidYs = hasFlights ? [proposerY, ...reached] : [top, bottom];
+  const lineTop = column.isLate ? Math.min(bottom, ...marks.map(getMiddle)) : top;
+  const solidYs = hasFlights ? [proposerY, ...reached] : [lineTop, bottom];
   const lineProps = { 'data-tone': line?.tone, 'data-look': getLineLook(column) };
   const isNamed = (_: PlacedMark, i: number): boolean => roles.marks[i]?.role !== undefined;
   return (

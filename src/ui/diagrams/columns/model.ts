@@ -40,6 +40,8 @@ export interface Column {
   /** For a picture in which not all columns fit. This heading may have three rows. */
   readonly brief?: Pick<Column, 'heading' | 'footer'> | undefined;
   readonly line?: ColumnLine | undefined;
+  /** Its messages were sent in an earlier column, so its line joins only their arrivals. */
+  readonly isLate?: boolean;
   /** The lane that gets the proposer's arrowhead. */
   readonly proposer?: number | undefined;
   /** A click on it shows the messages of this slot. */
