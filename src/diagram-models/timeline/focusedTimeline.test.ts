@@ -205,13 +205,13 @@ describe('a Put', () => {
 
 test('an election has the focus before the first request, and after a leader crashes', () => {
   const run = open('multi');
-  expect(run.labels()).toMatchInlineSnapshot(`"timed out | prepare 1.S2 | promise | leader 1.S2"`);
+  expect(run.labels()).toMatchInlineSnapshot(`"timed out | prepare 1.S2 | leader 1.S2 | promise"`);
   run.put();
   run.rest();
   run.act({ type: 'crash', node: 2 });
   run.rest();
   expect(run.labels()).toMatchInlineSnapshot(
-    `"crashed | timed out | prepare 1.S3 | promise accepted 1.S2 a=x slot 1 | leader 1.S3"`,
+    `"crashed | timed out | prepare 1.S3 | leader 1.S3 | promise accepted 1.S2 a=x slot 1"`,
   );
 });
 
