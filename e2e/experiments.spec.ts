@@ -103,7 +103,7 @@ for (const input of ['mouse', 'keyboard'] as const) {
     await page.keyboard.press('Enter');
     await user.activate(user.button('Play'));
     await user.playUntil(
-      user.panel('Log').getByText('Nobody is waiting for the hole in instance 0'),
+      user.panel('Log').getByText('No request is waiting for the hole in instance 0'),
     );
     const hole = user.cell(/^S2, instance 0, .*hole/);
     await (input === 'mouse' ? hole.click() : hole.press('Enter'));

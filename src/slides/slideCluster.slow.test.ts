@@ -384,7 +384,7 @@ test('the opening shows only decisions, and a proposer in phase 1 names its own 
 });
 
 test.each([
-  ['course/02-two-phases-partition', 1, 'needs 1 promise'],
+  ['course/02-two-phases-partition', 1, 'needs 1 more'],
   ['course/14-neighbours-blocking', 1, 'decided commit'],
 ])('on a projector, slide 1 of %s has room at S%i for “%s”', (lesson, server, text) => {
   const { model } = showSlide(lesson, 1);

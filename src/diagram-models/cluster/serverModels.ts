@@ -288,10 +288,9 @@ function getTallyRow({ phase, count, needed }: ReplyTally, acceptorCount: number
   return {
     parts: [
       { text: '●'.repeat(count).padEnd(acceptorCount, '○'), kind: 'dots' },
-      term(`needs ${missing}`),
-      { ...term('more'), isOptional: true },
-      // Only this word tells the tallies of two rivals apart.
-      term(noun),
+      // Without "more", the number would be read as the size of a majority.
+      term(`needs ${missing} more`),
+      { ...term(noun), isOptional: true },
     ],
     priority: PRIORITY.activity,
     tone: `phase-${phase}`,

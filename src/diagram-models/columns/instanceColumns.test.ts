@@ -191,7 +191,7 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
   ]);
   expect(layout.model.stubs.map(({ to }) => to)).toEqual([1, 1, 1]);
   expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
-  expect(captions).toContainEqual(expect.stringContaining('fills the hole'));
+  expect(captions).toContainEqual(expect.stringContaining('fills a hole'));
   expect(captions.at(-1)).toBe(
     'S1 crashed. Instance 0: a no-op filled the hole; instance 1: a=x, applied once; C1 got its answer.',
   );

@@ -319,7 +319,7 @@ describe('a hole', () => {
       await act(() => session.playback.step());
       expect(page.textContent).not.toMatch(/S\d (is|are) waiting/);
     }
-    expect(page.textContent).toContain('Nobody is waiting for the hole in instance 0.');
+    expect(page.textContent).toContain('No request is waiting for the hole in instance 0.');
     await act(() => page.querySelector<HTMLElement>('[data-hole]')?.click());
     await act(() => document.querySelector<HTMLElement>('[role=dialog] button')?.click());
     await act(() => stepTimes(session, 60));

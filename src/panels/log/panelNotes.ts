@@ -33,7 +33,7 @@ export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
   if (holes.length === 0) return [];
   const slot = Math.min(...holes);
   if (running.some(({ state }) => isProposingInSlot(state, slot))) return [];
-  const text = `Nobody is waiting for the hole in ${labels.position} ${slot}. Click it to fill it with a no-op.`;
+  const text = `No request is waiting for the hole in ${labels.position} ${slot}. Click it to propose a no-op.`;
   return [{ kind: 'hole', slot, text }];
 }
 

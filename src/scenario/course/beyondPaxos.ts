@@ -28,7 +28,7 @@ const TWO_PHASE_COMMIT: readonly SlideText[] = [
 const RAFT_LOG: SlideText = {
   heading: 'A Raft log beside a Paxos log',
   figure: 'raft-log',
-  text: '**Topic 2: Raft**, another consensus algorithm. Its logs have no gaps. Each entry keeps the **term**, or ballot, in which it was created.',
+  text: '**Topic 2: Raft**, another consensus algorithm. Unlike Paxos, it leaves no gaps. Each entry keeps its original **term**, or ballot.',
   notes:
     'A Raft follower refuses an entry unless it has the one before it (Ongaro and Ousterhout, 2014, section 5.3). On the right, S1 led term 1 and was cut off before it could replicate X and Y. S2 then led term 2, and committed Z.',
 };
@@ -148,7 +148,7 @@ export const BEYOND_PAXOS: CoursePart = {
       },
       recap: [
         'Two-phase commit has a veto and is safe, but can block. Paxos has no veto, but can keep the decision available.',
-        'A Paxos leader collects the log from a majority. Raft elects a leader that already has it.',
+        'A Paxos leader collects the log from a majority. Raft elects one that has every chosen command.',
         'By FLP, slow messages can stall Paxos forever. A Byzantine server can even break its safety.',
         'State transfer sends a snapshot to a server that lags, so the others need not keep their logs for it.',
       ],

@@ -76,7 +76,7 @@ export const STABLE_LEADER: CoursePart = {
         'A leader runs phase 1 once for all slots, so a command takes one round trip and proposers stop competing.',
         'A slot is a position in the log. A ballot is one server’s attempt to lead, and covers many slots.',
         'Followers drop client requests, and start an election when the heartbeats stop.',
-        'Two servers may both believe that they lead. That is safe, because an acceptor votes only in the ballot it has promised.',
+        'Two servers may both believe that they lead. That is safe, because majorities overlap and acceptors reject lower ballots.',
       ],
       related: [
         'dslabs/d10-message-count',

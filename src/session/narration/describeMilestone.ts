@@ -206,7 +206,7 @@ function getWording(part: MilestonePart, namesSlot: boolean): Wording | null {
     return [phrase`${isChosen}: ${voters} accepted it.${unseen}`, phrase`${isChosen}.`];
   }
   if (kind === 'decided' && decision) {
-    const isDecided = phrase`${formatValue(decision.value)} is decided in ${place}${fillsHole ? ', which fills the hole' : ''}`;
+    const isDecided = phrase`${formatValue(decision.value)} is decided in ${place}${fillsHole ? ', which fills a hole' : ''}`;
     return [
       phrase`${server} has heard that a majority accepted, so ${isDecided}.`,
       phrase`${isDecided}.`,

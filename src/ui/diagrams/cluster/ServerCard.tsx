@@ -74,9 +74,15 @@ export function ServerCard(props: ServerCardProps) {
         {rows.map((row) => {
           if (!row.box) return renderRow(row);
           const boxed = rows.filter(({ box }) => box === row.box);
+          const value = boxed.flatMap(({ parts }) => parts).find(({ kind }) => kind === 'value');
           return (
             boxed[0] === row && (
-              <span key={row.box} className="cluster-box" data-tone={row.tone}>
+              <span
+                key={row.box}
+                className="cluster-box"
+                data-tone={row.tone}
+                data-look={value?.styleIndex ?? undefined}
+              >
                 {boxed.map(renderRow)}
               </span>
             )

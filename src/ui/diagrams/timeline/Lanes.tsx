@@ -65,7 +65,10 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   return (
     <>
       {hasOpenRound && (
-        <path className="timeline-round" d={`M${px(left - gutter)} 0V${px(lanes.bottom)}`} />
+        <path
+          className="timeline-round"
+          d={`M${px(left - gutter)} 0V${px(Math.max(...lanes.ys) + 1)}`}
+        />
       )}
       {title && (
         <text
@@ -150,7 +153,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
           data-kind={kind}
           data-step={at.step}
           {...getWaiting(at.step)}
-          d={`M${px(xOf(at.step))} 0V${px(lanes.bottom)}`}
+          d={`M${px(xOf(at.step))} 0V${px(Math.max(...lanes.ys) + 1)}`}
         >
           {tooltip && <title>{tooltip}</title>}
         </path>
