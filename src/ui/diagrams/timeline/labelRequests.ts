@@ -101,14 +101,13 @@ export function getLabelRequests(
   }
   // In a takeover, a star's voters explain why the value survived, so it keeps them.
   const hasLeader = model.spans.some(({ kind }) => kind === 'leading');
-  const isBesideColumns = form === 'brief' && hasLeader && model.columns !== undefined;
   function labelNote(note: TimelineNote): LabelRequest {
     const full = shorten(note);
     const request = getNoteRequest(note, form === 'narrow' ? abbreviate(full) : full, lanes);
     const isStar = note.kinds.every((kind) => kind === 'chosen');
-    const isCrowded = form === 'narrow' || (model.hasRivals ? !hasLeader : isBesideColumns);
+    const isCrowded = form === 'narrow' || (model.hasRivals && !hasLeader);
     if (!isStar || !isCrowded) return request;
-    // Rivals, columns or a phone may leave no gap for the words, and the log says what the star stands for.
+    // Rivals or a phone may leave no gap for the words, and the log says what the star stands for.
     const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
     return { ...request, shorter };
   }
