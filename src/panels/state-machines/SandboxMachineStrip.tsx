@@ -12,7 +12,7 @@ import { getPickedServer, usePickServer } from './pickedServer';
 import { StripRoles, StripSlot } from './StripRoles';
 import { keepActingRoles } from './stripRow';
 import { useStripRoles } from './useStripRoles';
-import './briefStrip.css';
+import './sandboxMachineStrip.css';
 
 interface SandboxMachineStripProps {
   /** Each role shows only its current state, on one line. */
