@@ -56,6 +56,10 @@ export async function openPlaybackDriver(
   await page.goto(`${address}#paused&view=${view}&scenario=opening`);
   const toolbar = page.getByRole('toolbar', { name: 'Playback' });
   const slider = toolbar.getByRole('slider', { name: 'Position' });
+  // A phone keeps the speed and the steps behind this button, which earlier releases do not have.
+  await slider.waitFor();
+  const controls = page.getByRole('button', { name: 'Controls', exact: true, expanded: false });
+  if (await controls.isVisible()) await controls.click();
   await toolbar.getByRole('combobox', { name: 'Speed' }).selectOption(DEFAULT_SPEED);
   const { memory } = await createPageMeter(page);
   const bytesAtStart = await memory();
