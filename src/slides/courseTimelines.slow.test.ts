@@ -221,7 +221,7 @@ test('beside the log, no slide labels more than four messages', () => {
 test('beside the log, the star names its value only where several are in play', () => {
   const getNotes = (slides) =>
     slides.flatMap(({ model }) => model.notes.map(({ lines }) => getText(lines)));
-  expect(getNotes(TIMELINES.get('course/06-holes-recovery'))).toContain('★ chosen');
+  expect(getNotes(TIMELINES.get('course/06-holes-no-op'))).toContain('★ chosen');
 
   // Pointing at the first round as well brings its value onto the timeline of the second.
   const scenario = getBundledScenarios('.').load('course/08-garbage-collection.json');
@@ -248,7 +248,12 @@ test('a column in progress is tinted only if the slide points at it', () => {
 });
 
 test('a growing timeline has the phase headings that its last slide leaves out', () => {
-  const counts = RUNS.get('ten-minutes').map(({ layout }) => layout.phases.length);
+  const scenario = getBundledScenarios('.').load('ten-minutes.json');
+  const withPhases = scenario.script.filter(({ verb }) => verb === 'say').slice(5, 7);
+  const script = scenario.script.map((step) =>
+    withPhases.includes(step) ? { ...step, arg: { ...step.arg, draw: ['phases'] } } : step,
+  );
+  const counts = layoutRun({ ...scenario, script }).map(({ layout }) => layout.phases.length);
   expect(counts).toEqual([0, 0, 0, 0, 0, 2, 2, 0]);
 });
 

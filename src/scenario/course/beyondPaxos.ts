@@ -28,7 +28,7 @@ const TWO_PHASE_COMMIT: readonly SlideText[] = [
 const RAFT_LOG: SlideText = {
   heading: 'A Raft log beside a Paxos log',
   figure: 'raft-log',
-  text: '**Topic 2: Raft**, another consensus algorithm. Unlike Paxos, it leaves no gaps. Each entry keeps its original **term**, or ballot.',
+  text: '**Topic 2: Raft**, another consensus algorithm. It calls a ballot a **term**. A Paxos log may have a gap, but a Raft log never does.',
   notes:
     'A Raft follower refuses an entry unless it has the one before it (Ongaro and Ousterhout, 2014, section 5.3). On the right, S1 led term 1 and was cut off before it could replicate X and Y. S2 then led term 2, and committed Z.',
 };

@@ -50,11 +50,15 @@ const ACCEPTOR: readonly Rule[] = [
     'amnesia-np',
     'on prepare(n): need n > n_p; n_p = n',
   ],
-  ['Report your last vote with the promise', 'keep-own-value', 'reply promise(n, n_a, v_a)'],
+  [
+    'Report your last vote with the promise',
+    'keep-own-value',
+    'save n_p; reply promise(n, n_a, v_a)',
+  ],
   ['Accept no ballot below your promise', 'no-promise-check', 'on accept(n, v): need n >= n_p'],
   ['When you accept, raise your promise', 'accept-keeps-np', 'n_p = n'],
-  ['Record the vote with its own ballot', 'one-register', 'n_a = n; v_a = v; reply accepted(n)'],
-  ['Write to disk before every reply', 'amnesia-vote', 'save n_p, n_a, v_a'],
+  ['Record the vote with its own ballot', 'one-register', 'n_a = n; v_a = v'],
+  ['Write to disk before every reply', 'amnesia-vote', 'save n_p, n_a, v_a; reply accepted(n)'],
 ];
 
 const formatRules = (rules: readonly Rule[]): string =>

@@ -8,9 +8,9 @@ const ALGORITHM: SlideText = {
 3. Put each new command in the next slot. Once a majority accepts, decide and tell the others.
 
 ## Every server
-1. On prepare, need \`ballot ≥ promised\` (equal is a resend). Promise all slots, and report all votes.
-2. On accept, need \`ballot = promised\`. In both phases, write to disk before replying.
-3. On “decided ≤ n”, trust only votes in that leader’s ballot. Older ones may differ.`,
+1. Promise if \`ballot ≥ promised\` (equal is a resend). Cover all slots, and report all votes.
+2. Accept if \`ballot = promised\`. In both phases, write to disk before replying.
+3. On “decided ≤ n”, decide only votes from that leader’s ballot. An older vote may have lost.`,
   notes: [
     'Two rules differ from lesson 4. Prepare needed >, but now a resent one gets its promise again. That is safe because a ballot has one owner, so the repeated promise goes to the same server.',
     'Accept needed ≥ and raised the promise, but now only a prepare raises it. Neither acceptor votes below its promise, and refusing a higher ballot is no worse than losing the message.',

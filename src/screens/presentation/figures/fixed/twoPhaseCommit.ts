@@ -25,7 +25,10 @@ const VOTED = { words: ['voted yes,', 'data locked'] };
 
 export const YES_VOTES = buildCluster(
   [
-    { tag: 'coordinator', rows: [VOTED, { words: ['has 1,', 'needs all 3'], tone: 'phase-1' }] },
+    {
+      tag: 'coordinator',
+      rows: [VOTED, { words: ['needs 2 more', 'yes votes'], tone: 'phase-1' }],
+    },
     { rows: [VOTED] },
     { rows: [VOTED] },
   ],

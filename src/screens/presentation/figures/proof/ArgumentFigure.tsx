@@ -33,7 +33,7 @@ const POINTS: readonly Point[] = [
     cells: { b3: 'highest', c3: 'accepted', c4: 'accepted' },
   },
   {
-    text: 'Each later ballot, like *d*, hears of a vote from *b* or above. All such votes are for *v*, so it adopts *v* too.',
+    text: 'Repeat for *d*, and so on: it hears of a vote from *b* or above. So far those are all for *v*, so it adopts *v* too.',
     cells: { a5: 'reported', b2: 'reported', c4: 'highest', d2: 'accepted', d4: 'accepted' },
   },
 ];
