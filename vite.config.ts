@@ -57,7 +57,7 @@ export default defineConfig(({ mode }) => ({
             // Every screen with a run draws these.
             {
               name: 'diagrams',
-              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|RunMachineStrip|columnTimeline|branchRecords|useTimelineSource)\.tsx?$/,
+              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource)\.tsx?$/,
             },
             // A lesson and the sandbox both need all of these, and they compress better together.
             {

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   changedKeys,
+  createSomeTest,
   deleteKeysBelow,
   emptyIntMap,
   findLastKey,
@@ -120,6 +121,27 @@ test('changedKeys compares any two versions, however many updates lie between th
         );
         versions.push(latest);
       }
+    }),
+    { seed: 1, numRuns: 30 },
+  );
+});
+
+test('createSomeTest agrees with a full search, and after an update reads only the changed chunk', () => {
+  fc.assert(
+    fc.property(fc.array(fc.tuple(fc.nat(120), fc.boolean()), { maxLength: 60 }), (updates) => {
+      let reads = 0;
+      const hasTrue = createSomeTest<boolean>((value) => {
+        reads++;
+        return value;
+      });
+      const keys = Array.from({ length: 121 }, (_, key) => key);
+      let map = keys.reduce((all, key) => setAt(all, key, false), emptyIntMap<boolean>());
+      expect(hasTrue(map)).toBe(false);
+      for (const [key, value] of updates) {
+        map = setAt(map, key, value);
+        expect(hasTrue(map)).toBe(entriesOf(map).some(([, one]) => one));
+      }
+      expect(reads).toBeLessThanOrEqual(keys.length + 16 * updates.length);
     }),
     { seed: 1, numRuns: 30 },
   );

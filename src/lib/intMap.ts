@@ -87,6 +87,23 @@ export function forEachEntry<T>(map: IntMap<T>, visit: (value: T, key: number) =
   }
 }
 
+/**
+ * Returns a test of whether any value of a map matches. It remembers its answer for each chunk, so
+ * after an update it looks only at the values of the chunk that changed.
+ */
+export function createSomeTest<T>(matches: (value: T) => boolean): (map: IntMap<T>) => boolean {
+  const answers = new WeakMap<Chunk<T>, boolean>();
+  function hasMatch(chunk: Chunk<T>): boolean {
+    if (!answers.has(chunk))
+      answers.set(
+        chunk,
+        chunk.items.some((item) => item !== null && matches(item)),
+      );
+    return answers.get(chunk) === true;
+  }
+  return ({ chunks }) => chunks.some(hasMatch);
+}
+
 /** The highest key, or -1 for an empty map. */
 export function lastKey<T>(map: IntMap<T>): number {
   const chunk = map.chunks[map.chunks.length - 1];

@@ -9,10 +9,10 @@ import type { LessonPosition } from './lesson/slides';
 import type { LookBack } from './lookBack';
 import type { EventNarration } from './narration/narrator';
 import type { PictureName } from './pictures';
+import type { Breakpoint } from './playback/breakpoints';
 import type { WorkProgress } from './playback/chunkedWork';
 import type { Milestone } from './playback/milestones';
 import type { PlayerState } from './playback/playerMachine';
-import type { Breakpoint } from './playback/stopConditions';
 import type { Preferences } from './preferences';
 import type { SelectionTarget } from './queries/selectionTarget';
 

@@ -3,7 +3,7 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
 import { getBreakpointKinds } from '../../session/playback/breakpointKinds';
-import type { Breakpoint } from '../../session/playback/stopConditions';
+import type { Breakpoint } from '../../session/playback/breakpoints';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { parseInstanceNumber } from './serverCalls';

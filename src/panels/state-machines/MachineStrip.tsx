@@ -8,6 +8,12 @@ import { useStripRoles } from './useStripRoles';
 
 const loadStatechartDialog = () => import('./StatechartDialog');
 
+interface MachineStripProps {
+  readonly subject: StripSubject;
+  /** What the acceptor has promised and accepted. A lesson leaves it out, since it may ask for it. */
+  readonly acceptorNote?: string | null;
+}
+
 /** An open statechart stays with its server while the strip goes on to another. */
 interface OpenChart {
   readonly server: Address;
@@ -17,9 +23,8 @@ interface OpenChart {
 /** One server's state machines side by side, each with the transition just taken and its reason. */
 export const MachineStrip = memoByValue(function MachineStrip({
   subject,
-}: {
-  readonly subject: StripSubject;
-}): ReactElement {
+  acceptorNote,
+}: MachineStripProps): ReactElement {
   const { server, seq } = subject;
   const roles = useStripRoles(subject);
   const [openChart, setOpenChart] = useState<OpenChart | null>(null);
@@ -27,7 +32,11 @@ export const MachineStrip = memoByValue(function MachineStrip({
   const code = useDownload(openChart && loadStatechartDialog, closeChart);
   return (
     <section className="machine-strip" aria-label="State machines">
-      <StripRoles roles={roles} onOpen={(role) => setOpenChart({ server, role })}>
+      <StripRoles
+        roles={roles}
+        acceptorNote={acceptorNote}
+        onOpen={(role) => setOpenChart({ server, role })}
+      >
         <span>
           <b>{formatAddress(server)}</b>
           <span className="machine-strip-title">’s state machines</span>

@@ -2,15 +2,16 @@ import { ChevronDown } from 'lucide-react';
 import { type ReactElement, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { getCaptionSubject, type StripSubject } from '../../session/queries/stripSubject';
+import { useSession } from '../../page/hooks/useSession';
+import type { StripSubject } from '../../session/queries/stripSubject';
 import { type Address, formatAddress } from '../../sim/address';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { memoByValue } from '../../ui/memoByValue';
-import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { getPickedServer, usePickServer } from './pickedServer';
 import { StripRoles, StripSlot } from './StripRoles';
 import { keepActingRoles } from './stripRow';
+import { useAcceptorNote } from './useAcceptorNote';
+import { useCaptionSubject } from './useCaptionSubject';
 import { useStripRoles } from './useStripRoles';
 import './sandboxMachineStrip.css';
 
@@ -29,15 +30,14 @@ interface OpenCode {
 
 /** The machines of the server that the user picked, or else of the one that the caption is about. */
 export function SandboxMachineStrip({ isBrief }: SandboxMachineStripProps): ReactElement {
-  const records = useSessionPart('record');
-  const followed = useSession(useShallow((state) => getCaptionSubject(state, records)));
+  const followed = useCaptionSubject();
   const picked = useSession(getPickedServer);
   const focus = useSession((state) => state.focus);
   const subject: StripSubject =
     picked === null ? followed : { ...followed, server: picked, seq: focus };
   const { server, seq } = subject;
   const roles = keepActingRoles(useStripRoles(subject));
-  const acceptorNote = useRoleVariables(subject, subject.lastEvent)('acceptor');
+  const acceptorNote = useAcceptorNote(subject);
   const [openCode, setOpenCode] = useState<OpenCode | null>(null);
   const dialog = useDownload(openCode && loadCodeDialog, () => setOpenCode(null));
   usePrefetch(loadCodeDialog);

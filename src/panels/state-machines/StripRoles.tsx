@@ -10,7 +10,7 @@ import './machineStrip.css';
 interface StripRolesProps {
   readonly roles: readonly StripRole[];
   /** What the acceptor has promised and accepted. */
-  readonly acceptorNote?: string | null;
+  readonly acceptorNote?: string | null | undefined;
   /** Says whose roles they are. */
   readonly children: ReactNode;
   onOpen(role: string): void;

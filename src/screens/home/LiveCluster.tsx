@@ -4,7 +4,8 @@ import { useStore } from 'zustand';
 import { RunCaption } from '../../page/components/RunCaption';
 import { SessionProvider, useSessionPart } from '../../page/hooks/useSession';
 import type { DiagramSession } from '../../page/pageSession';
-import { RunMachineStrip } from '../../panels/state-machines/RunMachineStrip';
+import { MachineStrip } from '../../panels/state-machines/MachineStrip';
+import { useCaptionSubject } from '../../panels/state-machines/useCaptionSubject';
 import { useIsOnScreen } from '../../ui/useIsOnScreen';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ChapterBar } from './ChapterBar';
@@ -19,7 +20,6 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
   const [isPaused, setPaused] = useState(prefersStill);
   const isVisible = useIsPageVisible();
   const sentence = useStore(run.session.store, run.getSentence);
-  const isOpening = useStore(run.session.store, run.isOpening);
   // If a statechart cannot be downloaded, it is the page that has to say so.
   const reportError = useSessionPart('reportError');
   const session: DiagramSession = useMemo(
@@ -64,10 +64,17 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
           {isTouch ? 'Tap' : 'Click'} an arrow to drop the message, or a server’s line to crash it
           there.
         </p>
-        <RunMachineStrip showsWholeRun={isOpening} />
+        <LiveMachines run={run} />
       </SessionProvider>
     </section>
   );
+}
+
+function LiveMachines({ run }: LiveProps): ReactElement {
+  const subject = useCaptionSubject();
+  // The opening caption sums up everything so far, and not only the latest phase.
+  const isOpening = useStore(run.session.store, run.isOpening);
+  return <MachineStrip subject={isOpening ? { ...subject, firstEvent: 1 } : subject} />;
 }
 
 function useIsPageVisible(): boolean {

@@ -1,14 +1,21 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
-import { RunMachineStrip } from '../../panels/state-machines/RunMachineStrip';
+import { MachineStrip } from '../../panels/state-machines/MachineStrip';
+import { useAcceptorNote } from '../../panels/state-machines/useAcceptorNote';
+import { useCaptionSubject } from '../../panels/state-machines/useCaptionSubject';
 
 type MachinesProps = Pick<PresentationContext, 'ui'>;
 
 /** The machines' strip below a run of the user's own, while it is switched on. */
 export function PresentedMachines({ ui }: MachinesProps): ReactNode {
   const showsMachines = useStore(ui, (state) => state.showsMachines);
-  return showsMachines && <RunMachineStrip />;
+  return showsMachines && <CaptionMachines />;
+}
+
+function CaptionMachines(): ReactNode {
+  const subject = useCaptionSubject();
+  return <MachineStrip subject={subject} acceptorNote={useAcceptorNote(subject)} />;
 }
 
 export function MachinesToggle({ ui }: MachinesProps): ReactNode {

@@ -1,18 +1,16 @@
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import type { Branch } from '../branches/branch';
 import { getProtocolLabels } from '../narration/protocolLabels';
+import { type Breakpoint, findMatchingBreakpoint, formatBreakpoint } from './breakpoints';
 import { startTimeBudget } from './chunkedWork';
 import type { FrameScheduler } from './clock';
-import { getRunLimitWarning, type MemoryCheck } from './runLimits';
 import {
-  type Breakpoint,
   describeMissedGoal,
-  findMatchingBreakpoint,
-  formatBreakpoint,
   type RunGoal,
-  STOP_CONDITIONS,
   type StopCheckContext,
-} from './stopConditions';
+  VIOLATION_CONDITION,
+} from './runGoal';
+import { getRunLimitWarning, type MemoryCheck } from './runLimits';
 
 interface GoalRunnerOptions {
   readonly frames: FrameScheduler;
@@ -104,12 +102,9 @@ function getStopReason(
       return branch.summaryAt(eventIndex);
     },
   };
-  for (const { id, describeIfMet } of STOP_CONDITIONS) {
-    const isAsked = id === 'violation' || ('condition' in goal && goal.condition === id);
-    const reason = isAsked ? describeIfMet(step) : null;
-    if (reason !== null) return phrase`Stopped at ${formatPosition(branch)}: ${reason}`;
-  }
-  return null;
+  const ownReason = 'condition' in goal ? goal.condition.describeIfMet(step) : null;
+  const reason = ownReason ?? VIOLATION_CONDITION.describeIfMet(step);
+  return reason === null ? null : phrase`Stopped at ${formatPosition(branch)}: ${reason}`;
 }
 
 /** Null if the event at the cursor matches no breakpoint. */

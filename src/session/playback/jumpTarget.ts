@@ -1,5 +1,5 @@
 import { type Micros, msToMicros } from '../../sim/time';
-import type { RunGoal } from './stopConditions';
+import type { RunGoal } from './runGoal';
 
 /** "318" is an event and "1 240 ms" a time. Returns null for anything else. */
 export function parseJumpTarget(

@@ -5,6 +5,7 @@ import type { TracedRequest } from '../indexes/runTrace';
 import { simulateFirstElection } from '../sandbox/firstElection';
 import type { SessionCore } from '../sessionCore';
 import { createAutoplayPacer } from './autoplayPacer';
+import { type Breakpoint, isSameBreakpoint } from './breakpoints';
 import { runInFrameChunks, startTimeBudget } from './chunkedWork';
 import { createGoalRunner, describeBreakpointHit } from './goalRunner';
 import { resumeMilestones } from './milestones';
@@ -17,8 +18,8 @@ import {
   type PlayerState,
 } from './playerMachine';
 import { findStopToPlay, getStopsUntilRest } from './rest';
+import type { RunGoal } from './runGoal';
 import { getRunLimitWarning } from './runLimits';
-import { type Breakpoint, isSameBreakpoint, type RunGoal } from './stopConditions';
 import type { Stop } from './stops';
 import { findCurrentStop, findNextStop, findPreviousStop, getStops } from './stops';
 import { cursorAt, findLastChange, findNextChange } from './visibleChanges';

@@ -5,16 +5,22 @@ import type { Scenario } from '../../scenario/format';
 import { getProtocolLabels } from '../narration/protocolLabels';
 import { createTestSession } from '../session.testkit';
 import { getBreakpointKinds } from './breakpointKinds';
+import { formatBreakpoint } from './breakpoints';
 import { parseJumpTarget } from './jumpTarget';
-import { formatBreakpoint, STOP_CONDITIONS, type StopConditionId } from './stopConditions';
+import type { StopConditionId } from './runGoal';
+import { STOP_CONDITIONS } from './stopConditions';
 
 const HOLE = getBundledScenarios('.').load('hole-and-no-op.json');
 const LEADER = getBundledScenarios('multi').load('kill-the-leader.json');
 const QUIET = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 5000 }]);
 
+const goalOf = (id: StopConditionId) => ({
+  condition: STOP_CONDITIONS.find((one) => one.id === id),
+});
+
 function until(file: Scenario, condition: StopConditionId) {
   const started = createTestSession(file);
-  started.session.playback.runUntil({ condition });
+  started.session.playback.runUntil(goalOf(condition));
   started.frames(60);
   return started;
 }
@@ -50,7 +56,7 @@ describe('run until', () => {
     expect(state().toast?.text).toMatch(/: S1 leads with 1\.S1\.$/);
     const first = state().eventIndex;
     session.actions.perform({ type: 'crash', node: 1 }, 'Killed S1.');
-    session.playback.runUntil({ condition: 'leader' });
+    session.playback.runUntil(goalOf('leader'));
     frames(60);
     expect(state().eventIndex).toBeGreaterThan(first + 1);
     expect(state().toast?.text).toMatch(/: S[23] leads with \d+\.S[23]\.$/);
@@ -92,7 +98,7 @@ describe('run until', () => {
 
   test('is cancelled silently by Pause', () => {
     const { session, frames, state } = createTestSession(LEADER, 1);
-    session.playback.runUntil({ condition: 'violation' });
+    session.playback.runUntil(goalOf('violation'));
     frames(1);
     expect(state()).toMatchObject({ playing: true, eventIndex: 12 });
     session.playback.pause();
@@ -116,7 +122,7 @@ describe('run until', () => {
     const { eventIndex } = state();
     session.playback.goToEnd();
     session.playback.goToStart();
-    session.playback.runUntil({ condition: 'hole' });
+    session.playback.runUntil(goalOf('hole'));
     frames(5);
     expect(state().eventIndex).toBe(eventIndex);
   });
@@ -156,7 +162,7 @@ describe('a breakpoint', () => {
   }, () => {
     const { session, frames, state } = createTestSession(LEADER);
     session.playback.addBreakpoint(onVote);
-    session.playback.runUntil({ condition: 'violation' });
+    session.playback.runUntil(goalOf('violation'));
     frames(60);
     const { eventIndex, toast } = state();
     expect(toast?.text).toContain('breakpoint');

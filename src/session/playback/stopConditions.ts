@@ -1,4 +1,3 @@
-import { getMainViolation } from '../../check/mainViolation';
 import { getSlotFacts } from '../../check/recordFacts';
 import { getPresenter } from '../../cluster/presenters';
 import {
@@ -10,57 +9,20 @@ import {
   isLeading,
 } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
-import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import { type ClusterEvent, type ClusterOutcome, getServerState } from '../../protocol-api/world';
+import { getServerState } from '../../protocol-api/world';
 import { getProtocol, getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import { type Micros, microsToMs } from '../../sim/time';
-import { type EventQuery, matchesEventQuery, type SearchableEvent } from '../indexes/eventSearch';
-import type { EventSummary } from '../narration/eventSummary';
 import { describeSummaryItem } from '../narration/narrator';
 import { getProtocolLabels } from '../narration/protocolLabels';
-import { describeViolation } from '../narration/violationSummaries';
-
-/** One event with its outcome and the snapshots before and after. */
-export interface StopCheckContext {
-  readonly before: Snapshot;
-  readonly after: Snapshot;
-  readonly event: ClusterEvent;
-  readonly outcome: ClusterOutcome;
-  readonly summary: EventSummary | undefined;
-}
-
-export type StopConditionId =
-  | 'chosen'
-  | 'decided'
-  | 'hole'
-  | 'leader'
-  | 'conflict'
-  | 'answer'
-  | 'violation';
-
-/**
- * A condition for "Run until". It is evaluated on a single event, so it does not hold again at the
- * next.
- */
-export interface StopCondition {
-  readonly id: StopConditionId;
-  /** Menu label. */
-  label(labels: ProtocolLabels): string;
-  /** Completes "No …", as in "no hole came". `position` is the protocol's word for a slot. */
-  noun(position: string): PhraseOrString;
-  isAvailable(snapshot: Snapshot): boolean;
-  /** A sentence on what happened; null if the condition is not met. */
-  describeIfMet(step: StopCheckContext): PhraseOrString | null;
-}
+import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal';
 
 const always = () => true;
 
-/** In menu order. */
+/** The entries of the menu "Run until", in its order. */
 export const STOP_CONDITIONS: readonly StopCondition[] = [
   {
     id: 'chosen',
@@ -105,16 +67,7 @@ export const STOP_CONDITIONS: readonly StopCondition[] = [
     isAvailable: ({ world }) => world.clerks.length > 0,
     describeIfMet: (step) => describeFiredRule(step, REPLY_RULES),
   },
-  {
-    id: 'violation',
-    label: () => 'A rule is broken or safety is violated',
-    noun: () => 'property was broken',
-    isAvailable: always,
-    describeIfMet: ({ before, after }) => {
-      const main = getMainViolation(after.violations.slice(before.violations.length));
-      return main && describeViolation(main);
-    },
-  },
+  VIOLATION_CONDITION,
 ];
 
 function describeFirstChoice(step: StopCheckContext): PhraseOrString | null {
@@ -142,10 +95,7 @@ function touched({ before, after, event, outcome }: StopCheckContext): readonly 
 }
 
 const formatSlot = ({ after }: StopCheckContext, position: number) =>
-  `${slotNoun(after)} ${position}`;
-
-/** The same in every vocabulary. */
-const slotNoun = ({ protocol }: Snapshot) => getProtocolLabels(protocol).position;
+  `${getProtocolLabels(after.protocol).position} ${position}`;
 
 /** A server has decided a slot beyond one that it has not. */
 function describeNewHole(step: StopCheckContext): string | null {
@@ -182,61 +132,4 @@ function describeFiredRule(
 ): PhraseOrString | null {
   const item = summary?.details.find(({ rule }) => rules.includes(rule));
   return item ? describeSummaryItem(item) : null;
-}
-
-/** Stops at every event that matches all the given fields. */
-export interface Breakpoint {
-  readonly kind?: string;
-  readonly peer?: Address;
-  readonly position?: number;
-}
-
-function queryOf({ kind, peer, position }: Breakpoint): EventQuery {
-  return {
-    kinds: kind === undefined ? [] : [kind.toLowerCase()],
-    peers: peer === undefined ? [] : [peer],
-    slots: position === undefined ? [] : [position],
-    ballots: [],
-    words: [],
-  };
-}
-
-/** "p2a, S2, slot 3". */
-export function formatBreakpoint(
-  { kind, peer, position }: Breakpoint,
-  { position: word }: Pick<ProtocolLabels, 'position'>,
-): PhraseOrString {
-  const where = [
-    ...(peer === undefined ? [] : [formatAddress(peer)]),
-    ...(position === undefined ? [] : [`${word} ${position}`]),
-  ].join(', ');
-  if (kind === undefined) return where;
-  return phrase`${toPhrase(kind)}${where && `, ${where}`}`;
-}
-
-export function findMatchingBreakpoint(
-  breakpoints: readonly Breakpoint[],
-  candidate: SearchableEvent,
-): Breakpoint | undefined {
-  return breakpoints.find((breakpoint) => matchesEventQuery(queryOf(breakpoint), candidate));
-}
-
-export function isSameBreakpoint(a: Breakpoint, b: Breakpoint): boolean {
-  return a.kind === b.kind && a.peer === b.peer && a.position === b.position;
-}
-
-/** A condition, the next breakpoint, an event index or a time. */
-export type RunGoal =
-  | { readonly condition: StopConditionId }
-  | { readonly breakpoint: 'next' }
-  | { readonly event: number }
-  | { readonly time: Micros };
-
-/** For example, "No hole came". */
-export function describeMissedGoal(goal: RunGoal, snapshot: Snapshot): PhraseOrString {
-  if ('event' in goal) return `Event ${goal.event} was not reached`;
-  if ('time' in goal) return `${microsToMs(goal.time)} ms was not reached`;
-  if ('breakpoint' in goal) return 'No breakpoint was met';
-  const asked = STOP_CONDITIONS.find(({ id }) => id === goal.condition);
-  return phrase`No ${asked?.noun(slotNoun(snapshot)) ?? goal.condition}`;
 }

@@ -1,4 +1,4 @@
-import { findLastKey, forEachEntry, getAt, keysFrom } from '../../../lib/intMap';
+import { createSomeTest, findLastKey, forEachEntry, getAt, keysFrom } from '../../../lib/intMap';
 import { type Ballot, formatBallot } from '../../../paxos/ballot';
 import type { Value } from '../../../paxos/value';
 import type { Protocol } from '../../../protocol-api/protocol';
@@ -28,6 +28,7 @@ import { BASIC_OPTIONS } from './options';
 import type { BasicServerData, BasicServerState } from './types';
 
 const selectBasicBugs = selectById(BASIC_BUGS);
+const isDrivingAny = createSomeTest<PaxosInstance>(isDriving);
 
 /**
  * The MIT lab's Paxos library, with one Paxos per instance. With clerks, each peer also runs a
@@ -102,14 +103,8 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   getStoredSlots: ({ instances }) => keysFrom(instances, 0),
   getKvState: ({ replica }) => replica?.context ?? null,
 
-  isProposing({ instances }, slot) {
-    if (slot !== undefined) return isDriving(getAt(instances, slot));
-    let working = false;
-    forEachEntry(instances, (instance) => {
-      working ||= isDriving(instance);
-    });
-    return working;
-  },
+  isProposing: ({ instances }, slot) =>
+    slot === undefined ? isDrivingAny(instances) : isDriving(getAt(instances, slot)),
   getCampaign: () => null,
   getWaitKind: (_, timer) => (timer.startsWith(RETRY_TIMER) ? 'round' : null),
   getProposal({ instances }, seq) {

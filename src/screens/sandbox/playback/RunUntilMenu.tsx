@@ -1,7 +1,8 @@
 import { ChevronDown } from 'lucide-react';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import { formatBreakpoint, STOP_CONDITIONS } from '../../../session/playback/stopConditions';
+import { formatBreakpoint } from '../../../session/playback/breakpoints';
+import { STOP_CONDITIONS } from '../../../session/playback/stopConditions';
 import { Menu, MenuHeading, MenuItem } from '../../../ui/Menu';
 
 /**
@@ -30,11 +31,11 @@ export function RunUntilMenu() {
   return (
     <Menu trigger={trigger} side="top">
       <MenuHeading>Run until</MenuHeading>
-      {STOP_CONDITIONS.filter(({ isAvailable }) => isAvailable(snapshot)).map(({ id, label }) => (
+      {STOP_CONDITIONS.filter(({ isAvailable }) => isAvailable(snapshot)).map((condition) => (
         <MenuItem
-          key={id}
-          label={label(terms)}
-          onSelect={() => playback.runUntil({ condition: id })}
+          key={condition.id}
+          label={condition.label(terms)}
+          onSelect={() => playback.runUntil({ condition })}
         />
       ))}
       {breakpoints.length > 0 && (

@@ -24,11 +24,13 @@ const TINT_PADDING = 0.35;
 
 /** One phase of a round: its heading, its tally, and a tint while it is in progress. */
 export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): ReactElement {
-  const { phase, isBrief, heading, tally: row } = placed;
+  const { phase, isBrief, hasBriefTally, heading, tally: row } = placed;
   const px = createToPixels(fontSize);
   const tally = getTallyAt(phase.tally, shownStep);
-  const shortfall = (isBrief ? describeBriefShortfall : describeShortfall)(countMissing(tally));
-  const finalResult = isBrief ? phase.briefResult : phase.result;
+  const shortfall = (hasBriefTally ? describeBriefShortfall : describeShortfall)(
+    countMissing(tally),
+  );
+  const finalResult = hasBriefTally ? phase.briefResult : phase.result;
   const result = tally.isInProgress ? shortfall : finalResult;
   const dotsWidth = tally.size * DOT_SPACING;
   const left = Math.min(placed.x1, heading.x, row.x) - TINT_PADDING;

@@ -21,6 +21,7 @@ export interface PlacedPhase {
   readonly x1: number;
   readonly x2: number;
   readonly isBrief: boolean;
+  readonly hasBriefTally: boolean;
   readonly heading: Box;
   /** Has room for the longest result, so that the dots stay in place as they fill. */
   readonly tally: Box;
@@ -92,6 +93,22 @@ function placeRow(
   return lefts;
 }
 
+/** A row of texts in their full form if that fits, or else in their brief one. */
+function placeBoxes(
+  getWidths: (isBrief: boolean) => readonly number[],
+  extents: readonly Extent[],
+  room: Extent,
+  y: number,
+): { readonly isBrief: boolean; readonly boxes: readonly Box[] } | null {
+  for (const isBrief of [false, true]) {
+    const widths = getWidths(isBrief);
+    const lefts = placeRow(widths, extents, room);
+    const boxes = lefts?.map((x, i) => ({ x, y, width: widths[i] as number, height: LINE_HEIGHT }));
+    if (boxes) return { isBrief, boxes };
+  }
+  return null;
+}
+
 type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 
 /**
@@ -117,22 +134,31 @@ export function placePhases(
   const spareHeight = (lanes.ys[0] ?? 0) - LINE_HEIGHT - HEADING_CLEARANCE;
   const headingY = clamp(spareHeight, 0, MAX_HEADING_TOP);
 
-  for (const isBrief of [false, true]) {
-    const headingWidths = planned.map((phase) => getLabelWidth(getHeading(phase, isBrief)));
-    const tallyWidths = planned.map((phase) => getTallyWidth(phase, isBrief));
-    const headingXs = placeRow(headingWidths, extents, room);
-    const tallyXs = placeRow(tallyWidths, extents, { x1: 0, x2: room.x2 });
-    if (!headingXs || !tallyXs) continue;
-    const getBox = (x = 0, y = 0, width = 0): Box => ({ x, y, width, height: LINE_HEIGHT });
-    return planned.flatMap(({ key }, i) => {
-      const phase = model.phases?.find((one) => one.key === key);
-      if (!phase) return [];
-      const heading = getBox(headingXs[i], headingY, headingWidths[i]);
-      const tally = getBox(tallyXs[i], tallyY, tallyWidths[i]);
-      return { phase, ...(extents[i] as Extent), isBrief, heading, tally };
-    });
-  }
-  return [];
+  const headings = placeBoxes(
+    (isBrief) => planned.map((phase) => getLabelWidth(getHeading(phase, isBrief))),
+    extents,
+    room,
+    headingY,
+  );
+  const tallies = placeBoxes(
+    (isBrief) => planned.map((phase) => getTallyWidth(phase, isBrief)),
+    extents,
+    { x1: 0, x2: room.x2 },
+    tallyY,
+  );
+  if (!headings || !tallies) return [];
+  return planned.flatMap(({ key }, i) => {
+    const phase = model.phases?.find((one) => one.key === key);
+    if (!phase) return [];
+    return {
+      phase,
+      ...(extents[i] as Extent),
+      isBrief: headings.isBrief,
+      hasBriefTally: tallies.isBrief,
+      heading: headings.boxes[i] as Box,
+      tally: tallies.boxes[i] as Box,
+    };
+  });
 }
 
 /** A heading replaces the label of its broadcast, unless that says more or the user has stepped to it. */

@@ -1,0 +1,9 @@
+import { useShallow } from 'zustand/react/shallow';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { getCaptionSubject, type StripSubject } from '../../session/queries/stripSubject';
+
+/** The server and the events that the caption of a run without slides is about. */
+export function useCaptionSubject(): StripSubject {
+  const records = useSessionPart('record');
+  return useSession(useShallow((state) => getCaptionSubject(state, records)));
+}

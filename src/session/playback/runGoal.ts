@@ -1,0 +1,69 @@
+import { getMainViolation } from '../../check/mainViolation';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
+import type { Snapshot } from '../../scenario/run';
+import { type Micros, microsToMs } from '../../sim/time';
+import type { EventSummary } from '../narration/eventSummary';
+import { getProtocolLabels } from '../narration/protocolLabels';
+import { describeViolation } from '../narration/violationSummaries';
+
+/** One event with its outcome and the snapshots before and after. */
+export interface StopCheckContext {
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly summary: EventSummary | undefined;
+}
+
+export type StopConditionId =
+  | 'chosen'
+  | 'decided'
+  | 'hole'
+  | 'leader'
+  | 'conflict'
+  | 'answer'
+  | 'violation';
+
+/**
+ * A condition for "Run until". It is evaluated on a single event, so it does not hold again at the
+ * next.
+ */
+export interface StopCondition {
+  readonly id: StopConditionId;
+  /** Menu label. */
+  label(labels: ProtocolLabels): string;
+  /** Completes "No …", as in "no hole came". `position` is the protocol's word for a slot. */
+  noun(position: string): PhraseOrString;
+  isAvailable(snapshot: Snapshot): boolean;
+  /** A sentence on what happened; null if the condition is not met. */
+  describeIfMet(step: StopCheckContext): PhraseOrString | null;
+}
+
+/** It stops a run whatever the goal is. */
+export const VIOLATION_CONDITION: StopCondition = {
+  id: 'violation',
+  label: () => 'A rule is broken or safety is violated',
+  noun: () => 'property was broken',
+  isAvailable: () => true,
+  describeIfMet: ({ before, after }) => {
+    const main = getMainViolation(after.violations.slice(before.violations.length));
+    return main && describeViolation(main);
+  },
+};
+
+/** A condition, the next breakpoint, an event index or a time. */
+export type RunGoal =
+  | { readonly condition: StopCondition }
+  | { readonly breakpoint: 'next' }
+  | { readonly event: number }
+  | { readonly time: Micros };
+
+/** For example, "No hole came". */
+export function describeMissedGoal(goal: RunGoal, snapshot: Snapshot): PhraseOrString {
+  if ('event' in goal) return `Event ${goal.event} was not reached`;
+  if ('time' in goal) return `${microsToMs(goal.time)} ms was not reached`;
+  if ('breakpoint' in goal) return 'No breakpoint was met';
+  return phrase`No ${goal.condition.noun(getProtocolLabels(snapshot.protocol).position)}`;
+}
