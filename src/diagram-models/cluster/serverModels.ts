@@ -282,12 +282,16 @@ function getProcessRows(
 }
 
 /** "●○○ needs 1 more vote", with a dot for each acceptor. */
-function getTallyRow({ phase, count, needed }: ReplyTally, acceptorCount: number): CardRow {
+function getTallyRow(
+  { phase, count, needed }: ReplyTally,
+  acceptorCount: number,
+  styleIndex: number | null = null,
+): CardRow {
   const missing = needed - count;
   const noun = `${phase === 1 ? 'promise' : 'vote'}${missing === 1 ? '' : 's'}`;
   return {
     parts: [
-      { text: '●'.repeat(count).padEnd(acceptorCount, '○'), kind: 'dots' },
+      { text: '●'.repeat(count).padEnd(acceptorCount, '○'), kind: 'dots', styleIndex },
       // Without "more", the number would be read as the size of a majority.
       term(`needs ${missing} more`),
       { ...term(noun), isOptional: true },
@@ -299,15 +303,21 @@ function getTallyRow({ phase, count, needed }: ReplyTally, acceptorCount: number
 
 function getActivityRows(
   view: ServerView,
-  { omitsRivalry, acceptorCount }: TextContext,
+  { omitsRivalry, acceptorCount, formatValue }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
   const remark = (...parts: TextPart[]) => [{ parts, priority: PRIORITY.remark }];
   if (status === 'crashed') return gone === 'lost' ? [] : remark(term('state on disk'));
-  // Scouts and commanders have tallies of their own.
-  if (typeof activity === 'object')
-    return scouts.length + commanders.length > 0 ? [] : [getTallyRow(activity, acceptorCount)];
+  if (typeof activity === 'object') {
+    // Scouts and commanders have tallies of their own.
+    if (scouts.length + commanders.length > 0) return [];
+    const { accepted, round } = view;
+    const hasOwnVote =
+      accepted && isSameBallot(accepted.ballot, round?.ballot ?? leadership?.own ?? null);
+    const styleIndex = hasOwnVote ? formatValue(accepted.value).styleIndex : null;
+    return [getTallyRow(activity, acceptorCount, styleIndex)];
+  }
   if (omitsRivalry && view.round && view.round.phase !== 'outvoted') return [];
   if (activity)
     return [

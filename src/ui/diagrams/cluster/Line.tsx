@@ -33,7 +33,7 @@ export const Line = memoByValue(function Line({ parts, tone }: LineProps) {
         if (kind === 'value') return <ValueChip key={key} text={text} styleIndex={styleIndex} />;
         if (kind !== 'dots') return <span key={key}>{text}</span>;
         return (
-          <span key={key} className="cluster-dots">
+          <span key={key} className="cluster-dots" data-look={styleIndex ?? undefined}>
             {[...text].map((dot, place) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity
               <i key={place} data-filled={dot === '●' || undefined} />

@@ -121,11 +121,7 @@ export function fitCardContent(
     const lines = countRowLines(required, width);
     const cost = lines + (title === row ? BOX_LINES : 0);
     if (cost <= linesLeft) {
-      const isWide = width >= WIDE_CARD_WIDTH - CARD_PADDING;
-      kept.set(
-        row,
-        isWide && countRowLines(row.parts, width) === lines ? row : { ...row, parts: required },
-      );
+      kept.set(row, countRowLines(row.parts, width) === lines ? row : { ...row, parts: required });
       linesLeft -= cost;
     } else if (isTally(row) && countRowLines(required.slice(1), width) <= linesLeft) {
       // On a narrow card, the words fit on a line without their dots.

@@ -120,8 +120,9 @@ function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabe
 
 /** A chip on a lane would seem to have arrived there, and one on an earlier arrow would hide it. */
 function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayout): boolean {
+  const laneMargin = Math.max(LANE_CLEARANCE, (lanes.gap - CHIP_HEIGHT) / 4);
   // In a column, it would also seem to belong to a mark just above or below it.
-  const margin = route.x1 === route.x2 ? MARK_CLEARANCE : LANE_CLEARANCE;
+  const margin = route.x1 === route.x2 ? MARK_CLEARANCE : laneMargin;
   const isOnLane = lanes.ys.some((y) => box.y - margin < y && y < box.y + box.height + margin);
   const hidesArrow = arrows.some(
     (other) => other.arrow.sent.step !== route.journey.sent.step && segmentCrossesBox(other, box),
