@@ -80,7 +80,7 @@ test('a lecturer shows the votes and the proof with Next and Back alone', async 
   await expect(votes.locator('[data-lit]')).toHaveText(['vfirst', 'later']);
   await page.getByRole('button', { name: /So the highest vote/ }).click();
   await expect(votes.locator('[data-lit]')).toHaveText(['vhighest', 'vaccepted', 'vaccepted']);
-  await page.getByRole('button', { name: /Each later ballot/ }).click();
+  await page.getByRole('button', { name: /Repeat for d/ }).click();
   await expect(votes.locator('[data-lit]')).toHaveText([
     'wreported',
     'vreported',
