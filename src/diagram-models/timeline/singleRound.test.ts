@@ -6,7 +6,12 @@ import {
   listClicks,
   openRun,
 } from '../../session/explanation/clicks.testkit';
-import { getBoxDistance, getPointDistance, measurePlot } from '../../ui/diagrams/timeline/geometry';
+import {
+  getBoxDistance,
+  getPointDistance,
+  measurePlot,
+  segmentCrossesBox,
+} from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { getHeading } from '../../ui/diagrams/timeline/placePhases';
@@ -120,6 +125,14 @@ function findCrowdedCrosses({ arrows }) {
     );
 }
 
+/** For each label of a loss, how many of the arrows that arrived run through it. */
+function countCrossingArrows({ arrows, labels }) {
+  const live = arrows.filter(({ arrow }) => arrow.status !== 'dropped' && arrow.focus !== 'past');
+  return labels
+    .filter(({ request }) => request.kind === 'drop')
+    .map(({ box }) => live.filter((other) => segmentCrossesBox(other, box)).length);
+}
+
 describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ protocol, peers }))))(
   'a Put in $protocol with $peers servers, with any one message dropped',
   ({ protocol, peers }) => {
@@ -136,6 +149,14 @@ describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ prot
 
     test('the cross stands clear of the arrows that arrived', () => {
       expect(findOnAll(findCrowdedCrosses)).toEqual([]);
+    });
+
+    test('on a laptop, the label of the loss lies on no arrow, or with a leader on one at most', () => {
+      const counts = layouts.flatMap(({ screen, layout }) =>
+        screen === 'laptop' ? countCrossingArrows(layout) : [],
+      );
+      expect(counts.length).toBeGreaterThan(peers);
+      expect(Math.max(...counts)).toBeLessThanOrEqual(protocol === 'basic' ? 0 : 1);
     });
   },
 );

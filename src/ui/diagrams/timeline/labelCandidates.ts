@@ -113,6 +113,32 @@ export function getDropCandidates(
   };
 }
 
+/** From a cross to the nearest side of a label that stands off it. */
+const CROSS_OFFSETS = [0.5, 1.3];
+
+/** Beside a cross, and then just beyond the lane that its message did not reach. */
+export function getCandidatesAroundCross(
+  arrow: TimelineArrow,
+  rows: readonly Label[],
+  lanes: LaneLayout,
+): Candidates {
+  const { width, height } = getSize(rows);
+  return (xOf) => {
+    const { y1, x2, y2 } = getArrowSegment(arrow, 0, xOf(arrow.end.step), lanes);
+    const beside = CROSS_OFFSETS.flatMap((offset) => [offset, -offset - width]);
+    const beyondLane = lanes.yOf(arrow.to) + (y2 > y1 ? NOTE_OFFSET : -NOTE_OFFSET - height);
+    return [
+      ...beside.map((dx) => ({ x: x2 + dx, y: y2 - height / 2, width, height })),
+      ...[-width / 2, -0.5, 0.5 - width].map((dx) => ({
+        x: x2 + dx,
+        y: beyondLane,
+        width,
+        height,
+      })),
+    ];
+  };
+}
+
 /** A label that fills more of the gap than this rarely fits between two arrows. */
 const MAX_SHARE_OF_GAP = 0.45;
 const NARROW_GAP = 3;

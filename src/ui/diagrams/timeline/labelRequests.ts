@@ -3,6 +3,7 @@ import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
 import {
   type Candidates,
   getArrowCandidates,
+  getCandidatesAroundCross,
   getDropCandidates,
   getMarkerCandidates,
   getNoteCandidates,
@@ -37,7 +38,7 @@ export interface LabelRequest {
   readonly isOptional?: boolean;
   /** It is the first label of its phase. */
   readonly isPhaseName?: boolean;
-  /** Where it would hide a strong arrow, the first of these that hides none takes its place. */
+  /** Where it would hide a strong arrow, the first of these that hides fewer takes its place. */
   readonly shorter?: readonly LabelRequest[];
   readonly arrow?: TimelineArrow;
   readonly note?: TimelineNote;
@@ -285,8 +286,9 @@ function joinLines(lines: readonly Label[], maxRows: number, maxWidth: number): 
 }
 
 function getDropRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest {
-  const rows = [[{ text: arrow.dropLabel ?? '' }]];
-  return {
+  const text = arrow.dropLabel ?? '';
+  const rows = [[{ text }]];
+  const request: LabelRequest = {
     key: `drop ${arrow.id}`,
     kind: 'drop',
     step: arrow.end.step,
@@ -297,4 +299,12 @@ function getDropRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest {
     arrow,
     getCandidates: getDropCandidates(arrow, rows, lanes),
   };
+  if (arrow.focus !== 'evidence') return request;
+  // The user's own loss always has a label. Among many arrows, that moves aside or omits the message's name.
+  const shorter = [rows, [[{ text: text.replace(/.* dropped$/, 'dropped') }]]].map((form) => ({
+    ...request,
+    rows: form,
+    getCandidates: getCandidatesAroundCross(arrow, form, lanes),
+  }));
+  return { ...request, shorter };
 }

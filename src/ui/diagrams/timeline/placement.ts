@@ -12,7 +12,7 @@
  * A label whose cheapest box costs too much for its importance is left out.
  */
 
-import { sort } from 'd3-array';
+import { least, sort } from 'd3-array';
 import { type Box, boxesOverlap } from '../../../lib/geometry';
 import {
   getArrowSegment,
@@ -249,10 +249,12 @@ export function placeLabels(
       findPosition(request, xOf, { ...area, labels: peers });
     const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
     const shorter = (hidesArrow && request.shorter) || [];
-    const clear = shorter.map((one) =>
-      findPosition(one, xOf, { ...area, labels }, STRONG_ARROW_COST),
+    // The label of a loss is shortened to hide fewer arrows, and any other only to hide none.
+    const limit = request.kind === 'drop' ? Infinity : STRONG_ARROW_COST;
+    const others = shorter.flatMap(
+      (one) => findPosition(one, xOf, { ...area, labels }, limit) ?? [],
     );
-    const position = clear.find((one) => one !== null) ?? whole;
+    const position = whole && least([whole, ...others], ({ cost }) => Math.floor(cost));
     if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);
   }
   return labels;
