@@ -40,7 +40,7 @@ const CROWD = 10;
 const MAX_DETOUR_IN_CROWD = 4;
 const MAX_HIDDEN_SHARE = 0.55;
 const MAX_FAINT_DETOUR = 5;
-const MAX_MESSAGES_ALL_LABELLED = 3;
+const MAX_MESSAGES_ALL_LABELLED = 4;
 
 /** A straight arrow. Its label moves off it rather than hide most of it, unless that blocks one of the other `links`. */
 function getSlideRoute(

@@ -69,13 +69,15 @@ export function getMarkerCandidates(
 }
 
 export function getNoteCandidates(
-  { lane, at, span }: TimelineNote,
+  { lane, at, span, kinds }: TimelineNote,
   rows: readonly Label[],
   lanes: LaneLayout,
 ): Candidates {
   const { width, height } = getSize(rows);
   const sides = getSides(lane, height, NOTE_OFFSET, lanes);
-  const shifts = span ? [0.1, 1.5, 3] : [-width / 2, -0.5, 0.5 - width, 0.8, -0.8 - width];
+  // Right of the reply that follows it, "applied" would read as the later of the two.
+  const aside = kinds.includes('progress') ? [-0.8 - width, 0.8] : [0.8, -0.8 - width];
+  const shifts = span ? [0.1, 1.5, 3] : [-width / 2, -0.5, 0.5 - width, ...aside];
   const offsets = isInlineNote(lane, lanes)
     ? [[0.45, lanes.yOf(lane) - height / 2] as const]
     : sides.flatMap((y) => shifts.map((dx) => [dx, y] as const));
