@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
+import { compileTimelineEarly } from './scripts/build/compileTimelineEarly.mjs';
 import { contentSecurityPolicy } from './scripts/build/contentSecurityPolicy.mjs';
 import { firstPictures } from './scripts/build/firstPictures.mjs';
 import { namedBreakpoints } from './scripts/build/namedBreakpoints.mjs';
@@ -21,6 +22,7 @@ export default defineConfig(({ mode }) => ({
     react({ jsxImportSource: '#jsx' }),
     withoutSchemaDescriptions(),
     withoutZoomTransitions(),
+    compileTimelineEarly(),
     mode === 'single' ? singleFile() : [contentSecurityPolicy(), firstPictures(), serviceWorker()],
     // In the mode `start`, the server builds the download when it is first requested.
     mode === 'production' && singleFileDownload(),

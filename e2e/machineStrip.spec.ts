@@ -71,6 +71,7 @@ for (const [protocol, roles] of Object.entries(ROLES))
         reasons.push(...(await strip.locator('.state-row-transition:visible').allTextContents()));
       }
       expect(reasons).toContain('a majority accepted');
+      await expect(strip).toContainText(/promised \d\.S\d, accepted a=/);
     }
 
     for (const role of roles) {

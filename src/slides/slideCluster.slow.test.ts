@@ -76,6 +76,14 @@ test('a server that has voted for a rival shows no tally of its own older ballot
   expect(card(2)).toContain('●○○ needs 1 more vote');
 });
 
+test('the dots of votes have their value’s colour, and those of promises have none', () => {
+  const getPart = ({ rows }, kind) =>
+    rows.flatMap(({ parts }) => parts).find((one) => one.kind === kind);
+  const voting = showSlide('course/02-two-phases', 3).model.servers[1];
+  expect(getPart(voting, 'dots').styleIndex).toBe(getPart(voting, 'value').styleIndex);
+  expect(getPart(showSlide('introduction', 6).model.servers[2], 'dots').styleIndex).toBeNull();
+});
+
 test('a tally shows the threshold in force, not the correct one', () => {
   const getTally = (broken: string[]) => {
     const decoded = decodeScenario(
