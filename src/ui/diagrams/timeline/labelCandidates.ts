@@ -69,13 +69,15 @@ export function getMarkerCandidates(
 }
 
 export function getNoteCandidates(
-  { lane, at, span }: TimelineNote,
+  { lane, at, span, kinds }: TimelineNote,
   rows: readonly Label[],
   lanes: LaneLayout,
 ): Candidates {
   const { width, height } = getSize(rows);
   const sides = getSides(lane, height, NOTE_OFFSET, lanes);
-  const shifts = span ? [0.1, 1.5, 3] : [-width / 2, -0.5, 0.5 - width, 0.8, -0.8 - width];
+  // Right of the reply that follows it, "applied" would read as the later of the two.
+  const aside = kinds.includes('progress') ? [-0.8 - width, 0.8] : [0.8, -0.8 - width];
+  const shifts = span ? [0.1, 1.5, 3] : [-width / 2, -0.5, 0.5 - width, ...aside];
   const offsets = isInlineNote(lane, lanes)
     ? [[0.45, lanes.yOf(lane) - height / 2] as const]
     : sides.flatMap((y) => shifts.map((dx) => [dx, y] as const));
@@ -110,6 +112,32 @@ export function getDropCandidates(
   return (xOf) => {
     const { x2, y2 } = getArrowSegment(arrow, 0, xOf(arrow.end.step), lanes);
     return [0.5, -0.6 - width].map((dx) => ({ x: x2 + dx, y: y2 - height / 2, width, height }));
+  };
+}
+
+/** From a cross to the nearest side of a label that stands off it. */
+const CROSS_OFFSETS = [0.5, 1.3];
+
+/** Beside a cross, and then just beyond the lane that its message did not reach. */
+export function getCandidatesAroundCross(
+  arrow: TimelineArrow,
+  rows: readonly Label[],
+  lanes: LaneLayout,
+): Candidates {
+  const { width, height } = getSize(rows);
+  return (xOf) => {
+    const { y1, x2, y2 } = getArrowSegment(arrow, 0, xOf(arrow.end.step), lanes);
+    const beside = CROSS_OFFSETS.flatMap((offset) => [offset, -offset - width]);
+    const beyondLane = lanes.yOf(arrow.to) + (y2 > y1 ? NOTE_OFFSET : -NOTE_OFFSET - height);
+    return [
+      ...beside.map((dx) => ({ x: x2 + dx, y: y2 - height / 2, width, height })),
+      ...[-width / 2, -0.5, 0.5 - width].map((dx) => ({
+        x: x2 + dx,
+        y: beyondLane,
+        width,
+        height,
+      })),
+    ];
   };
 }
 
