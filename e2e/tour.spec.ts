@@ -111,7 +111,7 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 2, labels: [/reply/], rows: all(/a=x ✓✓.*a: x/) },
   { chapter: 2, labels: [/accept 1.S1 a=x/] },
 
-  { chapter: 3, columns: [/^prepare 1.S1, .*majority/, CHOSEN] },
+  { chapter: 3, columns: [/^prepare 1.S1, .*majority/, CHOSEN], majorities: ['S1 and S2'] },
   { chapter: 3, columns: [CHOSEN, /^S1 crashed/] },
   { chapter: 3, columns: [/^prepare 1.S3, wants a=y/] },
   { chapter: 3, columns: [/^accept 1.S1, late/], labels: [/^(rejects|no)$/] },
