@@ -166,7 +166,9 @@ export function isReplacedByHeading(
   request: LabelRequest,
   phases: readonly PlacedPhase[],
 ): boolean {
-  const { kind, arrow, rows } = request;
+  const { kind, arrow, note, rows } = request;
+  // In one row with "waiting", the headings would read as further notes on the client.
+  if (note?.span?.kind === 'calling') return phases.length > 0;
   if (kind !== 'arrow' || !arrow || arrow.focus === 'pointed') return false;
   const saysMore = getParts(rows).some((part) => part.kind === 'data' || part.kind === 'term');
   const valueCount = getParts(rows).filter((part) => part.kind === 'value').length;
