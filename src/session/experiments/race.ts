@@ -57,7 +57,7 @@ function raceProposers(script: ScriptBuilder): void {
   script.waitFor(...script.servers.map((peer) => ({ kv: { peer, key: 'a', allowed: ['x'] } })));
   script.waitForAnswers();
   script.say(
-    `**b=y** won; **a=x** lost because a majority promised the higher ballot ${ballot} before they could accept it. It got instance 1 instead.`,
+    `**b=y** won; **a=x** lost because a majority promised the higher ballot ${ballot} before they could accept it. **a=x** then got instance 1.`,
     isChosen(0, WINNER),
     isChosen(1, LOSER),
   );
@@ -137,7 +137,7 @@ function raceReplicas(script: ScriptBuilder): void {
   script.waitFor(isKnownToAll(script, 2));
   script.waitForAnswers();
   script.say(
-    `**b=y** won slot 1; **a=x** lost because it reached the leader ${leader} later. It got slot 2 instead.`,
+    `**b=y** won slot 1; **a=x** lost because it reached the leader ${leader} later. **a=x** then got slot 2.`,
     isChosen(1, WINNER),
     isChosen(2, LOSER),
   );
