@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openRun } from './explanation/clicks.testkit';
 import { findRoundEnd } from './explanation/openRound';
 import { FOLLOWING, getDrawing, getShownPicture } from './lookBack';
-import { formatRound, parseRound } from './pictures';
+import { formatRound, PICTURE_NAMES, parseRound } from './pictures';
 
 /** Three Puts in *Instances*, and a click on the column of instance 1. */
 function openSecondRound() {
@@ -25,7 +25,10 @@ test('a click on a column makes its instance the current one, and leaves the run
   expect(run.caption()).toBe('a=y was chosen in instance 1, in ballot 1.S1.');
   expect(getDrawing(run.state())).toEqual({ picture: 'instances', round });
   run.session.choosePicture('ballots');
-  expect([getDrawing(run.state()), run.state().focus]).toEqual([{ picture: 'ballots', round }, 1]);
+  expect([getDrawing(run.state()), run.state().focus]).toEqual([
+    { picture: 'ballots', round: { ...round, isRedrawn: true } },
+    1,
+  ]);
 });
 
 test('a step closes the round, and a request brings the chosen picture back', () => {
@@ -38,23 +41,33 @@ test('a step closes the round, and a request brings the chosen picture back', ()
   expect(getShownPicture(run.state(), false)).toBe('instances');
 });
 
-test.each([
-  [null, 0],
-  [null, 1],
-  ['instances', 0],
-  ['instances', 1],
-])('a link keeps the choice %s under an opened column, after %i steps back', (picture, steps) => {
-  const { run, round } = openSecondRound();
-  run.session.choosePicture(picture);
-  run.session.lookAt({ round, showsMessages: true });
-  if (steps > 0) run.session.playback.seek(run.state().eventIndex - steps);
-  const { lookBack } = run.state();
-  const drawing = getDrawing(run.state());
-  run.session.choosePicture(null);
-  run.session.lookAt(FOLLOWING);
-  run.session.showDrawing({ ...drawing, round: parseRound(formatRound(drawing.round)) });
-  expect(run.state()).toMatchObject({ picture, lookBack });
-  expect(getShownPicture(run.state(), false)).toBe('messages');
+/** Forgets how the run was shown, and restores that as a link does. */
+function reopenByLink({ session, state }) {
+  const { picture, round } = getDrawing(state());
+  session.choosePicture(null);
+  session.lookAt(FOLLOWING);
+  session.showDrawing({ picture, round: parseRound(formatRound(round)) });
+}
+
+test.each([null, ...PICTURE_NAMES].flatMap((picture) => [0, 1].map((steps) => [picture, steps])))(
+  'a link keeps the choice %s under an opened column, after %i steps back',
+  (picture, steps) => {
+    const { run, round } = openSecondRound();
+    run.session.choosePicture(picture);
+    run.session.lookAt({ round, showsMessages: true });
+    if (steps > 0) run.session.playback.seek(run.state().eventIndex - steps);
+    const { lookBack } = run.state();
+    reopenByLink(run);
+    expect(run.state()).toMatchObject({ picture, lookBack });
+    expect(getShownPicture(run.state(), false)).toBe('messages');
+  },
+);
+
+test('a link keeps a picture that was chosen after the click on a column', () => {
+  const { run } = openSecondRound();
+  run.session.choosePicture('ballots');
+  reopenByLink(run);
+  expect([getShownPicture(run.state(), false), run.state().focus]).toEqual(['ballots', 1]);
 });
 
 test.each([{ pannedBy: 2 }, { lastStep: 3 }])(

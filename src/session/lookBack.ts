@@ -41,21 +41,18 @@ export function getRemainingLookBack(now: SessionState, before: SessionState): L
 }
 
 /** What a link needs, besides the run, to show the same picture. */
-export function getDrawing({ picture, lookBack: { round, showsMessages } }: SessionState): Drawing {
-  if (!showsMessages) return { picture, round };
-  // Naming Messages would keep it after the next request, although the user has not chosen it.
-  return opensOnMessages(picture)
-    ? { picture, round: round ?? 'latest' }
-    : { picture: 'messages', round };
-}
+export const getDrawing = ({ picture, lookBack }: SessionState): Drawing => ({
+  picture,
+  round: lookBack.round ?? (lookBack.showsMessages ? 'latest' : null),
+});
 
-/** Whether a link that names this picture and a round shows that round's arrows. */
-export const opensOnMessages = (picture: PictureName | null): boolean =>
-  picture === null || picture === 'instances';
+/** The picture that the user has asked for, by the switch or by a click on a column. */
+export const getAskedPicture = ({ picture, lookBack }: SessionState): PictureName | null =>
+  lookBack.showsMessages ? 'messages' : picture;
 
 /** The timeline's picture: the one that the user chose, or else the product's choice. */
 export function getShownPicture(state: SessionState, hasDetails: boolean): PictureName {
-  const picture = state.lookBack.showsMessages ? 'messages' : state.picture;
+  const picture = getAskedPicture(state);
   if (picture !== null && picture !== 'cluster') return picture;
   // Details is for looking at messages, and a lesson's captions point at them.
   const needsArrows = hasDetails || state.lesson.stepping === 'beats';

@@ -18,6 +18,8 @@ export interface OpenedRound {
   readonly slot: number;
   /** Its last event. */
   readonly lastStep: number;
+  /** The user has chosen a picture since the click, which draws the round in place of its arrows. */
+  readonly isRedrawn?: true;
 }
 
 /** After a step, the arrows of an opened column stay in view, and show the latest round. */
@@ -30,10 +32,14 @@ export interface Drawing {
 }
 
 export const formatRound = (round: ShownRound): string =>
-  round === 'latest' ? round : `${round.slot}-${round.lastStep}`;
+  round === 'latest'
+    ? round
+    : `${round.slot}-${round.lastStep}${round.isRedrawn ? '-redrawn' : ''}`;
 
 export function parseRound(text: string): ShownRound | null {
   if (text === 'latest') return text;
-  const match = /^(\d{1,9})-(\d{1,9})$/.exec(text);
-  return match && { slot: Number(match[1]), lastStep: Number(match[2]) };
+  const match = /^(\d{1,9})-(\d{1,9})(-redrawn)?$/.exec(text);
+  if (!match) return null;
+  const round = { slot: Number(match[1]), lastStep: Number(match[2]) };
+  return match[3] ? { ...round, isRedrawn: true } : round;
 }

@@ -11,7 +11,7 @@ import { findAdjacentMatch } from './indexes/eventSearch';
 import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlayer';
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
-import { FOLLOWING, type LookBack, opensOnMessages } from './lookBack';
+import { FOLLOWING, type LookBack } from './lookBack';
 import type { EventNarration } from './narration/narrator';
 import type { Drawing, PictureName } from './pictures';
 import type { VirtualClock } from './playback/clock';
@@ -152,7 +152,10 @@ export function createSession(
   function choosePicture(picture: PictureName | null): void {
     // The other pictures go on showing the slot that the user has opened.
     const round = picture === 'instances' ? null : store.getState().lookBack.round;
-    core.changeView({ picture, lookBack: round ? { ...FOLLOWING, round } : FOLLOWING });
+    core.changeView({
+      picture,
+      lookBack: round ? { ...FOLLOWING, round: { ...round, isRedrawn: true } } : FOLLOWING,
+    });
   }
 
   function lookAt(change: Partial<LookBack>): void {
@@ -216,10 +219,9 @@ export function createSession(
     showDrawing({ picture, round }) {
       const { eventIndex, snapshot } = branch();
       if (picture) choosePicture(picture);
-      const showsMessages = opensOnMessages(picture);
-      if (round === 'latest') lookAt({ showsMessages });
+      if (round === 'latest') lookAt({ showsMessages: true });
       else if (round && round.lastStep <= eventIndex && round.slot <= getHighestSlot(snapshot))
-        lookAt({ round, showsMessages });
+        lookAt({ round, showsMessages: !round.isRedrawn });
     },
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),

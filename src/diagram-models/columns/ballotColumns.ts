@@ -199,7 +199,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     proposer: origin === null ? ballot.proposer : undefined,
     isLate: origin !== null,
     group: ballotName,
-    importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, ballot),
+    importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase),
     minWidth: PHASE_WIDTH,
   };
 }
@@ -228,7 +228,10 @@ function abbreviate(title: Label, detail: Detail, footer: Label): Column['brief'
   };
 }
 
-function getImportance({ contest, entries }: Context, ballot: ContestBallot): Column['importance'] {
+function getImportance(
+  { contest, entries }: Context,
+  { kind, ballot }: BallotPhase,
+): Column['importance'] {
   // The user may still want to release an accept that is held.
   const hasPendingAccept = entries.some(
     (entry) =>
@@ -237,11 +240,17 @@ function getImportance({ contest, entries }: Context, ballot: ContestBallot): Co
       entry.phase.ballot === ballot &&
       entry.responses.some(({ result }) => result === 'inFlight'),
   );
-  if (hasPendingAccept || isDecisive(contest, ballot)) return 'kept';
+  // A value's first votes are what later promises report.
+  const value = kind === 'accept' ? ballot.proposal?.value : NO_OP;
+  const hasFirstVotes =
+    value !== NO_OP && contest.ballots.find(({ proposal }) => proposal?.value === value) === ballot;
+  if (hasPendingAccept || hasFirstVotes || isDecisive(contest, ballot)) return 'kept';
   // A ballot that ended in phase 1 has left no vote that anyone could adopt.
   const hasEnded = ballot.supersededAt !== null || contest.choices.length > 0;
   if (!hasEnded || ballot.proposal) return undefined;
-  return isUnansweredFirstTry(contest, ballot) ? undefined : 'minor';
+  if (!isUnansweredFirstTry(contest, ballot)) return 'minor';
+  // The closing caption says why a value has lost.
+  return contest.choices.some(({ value }) => value !== ballot.ownValue) ? 'cited' : 'kept';
 }
 
 /** Whether a user's value first failed because too few acceptors answered, which its later ballots only repeat. */

@@ -276,7 +276,10 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
   };
 }
 
-function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEntry): Column {
+function getCatchUpColumn(
+  source: ColumnSource,
+  { server, decisions, lostValue }: CatchUpEntry,
+): Column {
   const { trace, terms } = source;
   const name = formatAddress(server);
   const senders = decisions.map(
@@ -297,7 +300,7 @@ function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEn
       ? `${inOrder.length} ${terms.position}s`
       : `${terms.position}${inOrder.length > 1 ? 's' : ''} ${formatList(inOrder.map(({ slot }) => String(slot)))}`;
   const from = others.length > 0 ? [`from ${origin}`] : [];
-  return {
+  const column: Column = {
     key: `catch-up ${server} ${first.eventIndex}`,
     name: [`${name} catches up on ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
@@ -307,6 +310,10 @@ function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEn
     line: { kind: 'dashed', tone: 'plain' },
     slot: last.slot,
   };
+  if (lostValue === undefined) return column;
+  // Naming the sender would suggest that the server has copied its log.
+  const heading = [[getChip(source, lostValue), { text: 'loses' }], [{ text: 'catches up' }]];
+  return { ...column, heading, proposer: server };
 }
 
 function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {

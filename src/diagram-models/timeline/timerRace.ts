@@ -80,6 +80,7 @@ export function findTimerRace(
         label: [{ text: formatBallot(ballot) }],
       })),
       footer: [{ text: state }],
+      importance: 'kept',
     },
     isLosersMessage({ message }) {
       const { ballot } = describeMessage(message);

@@ -14,6 +14,9 @@ import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { getRequestedAt } from '../../session/explanation/openRound';
+import type { RunTrace } from '../../session/indexes/runTrace';
+import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
 import type { PictureName } from '../../session/pictures';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
@@ -72,42 +75,58 @@ const getFieldOptions = ({ fields, toggled }: Pick<LogFieldChoice, 'fields' | 't
   showsRequestIds: fields.includes('duplicates'),
 });
 
+/** Counts as of the latest request, with that request's own slot, so that the log keeps its width during a round. */
+function countKeptSlots(trace: RunTrace, eventIndex: number, firstSlot: number): number {
+  const count = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
+  const { decidedCount, min } = (trace.slotEvents[count - 1] as SlotEvent).after;
+  return decidedCount - (min - firstSlot) + 1;
+}
+
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */
 export function useLogMeasures(maxUsedColumns: number, picture: PictureName): LogMeasures {
   const choice = useLogFields();
   const labels = useProtocolTerms();
   return useSession(
-    useShallow(({ snapshot, scenario, preferences: { observer: showsChosen } }) => {
-      const shape = getLogShape({
-        snapshot,
-        scenario,
-        labels,
-        showsChosen,
-        ...getFieldOptions(choice),
-      });
-      const essential = shape.fields.filter(({ id }: FieldReader) => isEssentialField(id, choice));
-      const usedColumns = getHighestSlot(snapshot) - labels.first + 1;
-      // With Details open, even a single slot gets the room to spell out its state.
-      const minColumns = choice.isDetailed ? 2 : 1;
-      const usual = measureScrollingLog(
-        shape,
-        essential,
-        clamp(usedColumns, minColumns, maxUsedColumns),
-      );
-      if (picture === 'messages')
-        return usedColumns >= maxUsedColumns
-          ? measureLogBesideHistory(shape, usual, essential)
-          : usual;
-      // The forgotten slots share one column.
-      const lowestMin = Math.min(
-        ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
-      );
-      const columns = usedColumns - Math.max(0, lowestMin - labels.first - 1);
-      // A contest for the only slot has nothing to do with Done and Min.
-      const isOnlyContest = picture === 'ballots' && usedColumns <= 1;
-      const fields = isOnlyContest ? essential.filter(({ id }) => id === 'store') : essential;
-      return measureYieldingLog(shape, usual, fields, clamp(columns, 1, maxUsedColumns + 1));
-    }),
+    useShallow(
+      ({ snapshot, scenario, trace, eventIndex, preferences: { observer: showsChosen } }) => {
+        const shape = getLogShape({
+          snapshot,
+          scenario,
+          labels,
+          showsChosen,
+          ...getFieldOptions(choice),
+        });
+        const essential = shape.fields.filter(({ id }: FieldReader) =>
+          isEssentialField(id, choice),
+        );
+        const usedColumns = getHighestSlot(snapshot) - labels.first + 1;
+        // With Details open, even a single slot gets the room to spell out its state.
+        const minColumns = choice.isDetailed ? 2 : 1;
+        const usual = measureScrollingLog(
+          shape,
+          essential,
+          clamp(usedColumns, minColumns, maxUsedColumns),
+        );
+        if (picture === 'messages')
+          return usedColumns >= maxUsedColumns
+            ? measureLogBesideHistory(
+                shape,
+                usual,
+                essential,
+                countKeptSlots(trace, eventIndex, labels.first),
+              )
+            : usual;
+        // The forgotten slots share one column.
+        const lowestMin = Math.min(
+          ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
+        );
+        const columns = usedColumns - Math.max(0, lowestMin - labels.first - 1);
+        // A contest for the only slot has nothing to do with Done and Min.
+        const isOnlyContest = picture === 'ballots' && usedColumns <= 1;
+        const fields = isOnlyContest ? essential.filter(({ id }) => id === 'store') : essential;
+        return measureYieldingLog(shape, usual, fields, clamp(columns, 1, maxUsedColumns + 1));
+      },
+    ),
   );
 }
 
@@ -137,8 +156,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsChosen,
       ...getFieldOptions({ fields, toggled }),
     });
-    const hasSeveralSlots = whole.columnCount > 1;
-    const explainsMin = isDetailed || (hasSeveralSlots && isGarbageCollectionHeldUp(snapshot));
+    const explainsMin = isDetailed || isGarbageCollectionHeldUp(snapshot);
     const built = explainsMin ? whole : withoutIdleBoundary(withoutGarbageCollectionNotes(whole));
     if (built.columnCount > 0)
       return {

@@ -1,12 +1,12 @@
 import { useHasDetails, useSession } from '../../page/hooks/useSession';
-import { getDrawing, getShownPicture } from '../../session/lookBack';
+import { getAskedPicture, getShownPicture } from '../../session/lookBack';
 import type { PictureName } from '../../session/pictures';
 
 /** The picture that the user chose, or else the product's choice. */
 export function useShownPicture(offersCluster: boolean): PictureName {
   const hasDetails = useHasDetails();
   return useSession((state) => {
-    const showsCluster = offersCluster && getDrawing(state).picture === 'cluster';
+    const showsCluster = offersCluster && getAskedPicture(state) === 'cluster';
     return showsCluster ? 'cluster' : getShownPicture(state, hasDetails);
   });
 }

@@ -29,7 +29,8 @@ const MAX_SLOT_EVENTS = 200;
  * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
  * requests overlap in different slots. Whichever happens first decides, until a request begins with
  * nothing else running, so the picture changes at most once per request. A request that would stay on
- * *Messages* ends on *Instances* if it completes a recovery, or if it is ignored and so has no messages.
+ * *Messages* ends on *Instances* if it completes a recovery, if it is ignored and so has no messages,
+ * or if it is the user's own proposal and is decided out of order.
  */
 export function choosePicture(position: Position): PictureChoice {
   const choice = CHOICES.get(position.snapshot) ?? scanSlotEvents(position);
@@ -47,6 +48,8 @@ function scanSlotEvents(position: Position): PictureChoice {
   let undecided: ProposalEvent[] = [];
   /** Those of them whose proposer has not crashed since. */
   let running: ProposalEvent[] = [];
+  /** The proposals since the latest request, decided or not. */
+  let latest: ProposalEvent[] = [];
   let requestCount = countRequests(trace, (events[0]?.eventIndex ?? 0) - 1);
 
   function passRequestsUpTo(at: number): void {
@@ -55,8 +58,11 @@ function scanSlotEvents(position: Position): PictureChoice {
       choice = MESSAGES;
       since = trace.requests[requestCount]?.eventIndex ?? since;
     }
+    if (count > requestCount) latest = [];
     requestCount = count;
   }
+  const isUsers = (proposal: ProposalEvent): boolean =>
+    trace.requests[requestCount - 1]?.eventIndex === proposal.eventIndex;
 
   for (const event of events) {
     passRequestsUpTo(event.eventIndex);
@@ -65,25 +71,28 @@ function scanSlotEvents(position: Position): PictureChoice {
     if (isReturn(event) && undecided.length === 0 && choice.picture === 'ballots')
       choice = MESSAGES;
     if (event.kind === 'decision') {
+      const own = running.find(({ slot, value }) => slot === event.slot && value === event.value);
+      const isOutOfOrder = own && own.value !== NO_OP && isUsers(own) && isInHole(own);
+      if (isOutOfOrder && choice === MESSAGES) choice = INSTANCES;
       undecided = undecided.filter(({ slot }) => slot !== event.slot);
       running = running.filter(({ slot }) => slot !== event.slot);
     }
     if (event.kind !== 'proposal') continue;
     if (event.isRedundant) {
       // A server that is behind runs into decided slots all the time, but the user's own proposal there is a rival.
-      const isUsers = trace.requests[requestCount - 1]?.eventIndex === event.eventIndex;
       const earlier = events.filter((other) => other.kind === 'proposal');
-      if (isUsers && choice === MESSAGES)
-        choice = judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), []);
+      if (isUsers(event) && choice === MESSAGES)
+        choice = judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), [], []);
       continue;
     }
     // A client that loses patience with a server that is catching up starts no contest.
     const isRetry =
       undecided.some(({ value }) => value === event.value) &&
       listCatchUpProposals({ ...position, eventIndex: event.eventIndex }).length > 0;
-    if (choice === MESSAGES && !isRetry) choice = judgeProposal(event, undecided, running);
+    if (choice === MESSAGES && !isRetry) choice = judgeProposal(event, undecided, running, latest);
     undecided.push(event);
     running.push(event);
+    latest.push(event);
   }
   passRequestsUpTo(eventIndex);
   const isSummedUp =
@@ -94,20 +103,24 @@ function scanSlotEvents(position: Position): PictureChoice {
 
 const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind === 'resume';
 
+const isInHole = ({ slot, after }: ProposalEvent): boolean =>
+  after.servers.some(({ lastDecided }) => lastDecided > slot);
+
 function judgeProposal(
   proposal: ProposalEvent,
   earlier: readonly ProposalEvent[],
   running: readonly ProposalEvent[],
+  latest: readonly ProposalEvent[],
 ): Verdict {
-  const { slot, server, value, after } = proposal;
-  const isHole = after.servers.some(({ lastDecided }) => lastDecided > slot);
-  if (isHole) return MESSAGES;
+  const { slot, server, value } = proposal;
+  if (isInHole(proposal)) return MESSAGES;
   // A no-op competes only with a proposer that is still trying. Otherwise it merely tidies up.
   const rivals = value === NO_OP ? running.filter((other) => other.value !== NO_OP) : earlier;
   const hasRival = rivals.some((other) => other.slot === slot && other.server !== server);
   if (hasRival) return { picture: 'ballots', contestedSlot: slot };
   if (value === NO_OP) return MESSAGES;
-  const overlaps = running.some(
+  // In PMMC, a request that has lost its slot waits at its replica, so it has no running proposal.
+  const overlaps = [...running, ...latest].some(
     (other) => other.slot !== slot && other.value !== value && other.value !== NO_OP,
   );
   return overlaps ? INSTANCES : MESSAGES;

@@ -177,13 +177,17 @@ function createBuilder() {
     addEvent(event: SlotEvent, slot: number): number {
       if (event.kind === 'decision' && event.slot === slot) addDecision(event);
       // The majority in a prepare's footer already says that its proposer leads.
+      const isDrawnElection =
+        event.kind === 'lead' &&
+        (entries.length === 0 ||
+          [...firstPositions.keys()].some(({ ballot }) => ballot.proposer === event.server));
+      if (isDrawnElection) return entries.length - 1;
       const hasNoEntry =
-        event.kind === 'lead' ||
         event.kind === 'quiet' ||
         event.kind === 'proposal' ||
         event.kind === 'ignored' ||
         event.kind === 'decision';
-      if (hasNoEntry) return entries.length - (event.kind === 'lead' ? 1 : 0.5);
+      if (hasNoEntry) return entries.length - 0.5;
       const position = push({ kind: 'status', event });
       if (event.kind === 'network') latestNetworkChange = position;
       else lanes.addMark(event.server, position);

@@ -15,7 +15,7 @@
 
 import { getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
-import type { Value } from '../../paxos/value';
+import { NO_OP, type Value } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Address } from '../../sim/address';
 import { createAppendOnlyIndex, getItemsAt } from '../indexes/appendOnlyIndex';
@@ -55,6 +55,8 @@ export interface CatchUpEntry {
   readonly kind: 'catchUp';
   readonly server: Address;
   readonly decisions: DecisionEvent[];
+  /** The value that the server has proposed in vain in each of these slots, which is how it learned them. */
+  lostValue: Value | undefined;
 }
 
 /** A proposal that was overtaken by a fault or another decision, or that is still running. */
@@ -244,15 +246,19 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
         return position;
       }
     }
+    const own = proposals.findLast((one) => one.slot === slot && one.server === server);
+    const hasLost = own?.isRedundant && own.value !== value && own.value !== NO_OP;
+    const lostValue = hasLost ? own.value : undefined;
     // Servers that catch up at the same time take turns, and each keeps one entry.
     for (let at = entries.length - 1; at >= 0; at--) {
       const latest = entries[at];
       if (latest?.kind !== 'catchUp') break;
       if (latest.server !== server) continue;
       latest.decisions.push(decision);
+      if (latest.lostValue !== lostValue) latest.lostValue = undefined;
       return at;
     }
-    return push({ kind: 'catchUp', server, decisions: [decision] });
+    return push({ kind: 'catchUp', server, decisions: [decision], lostValue });
   }
 
   function addStatus(event: StatusEvent | NetworkEvent): number {

@@ -1,5 +1,5 @@
 import { describeMessage } from '../../cluster/presenters';
-import { isHole, isProposingInSlot } from '../../cluster/serverQueries';
+import { getLastDecidedSlot, isHole, isProposingInSlot } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { joinPhrases, phrase, renderPhrase } from '../../paxos/phrase';
@@ -206,7 +206,11 @@ function getWording(part: MilestonePart, namesSlot: boolean): Wording | null {
     return [phrase`${isChosen}: ${voters} accepted it.${unseen}`, phrase`${isChosen}.`];
   }
   if (kind === 'decided' && decision) {
-    const isDecided = phrase`${formatValue(decision.value)} is decided in ${place}${fillsHole ? ', which fills a hole' : ''}`;
+    const later = stateBefore && `${labels.position} ${getLastDecidedSlot(stateBefore)}`;
+    // Beside a sentence on another hole, "fills a hole" would read as a contradiction.
+    const remark =
+      namesSlot && decision.value !== NO_OP ? `, after ${later}` : ', which fills a hole';
+    const isDecided = phrase`${formatValue(decision.value)} is decided in ${place}${fillsHole ? remark : ''}`;
     return [
       phrase`${server} has heard that a majority accepted, so ${isDecided}.`,
       phrase`${isDecided}.`,

@@ -103,7 +103,7 @@ export function describeCatchUpByProposing(
   const [first, last] = [proposals[0], proposals.at(-1)];
   if (!first || !last || choosePicture(source).picture !== 'instances') return undefined;
   const { position } = getProtocolLabels(source.snapshot.protocol);
-  const text = `${formatAddress(first.server)} was behind: it proposed in ${position}s ${first.slot} to ${last.slot}, and learned their values`;
+  const text = `${formatAddress(first.server)} was behind: it proposed ${formatValue(first.value)} in ${position}s ${first.slot} to ${last.slot}, lost, and so learned their values`;
   const hasLearned = getSlotFacts(source.snapshot.facts, last.slot).learned.some(
     ({ server }) => server === first.server,
   );

@@ -112,7 +112,7 @@ test('of two PMMC leaders, the one that got the request chosen took over', () =>
   run.step(7);
   run.act({ type: 'crash', node: 3 });
   expect(close(run)).toBe(
-    '2 accepts were held, and 2 accepts were released. S1 and S2 rejected the late accepts for 0.S3; S1 took over; S3 crashed; C1 got its answer.',
+    '2 accepts were delayed. S1 and S2 rejected the late accepts for 0.S3; S1 took over; S3 crashed; C1 got its answer.',
   );
   expect(getLeaders(getWorld(run))).toEqual([1, 2]);
 });
@@ -151,7 +151,7 @@ test('promises that are released after the next ballot has begun are said to be 
   run.goByPhase(1);
   for (const { id } of getWorld(run).held) run.act({ type: 'release', wire: id });
   expect(close(run)).toBe(
-    '2 promises were held, and 2 promises were released. S1 and S2 were a majority; S1 ignored the late promises for 1.S1; X is chosen.',
+    '2 promises were delayed. S1 and S2 were a majority; S1 ignored the late promises for 1.S1; X is chosen.',
   );
 });
 

@@ -1,6 +1,9 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Address } from '../../sim/address';
+import { explainRun } from '../explanation/explainRun';
 import type { BranchRecords } from '../indexes/branchRecords';
+import { findOutcome } from '../narration/outcome';
+import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { getFollowedProposer } from './followedProposer';
 import type { ServerSlot } from './inspector';
@@ -15,10 +18,8 @@ export interface StripSubject extends ServerSlot {
 }
 
 /** The server that a run's caption is about. While it is about no server, the proposer stands in. */
-export function getCaptionSubject(
-  { captionTopic, eventIndex, snapshot, focus }: SessionState,
-  records: BranchRecords,
-): StripSubject {
+export function getCaptionSubject(state: SessionState, records: CurrentBranchReader): StripSubject {
+  const { captionTopic, eventIndex, snapshot, focus } = state;
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   const mainPart = parts[0];
   const steppedEvent = captionTopic === 'event' ? eventIndex : null;
@@ -27,7 +28,8 @@ export function getCaptionSubject(
   const describedSlot = mainPart?.kind === 'min' ? undefined : mainPart?.slot;
   const seq = describedSlot ?? focus;
   const actor = describedEvent === null ? null : findActor(describedEvent, records);
-  const isAboutServer = actor !== null && !isClerk(actor);
+  const isBystander = mainPart?.kind === 'elected' && isSummingUpRequest(state, records);
+  const isAboutServer = actor !== null && !isClerk(actor) && !isBystander;
   return {
     server: isAboutServer ? actor : getFollowedProposer(snapshot, seq),
     seq,
@@ -35,6 +37,14 @@ export function getCaptionSubject(
     lastEvent: eventIndex,
     describedEvent,
   };
+}
+
+/** Whether the closing caption is about a request that was answered after the user's last action. */
+function isSummingUpRequest(state: SessionState, records: CurrentBranchReader): boolean {
+  const { request, actions } = explainRun({ ...state, records });
+  const answeredAt = request?.endedAt ?? Infinity;
+  const hasActedSince = actions.some(({ eventIndex }) => eventIndex > answeredAt);
+  return Number.isFinite(answeredAt) && !hasActedSince && findOutcome(state, records) !== null;
 }
 
 /** No server handles a crash, so its record names none. */

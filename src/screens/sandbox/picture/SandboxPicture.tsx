@@ -6,6 +6,7 @@ import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { SandboxMachineStrip } from '../../../panels/state-machines/SandboxMachineStrip';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
+import { getAskedPicture } from '../../../session/lookBack';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
@@ -21,7 +22,7 @@ export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElem
   const hidden = useStore(useSessionPart('layout'), (layout) => layout.hidden);
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const rowCount = useSession(countRows);
-  const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
+  const isClusterChosen = useSession(getAskedPicture) === 'cluster';
   const isNewRun = useIsNewRun();
   // In a low window the strip follows the diagrams out of view, so a brief one would gain nothing.
   const isLow = useMediaQuery(BREAKPOINTS.low);

@@ -11,7 +11,7 @@
  * A mark's word and a stretch's label stand just above their lane, in room that their column takes.
  */
 
-import { max, sum } from 'd3-array';
+import { max, sort, sum } from 'd3-array';
 import type { Box } from '../../../lib/geometry';
 import { getTextWidth } from '../textWidth';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../timeline/geometry';
@@ -198,22 +198,7 @@ export function layoutColumns(
 ): ColumnsLayout | null {
   if (model.columns.length === 0) return null;
   const rows = getRows(model, lanes, room);
-  const isNarrow = room.plotWidth < NARROW_PLOT;
-  const gap = isNarrow ? NARROW_GAP : GAP;
-  const widths = getWidths(model, rows.headingCount, gap);
-  const foldAt = (foldWidth: number): Folding => ({
-    foldWidth,
-    folded: foldColumns(model, {
-      widths,
-      foldWidth: foldWidth + gap,
-      width: room.width + 0.01,
-      isNarrow,
-    }),
-  });
-  const brief = foldAt(NARROW_FOLD_WIDTH);
-  const worded = isNarrow || model.isAbbreviated ? brief : foldAt(FOLD_WIDTH);
-  // A fold's words are worth less than a column that tells what happened.
-  const { folded, foldWidth } = showsMore(model, brief, worded) ? brief : worded;
+  const { folded, foldWidth, gap, widths } = chooseFolding(model, rows, room);
   if (folded.length === 0 && !room.isWholePlot) return null;
   // A picture without arrows shows its last column even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
@@ -270,18 +255,41 @@ export function layoutColumns(
 
 interface Folding {
   readonly foldWidth: number;
+  readonly gap: number;
+  readonly widths: readonly number[];
   readonly folded: readonly ShownColumn[];
 }
 
-/** Whether a folding hides fewer of the columns that matter, or interrupts them less often. */
-function showsMore({ columns }: ColumnsModel, one: Folding, other: Folding): boolean {
-  const matters = ({ first, fold }: ShownColumn): boolean =>
-    !fold &&
-    (['kept', 'cited'].includes(columns[first]?.importance ?? '') || first === columns.length - 1);
-  const gain = one.folded.filter(matters).length - other.folded.filter(matters).length;
-  const countFolds = ({ folded }: Folding): number => folded.filter(({ fold }) => fold).length;
-  return gain === 0 ? countFolds(one) < countFolds(other) : gain > 0;
+/** A fold's words, wide gaps and a routine last column are worth less than a column that tells what happened. */
+function chooseFolding(model: ColumnsModel, { headingCount }: Rows, room: ColumnsRoom): Folding {
+  const { columns } = model;
+  const isNarrow = room.plotWidth < NARROW_PLOT;
+  function foldAt(foldWidth: number, gap: number, mayFoldLast = false): Folding {
+    const widths = getWidths(model, headingCount, gap);
+    const width = room.width + 0.01;
+    const space = { widths, foldWidth: foldWidth + gap, width, isNarrow, mayFoldLast };
+    return { foldWidth, gap, widths, folded: foldColumns(model, space) };
+  }
+  if (isNarrow) return foldAt(NARROW_FOLD_WIDTH, NARROW_GAP);
+  const usual = foldAt(model.isAbbreviated ? NARROW_FOLD_WIDTH : FOLD_WIDTH, GAP);
+  if (usual.folded.length > 0 && countFolds(usual) === 0) return usual;
+  const foldings = [usual, foldAt(NARROW_FOLD_WIDTH, GAP), foldAt(NARROW_FOLD_WIDTH, NARROW_GAP)];
+  const last = columns.at(-1);
+  const isLastRoutine = !last?.importance && !last?.request;
+  if (isLastRoutine && !room.isWholePlot)
+    foldings.push(foldAt(NARROW_FOLD_WIDTH, NARROW_GAP, true));
+  const count = ({ folded }: Folding, matters: (column: Column) => boolean): number =>
+    folded.filter(({ first, fold }) => !fold && matters(columns[first] as Column)).length;
+  return sort(
+    foldings.filter((one) => one === usual || count(one, () => true) > 0),
+    (one) => -count(one, ({ importance }) => importance === 'cited' || importance === 'pointed'),
+    (one) => -count(one, ({ importance }) => importance === 'kept'),
+    (one) => -count(one, (column) => column === last),
+    countFolds,
+  )[0] as Folding;
 }
+
+const countFolds = ({ folded }: Folding): number => folded.filter(({ fold }) => fold).length;
 
 /** Pans by one view, so that the columns next to those in view come in. */
 function getPannedBy(

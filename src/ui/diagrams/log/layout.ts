@@ -183,15 +183,18 @@ export function measureScrollingLog(
 /**
  * Beside a round, the run so far gets its room before the log's empty cells do. Where the round
  * would take all that is left, the cells become compact as well.
+ * @param keptColumns the slots that are not forgotten
  */
 export const measureLogBesideHistory = (
   model: LogShape,
   usual: LogMeasures,
   fields: readonly LogField[],
+  keptColumns: number,
 ): LogMeasures => ({
   ...usual,
   minWidth: usual.minWidth - MIN_EMPTY_ROOM,
-  compactWidth: measureYieldingLog(model, usual, fields, MIN_COLUMNS).minWidth,
+  compactWidth: measureYieldingLog(model, usual, fields, clamp(keptColumns, 2, MIN_COLUMNS))
+    .minWidth,
 });
 
 /**

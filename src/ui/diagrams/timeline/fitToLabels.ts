@@ -34,6 +34,8 @@ export interface Room {
   readonly maxStretch: number;
   /** The width that columns would like to have on the left. They get what the labels do not need. */
   readonly wantedLeft: number;
+  /** The width is what columns have left of a wider plot, so the labels keep their usual forms. */
+  readonly isRemainder?: boolean;
 }
 
 export interface Fit {
@@ -120,7 +122,9 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
       ? PAST_SHARE * room
       : Math.min(options.wantedLeft, COLUMNS_SHARE * room);
   const forms: readonly LabelForm[] =
-    whole.namesPhases && room < MIN_FULL_ROUND_WIDTH ? ['narrow'] : LABEL_FORMS;
+    whole.namesPhases && room < MIN_FULL_ROUND_WIDTH && !options.isRemainder
+      ? ['narrow']
+      : LABEL_FORMS;
   const { detail, focus }: Choice =
     focusStep === undefined
       ? { detail: { form: 'inline' } }

@@ -77,7 +77,14 @@ export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, w
 }
 
 function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
-  const key = [room.width, room.zoom, room.wantedLeft, lanes.gap, lanes.bottom].join();
+  const key = [
+    room.width,
+    room.zoom,
+    room.wantedLeft,
+    room.isRemainder,
+    lanes.gap,
+    lanes.bottom,
+  ].join();
   const known = FITS.get(plan);
   const fit = known?.key === key ? known.fit : fitToLabels(plan, lanes, room);
   FITS.set(plan, { key, fit });

@@ -265,14 +265,26 @@ function divideWidth(
     );
     const fit = fitToPlan(whole, lanes, { ...options, wantedLeft });
     const columns = placeColumns(fit.left - gutter, fit.left);
-    // A short history is worth shorter labels, as long as the round keeps all of them.
-    const mayGainColumns = wantedLeft <= MAX_SHORT_HISTORY && columns?.folds.length !== 0;
+    // A short history, or one that the caption cites, is worth shorter labels, as long as the round keeps all of them.
+    const isWorthRoom =
+      wantedLeft <= MAX_SHORT_HISTORY ||
+      wanted.columns.some(({ importance }) => importance === 'cited');
+    const mayGainColumns = isWorthRoom && columns?.folds.length !== 0;
+    // A leader's round has the heading of only one phase.
+    const hasOnePhase = (whole.plan ?? whole).phases?.length === 1;
+    const minRest =
+      hasOnePhase && width >= MIN_FULL_ROUND_WIDTH ? MIN_ROUND_WIDTH : MIN_FULL_ROUND_WIDTH;
     for (const share of mayGainColumns ? [wantedLeft, FOLDED_HISTORY] : []) {
-      const rest = Math.max(MIN_FULL_ROUND_WIDTH, width - Math.min(share, wantedLeft));
+      const rest = Math.max(minRest, width - Math.min(share, wantedLeft));
       const left = width - rest;
       const beside = placeColumns(left - gutter, left);
       if (!beside || beside.columns.length <= (columns?.columns.length ?? 0)) break;
-      const tight = fitToPlan(whole, lanes, { ...options, width: rest, wantedLeft: 0 });
+      const tight = fitToPlan(whole, lanes, {
+        ...options,
+        width: rest,
+        wantedLeft: 0,
+        isRemainder: true,
+      });
       const isWhole =
         !tight.detail.omitted?.size &&
         tight.detail.form !== 'narrow' &&
