@@ -81,7 +81,22 @@ test('a PMMC proposal that has lost its slot is drawn', () => {
     'S3 became leader in ballot 0.S3',
     'Slot 1, lost: X, proposed by S1',
     expect.stringMatching(/^Slot 1: Y/),
+    expect.stringMatching(/^Slot 2: X/),
   ]);
+});
+
+test('a proposal that is decided out of order ends on Instances, and its caption says so', () => {
+  const run = openRun({});
+  start(run, 3, 'C', 2);
+  run.goByPhase();
+  start(run, 2, 'B', 1);
+  const stops = [];
+  while (run.goByPhase(1).length > 0)
+    stops.push([choosePicture(run.state()).picture, run.caption()]);
+  expect(stops[0][0]).toBe('messages');
+  expect(stops.find(([picture]) => picture === 'instances')[1]).toContain(
+    'B is decided in instance 1, after instance 2.',
+  );
 });
 
 test('Ballots follows a loser to its next instance in one column', () => {
@@ -110,9 +125,11 @@ test('a proposal that had no majority keeps its first ballot in view', () => {
   run.goByPhase();
   const layout = run.layout();
   expect(layout.columns.folds).not.toEqual([]);
-  expect(listNames(layout)).toEqual(
-    expect.arrayContaining(['prepare 1.S1, wants X, 2 of 5', 'S3 restarted']),
-  );
+  const narrower = layOutAt(buildPicture(run.source(), 'ballots'), 50);
+  for (const one of [layout, narrower])
+    expect(listNames(one)).toEqual(
+      expect.arrayContaining(['prepare 1.S1, wants X, 2 of 5', 'S3 restarted']),
+    );
 });
 
 const listFooters = ({ columns }) =>
@@ -123,14 +140,17 @@ const layOutPresented = (run, height = 370) =>
 const layOutAt = (model, width) =>
   layoutTimeline(model, { width, height: 18, zoom: 1, maxStretch: 4, spacing: 'even' });
 
-test('a vote that was adopted stays in view, and the decision says so', () => {
-  const run = makeTwoHoles();
-  run.goByPhase();
-  const layout = layOutAt(buildPicture(run.source(), 'messages'), 66);
-  expect(layout.columns.folds).not.toEqual([]);
-  expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
-  expect(listFooters(layout).slice(0, 2)).toEqual(['unfinished', 'adopted']);
-});
+test.each([53.5, 66])(
+  'in a plot of %d em, a vote that was adopted stays in view, and the decision says so',
+  (width) => {
+    const run = makeTwoHoles();
+    run.goByPhase();
+    const layout = layOutAt(buildPicture(run.source(), 'messages'), width);
+    expect(layout.columns.folds).not.toEqual([]);
+    expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
+    expect(listFooters(layout).filter(Boolean).slice(0, 2)).toEqual(['unfinished', 'adopted']);
+  },
+);
 
 test('a value that its client sent again is not called adopted', () => {
   const run = openRun({ protocol: 'multi' });
@@ -172,6 +192,30 @@ test('beside a leader’s third round stand its election and its slots, and the 
   for (const height of range(260, 370, 20)) {
     const texts = layOutPresented(run, height).labels.map(({ request }) => getText(request.rows));
     expect(texts.join('|'), `${height} px`).toMatch(/heartbeat/);
+  }
+});
+
+test('in Present at 1280×720, a leader’s round gives up spare width for its election and its slots', () => {
+  const run = openRun({ protocol: 'multi' });
+  for (const value of 'xyz') put(run, value);
+  const layout = layOutAt(buildPicture(run.source(), 'messages'), 38.1);
+  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
+  expect(layout.phases).toHaveLength(1);
+});
+
+test('beside a round, no routine column is in view at the cost of a fault or a catch-up', () => {
+  const run = openRun({});
+  run.act({ type: 'partition', groups: [[1, 2], [3]] });
+  for (const value of 'xyz') put(run, value);
+  run.act({ type: 'heal' });
+  run.goByPhase();
+  for (const value of 'uvwt') put(run, value);
+  const model = buildPicture(run.source(), 'messages');
+  const kept = model.columns.columns.filter(({ importance }) => importance === 'kept');
+  console.log(kept.map(k=>k.name), range(44,72,2).map(w=>w+listNames(layOutAt(model,w)).map(n=>n.slice(0,12)).join()));
+  for (const width of range(56, 72)) {
+    const names = listNames(layOutAt(model, width));
+    expect(names, `${width} em`).toEqual(expect.arrayContaining(kept.map(({ name }) => name)));
   }
 });
 

@@ -92,14 +92,12 @@ function describeEarlierFaults({ world }: Snapshot): string | null {
 export function summarizeActions(actions: readonly Action[]): string {
   // Only actions that follow each other share a verb, so that the sentence keeps their order.
   const kinds: (readonly [verb: string, same: Action[]])[] = [];
-  const listIds = (type: ClusterEvent['type']) =>
-    actions.flatMap(({ event, message }) => (event.type === type ? message?.id : []));
-  const [held, released] = [listIds('hold'), listIds('release')];
   for (const action of actions) {
     const { event, message } = action;
-    const wasDelayed = held.includes(message?.id) && released.includes(message?.id);
+    const own = actions.filter((one) => message && one.message === message);
+    const wasDelayed = own.map((one) => one.event.type).join() === 'hold,release';
     if (wasDelayed && event.type === 'release') continue;
-    const verb = wasDelayed && event.type === 'hold' ? 'was delayed' : getVerb(event);
+    const verb = wasDelayed ? 'was delayed' : getVerb(event);
     if (kinds.at(-1)?.[0] !== verb) kinds.push([verb, []]);
     kinds.at(-1)?.[1].push(action);
   }

@@ -107,7 +107,11 @@ export function describeCatchUpByProposing(
   const hasLearned = getSlotFacts(source.snapshot.facts, last.slot).learned.some(
     ({ server }) => server === first.server,
   );
-  return hasLearned ? [{ at: first.eventIndex, text }] : undefined;
+  // A slot may have been decided for the request itself, through another server.
+  const hasLost = proposals.every(
+    ({ slot, value }) => getSlotFacts(source.snapshot.facts, slot).learned[0]?.value !== value,
+  );
+  return hasLearned && hasLost ? [{ at: first.eventIndex, text }] : undefined;
 }
 
 const isUndecided = ({ snapshot }: OutcomeSource, slot: number): boolean =>

@@ -2,8 +2,10 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { makeTwoHoles } from '../../diagram-models/columns/contests.testkit';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getText } from '../../ui/diagrams/timeline/model';
 import { choosePicture } from '../explanation/choosePicture';
 import { openRun } from '../explanation/clicks.testkit';
+import { getCaptionSubject } from '../queries/stripSubject';
 import { findFalseSentences, observeRun } from './claims/outcome.testkit';
 import { getLeaders } from './requestOutlook';
 
@@ -115,6 +117,8 @@ test('of two PMMC leaders, the one that got the request chosen took over', () =>
     '2 accepts were delayed. S1 and S2 rejected the late accepts for 0.S3; S1 took over; S3 crashed; C1 got its answer.',
   );
   expect(getLeaders(getWorld(run))).toEqual([1, 2]);
+  expect(run.layout().columns.columns.at(-1).column.name).toBe('S2 became leader');
+  expect(getCaptionSubject(run.state(), run.session.record).server).toBe(1);
 });
 
 test('a Get with which its server catches up ends on the instances that it went through', () => {
@@ -132,8 +136,10 @@ test('a Get with which its server catches up ends on the instances that it went 
   while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
   expect([...new Set(pictures)]).toEqual(['messages', 'instances']);
   expect(close(run)).toBe(
-    'The network is partitioned. S3 was behind: it proposed in instances 0 to 2, and learned their values; C1’s Get returned 3; S1 is still trying.',
+    'S3 was behind: it proposed get a in instances 0 to 2, lost, and so learned their values. C1’s Get returned 3; S1 is still trying.',
   );
+  const { column } = run.layout().columns.columns.find((one) => /catches up/.test(one.column.name));
+  expect([getText(column.heading), column.proposer]).toEqual(['get a loses catches up', 3]);
 });
 
 test('a command that lost its slot in PMMC says so', () => {

@@ -28,10 +28,10 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const describedSlot = mainPart?.kind === 'min' ? undefined : mainPart?.slot;
   const seq = describedSlot ?? focus;
   const actor = describedEvent === null ? null : findActor(describedEvent, records);
-  const isBystander = mainPart?.kind === 'elected' && isSummingUpRequest(state, records);
-  const isAboutServer = actor !== null && !isClerk(actor) && !isBystander;
+  const leader = mainPart?.kind === 'elected' ? findAnsweringLeader(state, records) : null;
+  const isAboutServer = actor !== null && !isClerk(actor);
   return {
-    server: isAboutServer ? actor : getFollowedProposer(snapshot, seq),
+    server: leader ?? (isAboutServer ? actor : getFollowedProposer(snapshot, seq)),
     seq,
     firstEvent: Math.min(eventIndex, ...parts.map(({ step }) => step.eventIndex)),
     lastEvent: eventIndex,
@@ -39,12 +39,17 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   };
 }
 
-/** Whether the closing caption is about a request that was answered after the user's last action. */
-function isSummingUpRequest(state: SessionState, records: CurrentBranchReader): boolean {
+/**
+ * The leader that got a request chosen, if the closing caption is about that request. An election
+ * that follows its answer by the servers' own timers is then beside the point.
+ */
+function findAnsweringLeader(state: SessionState, records: CurrentBranchReader): Address | null {
   const { request, actions } = explainRun({ ...state, records });
-  const answeredAt = request?.endedAt ?? Infinity;
-  const hasActedSince = actions.some(({ eventIndex }) => eventIndex > answeredAt);
-  return Number.isFinite(answeredAt) && !hasActedSince && findOutcome(state, records) !== null;
+  if (!request?.choice) return null;
+  const leader = request.choice.ballot.server;
+  const hasActedSince = actions.some(({ eventIndex }) => eventIndex > request.endedAt);
+  const isUp = state.snapshot.world.nodes[leader - 1]?.status === 'up';
+  return isUp && !hasActedSince && findOutcome(state, records) ? leader : null;
 }
 
 /** No server handles a crash, so its record names none. */

@@ -94,9 +94,15 @@ const CLAUSES = [
   [/^S(\d) .*replies/, (run, server) => findSent(run, server, 'reply')],
   [/^\w+ (\d+) is a hole/, hadHole],
   [
-    /decided in \w+ (\d+), which fills (?:the|its) hole/,
+    /decided in \w+ (\d+), which fills (?:a|its) hole/,
     (run, slot) =>
       run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
+  ],
+  [
+    /decided in \w+ (\d+), after \w+ (\d+)/,
+    (run, slot, later) =>
+      run.slots[later].learned[0].at <= run.slots[slot].learned.at(-1).at &&
+      Number(later) > Number(slot),
   ],
   [
     /^S(\d) rejects accept (\d\S+)(?: in \w+ (\d+))?$/,

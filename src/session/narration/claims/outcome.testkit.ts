@@ -106,6 +106,7 @@ const getLastCall = (run, client) => run.facts.calls.findLast(({ clerk }) => cle
 const SERVERS = '((?:S\\d(?:, | and )?)+)';
 const VERB_TYPES = {
   held: 'hold',
+  delayed: 'hold',
   released: 'release',
   crashed: 'crash',
   restarted: 'restart',
@@ -118,6 +119,14 @@ const VERB_TYPES = {
   healed: 'heal',
 };
 
+/** The releases of the messages that were held before. */
+const listEndsOfDelays = ({ actions }) =>
+  actions.filter(
+    ({ event }) =>
+      event.type === 'release' &&
+      actions.some((one) => one.event.type === 'hold' && one.event.wire === event.wire),
+  );
+
 /** Whether the sentence's actions are the run's last ones, in their order and with their servers. */
 function keepsOrder(sentence, run) {
   const told = sentence.split(/, and |, (?=[SC]\d[’ ]\S+ (?!and)|\d|the )/).flatMap((clause) => {
@@ -125,12 +134,16 @@ function keepsOrder(sentence, run) {
       clause.match(new RegExp(`\\b(${Object.keys(VERB_TYPES).join('|')})\\b`, 'g')) ?? [];
     return verbs.map((verb) => ({ type: VERB_TYPES[verb], names: toAddresses(clause) }));
   });
-  let end = run.actions.length;
+  // A delay is told once, where it began.
+  const isReleaseImplied = /delayed/.test(sentence) && !/released/.test(sentence);
+  const implied = isReleaseImplied ? listEndsOfDelays(run) : [];
+  const actions = run.actions.filter((one) => !implied.includes(one));
+  let end = actions.length;
   return told.toReversed().every(({ type, names }) => {
     const before = end;
     const matches = (event) =>
       event?.type === type && (!('node' in event) || names.includes(event.node));
-    while (matches(run.actions[end - 1]?.event)) end--;
+    while (matches(actions[end - 1]?.event)) end--;
     return end < before;
   });
 }
@@ -246,6 +259,10 @@ const ACTIONS = [
   [
     /(?:was|were) (held|released)/,
     (run, verb) => run.actions.some(({ event }) => event.type === VERB_TYPES[verb]),
+  ],
+  [
+    /(?:(\d+) [^,]*?s were|was) delayed/,
+    (run, count = 1) => listEndsOfDelays(run).length >= Number(count),
   ],
   [
     /There were several faults( and repairs)?/,
@@ -528,13 +545,14 @@ const CONSEQUENCES = [
       ),
   ],
   [
-    /^(S\d) was behind: it proposed in instances (\d+) to (\d+), and learned their values$/,
-    (run, name, first, last) =>
+    /^(S\d) was behind: it proposed (.+) in instances (\d+) to (\d+), lost, and so learned their values$/,
+    (run, name, value, first, last) =>
       range(Number(first), Number(last) + 1).every(
         (slot) =>
           run.slots[slot].learned.findIndex(({ server }) => server === toAddress(name)) > 0 &&
+          formatValue(run.slots[slot].learned[0].value) !== value &&
           fired(run, toAddress(name), /^proposer\.start$/).some(
-            ({ because }) => because.seq === slot,
+            ({ because }) => because.seq === slot && formatValue(because.own) === value,
           ),
       ),
   ],

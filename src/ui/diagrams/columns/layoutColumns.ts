@@ -97,7 +97,7 @@ const FOLD_WIDTH = 5;
 /** On a phone a fold has only its count, and columns stand closer together. */
 export const NARROW_PLOT = 30;
 const NARROW_FOLD_WIDTH = 2;
-const NARROW_GAP = 0.4;
+export const NARROW_GAP = 0.4;
 const TEXT_OFFSET = 0.2;
 /** The row of tallies, with the distance that keeps it from being read as part of the last lane. */
 export const TALLY_ROOM = 1.4;
@@ -106,8 +106,8 @@ export const HEADING_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + 2 * LINE_HEIGHT;
 export const FOOTER_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + LINE_HEIGHT;
 
 /** The width that all columns take together. */
-export const measureColumns = (model: ColumnsModel): number =>
-  sum(getWidths(model, 2, GAP)) + (model.earlierCount > 0 ? FOLD_WIDTH + GAP : 0);
+export const measureColumns = (model: ColumnsModel, gap = GAP): number =>
+  sum(getWidths(model, 2, gap)) + (model.earlierCount > 0 ? FOLD_WIDTH + gap : 0);
 
 function getMarkWidth({ kind, label }: ColumnMark): number {
   if (!label) return SYMBOL_SIZE;

@@ -22,6 +22,7 @@ import {
   HEADING_ROOM,
   layoutColumns,
   measureColumns,
+  NARROW_GAP,
   NARROW_PLOT,
 } from '../columns/layoutColumns';
 import { getTextWidth } from '../textWidth';
@@ -274,7 +275,9 @@ function divideWidth(
     const hasOnePhase = (whole.plan ?? whole).phases?.length === 1;
     const minRest =
       hasOnePhase && width >= MIN_FULL_ROUND_WIDTH ? MIN_ROUND_WIDTH : MIN_FULL_ROUND_WIDTH;
-    for (const share of mayGainColumns ? [wantedLeft, FOLDED_HISTORY] : []) {
+    for (const share of mayGainColumns
+      ? [measureColumns(wanted, NARROW_GAP) + gutter, FOLDED_HISTORY]
+      : []) {
       const rest = Math.max(minRest, width - Math.min(share, wantedLeft));
       const left = width - rest;
       const beside = placeColumns(left - gutter, left);
