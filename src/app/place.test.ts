@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { loadDraftSlides, updatePlaylist } from '../page/course/playlistEditing';
 import { findPlaylistToContinue } from '../page/course/playlistProgress';
-import { loadDraftSlides, updatePlaylist } from '../page/course/playlists';
 import { findWayToSlide } from '../page/course/wayBack';
 import { openEditor } from '../page/layout';
 import { createPlace } from '../page/url/place';

@@ -1,10 +1,4 @@
-import { isJsonEqual } from '../../lib/json';
-import {
-  COURSE_LESSONS,
-  findLesson,
-  findNamedVersion,
-  listDeckVersions,
-} from '../../scenario/course/course';
+import { COURSE_LESSONS, findLesson, findNamedVersion } from '../../scenario/course/course';
 import type { Scenario } from '../../scenario/format';
 import { ParseError } from '../../scenario/format/parseError';
 import {
@@ -27,12 +21,12 @@ import {
 } from '../../session/playlist/playlistSlides';
 import type { Problem } from '../../session/state';
 import type { PageSession } from '../pageSession';
-import { loadScenarioFromText, type ScenarioLoadResult } from '../scenarios/loadScenario';
+import type { ScenarioLoadResult } from '../scenarios/loadScenario';
 import { createPlace } from '../url/place';
 import { createDeck } from './lessonDecks';
 import { toTextSlide } from './playlistFigures';
 
-/** Loading, editing and saving playlists. */
+/** Loading, presenting and saving playlists. */
 
 type PlaylistLoadResult = { readonly programme: LoadedPlaylist } | { readonly problem: Problem };
 type LoadScenario = (id: string) => Promise<ScenarioLoadResult>;
@@ -128,33 +122,6 @@ async function resolveScenario(
   throw new ParseError(pointer, `there is no scenario "${written.slice(0, 80)}" here`);
 }
 
-/**
- * All slides of a bundled scenario or, if it is part of a lesson or the tour, of that deck. Rejects
- * if a file cannot be loaded.
- */
-export async function loadLessonSlides(
-  session: PageSession,
-  playlist: LoadedPlaylist,
-  id: string,
-): Promise<readonly LoadedSlide[]> {
-  const load = (one: string) => loadSharedScenario(session, playlist, one);
-  const version = listDeckVersions(id).at(-1);
-  return version
-    ? createDeck(version, await Promise.all(version.scenarios.map(load))).slides
-    : getScenarioSlides(await load(id), id);
-}
-
-/** The slides of a lesson that the user wrote. Throws if it is damaged. */
-export function loadDraftSlides({ slides }: LoadedPlaylist, text: string): readonly LoadedSlide[] {
-  const loaded = loadScenarioFromText(text);
-  if ('problem' in loaded) throw new Error(loaded.problem.reason);
-  const scenario = withSlideStepping(loaded.scenario);
-  const known = slides
-    .filter(isRunSlide)
-    .find((one) => one.id === null && isJsonEqual(one.scenario, scenario));
-  return getScenarioSlides(known?.scenario ?? scenario, null);
-}
-
 /** Replaces a lesson's deck by the version that the open scenario's id names in an embed. */
 export async function enterNamedDeck(session: PageSession): Promise<void> {
   const deck = session.order.getState();
@@ -167,7 +134,7 @@ export async function enterNamedDeck(session: PageSession): Promise<void> {
 }
 
 /** Reuses the playlist's own scenario object, so that added slides continue the same run. */
-async function loadSharedScenario(
+export async function loadSharedScenario(
   { scenarios }: PageSession,
   { slides }: LoadedPlaylist,
   id: string,
@@ -179,7 +146,7 @@ async function loadSharedScenario(
 }
 
 /** In a playlist every scenario is stepped by slides, whatever its own setting. */
-function withSlideStepping(scenario: Scenario): Scenario {
+export function withSlideStepping(scenario: Scenario): Scenario {
   if (getDefaultSteppingMode(scenario) === 'beats') return scenario;
   return { ...scenario, playback: { speed: 0.1, ...scenario.playback, step: 'beats' } };
 }
@@ -220,7 +187,7 @@ async function isUnmodified(scenario: Scenario, id: string, load: LoadScenario):
   return 'scenario' in loaded && digestScenario(loaded.scenario) === digestScenario(scenario);
 }
 
-const activate = ({ title, slides }: LoadedPlaylist, at: number): ActivePlaylist => ({
+export const activate = ({ title, slides }: LoadedPlaylist, at: number): ActivePlaylist => ({
   title,
   slides,
   at,
@@ -238,30 +205,6 @@ export function startPlaylist(
   session.layout.setState({ view: 'stage' });
   session.lessonPlayer.goToSlide(0);
 }
-
-/**
- * Saves an edit as a draft. Stays on the current slide, or moves to a nearby one if it was removed.
- * Turns a single lesson into a playlist.
- */
-export function updatePlaylist(
-  { order, store, lessonPlayer, drafts }: PageSession,
-  playlist: LoadedPlaylist,
-): void {
-  const current = order.getState();
-  const { scenario, lesson } = store.getState();
-  const was = current?.at ?? Math.max(0, lesson.slide);
-  const here = current ? current.slides[was] : { scenario, id: null, index: was };
-  const there = playlist.slides.findIndex((one) => isSameSlide(one, here));
-  const at = there < 0 ? Math.min(was, playlist.slides.length - 1) : there;
-  const edited = activate(playlist, at);
-  order.setState({ ...edited, draftId: drafts.savePlaylist(edited, current) }, true);
-  if (there < 0) lessonPlayer.goToSlide(at);
-}
-
-const isSameSlide = (one: LoadedSlide, other: LoadedSlide | undefined): boolean =>
-  isRunSlide(one) && isRunSlide(other)
-    ? one.scenario === other.scenario && one.index === other.index
-    : one === other;
 
 /** An invalid playlist is reported and leaves the current run intact. */
 export const openPlaylistText = ({ screens }: PageSession, file: string): Promise<void> =>

@@ -2,7 +2,7 @@ import { Plus } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { getCourseSections, getScenarioGroups } from '../../../page/course/catalogueSections';
-import { loadDraftSlides, loadLessonSlides } from '../../../page/course/playlists';
+import { loadDraftSlides, loadLessonSlides } from '../../../page/course/playlistEditing';
 import { isPlaylistDraft } from '../../../page/drafts/draftStorage';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../../page/url/initialView';

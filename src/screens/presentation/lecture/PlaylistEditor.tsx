@@ -9,7 +9,8 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { normalizeKeyPress } from '../../../page/commands/command';
-import { serializePlaylist, updatePlaylist } from '../../../page/course/playlists';
+import { updatePlaylist } from '../../../page/course/playlistEditing';
+import { serializePlaylist } from '../../../page/course/playlists';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../scenario/format/limits';
 import { decodePlaylist, MAX_PLAYLIST_SLIDES } from '../../../scenario/format/playlist';
