@@ -9,7 +9,8 @@ import { recordFacts } from '../../check/recordFacts';
 import { checkStep } from '../../check/safetyChecker.testkit';
 import { ballot } from '../../paxos/ballot.testkit';
 import { renderPhrase } from '../../paxos/phrase';
-import { describeEvidence, describeQuorumOverlap, type ViolationProof } from './proof';
+import { describeEvidence, describeQuorumOverlap } from './describeProof';
+import type { ViolationProof } from './proof';
 
 const describeDeeds = ({ deeds }: ViolationProof): string =>
   deeds.map((evidence) => renderPhrase(describeEvidence(evidence))).join('; ');

@@ -8,7 +8,7 @@ import {
 } from '../../paxos/courseNotation';
 import { getEntriesAroundSlot, getSlotEntries, type SlotList } from '../../paxos/slotLists';
 import { formatShortEntry } from '../../paxos/valueLabels';
-import { getSlotLists } from '../../protocols/multi/presenter/leader';
+import { getSlotLists } from '../../protocols/multi/inspector/slotLists';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { createBranch } from '../branches/branch';

@@ -5,9 +5,11 @@ import { formatShortEntry } from '../../paxos/valueLabels';
 import {
   describeEvidence,
   describeQuorumOverlap,
-  type MessagePattern,
-  type ProofQuorum,
-  type ViolationProof,
+} from '../../protocol-api/properties/describeProof';
+import type {
+  MessagePattern,
+  ProofQuorum,
+  ViolationProof,
 } from '../../protocol-api/properties/proof';
 import type { Violation } from '../../protocol-api/properties/property';
 import type { Address } from '../../sim/address';

@@ -10,9 +10,10 @@ import type { SlotList } from '../../../paxos/slotLists';
 import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { Vocabulary } from '../../../paxos/vocabulary';
 import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
-import { getLeaderView, getSlotLists, getSlotView } from '../presenter/leader';
+import { getLeaderView, getSlotView } from '../presenter/leader';
 import type { MultiTypes } from '../presenter/types';
 import { describeLeader } from './describeLeader';
+import { getSlotLists } from './slotLists';
 
 const KV_SERVICE: RoleDetails = { role: 'service', blocks: [{ kind: 'keyValue' }] };
 

@@ -5,18 +5,11 @@ import type {
   Leadership,
   LeaderView,
   ProposalView,
-  ServerSlotLists,
   SlotReport,
   SlotView,
 } from '../../../paxos/leaderViewModels';
 import type { ServerContext } from '../../../paxos/presenter';
 import { majoritySize } from '../../../paxos/quorum';
-import {
-  getEntriesAroundSlot,
-  getSlotEntries,
-  type SlotEntry,
-  type SlotList,
-} from '../../../paxos/slotLists';
 import type { Address } from '../../../sim/address';
 import type { MultiServer } from '../server';
 import { getMultiSlotStatus, lastNonEmpty, type MultiRecords } from '../slots';
@@ -58,24 +51,6 @@ export function getSlotReports({ state }: Server, slot: number): readonly SlotRe
     decided: getAt(decided, slot) ?? null,
     cleared: slot <= cleared,
   }));
-}
-
-export function getSlotLists(server: Server, focus: number): ServerSlotLists {
-  const { state, data } = server;
-  const proposals = getSlotEntries(state?.leader.context.proposals);
-  const listProposals = (all: readonly SlotEntry<unknown>[]): SlotList<ProposalView> => {
-    const list = getEntriesAroundSlot(all, focus);
-    const entries = list.entries.map(
-      ([slot]) => [slot, getSlotView(server, slot).proposal as ProposalView] as const,
-    );
-    return { ...list, entries };
-  };
-  return {
-    proposals: listProposals(proposals),
-    votes: listProposals(proposals.filter(([, { votes }]) => votes.length > 0)),
-    accepted: getEntriesAroundSlot(getSlotEntries(data?.acceptor.context.accepted), focus),
-    log: getEntriesAroundSlot(getSlotEntries(data?.learner.context.decided), focus),
-  };
 }
 
 function holeIn({ learner }: MultiRecords): number | null {

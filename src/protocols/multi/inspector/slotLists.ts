@@ -1,0 +1,28 @@
+import type { ProposalView, ServerSlotLists } from '../../../paxos/leaderViewModels';
+import type { ServerContext } from '../../../paxos/presenter';
+import {
+  getEntriesAroundSlot,
+  getSlotEntries,
+  type SlotEntry,
+  type SlotList,
+} from '../../../paxos/slotLists';
+import { getSlotView } from '../presenter/leader';
+import type { MultiTypes } from '../presenter/types';
+
+export function getSlotLists(server: ServerContext<MultiTypes>, focus: number): ServerSlotLists {
+  const { state, data } = server;
+  const proposals = getSlotEntries(state?.leader.context.proposals);
+  const listProposals = (all: readonly SlotEntry<unknown>[]): SlotList<ProposalView> => {
+    const list = getEntriesAroundSlot(all, focus);
+    const entries = list.entries.map(
+      ([slot]) => [slot, getSlotView(server, slot).proposal as ProposalView] as const,
+    );
+    return { ...list, entries };
+  };
+  return {
+    proposals: listProposals(proposals),
+    votes: listProposals(proposals.filter(([, { votes }]) => votes.length > 0)),
+    accepted: getEntriesAroundSlot(getSlotEntries(data?.acceptor.context.accepted), focus),
+    log: getEntriesAroundSlot(getSlotEntries(data?.learner.context.decided), focus),
+  };
+}
