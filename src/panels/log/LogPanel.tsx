@@ -156,7 +156,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsChosen,
       ...getFieldOptions({ fields, toggled }),
     });
-    const explainsMin = isDetailed || isGarbageCollectionHeldUp(snapshot);
+    const hasSeveralSlots = whole.columnCount > 1;
+    const explainsMin = isDetailed || (hasSeveralSlots && isGarbageCollectionHeldUp(snapshot));
     const built = explainsMin ? whole : withoutIdleBoundary(withoutGarbageCollectionNotes(whole));
     if (built.columnCount > 0)
       return {

@@ -40,13 +40,13 @@ export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
 /** A healthy cluster keeps its latest slot, and the one before it until the next round's messages arrive. */
 const USUAL_KEPT_SLOTS = 2;
 
-/** Whether garbage collection needs explaining: slots are piling up on every server. */
+/** Whether garbage collection needs explaining: a server is not running, or slots are piling up on all of them. */
 export function isGarbageCollectionHeldUp(snapshot: Snapshot): boolean {
   const { nodes } = snapshot.world;
   const highest = getHighestSlot(snapshot);
   const keepsMany = ({ address }: (typeof nodes)[number]): boolean =>
     highest - getLogProgress(snapshot, address).firstKept >= USUAL_KEPT_SLOTS;
-  return nodes.every(keepsMany);
+  return nodes.some(({ status }) => status !== 'up') || nodes.every(keepsMany);
 }
 
 /** The log with only the name of its boundary, and no note on why it is there. */
