@@ -36,7 +36,7 @@ export function getFocusLabel(
     describeMessage(own.message).reports.length === 0 &&
     (violations.length > 0 ||
       accepts.some(({ message }) => describeMessage(message).values[0]?.value === NO_OP));
-  return isTelling ? [...short, [{ text: '(no vote yet)', kind: 'data' }]] : short;
+  return isTelling ? [...short, [{ text: 'no vote', kind: 'data' }]] : short;
 }
 
 /** Where several servers send prepares or accepts, only its ballot tells whose a message is. */
