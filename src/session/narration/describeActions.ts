@@ -93,7 +93,11 @@ export function summarizeActions(actions: readonly Action[]): string {
   // Only actions that follow each other share a verb, so that the sentence keeps their order.
   const kinds: (readonly [verb: string, same: Action[]])[] = [];
   for (const action of actions) {
-    const verb = getVerb(action.event);
+    const { event, message } = action;
+    const own = actions.filter((one) => message && one.message === message);
+    const wasDelayed = own.map((one) => one.event.type).join() === 'hold,release';
+    if (wasDelayed && event.type === 'release') continue;
+    const verb = wasDelayed ? 'was delayed' : getVerb(event);
     if (kinds.at(-1)?.[0] !== verb) kinds.push([verb, []]);
     kinds.at(-1)?.[1].push(action);
   }

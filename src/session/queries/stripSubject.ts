@@ -1,6 +1,9 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Address } from '../../sim/address';
+import { explainRun } from '../explanation/explainRun';
 import type { BranchRecords } from '../indexes/branchRecords';
+import { findOutcome } from '../narration/outcome';
+import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { getFollowedProposer } from './followedProposer';
 import type { ServerSlot } from './inspector';
@@ -15,10 +18,8 @@ export interface StripSubject extends ServerSlot {
 }
 
 /** The server that a run's caption is about. While it is about no server, the proposer stands in. */
-export function getCaptionSubject(
-  { captionTopic, eventIndex, snapshot, focus }: SessionState,
-  records: BranchRecords,
-): StripSubject {
+export function getCaptionSubject(state: SessionState, records: CurrentBranchReader): StripSubject {
+  const { captionTopic, eventIndex, snapshot, focus } = state;
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   const mainPart = parts[0];
   const steppedEvent = captionTopic === 'event' ? eventIndex : null;
@@ -27,14 +28,28 @@ export function getCaptionSubject(
   const describedSlot = mainPart?.kind === 'min' ? undefined : mainPart?.slot;
   const seq = describedSlot ?? focus;
   const actor = describedEvent === null ? null : findActor(describedEvent, records);
+  const leader = mainPart?.kind === 'elected' ? findAnsweringLeader(state, records) : null;
   const isAboutServer = actor !== null && !isClerk(actor);
   return {
-    server: isAboutServer ? actor : getFollowedProposer(snapshot, seq),
+    server: leader ?? (isAboutServer ? actor : getFollowedProposer(snapshot, seq)),
     seq,
     firstEvent: Math.min(eventIndex, ...parts.map(({ step }) => step.eventIndex)),
     lastEvent: eventIndex,
     describedEvent,
   };
+}
+
+/**
+ * The leader that got a request chosen, if the closing caption is about that request. An election
+ * that follows its answer by the servers' own timers is then beside the point.
+ */
+function findAnsweringLeader(state: SessionState, records: CurrentBranchReader): Address | null {
+  const { request, actions } = explainRun({ ...state, records });
+  if (!request?.choice) return null;
+  const leader = request.choice.ballot.server;
+  const hasActedSince = actions.some(({ eventIndex }) => eventIndex > request.endedAt);
+  const isUp = state.snapshot.world.nodes[leader - 1]?.status === 'up';
+  return isUp && !hasActedSince && findOutcome(state, records) ? leader : null;
 }
 
 /** No server handles a crash, so its record names none. */
