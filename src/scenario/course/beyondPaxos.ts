@@ -46,7 +46,7 @@ const SNAPSHOTS: readonly SlideText[] = [
   {
     heading: 'A snapshot replaces the log',
     figure: 'snapshot',
-    text: '**Topic 4: long logs.** The lab keeps slots 1–3 for the crashed S3. Real systems keep only their result, a **snapshot** of the store.',
+    text: '**Topic 4: long logs.** The lab keeps slots 1–3 for the crashed S3. Real systems keep only their result, a **snapshot** of the state.',
     notes:
       'Three writes to k leave one value, so the snapshot is smaller than the log. Each server takes its own, of slots that it has applied (Ongaro and Ousterhout, section 7). It must include the duplicate table of lesson 7.',
   },

@@ -141,7 +141,7 @@ export const ONE_VALUE: CoursePart = {
         'A proposer that hears nothing times out, and retries with a higher ballot.',
         'Two proposers can preempt each other forever. Such a livelock breaks liveness, but never safety.',
         'Random, growing backoff gives one proposer the time to finish both phases.',
-        'With unbounded delays and a possible crash, no deterministic algorithm always finishes. Fischer, Lynch and Paterson (FLP) proved it.',
+        'With unbounded delays and a crash, no deterministic consensus algorithm always finishes. Fischer, Lynch and Paterson (FLP) proved it.',
       ],
       related: [
         'bugs/no-back-off',

@@ -194,7 +194,7 @@ export const STABLE_LEADER: CoursePart = {
       ],
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',
-        'The lab folds them into one server, which avoids duels by starting an election only when heartbeats stop.',
+        'The lab folds them into one server, which avoids most duels by starting an election only when heartbeats stop.',
         'A replica proposes at most WINDOW slots ahead, and a reconfiguration takes effect WINDOW slots later. So everyone uses the same acceptors for each slot.',
         'The lab never reconfigures, so it needs no WINDOW.',
       ],

@@ -83,7 +83,8 @@ export function getNoteCandidates(
     : sides.flatMap((y) => shifts.map((dx) => [dx, y] as const));
   return (xOf) =>
     offsets
-      .map(([dx, y]) => ({ x: xOf(at.step) + dx, y, width, height }))
+      // Where a note begins at its dot, a shorter row that was centred would stand far from it.
+      .map(([dx, y]) => ({ x: xOf(at.step) + dx, y, width, height, align: dx < -1 ? 0.5 : 0 }))
       .filter(({ x }) => !span?.to || x + width <= xOf(span.to.step));
 }
 

@@ -27,7 +27,7 @@ export const YES_VOTES = buildCluster(
   [
     {
       tag: 'coordinator',
-      rows: [VOTED, { words: ['needs 2 more', 'yes votes'], tone: 'phase-1' }],
+      rows: [VOTED, { words: ['needs a yes', 'from all 3'], tone: 'phase-1' }],
     },
     { rows: [VOTED] },
     { rows: [VOTED] },
