@@ -124,7 +124,7 @@ export function getWaits(
           ? 'timed out'
           : describeWait(kind, ending, ms),
       ...(!isBrief && kind !== 'check' && status !== 'cancelled' && { ms }),
-      ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backoff ends' }),
+      ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backed off' }),
     };
   });
 }
