@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   changedKeys,
-  createSomeTest,
+  createCachedSearch,
   deleteKeysBelow,
   emptyIntMap,
   findLastKey,
@@ -126,11 +126,11 @@ test('changedKeys compares any two versions, however many updates lie between th
   );
 });
 
-test('createSomeTest agrees with a full search, and after an update reads only the changed chunk', () => {
+test('createCachedSearch agrees with a full search, and after an update reads only the changed chunk', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(120), fc.boolean()), { maxLength: 60 }), (updates) => {
       let reads = 0;
-      const hasTrue = createSomeTest<boolean>((value) => {
+      const hasTrue = createCachedSearch<boolean>((value) => {
         reads++;
         return value;
       });

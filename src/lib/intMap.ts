@@ -88,18 +88,17 @@ export function forEachEntry<T>(map: IntMap<T>, visit: (value: T, key: number) =
 }
 
 /**
- * Returns a test of whether any value of a map matches. It remembers its answer for each chunk, so
+ * Returns a function that says whether any value of a map matches. It remembers its answer for each chunk, so
  * after an update it looks only at the values of the chunk that changed.
  */
-export function createSomeTest<T>(matches: (value: T) => boolean): (map: IntMap<T>) => boolean {
+export function createCachedSearch<T>(matches: (value: T) => boolean): (map: IntMap<T>) => boolean {
   const answers = new WeakMap<Chunk<T>, boolean>();
   function hasMatch(chunk: Chunk<T>): boolean {
-    if (!answers.has(chunk))
-      answers.set(
-        chunk,
-        chunk.items.some((item) => item !== null && matches(item)),
-      );
-    return answers.get(chunk) === true;
+    const known = answers.get(chunk);
+    if (known !== undefined) return known;
+    const answer = chunk.items.some((item) => item !== null && matches(item));
+    answers.set(chunk, answer);
+    return answer;
   }
   return ({ chunks }) => chunks.some(hasMatch);
 }

@@ -313,8 +313,9 @@ function getActivityRows(
     // Scouts and commanders have tallies of their own.
     if (scouts.length + commanders.length > 0) return [];
     const { accepted, round } = view;
-    const hasOwnVote =
-      accepted && isSameBallot(accepted.ballot, round?.ballot ?? leadership?.own ?? null);
+    // A tally does not know its value, but the proposer's own vote in that ballot does.
+    const ownBallot = round?.ballot ?? leadership?.own ?? null;
+    const hasOwnVote = accepted && isSameBallot(accepted.ballot, ownBallot);
     const styleIndex = hasOwnVote ? formatValue(accepted.value).styleIndex : null;
     return [getTallyRow(activity, acceptorCount, styleIndex)];
   }

@@ -1,4 +1,10 @@
-import { createSomeTest, findLastKey, forEachEntry, getAt, keysFrom } from '../../../lib/intMap';
+import {
+  createCachedSearch,
+  findLastKey,
+  forEachEntry,
+  getAt,
+  keysFrom,
+} from '../../../lib/intMap';
 import { type Ballot, formatBallot } from '../../../paxos/ballot';
 import type { Value } from '../../../paxos/value';
 import type { Protocol } from '../../../protocol-api/protocol';
@@ -28,7 +34,7 @@ import { BASIC_OPTIONS } from './options';
 import type { BasicServerData, BasicServerState } from './types';
 
 const selectBasicBugs = selectById(BASIC_BUGS);
-const isDrivingAny = createSomeTest<PaxosInstance>(isDriving);
+const isDrivingAny = createCachedSearch<PaxosInstance>(isDriving);
 
 /**
  * The MIT lab's Paxos library, with one Paxos per instance. With clerks, each peer also runs a

@@ -27,9 +27,8 @@ export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): Reac
   const { phase, isBrief, hasBriefTally, heading, tally: row } = placed;
   const px = createToPixels(fontSize);
   const tally = getTallyAt(phase.tally, shownStep);
-  const shortfall = (hasBriefTally ? describeBriefShortfall : describeShortfall)(
-    countMissing(tally),
-  );
+  const missing = countMissing(tally);
+  const shortfall = hasBriefTally ? describeBriefShortfall(missing) : describeShortfall(missing);
   const finalResult = hasBriefTally ? phase.briefResult : phase.result;
   const result = tally.isInProgress ? shortfall : finalResult;
   const dotsWidth = tally.size * DOT_SPACING;
