@@ -1,5 +1,6 @@
 import { act, type ReactElement } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
+import { onTestFinished } from 'vitest';
 import { createPageSession } from '../app/createPageSession';
 import { createFakeExplorer } from '../panels/explore/fakeExplorer.testkit';
 import { fakeDrafts, fakeHistory } from './browser.testkit';
@@ -27,6 +28,11 @@ function sizeOf(element: Element, other: Size): Size {
 
 /** The previous render, which is unmounted to remove its listeners. */
 let shown: Root | null = null;
+
+async function unmountShown(): Promise<void> {
+  await act(async () => shown?.unmount());
+  shown = null;
+}
 
 /** Renders a view in a session that is paused at the start of a script. */
 export async function renderWithSession(
@@ -70,10 +76,12 @@ export async function renderWithSession(
     explorer: explorer.explorer,
   });
   const page = document.createElement('div');
-  await act(async () => shown?.unmount());
+  await unmountShown();
   document.body.replaceChildren(page);
   const root = createRoot(page);
   shown = root;
+  // Test files share one document. A dialog left open could not be unmounted once another file had emptied it.
+  onTestFinished(unmountShown);
   await act(async () => root.render(<SessionProvider value={session}>{view}</SessionProvider>));
   return { session, page, explorer, act: (does) => act(async () => does()) };
 }
