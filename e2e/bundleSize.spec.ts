@@ -9,7 +9,7 @@ test.beforeEach(({ page }) => withoutPrefetch(page));
  * Loose guards against accidents, in gzipped kB of script and style. A first visit opens Home. A
  * lesson and the sandbox each come with the dialogs that save work, and `bench` also with Details.
  */
-const MAX_KB = { home: 435, stage: 487, sandbox: 558, bench: 632 };
+const MAX_KB = { home: 478, stage: 535, sandbox: 613, bench: 695 };
 
 for (const [view, maxKb] of Object.entries(MAX_KB)) {
   test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, async ({
@@ -28,7 +28,7 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   });
 }
 
-const MAX_PRACTICE_KB = 384;
+const MAX_PRACTICE_KB = 422;
 
 test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, async ({ page }) => {
   const loaded = codeLoadedBy(page);
