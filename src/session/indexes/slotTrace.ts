@@ -1,4 +1,4 @@
-import { describeMessage, getPresenter } from '../../cluster/presenters';
+import { describeMessage } from '../../cluster/presenters';
 import {
   getFirstRetainedSlot,
   getLastDecidedSlot,
@@ -19,8 +19,8 @@ import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { getCutOffByPartition } from '../queries/cutOff';
-import { getHighestMin, getLogProgress } from '../queries/logMarkers';
-import { getServerContext } from '../queries/serverView';
+import { getHighestMin } from '../queries/logMarkers';
+import { findMinStanding } from '../queries/minStanding';
 
 /**
  * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds
@@ -287,12 +287,6 @@ function findMinHolders(
   const stillHolding = min === previous.min ? previous.minHeldBy : [];
   const suspects = addresses.filter((one) => isAbsent(one) || stillHolding.includes(one));
   if (suspects.length === 0) return [];
-  const { log } = getPresenter(snapshot.protocol);
-  const observers = addresses.filter(
-    (one) => !suspects.includes(one) && getLogProgress(snapshot, one).firstKept === min,
-  );
-  const blockers = observers.flatMap(
-    (one) => log.describeGarbageCollection(getServerContext(snapshot, one), settings).blockers,
-  );
-  return suspects.filter((one) => blockers.includes(one));
+  const holders = findMinStanding(snapshot, settings)?.holders ?? [];
+  return suspects.filter((one) => holders.some(({ server }) => server === one));
 }

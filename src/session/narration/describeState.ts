@@ -1,7 +1,6 @@
-import { bisectRight, greatest, max } from 'd3-array';
+import { bisectRight, max } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
 import { getMessageCategory } from '../../cluster/messages';
-import { getPresenter } from '../../cluster/presenters';
 import { isProposing } from '../../cluster/serverQueries';
 import type { Ballot } from '../../paxos/ballot';
 import { compareBallots } from '../../paxos/ballot';
@@ -22,10 +21,10 @@ import { isRepair } from '../explanation/recentEvents';
 import { hasBusyClient } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
 import { getHighestMin, getLogProgress } from '../queries/logMarkers';
-import { getServerContext } from '../queries/serverView';
+import { findMinStanding, listHolders } from '../queries/minStanding';
 import type { Consequence, OutcomeSource } from './consequences';
 import { describeAnswer } from './describeAnswers';
-import { canCall, findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
+import { findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
 import { getLeaders, lookAhead } from './requestOutlook';
 
 const MAX_RECENT_MESSAGES = 100;
@@ -131,34 +130,17 @@ export function findRemarks(source: OutcomeSource): readonly Consequence[] {
 
 /** The servers that alone hold up garbage collection, if all of them are down or cut off. */
 function findAbsentBlockers(run: Run, snapshot: Snapshot): readonly Address[] {
-  const { world, protocol } = snapshot;
-  const min = getHighestMin(snapshot);
-  const { log } = getPresenter(protocol);
-  for (const { address, status } of world.nodes) {
-    if (status !== 'up' || getLogProgress(snapshot, address).firstKept < min) continue;
-    const { blockers } = log.describeGarbageCollection(
-      getServerContext(snapshot, address),
-      run.scenario.cluster,
-    );
-    const isAbsent = (one: Address): boolean => !canCall(world, address, one);
-    if (
-      blockers.length > 0 &&
-      blockers.every(isAbsent) &&
-      getCutOffServers(snapshot, [address]).length === 0
-    )
-      return blockers;
-  }
-  return [];
+  const standing = findMinStanding(snapshot, run.scenario.cluster);
+  if (!standing || standing.isObserverCutOff) return [];
+  const absent = listHolders(standing, 'fault');
+  return absent.length === standing.holders.length ? absent : [];
 }
 
-/** Each server has its own Min, and the log shows them all. */
-function nameHighestMin(snapshot: Snapshot, blockers: readonly Address[]): string {
-  const servers = snapshot.world.nodes.map(({ address }) => address);
-  const holder = greatest(
-    [...servers.filter((one) => !blockers.includes(one)), ...blockers],
-    (one) => getLogProgress(snapshot, one).firstKept,
-  );
-  return `${formatAddress(holder as Address)}’s Min`;
+/** Each server has its own Min, so a sentence says whose it means. */
+function describeMin(run: Run, snapshot: Snapshot, verb: string): string {
+  const { observer = 1, min = getLogProgress(snapshot, observer).firstKept } =
+    findMinStanding(snapshot, run.scenario.cluster) ?? {};
+  return `${formatAddress(observer)}’s Min ${verb} ${min}`;
 }
 
 function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | null {
@@ -168,7 +150,7 @@ function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | nu
   const who = formatServers(blockers);
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection waits for ${who}`
-    : `${nameHighestMin(snapshot, blockers)} stays at ${getHighestMin(snapshot)} without a new Done from ${who}`;
+    : `${describeMin(run, snapshot, 'stays at')} without a new Done from ${who}`;
 }
 
 /** Only the first move after the repair is news, and the one that completes the recovery. */
@@ -200,7 +182,7 @@ function describeMovedMin({
   const reason = `now that ${formatServers(blockers)} ${isOrAre(blockers.length)} back`;
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection goes on, ${reason}`
-    : `${nameHighestMin(snapshot, blockers)} has moved to ${to}, ${reason}`;
+    : `${describeMin(run, snapshot, 'has moved to')}, ${reason}`;
 }
 
 /** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */
