@@ -18,6 +18,8 @@ import { getAdoptedBallot } from '../explanation/valueRoute';
 import { isRejectedAccept, type MilestonePart } from '../playback/milestoneParts';
 import type { Milestone } from '../playback/milestones';
 import { getLogCell } from '../queries/logCells';
+import { getHighestMin, getLogProgress } from '../queries/logMarkers';
+import { findCarriedDone } from '../queries/minStanding';
 import { describeEnvironment, summarizeEvent } from './eventSummary';
 import { countWords, fitCaption } from './fitCaption';
 import { describeSummaryItem } from './narrator';
@@ -50,7 +52,7 @@ function shorten(text: string): string {
 const fits = (text: PhraseOrString): boolean => countWords(text) <= MAX_WORDS;
 
 function fitParts(parts: readonly MilestonePart[]): PhraseOrString {
-  const [main, ...others] = parts as [MilestonePart, ...MilestonePart[]];
+  const [main, ...others] = putForgettingFirst(parts) as [MilestonePart, ...MilestonePart[]];
   const takeover = main.kind === 'elected' ? describeTakeover(main.step) : null;
   if (takeover) return takeover;
   const slots = parts.flatMap(({ kind, slot }) => (kind === 'min' ? [] : (slot ?? [])));
@@ -60,9 +62,44 @@ function fitParts(parts: readonly MilestonePart[]): PhraseOrString {
     const text = getWording(part, namesSlots)?.[1];
     return text ? [[{ part, text }]] : [];
   });
-  const told = fitCaption([{ part: main, text: brief }], optional, MAX_WORDS, joinParts);
+  const told = fitCaption(
+    [{ part: main, text: main === parts[0] ? brief : full }],
+    optional,
+    MAX_WORDS,
+    joinParts,
+  );
   const detailed = joinParts(told.with(0, { part: main, text: full }));
   return fits(detailed) ? detailed : joinParts(told);
+}
+
+/** A run's first forgetting, and that of the slots which a hold-up has kept, is bigger news than a routine phase. */
+function putForgettingFirst(parts: readonly MilestonePart[]): readonly MilestonePart[] {
+  function isNews({ kind, step, slot = 0 }: MilestonePart): boolean {
+    if (kind !== 'min') return false;
+    const before = getHighestMin(step.before);
+    return before === getProtocol(step.before.protocol).first || slot > before + 1;
+  }
+  const isRoutine = ({ kind, step, slot = -1 }: MilestonePart): boolean =>
+    kind === 'min' || kind === 'prepare' || (kind === 'accept' && !isAdopted(step.outcome, slot));
+  const news = parts.every(isRoutine) ? parts.find(isNews) : undefined;
+  return news ? [news, ...parts.filter((part) => part !== news)] : parts;
+}
+
+/** Names the Done that has moved a server's Min: its own, or one that a message has brought. */
+function describeForgetting({ outcome, before, after }: BranchStep, min: number): string {
+  const node = outcome.node ?? 0;
+  const server = formatAddress(node);
+  const from = getLogProgress(before, node).firstKept;
+  const slots = from === min - 1 ? `instance ${from}` : `instances ${from}–${min - 1}`;
+  const result = `Min moves to ${min}: it forgets ${slots}.`;
+  const wire = outcome.ended?.wire;
+  const carried = wire && findCarriedDone(wire.message, min);
+  const wasLastToFinish = (getLogProgress(before, node).done ?? -1) < min - 1;
+  if (!carried || wasLastToFinish)
+    return `${server} reaches Done ${getLogProgress(after, node).done}, so its ${result}`;
+  const { kind } = wire.message;
+  const name = ['prepare', 'promise', 'accept'].includes(kind) ? kind : 'message';
+  return `${formatAddress(wire.from)}’s ${name} ${carried.isRelayed ? 'relays' : 'brings'} Done ${carried.done}, so ${server}’s ${result}`;
 }
 
 interface ToldPart {
@@ -188,7 +225,7 @@ function getWording(part: MilestonePart, namesSlot: boolean): Wording | null {
     if (hasBug) return [moves, moves];
     return [
       hasMin
-        ? `${moves} It forgets every ${labels.position} below that, since all servers are done with them.`
+        ? describeForgetting(step, slot)
         : phrase`${collects}, which the replicas have applied.`,
       moves,
     ];

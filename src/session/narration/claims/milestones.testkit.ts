@@ -127,14 +127,31 @@ const CLAUSES = [
   ],
   [/^S(\d)’s Min moves to (\d+)/, (run, server, slot) => getMin(run, server) === Number(slot)],
   [
-    /^It forgets every instance below that/,
-    (run) =>
-      run.parts.every(
-        ({ kind, slot }) => kind !== 'min' || Math.min(...run.facts.done) >= slot - 1,
-      ),
+    /^S(\d)’s (\w+) (brings|relays) Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
+    (run, sender, name, verb, done, server, min, last) =>
+      hasForgotten(run, server, min, last) &&
+      run.parts.some(({ kind, step }) => {
+        const { from, to, message } = step.outcome.ended?.wire ?? {};
+        const isRoute = kind === 'min' && from === Number(sender) && to === Number(server);
+        return (
+          isRoute &&
+          ['message', message.kind].includes(name) &&
+          message[verb === 'relays' ? 'allDone' : 'done'] === Number(done)
+        );
+      }),
+  ],
+  [
+    /^S(\d) reaches Done (\d+), so its Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
+    (run, server, done, min, last) =>
+      hasForgotten(run, server, min, last) && run.facts.done[server - 1] >= Number(done),
   ],
   ...CONTEST_CLAIMS,
 ];
+
+function hasForgotten(run, server, min, last) {
+  const areAllDone = Math.min(...run.facts.done) >= Number(last);
+  return areAllDone && getMin(run, server) === Number(min) && Number(last) === min - 1;
+}
 
 /** The sentences that are false, or that no claim covers. A rule's own sentence has its claim with that rule. */
 export function findFalseMilestoneSentences(caption, { parts }, observed) {
