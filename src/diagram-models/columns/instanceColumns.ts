@@ -52,6 +52,7 @@ import {
   getStretches,
   goBackTo,
 } from './columnParts';
+import { getImportance, omitRoutineColumns } from './routineColumns';
 
 export interface InstanceOptions extends HistoryOptions {
   readonly pannedBy?: number | undefined;
@@ -59,6 +60,8 @@ export interface InstanceOptions extends HistoryOptions {
   readonly requestsFrom?: number | undefined;
   /** By default Min has a row once it has moved, or keeps several slots. */
   readonly showsMin?: boolean;
+  /** The log stands beside the columns, and has the routine requests and Min. */
+  readonly isBesideRound?: boolean;
   /** A slide that asks what a server will propose must not give the answer away. */
   readonly hidesOwnValues?: boolean;
 }
@@ -80,18 +83,20 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   const history = getSlotHistory(source, options);
   const { entries, start, changes } = history;
   const adoptions = listAdoptions(source, entries);
-  const columns = entries.map((entry): Column => {
+  const allColumns = entries.map((entry): Column => {
     const column = getColumn(source, entry, options);
     const isAdopted = adoptions.some((pair) => pair.includes(entry));
     if (!isAdopted) return { ...column, importance: getImportance(entry, entries) };
     return { ...column, footer: column.footer ?? [{ text: 'adopted' }], importance: 'cited' };
   });
-  const stretches = [
+  const allStretches = [
     ...getStatusStretches(start, changes),
     ...getStretches('hole', describeHoles, start, changes),
   ];
+  const all = { columns: allColumns, stretches: allStretches };
+  const { columns, stretches } = options.isBesideRound ? omitRoutineColumns(all, entries) : all;
   const hasLeader = stretches.some(({ kind }) => kind === 'leading');
-  const hasSquares = entries.some(({ kind }) => kind === 'decided');
+  const hasSquares = columns.some(({ group }) => group !== undefined);
   const hasLosses = columns.some(({ marks }) => marks.some(({ kind }) => kind === 'lost'));
   const key = [
     ...(columns.some(({ proposer }) => proposer !== undefined) ? ['▸ proposer'] : []),
@@ -102,9 +107,9 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   return {
     columns,
     stretches,
-    row: getMinRow(source, history, options),
+    row: options.isBesideRound ? undefined : getMinRow(source, history, options),
     unit: terms.position,
-    earlierCount: start.decidedCount,
+    earlierCount: options.isBesideRound ? 0 : start.decidedCount,
     pannedBy: options.pannedBy,
     key,
   };
@@ -143,23 +148,6 @@ function wasAdopted(source: ColumnSource, { slot, proposer, decisions }: Decided
     ADOPTED.set(decision, own?.proposal?.basis === 'forced');
   }
   return ADOPTED.get(decision) === true;
-}
-
-/** Folding spares what the user did and what came of it. A client's request that simply succeeded is routine. */
-function getImportance(
-  entry: HistoryEntry,
-  entries: readonly HistoryEntry[],
-): Column['importance'] {
-  if (entry.kind === 'unfinished') {
-    const hasEnded = Number.isFinite(entry.overtakenAt);
-    return hasEnded && entry.proposal.value === NO_OP ? 'minor' : 'kept';
-  }
-  if (entry.kind !== 'decided') return 'kept';
-  const isContested = entries.some(
-    (other) => other.kind === 'unfinished' && other.proposal.slot === entry.slot,
-  );
-  const isRequest = decodeOperation(entry.value) !== null;
-  return isRequest && !isContested && !entry.decisions[0]?.isConflict ? undefined : 'kept';
 }
 
 export function getColumn(

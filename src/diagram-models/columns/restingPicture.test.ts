@@ -178,14 +178,14 @@ test('a retry that took no instance is still told beside the next request', () =
   expect(listFooters(run.layout('instances'))).toEqual(['']);
   run.goByPhase();
   for (const value of 'yz') put(run, value);
-  expect(listFooters(run.layout())).toEqual(['reply lost, retried', '']);
+  expect(listFooters(run.layout())).toEqual(['reply lost, retried']);
 });
 
-test('beside a leader’s third round stand its election and its slots, and the heartbeat keeps its name', () => {
+test('beside a leader’s third round stands its election, and the heartbeat keeps its name', () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutPresented(run);
-  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
+  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec']);
   const labels = layout.labels.map(({ request }) => getText(request.rows));
   expect(labels.join('|')).toMatch(/heartbeat/);
   expect(labels).not.toContain('leader 1.S2');
@@ -195,11 +195,11 @@ test('beside a leader’s third round stand its election and its slots, and the 
   }
 });
 
-test('in Present at 1280×720, a leader’s round gives up spare width for its election and its slots', () => {
+test('in Present at 1280×720, a leader’s round gives up spare width for its election', () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutAt(buildPicture(run.source(), 'messages'), 38.1);
-  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
+  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec']);
   expect(layout.phases).toHaveLength(1);
 });
 

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { openRun } from '../../session/explanation/clicks.testkit';
@@ -10,6 +9,7 @@ import { createTestSession } from '../../session/session.testkit';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { buildBallotsTimeline, buildInstancesTimeline } from '../timeline/columnTimeline';
 import { checkBallots, checkInstances } from './columnTruth.testkit';
+import { playUnsafeRun } from './unsafeRuns.testkit';
 
 // A summary must not assume the properties that a bug or a lost disk breaks.
 
@@ -42,46 +42,6 @@ describe('both column pictures are true on every slide', () => {
       expect(playLesson(id, checkPictures).eventIndex).toBeGreaterThan(0);
     });
 });
-
-/** Two clients race under one bug or none, while messages are dropped and held, and servers lose their disks. */
-function playUnsafeRun(protocol, seed, onStop) {
-  let draws = 0;
-  const pick = (list) =>
-    list[randomIntBetween(keyedHash(protocol, seed, draws++), 0, list.length - 1)];
-  const run = openRun({ protocol, peers: seed % 4 === 3 ? 5 : 3, clerks: 2 });
-  const getWorld = () => run.state().snapshot.world;
-  const servers = getWorld().nodes.map(({ address }) => address);
-  const bugs = getProtocol(protocol).bugs.flatMap(({ rules }) => rules);
-  if (seed % 3 !== 0) run.act({ type: 'rules', broken: [pick(bugs).id] });
-
-  function disturb() {
-    const node = pick(servers);
-    const kind = pick(['messages', 'messages', 'disk', 'disk', 'partition']);
-    if (kind === 'messages')
-      for (const { id } of getWorld().wires) {
-        const type = pick(['drop', 'hold', null]);
-        if (type) run.act({ type, wire: id });
-      }
-    else if (kind === 'disk') {
-      run.act({ type: 'crash', node, storage: pick(['kept', 'kept', 'lost']) });
-      run.act({ type: 'restart', node, storage: pick(['kept', 'lost']) });
-    } else if (getWorld().cuts.length > 0) run.act({ type: 'heal' });
-    else run.act({ type: 'partition', groups: [[node], servers.filter((one) => one !== node)] });
-  }
-
-  for (const round of range(6)) {
-    const client = round % 2;
-    if (!getWorld().clerks[client].state.context.operation) run.call(client, 'put', `${round}`);
-    run.step(pick([1, 4, 8, 16]));
-    disturb();
-    run.step(pick([0, 6, 30]));
-    onStop(run.source());
-    if (round % 2 === 1)
-      for (const { id } of getWorld().held) run.act({ type: 'release', wire: id });
-  }
-  run.step(60);
-  onStop(run.source());
-}
 
 describe.each(PROTOCOL_NAMES)(
   'both column pictures are true with bugs and lost disks in %s',

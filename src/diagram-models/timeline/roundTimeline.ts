@@ -9,6 +9,7 @@ import type { Stretch } from '../../ui/diagrams/columns/model';
 import type { Moment, TimelineModel, TimelineSpan } from '../../ui/diagrams/timeline/model';
 import { getStretches, goBackTo } from '../columns/columnParts';
 import { buildInstanceColumns, describeHoles } from '../columns/instanceColumns';
+import { ENTRIES_BESIDE_ROUND } from '../columns/routineColumns';
 import {
   buildTimelineModel,
   type TimelineOptions,
@@ -30,9 +31,6 @@ export interface OpenRound {
   /** A script has chosen this round. The slots that follow it get no column, which would stand before it. */
   readonly isScripted: boolean;
 }
-
-/** More than the arrows ever leave room for. */
-const MAX_COLUMNS_IN_VIEW = 20;
 
 /**
  * *Messages*: one slot's round as arrows, with the run before it as columns.
@@ -93,7 +91,8 @@ export function buildRoundTimeline(
   const history = hidesColumns
     ? undefined
     : buildInstanceColumns(seen, {
-        minEntries: MAX_COLUMNS_IN_VIEW,
+        minEntries: ENTRIES_BESIDE_ROUND,
+        isBesideRound: true,
         isLeftOut: (event) =>
           belongsToRound(event) || isFirstElection(event) || race?.isLosersProposal(event) === true,
         requestsFrom: requestedAt,

@@ -32,6 +32,8 @@ import {
 import { createLaneOrder } from './laneOrder';
 import type { RunSource } from './recentEvents';
 
+export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
+
 export type HistoryEntry =
   | DecidedEntry
   | CatchUpEntry
@@ -111,7 +113,7 @@ const indexReplicaProposals = createAppendOnlyIndex(({ message }: TracedMessage)
   message.kind === 'propose' ? message.slot : null,
 );
 
-export function getSlotHistory(source: RunSource, options: HistoryOptions): SlotHistory {
+export function getSlotHistory(source: HistorySource, options: HistoryOptions): SlotHistory {
   const all = source.trace.slotEvents;
   const end = countSlotEvents(all, source.eventIndex);
   const first = findFirstEvent(all, end, options.minEntries);
@@ -139,7 +141,7 @@ function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: n
   return first;
 }
 
-function createHistoryBuilder({ trace, snapshot, eventIndex }: RunSource) {
+function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   const entries: HistoryEntry[] = [];
   const proposals: ProposalEvent[] = [];
   /** The proposals that have neither succeeded nor been given an entry. */

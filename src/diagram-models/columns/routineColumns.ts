@@ -1,0 +1,98 @@
+/* A request that simply succeeded is in the log, so beside a round it needs no column. */
+
+import { bisectRight } from 'd3-array';
+import { decodeOperation } from '../../paxos/kv';
+import { NO_OP } from '../../paxos/value';
+import {
+  getSlotHistory,
+  type HistoryEntry,
+  type HistorySource,
+} from '../../session/explanation/slotHistory';
+import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
+import type { Column, ColumnsModel } from '../../ui/diagrams/columns/model';
+
+/** How far the columns beside a round look back. That is more than the arrows ever leave room for. */
+export const ENTRIES_BESIDE_ROUND = 20;
+
+/** Folding spares what the user did and what came of it. A client's request that simply succeeded is routine. */
+export function getImportance(
+  entry: HistoryEntry,
+  entries: readonly HistoryEntry[],
+): Column['importance'] {
+  if (entry.kind === 'unfinished') {
+    const hasEnded = Number.isFinite(entry.overtakenAt);
+    return hasEnded && entry.proposal.value === NO_OP ? 'minor' : 'kept';
+  }
+  if (entry.kind !== 'decided') return 'kept';
+  const isContested = entries.some(
+    (other) => other.kind === 'unfinished' && other.proposal.slot === entry.slot,
+  );
+  const isRequest = decodeOperation(entry.value) !== null;
+  return isRequest && !isContested && !entry.decisions[0]?.isConflict ? undefined : 'kept';
+}
+
+const isElection = (entry: HistoryEntry): boolean =>
+  entry.kind === 'status' && entry.event.kind === 'lead';
+
+type Drawn = Pick<ColumnsModel, 'columns' | 'stretches'>;
+
+/** Leaves out the routine columns, unless another column or a hole would lose its cause. */
+export function omitRoutineColumns(
+  { columns, stretches }: Drawn,
+  entries: readonly HistoryEntry[],
+): Drawn {
+  const firstElection = entries.findIndex(isElection);
+  const lastElection = entries.findLastIndex(isElection);
+  const caughtUp = new Set(
+    entries.flatMap((entry) =>
+      entry.kind === 'catchUp' ? entry.decisions.map(({ slot }) => slot) : [],
+    ),
+  );
+  function isKept({ importance, footer, request, slot = -1 }: Column, index: number): boolean {
+    const isRoutine = !importance && !footer && !request;
+    const isBetweenLeaders = index > firstElection && index < lastElection;
+    const boundsHole = stretches.some(
+      ({ kind, from, to }) => kind === 'hole' && (from === index || to === index),
+    );
+    return !isRoutine || isBetweenLeaders || boundsHole || caughtUp.has(slot);
+  }
+  const kept = columns.flatMap((column, index) => (isKept(column, index) ? index : []));
+  function move(position: number): number {
+    if (position < 0) return position;
+    return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
+  }
+  return {
+    columns: columns.filter((_, index) => kept.includes(index)),
+    stretches: stretches.map((one) => ({
+      ...one,
+      from: move(one.from),
+      to: one.to === null ? null : move(one.to),
+    })),
+  };
+}
+
+/** The count is read on every change of the session's state. */
+const NOTABLE_COUNTS = new WeakMap<SlotEvent, number>();
+
+/** About how many columns will stand beside the round. A leader's short round leaves room for its election. */
+export function countNotableEntries(source: HistorySource): number {
+  const { slotEvents } = source.trace;
+  const latest = slotEvents[countSlotEvents(slotEvents, source.eventIndex) - 1] as SlotEvent;
+  const known = NOTABLE_COUNTS.get(latest);
+  if (known !== undefined) return known;
+  const { entries } = getSlotHistory(source, { minEntries: ENTRIES_BESIDE_ROUND });
+  const firstElection = entries.find(isElection);
+  function isNotable(entry: HistoryEntry): boolean {
+    const isRunning = entry.kind === 'unfinished' && entry.overtakenAt === Infinity;
+    const isOpenRound = entry.kind === 'decided' && entry === entries.at(-1);
+    return (
+      !isRunning &&
+      !isOpenRound &&
+      entry !== firstElection &&
+      getImportance(entry, entries) !== undefined
+    );
+  }
+  const count = entries.filter(isNotable).length;
+  NOTABLE_COUNTS.set(latest, count);
+  return count;
+}
