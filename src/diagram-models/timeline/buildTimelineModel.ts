@@ -162,12 +162,15 @@ function buildArrow(
   const arrow = createArrow(withMessageAsRead(message, snapshot.world), timeline, isVerbose);
   const focus = FOCUS[timeline.getEmphasis(message)];
   const isShort =
-    style.labels === 'by round' &&
-    focus !== 'past' &&
-    message.id !== style.unabridged &&
-    !style.doneCarriers.includes(message.id);
+    style.labels === 'by round' && focus !== 'past' && message.id !== style.unabridged;
   const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
   const [heading = [], ...rest] = label;
+  const carried = style.doneCarriers.get(message.id);
+  if (carried)
+    rest.push([
+      { text: carried.isRelayed ? 'relays' : 'with', kind: 'term' },
+      { text: `Done ${carried.done}`, kind: 'data' },
+    ]);
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
   const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
   const isNamedDrop = focus === 'evidence' && arrow.dropLabel === 'dropped';

@@ -14,12 +14,14 @@ import { getHighestSlot } from '../../session/queries/logCells';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { Address } from '../../sim/address';
 import type { Label, NoteKind, TimelineModel } from '../../ui/diagrams/timeline/model';
+import { countNotableEntries } from '../columns/routineColumns';
 import {
   buildTimelineModel,
   getAllLanes,
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
+import { findDoneCarriers } from './doneCarriers';
 import { getAccepts } from './focusLabels';
 import { buildRoundTimeline } from './roundTimeline';
 import type { TimelineStyle } from './timelineStyle';
@@ -98,7 +100,10 @@ export function buildFocusedTimeline(
   const { actions, choices, evidence } = explanation;
   const parts = (filter.slot === null && !scripted && options.milestone?.parts) || [];
   const told = parts.flatMap((part) => findToldMessages(seen, part)).map(({ id }) => id);
-  const strong = [...new Set([...focus.messages, ...told])].flatMap(
+  // Several rounds, or the columns of several faults, leave no room for a label that no caption asks for.
+  const isRoomy = options.closesRounds && countNotableEntries(seen) <= 1;
+  const doneCarriers = findDoneCarriers(seen, parts, isRoomy ? focus.messages : new Set());
+  const strong = [...new Set([...focus.messages, ...told, ...doneCarriers.keys()])].flatMap(
     (id) => trace.messages[id - 1] ?? [],
   );
   const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
@@ -133,7 +138,7 @@ export function buildFocusedTimeline(
     getEmphasis({ id }) {
       if (id === stepped?.id) return 'pointed';
       if (landmarks.has(id) || told.includes(id)) return 'evidence';
-      if (!focus.messages.has(id)) return 'pale';
+      if (!focus.messages.has(id) && !doneCarriers.has(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
       return options.slide && snapshot.violations.length > 0 ? 'pointed' : 'strong';
@@ -141,9 +146,7 @@ export function buildFocusedTimeline(
     style: {
       ...STYLE,
       ...(options.isBare && { markers: 'network', hasFootnote: false }),
-      doneCarriers: parts
-        .filter(({ kind }) => kind === 'min')
-        .flatMap((part) => findToldMessages(seen, part).map(({ id }) => id)),
+      doneCarriers,
       unabridged: stepped?.id ?? null,
       // A script's caption says it instead.
       explainsChoices: !options.slide,

@@ -90,7 +90,7 @@ export function createArrow(
   isVerbose: boolean,
 ): TimelineArrow {
   const { eventIndex, vocabulary } = context;
-  const { id, from, to, message } = traced;
+  const { from, to, message } = traced;
   const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
   const { category, slots, reports } = describeMessage(message);
   const fields = getPayloadFields(message, context.terms, slots?.[0] ?? 0);
@@ -101,7 +101,7 @@ export function createArrow(
     formatValue: (value) => getValuePart(value, context),
     formatSlots: (first, last) => formatSlots(first, last, context),
     isVerbose,
-    showsPiggyback: piggyback !== 'hidden' || context.style.doneCarriers.includes(id),
+    showsPiggyback: piggyback !== 'hidden',
     showsRequestIds,
     hiddenSlots,
   });

@@ -1,3 +1,4 @@
+import type { CarriedDone } from '../../session/queries/minStanding';
 import type { Address } from '../../sim/address';
 import type { NoteKind } from '../../ui/diagrams/timeline/model';
 
@@ -27,7 +28,7 @@ export interface TimelineStyle {
   /** What rides along on a message. It can replace the message's slot, which it does not concern. */
   readonly piggyback: 'hidden' | 'shown' | 'replaces slot';
   /** The ids of the messages that show it in any case, because it has moved Min. */
-  readonly doneCarriers: readonly number[];
+  readonly doneCarriers: ReadonlyMap<number, CarriedDone>;
   readonly showsRequestIds: boolean;
 
   /** `brief` leaves out how long a timer ran. `all strong` keeps those of the past strong. */
@@ -65,7 +66,7 @@ export const DEFAULT_STYLE: TimelineStyle = {
   labels: 'normal',
   unabridged: null,
   piggyback: 'hidden',
-  doneCarriers: [],
+  doneCarriers: new Map(),
   showsRequestIds: false,
   timers: 'normal',
   isBesideLog: false,

@@ -1,0 +1,53 @@
+import { bisector } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
+import type { TraceMark } from '../../session/indexes/runTrace';
+import { getMessageEndedAt } from '../../session/indexes/traceSelections';
+import type { MilestonePart } from '../../session/playback/milestoneParts';
+import { getLogProgress } from '../../session/queries/logMarkers';
+import { type CarriedDone, findCarriedDone } from '../../session/queries/minStanding';
+import type { TimelineSource } from './buildTimelineModel';
+
+const MARK_BISECTOR = bisector((mark: TraceMark) => mark.eventIndex);
+
+/**
+ * The messages whose labels say which Done they carried: those that the caption is about, or else
+ * the one that last moved the proposer's Min in this round.
+ * @param focus the ids of the round's messages
+ */
+export function findDoneCarriers(
+  source: TimelineSource,
+  parts: readonly MilestonePart[],
+  focus: ReadonlySet<number>,
+): ReadonlyMap<number, CarriedDone> {
+  const { trace, records, eventIndex, snapshot } = source;
+  const told = parts.flatMap(({ kind, step }) =>
+    kind === 'min' && step.eventIndex <= eventIndex ? step.eventIndex : [],
+  );
+  const carriers = new Map<number, CarriedDone>();
+  for (const movedAt of told.length > 0 ? told : findProposersMove(source, focus)) {
+    const cause = getMessageEndedAt(trace, records.eventAt, movedAt);
+    const done =
+      cause && findCarriedDone(cause.message, getLogProgress(snapshot, cause.to).firstKept);
+    if (done) carriers.set(cause.id, done);
+  }
+  return carriers;
+}
+
+function findProposersMove(
+  { trace, eventIndex }: TimelineSource,
+  focus: ReadonlySet<number>,
+): readonly number[] {
+  const prepare = [...focus]
+    .sort((a, b) => b - a)
+    .map((id) => trace.messages[id - 1])
+    .find((one) => one && getMessageCategory(one.message) === 'prepare');
+  if (!prepare) return [];
+  const { marks } = trace;
+  const move = marks
+    .slice(
+      MARK_BISECTOR.right(marks, prepare.sentEventIndex),
+      MARK_BISECTOR.right(marks, eventIndex),
+    )
+    .findLast(({ kind, server }) => kind === 'forget' && server === prepare.from);
+  return move ? [move.eventIndex] : [];
+}
