@@ -287,7 +287,8 @@ for (const [width, height, pictureWidth] of [
     await board.button('Go to end').click();
     await expect(board.narration).toContainText('C1 retried');
     await board.expectLabels(/prepare/, /promise/, /accept(?!ed)/, /accepted/);
-    await expect(page.locator('.log-heading')).toHaveText(['Done', 'Min', 'store']);
+    await expect(page.locator('.log-headings')).toContainText(/Store.*Min 0/);
+    await expect(board.cell('S3, Done 0')).toBeInViewport();
     await expect(board.cell(/^S3, instance 2/)).toBeInViewport();
     if (pictureWidth)
       expect((await page.locator('.timeline-with-log > div').boundingBox()).width).toBe(

@@ -55,12 +55,13 @@ async function expectPhases(page: Page, phases = PHASES): Promise<void> {
 
 /** Each of the three servers must show its Done, its Min and this entry of its store. */
 async function expectLogFields(page: Page, entry: string): Promise<void> {
-  const headings = expect.arrayContaining(['Done', 'Min', 'store']);
-  expect.soft(await readTexts(page, '.log')).toEqual(headings);
-  for (const field of ['done', 'min'])
-    expect.soft(await readTexts(page, `[data-field="${field}"] b`), field).toHaveLength(3);
-  const entries = await readTexts(page, '[data-field="store"] b');
-  expect.soft(entries.filter((text) => text === entry)).toHaveLength(3);
+  const [key, value] = entry.split(': ');
+  const headings = expect.arrayContaining([expect.stringMatching(/^Min \d/), 'Store', key]);
+  expect.soft(await readTexts(page, '.log-head')).toEqual(headings);
+  expect.soft(await readTexts(page, '[data-field="done"] b')).toHaveLength(3);
+  await expect.soft(page.locator('.log-server .log-boundary')).toHaveCount(3);
+  const values = await readTexts(page, '[data-field="store"] b');
+  expect.soft(values.filter((text) => text === value)).toHaveLength(3);
 }
 
 async function getBoxes(locators: readonly Locator[]): Promise<unknown[]> {
@@ -488,7 +489,7 @@ for (const width of [1280, 390])
     await put(scope, 'a');
     for (const key of ['b', 'a']) {
       await put(scope, key);
-      await expect(page.getByLabel(/^S1, key\/value store/).locator('b')).toHaveText([/^a/, /^b/]);
+      await expect(page.locator('.log-subheadings > span')).toHaveText(['a', 'b']);
     }
   });
 
@@ -510,7 +511,7 @@ test('on a phone, a hole looks empty beside the decision that it blocks', async 
 
   await scope.toEnd();
   await expect(scope.cell(/^S2, instance 0/)).toContainText('no-op');
-  const chip = scope.cell(/^S2, instance 0/).locator('.value-chip');
+  const chip = scope.cell(/^S2, instance 0/).locator('.log-value');
   expect(await chip.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   expect(await findDamagedTexts(page, '.log')).toEqual([]);
 });

@@ -53,7 +53,7 @@ for (const theme of ['light', 'dark'] as const) {
     const sentence = (await scope.narration.textContent()) ?? '';
     const drawn = await scope.panel('Timeline').locator('.timeline-arrow').count();
     expect(drawn).toBeGreaterThan(4);
-    const cells = await scope.panel('Log').locator('.log-cell .value-chip').allTextContents();
+    const cells = await scope.panel('Log').locator('.log-cell .log-value').allTextContents();
 
     // The files must also be harmless and complete on a page without the security policy.
     const alone = await context.newPage();

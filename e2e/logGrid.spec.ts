@@ -22,9 +22,9 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       await scope.button('Put').click();
       await expect(names).toHaveCount(servers);
       // These are the slot in use, and two empty ones in which to propose.
-      await expect(page.locator('.log-column')).toHaveCount(3);
-      await expect(page.locator('.log-heading')).toHaveText(
-        protocol === 'basic' ? ['Done', 'Min', 'store'] : ['Applied', 'First kept', 'store'],
+      await expect(page.locator('.log-column').nth(2)).toBeInViewport();
+      await expect(page.locator('[data-field-heading]')).toHaveText(
+        protocol === 'basic' ? ['Done', 'Min', 'Store'] : ['Applied', 'First kept', 'Store'],
       );
       for (let server = 1; server <= servers; server++)
         await expect(scope.cell(`S${server}, key/value store`)).toBeInViewport({ ratio: 0.99 });
@@ -50,12 +50,12 @@ test('the note on Min appears once a server holds it up', async ({ page }) => {
   await scope.button('Put').click();
   await scope.toEnd();
   await expect(footer).toHaveText('');
-  await expect(page.locator('.log-boundary')).toHaveCount(0);
+  await expect(page.locator('[data-holds-up]')).toHaveCount(0);
   await scope.lane('S3').click();
   await scope.button('Put').click();
   await scope.toEnd();
   await expect(footer).toContainText('S3 is holding up garbage collection');
-  await expect(page.locator('.log-boundary')).toHaveCount(3);
+  await expect(page.locator('[data-holds-up] .log-bar')).toHaveCount(1);
 });
 
 test('in PMMC, a crashed replica’s cell offers no proposal', async ({ page }) => {

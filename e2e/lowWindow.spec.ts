@@ -35,7 +35,7 @@ async function pageThrough(): Promise<{ problems: string[]; measured: number }> 
       before = all('main')[0]?.innerHTML;
       await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
     } while (before === undefined || before !== all('main')[0]?.innerHTML);
-    checkInside('.value-chip, .log-status', '.log-cell');
+    checkInside('.log-value, .log-status', '.log-cell');
     checkInside('.value-chip, small', '.votes-cell');
     checkInside('.timeline-name', '.timeline');
     checkInside('.log-column, .log-cell', '.timeline-with-log');

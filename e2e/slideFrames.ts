@@ -121,7 +121,7 @@ export async function pressNext(): Promise<Step> {
   };
 
   const logScrolls = all('.log-scroller').some(scrolls);
-  const cutsLogValue = all('.log-cell .value-chip').some(
+  const cutsLogValue = all('.log-cell .log-value').some(
     ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth,
   );
   const hidesSlot = all('.log-grid').some((grid) => {

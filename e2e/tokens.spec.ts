@@ -105,7 +105,7 @@ test('pointing at a rejection, a cell and Min says why', async ({ page }) => {
   await expect(card.locator('.click-label')).toHaveText('drop it');
   await user.cell(/^S2, instance 1, decided/).hover();
   await expect(card).toHaveText(/^S2 knows that instance 1 holds a=x/);
-  await page.locator('.log-heading', { hasText: 'Min' }).hover();
+  await page.locator('.log-head .log-label', { hasText: 'Min' }).hover();
   await expect(card).toHaveText(/^Min is one more than the lowest Done/);
 });
 

@@ -89,7 +89,7 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 1, rows: all(/empty/) },
   { chapter: 1, labels: [/request a=x/, /request a=y/], rows: all(/empty/) },
   { chapter: 1, labels: [/applies a=x/, /applies a=y/], rows: [/a: y/, /a: y/, /a: x/] },
-  { chapter: 1, rows: all(/a=x.*a=y.*a: y/) },
+  { chapter: 1, rows: all(/a=x.*a=y.* y/) },
   { chapter: 1, rows: all(/a=x.*a=y/) },
 
   { chapter: 2, labels: [/request a=x/], machines: /Proposer.*Acceptor.*Learner/ },
@@ -108,7 +108,7 @@ const DRAWN: readonly Drawn[] = [
     rows: all(/a=x ✓ decided/),
     machines: /told of the decision/,
   },
-  { chapter: 2, labels: [/reply/], rows: all(/a=x ✓✓.*a: x/) },
+  { chapter: 2, labels: [/reply/], rows: all(/a=x ✓✓.* x/) },
   { chapter: 2, labels: [/accept 1.S1 a=x/] },
 
   { chapter: 3, columns: [/^prepare 1.S1, .*majority/, CHOSEN], majorities: ['S1 and S2'] },
@@ -140,29 +140,29 @@ const DRAWN: readonly Drawn[] = [
   {
     chapter: 4,
     labels: [/decided no-op/],
-    rows: [ANY, /no-op ✓✓.*a=y ✓✓.*a: y/, /no-op ✓✓.*a=y ✓✓.*a: y/],
+    rows: [ANY, /no-op ✓✓.*a=y ✓✓.* y/, /no-op ✓✓.*a=y ✓✓.* y/],
   },
 
-  { chapter: 5, rows: all(/a=x ✓✓.*a: x (Done )?0/) },
+  { chapter: 5, rows: all(/a=x ✓✓.* x (Done )?0/) },
   {
     chapter: 5,
     labels: [/promise.*with Done 0/, /decided.*with Done 0/],
-    rows: all(/forgotten.*a: x (Done )?0 (Min )?1/),
+    rows: all(/forgotten.* x (Done )?0 (Min )?1/),
   },
   {
     chapter: 5,
     labels: [/crashed/, /decided a=x/, /decided a=y/],
-    rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done )?–/],
+    rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done none|(Done )?–)/],
   },
   {
     chapter: 5,
     labels: [/restarted/, /decided a=x/, /decided a=y/],
-    rows: all(/a=x ✓✓.*a=y ✓✓.*a: y (Done )?1 (Min )?0/),
+    rows: all(/a=x ✓✓.*a=y ✓✓.* y (Done )?1 (Min )?0/),
   },
   {
     chapter: 5,
     labels: [/promise.*with Done 1/, /decided.*with Done 1/],
-    rows: all(/forgotten forgotten.*a: y (Done )?1 (Min )?2/),
+    rows: all(/forgotten forgotten.* y (Done )?1 (Min )?2/),
   },
 ];
 

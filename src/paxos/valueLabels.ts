@@ -53,7 +53,7 @@ function formatMembers({ acceptors, leaders }: Reconfiguration): string {
 }
 
 /** `S2,S3,S5`, or `S4–S6` for three or more in a row. The servers are ascending. */
-function abbreviateServers(servers: readonly Address[]): string {
+export function abbreviateServers(servers: readonly Address[]): string {
   const names = servers.map(formatAddress);
   const isRange = servers.length > 2 && servers.every((server, i) => server - i === servers[0]);
   return isRange ? `${names[0]}–${names.at(-1)}` : names.join();

@@ -9,8 +9,8 @@ import {
 } from '../session/lesson/slideOptions';
 import type { SlideTransition } from '../session/lesson/slideTransition';
 import { BREAKPOINTS } from '../ui/breakpoints';
-import { measureLog } from '../ui/diagrams/log/layout';
 import { getMinLogHeight } from '../ui/diagrams/log/minHeight';
+import { measureLog } from '../ui/diagrams/log/sizes';
 import { withRoomForColumns } from '../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../ui/diagrams/TimelineWithLog';
 import { useMediaQuery } from '../ui/useMediaQuery';

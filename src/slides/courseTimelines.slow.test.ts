@@ -8,7 +8,7 @@ import { getHeadingHeight } from '../screens/presentation/headingHeight';
 import { getQuestionsToAsk } from '../session/lesson/questions';
 import { getSlides } from '../session/lesson/slides';
 import { getProtocolLabels } from '../session/narration/protocolLabels';
-import { measureLog } from '../ui/diagrams/log/layout';
+import { measureLog } from '../ui/diagrams/log/sizes';
 import { layoutSharedRows } from '../ui/diagrams/rowScale';
 import { measurePlot, segmentCrossesBox } from '../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../ui/diagrams/timeline/layout';

@@ -11,9 +11,8 @@ import {
 } from '../../session/lesson/slideOptions';
 import { getSlides } from '../../session/lesson/slides';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
-import { measureLog } from '../../ui/diagrams/log/layout';
-import { getFirstColumn } from '../../ui/diagrams/log/mergeForgotten';
 import { getCellText } from '../../ui/diagrams/log/model';
+import { measureLog } from '../../ui/diagrams/log/sizes';
 import { buildLessonLog } from './buildLessonLog';
 
 const read = (id: string) => JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8'));
@@ -54,7 +53,12 @@ function logAt(
     values,
     cells,
     field: (id: string) =>
-      values(id).map((value) => value?.entries.map(({ text }) => text).join(' ') ?? null),
+      values(id).map(
+        (value) =>
+          value?.entries
+            .map(({ key, text }) => (id === 'store' ? `${key}: ${text}` : text))
+            .join(' ') ?? null,
+      ),
     statuses: (slot: number) => cells(slot).map(({ status }) => status),
     notes: model.notes.map(({ text }) => text),
   };
@@ -90,8 +94,10 @@ describe('garbage collection', () => {
       ['3', '3', '3'],
     ]);
     expect(field('heard')[0]).toBe('3 2 2');
-    expect(model.boundaryLabel?.text).toBe('Min = lowest Done heard + 1 = 3');
-    expect(notes).toContain('S2 and S3 reached Done 3, but S1 keeps instance 3 until it hears so.');
+    expect(model.rows.map(({ boundary }) => boundary.slot)).toEqual([3, 3, 3]);
+    expect(notes).toContain(
+      'S1’s Min is 2 + 1: the lowest Done that it has heard is 2, from S2 and S3.',
+    );
   });
 
   test('names the crashed server that holds it up', () => {
@@ -103,7 +109,7 @@ describe('garbage collection', () => {
   test('does not give away the answer to an open question', () => {
     const { model, notes } = logAt('who-may-forget', 3, true);
     expect(notes.join()).not.toContain('holding up');
-    expect(model.boundaryLabel?.text).toBe('Min');
+    expect(model.rows.filter(({ holdUp }) => holdUp)).toEqual([]);
     expect(logAt('hole-and-no-op', 4, true).notes.join()).not.toContain('hole');
   });
 
@@ -120,21 +126,21 @@ describe('garbage collection', () => {
   test.each(['bugs/min-without-plus-one', 'bugs/min-over-heard'])(
     '%s does not state the rule that it breaks',
     (id) => {
-      const { model, notes } = logAt(id, -1);
-      expect(model.boundaryLabel?.text).toBe('Min, as each server knows it');
+      const { notes } = logAt(id, -1);
+      expect(notes.join()).not.toContain('lowest Done');
       expect(notes.join()).not.toContain('holding up');
     },
   );
 
   test('shows Done and Min where applying waits for them', () => {
     const { field, statuses } = logAt('bugs/apply-below-min-only', 3);
-    expect([field('done')[0], field('min')[0], statuses(0)[0]]).toEqual(['–', '0', '✓ decided']);
+    expect([field('done')[0], field('min')[0], statuses(0)[0]]).toEqual(['–', '0', 'decided']);
   });
 
   test('shows a decision that was forgotten too early', () => {
     const { statuses, notes } = logAt('bugs/forget-at-own-Done', 3);
     expect(statuses(0)).toEqual(['too early', 'too early', '']);
-    expect(notes).toEqual([]);
+    expect(notes).toEqual(['Min = 0: a server has no Done yet']);
   });
 
   test('Multi-Paxos has applied slots instead of Done', () => {
@@ -147,7 +153,7 @@ describe('garbage collection', () => {
     expect(model.fields.map(({ id }) => id)).toEqual(['applied', 'heard', 'min']);
     expect(field('applied')).toEqual(['4', '4', '3']);
     expect(field('heard')).toEqual(['4 4 3', null, null]);
-    expect(statuses(3)).toEqual(['cleared', '✓✓ applied', '✓✓ applied']);
+    expect(statuses(3)).toEqual(['cleared', 'applied', 'applied']);
   });
 });
 
@@ -155,7 +161,7 @@ test('only the replica that knows of a later decision waits for the hole', () =>
   const { statuses, cells, notes } = logAt('hole-and-no-op', 4);
   expect(statuses(0)).toEqual(['promised', 'promised', 'promised']);
   expect(cells(0).map(({ isHole }) => isHole)).toEqual([false, true, false]);
-  expect(statuses(1)).toEqual(['', '✓ decided', 'accepted']);
+  expect(statuses(1)).toEqual(['', 'decided', 'accepted']);
   expect(notes).toContain('S2 is waiting for the hole in instance 0.');
   expect(logAt('hole-and-no-op', 5).cells(0)[1]).toMatchObject({
     kind: 'applied',
@@ -330,19 +336,12 @@ test.each(COURSE_IDS.filter(hasLog))(
   },
 );
 
-test('forgotten slots that are out of view merge into the first column', () => {
-  const { model } = logAt('course/08-garbage-collection-min', -1);
-  expect([0, 2, 4].map((start) => getFirstColumn(model, start).heading)).toEqual([
-    undefined,
-    '0–2',
-    undefined,
-  ]);
-  // S3 still has slots that the others have cleared.
-  const uneven = logAt('course/12-leader-garbage-collection-five', -1).model;
-  expect(getFirstColumn(uneven, 1).heading).toBeUndefined();
+test('a lesson leaves forgotten cells blank', () => {
+  const [cell] = logAt('course/08-garbage-collection-min', -1).cells(0);
+  expect(cell).toMatchObject({ kind: 'forgotten', value: null });
 });
 
-test('marks the servers that are cut off, and says whose first slot the label is under', () => {
+test('marks the servers that are cut off', () => {
   const lesson = 'course/12-leader-garbage-collection-five';
   expect(
     logAt(lesson, 1)
@@ -351,12 +350,6 @@ test('marks the servers that are cut off, and says whose first slot the label is
   ).toBe('');
   const { rows } = logAt(lesson, 1, false, { diagrams: ['log'] }).model;
   expect(rows.map(({ detail }) => detail)).toEqual(['leader', 'cut off', '', 'cut off', '']);
-  expect(logAt(lesson, -1).model.boundaryLabel?.text).toBe('first slot kept by S2, S3, S4 and S5');
-});
-
-test('names no first slot when every slot is cleared', () => {
-  const { boundaryLabel } = logAt('course/12-leader-garbage-collection-three', -1).model;
-  expect(boundaryLabel?.text).toBe('cleared up to slot 4');
 });
 
 describe('what a later slide introduces', () => {
@@ -380,9 +373,7 @@ describe('what a later slide introduces', () => {
     ['course/12-leader-garbage-collection', 3],
   ])('the boundary of %s appears on slide %i', (lesson, slide) => {
     const hasBoundary = (at: number) =>
-      logAt(lesson, at)
-        .model.getColumn(0)
-        .cells.some(({ isBoundary }) => isBoundary);
+      logAt(lesson, at).model.rows.some(({ boundary }) => boundary);
     expect([hasBoundary(slide - 1), hasBoundary(slide)]).toEqual([false, true]);
   });
 });

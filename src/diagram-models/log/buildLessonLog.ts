@@ -1,19 +1,14 @@
+import { getNodeKvState } from '../../cluster/serverQueries';
 import { clamp } from '../../lib/geometry';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
-import { getProtocol } from '../../protocols/registry';
 import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
-import type {
-  LogCell,
-  LogColumn,
-  LogGridModel,
-  LogHighlight,
-  LogNote,
-  LogRow,
-} from '../../ui/diagrams/log/model';
+import type { LogColumn, LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
+import { getProtocol } from '../../protocols/registry';
+import { getLogRow } from './logRow';
 import { buildLogModel } from './buildLogModel';
 import type { LogFieldId, LogHighlights } from './logSource';
 
@@ -75,6 +70,10 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const showsCalls = scenario.cluster.clerks > 0 && !hasTimeline;
   // A phone needs the width of the window field for slots.
   const hasWindowNote = slide.isPhone === true && logParts.includes('window');
+  // A store explains itself once it holds something.
+  const hasData = snapshot.world.nodes.some((node) => getNodeKvState(node)?.database.length);
+  const isDrawn = (id: LogFieldId): boolean => isIntroduced(id) || (id === 'store' && hasData);
+  const explains = (part: string): boolean => !isAsking && isIntroduced(part);
   const model = buildLogModel({
     snapshot,
     scenario,
@@ -82,6 +81,13 @@ export function buildLessonLog(slide: Slide): LessonLog {
     fields: FIELD_ORDER.filter(
       (id) => logParts.includes(id) && !(id === 'window' && hasWindowNote),
     ),
+    reservedFields: FIELD_ORDER.filter((id) => !isDrawn(id)),
+    explainsMin: explains('blocking') ? 'when waiting' : undefined,
+    hidesWaiting: !explains('waiting'),
+    hidesForgotten: true,
+    marksStores: !isAsking && targets.some((target) => 'part' in target && target.part === 'store'),
+    // The lanes above it say enough about each server, and a phone needs the width for slots.
+    hasBareNames: hasTimeline && scenario.challenge === undefined,
     showsWindows: hasWindowNote,
     stores: outline.stores,
     showsChosen: true,
@@ -95,7 +101,6 @@ export function buildLessonLog(slide: Slide): LessonLog {
     highlights: getSlideHighlights(targets, slot),
   });
 
-  const rows = model.rows.map((row) => markHeardEntries(row, model.fields, targets));
   const focusColumn = Math.max(0, slot - labels.first);
   const windowEnds = model.rows.map(({ window }) => (window ? window[1] + 1 : 0));
   const used = Math.max(model.columnCount, focusColumn + 1, ...windowEnds);
@@ -108,61 +113,27 @@ export function buildLessonLog(slide: Slide): LessonLog {
     scenario.challenge && !hasTimeline ? UNPLANNED_COLUMNS : Math.min(used, UNPLANNED_COLUMNS),
   );
 
-  const isNoteShown = ({ kind }: LogNote): boolean =>
-    kind === 'info' || (!isAsking && isIntroduced(kind === 'hole' ? 'waiting' : 'blocking'));
   const hasLongNotes =
     (logParts.includes('waiting') && outline.hasHoles) || logParts.includes('blocking');
-  // A store explains itself once it holds something.
-  const isDrawn = (id: string, i: number): boolean =>
-    isIntroduced(id) ||
-    (id === 'store' && model.rows.some(({ values }) => values[i]?.entries.length));
   const columnCount = clamp(
     planned,
     hasTimeline && !hasBoundary && !scenario.challenge ? 1 : MIN_COLUMNS,
     MAX_COLUMNS,
   );
-  const hasNarrowCells = slide.isPhone
-    ? outline.reconfigures && columnCount > MIN_COLUMNS
-    : hasTimeline && columnCount >= WINDOW_COLUMNS;
-  const shorten = slide.isPhone ? shortenReconfiguration : balancePromisedHole;
-  // With every slot cleared, there is no first slot for the label to name.
-  const boundaryLabel =
-    model.boundaryLabel && getProtocol(snapshot.protocol).hasLeader && model.forgottenCount === used
-      ? {
-          text: `${labels.forgotten} up to ${labels.position} ${labels.first + used - 1}`,
-          brief: labels.forgotten,
-        }
-      : model.boundaryLabel;
-  // The full label could give away an answer, or mention Done before a slide has introduced it.
-  const hasBriefBoundary = isAsking || (logParts.includes('done') && !isIntroduced('done'));
+  const hasMinRule = logParts.includes('min') && !getProtocol(snapshot.protocol).hasLeader;
+  const statesRule =
+    hasMinRule && explains('min') && model.notes.every(({ kind }) => kind === 'info');
   return {
     model: {
       ...model,
-      rows,
-      getColumn(index) {
-        const column = model.getColumn(index);
-        return hasNarrowCells ? { ...column, cells: column.cells.map(shorten) } : column;
-      },
-      fields: model.fields.map((field, i) => ({ ...field, isReserved: !isDrawn(field.id, i) })),
-      // The lanes above it say enough about each server, and a phone needs the width for slots.
-      ...(hasTimeline &&
-        scenario.challenge === undefined && {
-          rows: rows.map((row) => ({ ...row, detail: '', isLeader: false })),
-          hasBareNames: true,
-        }),
       columnCount: used,
-      // Only garbage collection needs the first slot in view more than each status in full.
-      hasShortValues: hasBoundary && model.hasShortValues,
-      boundaryLabel:
-        hasBriefBoundary && boundaryLabel
-          ? { ...boundaryLabel, text: boundaryLabel.brief }
-          : boundaryLabel,
       notes: [
-        ...model.notes.filter(isNoteShown),
+        ...model.notes,
+        ...(statesRule ? describeMinRule(slide) : []),
         ...(hasWindowNote ? describeWindows(model, labels.first) : []),
         ...describeMajorities(model.getColumn(focusColumn)),
       ],
-      footerLines: Number(hasBoundary || hasLongNotes || outline.reconfigures) + Number(showsCalls),
+      footerLines: Number(hasMinRule || hasLongNotes || outline.reconfigures) + Number(showsCalls),
       hasLongNotes: hasLongNotes || (outline.reconfigures && !hasWindowNote),
     },
     columnCount,
@@ -170,43 +141,24 @@ export function buildLessonLog(slide: Slide): LessonLog {
   };
 }
 
-/** "promised, hole" fills a narrow cell, so it reads "promised" above "1.S1, hole" instead. */
-const balancePromisedHole = (cell: LogCell): LogCell =>
-  cell.kind === 'promised' && cell.isHole
-    ? { ...cell, detail: cell.status, status: cell.detail }
-    : cell;
-
-/** Keeps the new acceptors legible: the status goes, and "use" beside a check mark or a list. */
-function shortenReconfiguration(cell: LogCell): LogCell {
-  const { value, kind } = cell;
-  if (value?.styleIndex !== null || !value.text.startsWith('use ')) return cell;
-  const hasCheckMark = kind === 'decided' || kind === 'applied';
-  const text =
-    hasCheckMark || value.text.includes(',') ? value.text.slice('use '.length) : value.text;
-  return { ...cell, value: { ...value, text }, briefStatus: hasCheckMark ? cell.briefStatus : ' ' };
-}
-
-/** Outlines the entries of the row's "heard" field that the slide points at. */
-function markHeardEntries(
-  row: LogRow,
-  fields: LogGridModel['fields'],
-  targets: readonly ScriptHighlightTarget[],
-): LogRow {
-  const senders = targets.flatMap((target) =>
-    'server' in target && target.server === row.name && target.part === 'heard'
-      ? (target.from ?? [])
-      : [],
+/** States the rule for Min only where the numbers on the slide bear it out. */
+function describeMinRule({ snapshot, scenario, labels, options }: Slide): readonly LogNote[] {
+  const rows = snapshot.world.nodes.map(({ address }) =>
+    getLogRow(snapshot, address, { labels, settings: scenario.cluster }),
   );
-  if (senders.length === 0) return row;
-  const values = row.values.map((value, i) => {
-    if (!value || fields[i]?.id !== 'heard') return value;
-    const entries = value.entries.map((entry, j) => ({
-      ...entry,
-      isLit: senders.includes(formatAddress(j + 1)),
-    }));
-    return { ...value, entries };
-  });
-  return { ...row, values };
+  const min = Math.min(...rows.map(({ progress }) => progress.done ?? -1)) + 1;
+  const followsDone = rows.every(({ progress }) => progress.firstKept === min);
+  if (followsDone && options.introducedParts.includes('done')) {
+    const text = min === 0 ? 'Min = 0: a server has no Done yet' : `Min = lowest Done + 1 = ${min}`;
+    return [{ kind: 'gc', text }];
+  }
+  const followsHeard = rows.every(
+    ({ progress, heardProgress }) =>
+      progress.firstKept === Math.min(...heardProgress.map(({ slot }) => slot ?? -1)) + 1,
+  );
+  const hasForgotten = rows.some(({ progress }) => progress.firstKept > 0);
+  const isShown = followsHeard && hasForgotten && options.introducedParts.includes('heard');
+  return isShown ? [{ kind: 'gc', text: 'Min = lowest Done heard + 1' }] : [];
 }
 
 /** Stands in for the window field, and names the frames around the cells. */
@@ -239,6 +191,8 @@ function getSlideHighlights(
     cell: (server, slot) => mark(ofServer(server).some(({ seq }) => seq === slot)),
     part: (server, name) =>
       mark(ofServer(server).some(({ part, from }) => part === name && (name !== 'heard' || !from))),
+    heard: (server, sender) =>
+      ofServer(server).some(({ part, from }) => part === 'heard' && from === formatAddress(sender)),
     chosen: (slot) => mark(targets.some((target) => 'chosen' in target && target.chosen === slot)),
   };
 }

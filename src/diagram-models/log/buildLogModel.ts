@@ -1,7 +1,8 @@
-import { max, min } from 'd3-array';
+import { max, min, range } from 'd3-array';
+import { getSlotFacts } from '../../check/recordFacts';
 import { getPresenter } from '../../cluster/presenters';
-import { getFirstRetainedSlot } from '../../cluster/serverQueries';
-import { NO_OP } from '../../paxos/kv';
+import { getFirstRetainedSlot, getSlotStatus, isHole } from '../../cluster/serverQueries';
+import { encodeOperation, NO_OP } from '../../paxos/kv';
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
 import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import type { LogRowView } from '../../paxos/viewModels';
@@ -9,23 +10,32 @@ import type { Scenario } from '../../scenario/format';
 import { getConfigurationChanges } from '../../session/queries/configurations';
 import { getCutOffByPartition } from '../../session/queries/cutOff';
 import { getHighestSlot, getServerData } from '../../session/queries/logCells';
-import { getProposalWindow } from '../../session/queries/logMarkers';
+import { getLogMarkers, getProposalWindow } from '../../session/queries/logMarkers';
+import type { MinStanding } from '../../session/queries/minStanding';
 import { getServerContext } from '../../session/queries/serverView';
 import { formatValueLabel, getProposedLabels } from '../../session/queries/valueBadges';
 import { formatAddress, parseAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
-import { getChipWidth } from '../../ui/diagrams/log/fitText';
-import type { LogGridModel, LogRow, LogShape } from '../../ui/diagrams/log/model';
+import { getChipWidth } from '../../ui/diagrams/log/fitCell';
+import type { LogGridModel, LogNote, LogRow, LogShape } from '../../ui/diagrams/log/model';
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 import { buildLogColumn } from './logColumns';
-import { type FieldReader, getFieldReaders } from './logFields';
-import { getBoundaryLabel, getLogNotes } from './logNotes';
+import { type FieldReader, getFieldReaders, getProgressMarker } from './logFields';
+import { describeCalls, describeHoles, describeKeptDecisions } from './logNotes';
 import { getLogRow } from './logRow';
 import type { LogSource } from './logSource';
+import { describeHoldUp, findExplainedStanding, getMinNotes } from './minNote';
+import {
+  getDuplicateNotes,
+  getEmptyLogNotes,
+  getEmptyStoreNotes,
+  getUnawaitedHoleNotes,
+  getWindowNotes,
+} from './sandboxNotes';
 
 /** The log grid's model for one snapshot. Its cost does not depend on the length of the log. */
 export function buildLogModel(source: LogSource): LogGridModel {
-  const { snapshot, scenario, labels, showsGarbageCollection } = source;
+  const { snapshot, scenario, labels, slots } = source;
   const rows = snapshot.world.nodes.map(({ address }) =>
     getLogRow(snapshot, address, { labels, settings: scenario.cluster }),
   );
@@ -33,14 +43,32 @@ export function buildLogModel(source: LogSource): LogGridModel {
   const changes = getConfigurationChanges(snapshot);
   const showsMembers = shape.membersHeading !== undefined;
   const lastSlot = Math.max(getHighestSlot(snapshot), changes.at(-1)?.slot ?? -1);
+  const columnCount = slots?.length ?? Math.max(0, lastSlot - labels.first + 1);
+  const standing = findExplainedStanding(source);
+  // A run's first slot has nothing to do with garbage collection, until a server has applied a request there.
+  const hasProgress = rows.some(
+    ({ store, progress }) =>
+      (store ? store.sessions.length > 0 : (progress.done ?? progress.applied) !== null) ||
+      progress.firstKept > labels.first,
+  );
+  const isIdle = source.explainsMin === 'at rest' && columnCount <= 1 && !hasProgress;
+  const rowSource = isIdle
+    ? { ...source, showsGarbageCollection: false, reservedFields: source.fields }
+    : source;
+  const gridRows = rows.map((row) => buildRow(rowSource, shape.fields, row, standing));
+  const problem = gridRows.flatMap(({ values }) => values.flatMap((one) => one?.problem ?? []))[0];
+  const notes =
+    source.advises && columnCount === 0
+      ? getEmptyLogNotes(source)
+      : getNotes(source, rows, standing);
   return {
     slotTerm: labels.position,
     ...shape,
-    rows: rows.map((row) => buildRow(source, shape.fields, row)),
-    columnCount: Math.max(0, lastSlot - labels.first + 1),
-    isOpenEnded: true,
+    rows: gridRows,
+    columnCount,
+    isOpenEnded: !slots,
     getColumn(index) {
-      const slot = labels.first + index;
+      const slot = slots?.[index] ?? labels.first + index;
       return buildLogColumn(
         { ...source, showsMembers },
         rows,
@@ -48,18 +76,50 @@ export function buildLogModel(source: LogSource): LogGridModel {
         changes.find((change) => change.slot === slot),
       );
     },
-    forgottenCount: (min(rows, (row) => getFirstHeldSlot(source, row)) ?? 0) - labels.first,
+    forgottenCount: slots
+      ? 0
+      : (min(rows, (row) => getFirstHeldSlot(source, row)) ?? 0) - labels.first,
     detailWidth: max(rows, ({ roles }) => getTextWidth(formatLogRoles(roles))) ?? 0,
-    boundaryLabel: showsGarbageCollection ? getBoundaryLabel(source, rows) : null,
-    boundaryRow: rows.findLastIndex(({ markers }) => markers.some(({ of }) => of === 'firstKept')),
-    notes: getLogNotes(source, rows),
+    forgottenTerm: source.hidesForgotten ? undefined : labels.forgotten,
+    firstHole: min(rows, (row) => findFirstHole(source, row)),
+    hasBareNames: source.hasBareNames,
+    boundaryName: getLogMarkers(snapshot.protocol, labels).find(({ of }) => of === 'firstKept')
+      ?.label,
+    notes: problem && source.advises ? [{ kind: 'store', text: problem }, ...notes] : notes,
   };
 }
 
-/** A run's first request has nothing to do with garbage collection, so its boundary waits for a second slot. */
-export function withoutIdleBoundary(model: LogGridModel): LogGridModel {
-  const isIdle = model.columnCount <= 1 && model.forgottenCount === 0;
-  return isIdle ? { ...model, boundaryLabel: null } : model;
+/** The most important first, since a footer may have room for only one. */
+function getNotes(
+  source: LogSource,
+  rows: readonly LogRowView[],
+  standing: MinStanding | null,
+): readonly LogNote[] {
+  const { snapshot, advises } = source;
+  return [
+    ...(advises ? getUnawaitedHoleNotes(source) : []),
+    ...(source.hidesWaiting ? [] : describeHoles(source, rows)),
+    ...(advises ? getDuplicateNotes(source, rows) : []),
+    ...getMinNotes(source, standing),
+    ...(source.showsGarbageCollection ? describeKeptDecisions(source, rows) : []),
+    ...(source.showsCalls ? describeCalls(source) : []),
+    ...(advises ? [...getWindowNotes(source), ...getEmptyStoreNotes(snapshot)] : []),
+  ];
+}
+
+/** Without a store nothing is applied, so the search for a hole needs a bound. */
+const MAX_SEARCHED_SLOTS = 50;
+
+function findFirstHole(
+  { snapshot, labels }: LogSource,
+  { server, progress }: LogRowView,
+): number | undefined {
+  const data = findServer(snapshot.world, server)?.state;
+  if (!data) return undefined;
+  let slot = Math.max(progress.firstKept, (progress.applied ?? -1) + 1);
+  const end = slot + MAX_SEARCHED_SLOTS;
+  while (slot < end && getSlotStatus(data, slot).fate === 'decided') slot++;
+  return isHole(data, slot) ? slot - labels.first : undefined;
 }
 
 /** What decides the room that the log needs. It seldom changes in a run. */
@@ -73,9 +133,11 @@ export function getLogShape(
     membersHeading: hasMembers ? 'acceptors' : undefined,
     fields: getFieldReaders(source),
     valueWidth:
-      Math.max(getWidestValue(scenario), getChipWidth(formatValueLabel(NO_OP))) +
-      (source.showsRequestIds ? getTextWidth(' C1.1') : 0),
-    hasShortValues: getWidestValue(scenario) <= getChipWidth('W'),
+      Math.max(
+        getWidestValue(scenario),
+        getWidestRecentValue(source),
+        getChipWidth(formatValueLabel(NO_OP)),
+      ) + (source.showsRequestIds ? getTextWidth(' C1.1') : 0),
     footerLines: source.showsGarbageCollection ? 2 : 1,
   };
 }
@@ -85,9 +147,14 @@ function getFirstHeldSlot({ snapshot, labels }: LogSource, { server }: LogRowVie
   return data ? getFirstRetainedSlot(data) : labels.first;
 }
 
-function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRowView): LogRow {
+function buildRow(
+  source: LogSource,
+  fields: readonly FieldReader[],
+  row: LogRowView,
+  standing: MinStanding | null,
+): LogRow {
   const { snapshot, highlights, labels } = source;
-  const { server, status, roles } = row;
+  const { server, status, roles, progress, markers } = row;
   const name = formatAddress(server);
   const conditions = [
     ...(status === 'up' ? [] : [status]),
@@ -105,17 +172,29 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
     source.showsWindows || source.fields.includes('window')
       ? getProposalWindow(snapshot, server)
       : null;
+  const countUpTo = (slot: number | null): number => (slot === null ? 0 : slot - labels.first + 1);
+  const hasLine = source.showsGarbageCollection && markers.some(({ of }) => of === 'firstKept');
+  const hasBar = fields.some(
+    ({ id, role }) => role === 'progress' && !source.reservedFields?.includes(id),
+  );
+  const detail = conditions.join(', ') || (isCutOff ? 'cut off' : isLeader ? 'leader' : roleList);
   return {
     id: server,
     name,
     accessibleName: [name, ...conditions, ...(isLeader ? ['leader'] : [])].join(', '),
-    detail: conditions.join(', ') || (isCutOff ? 'cut off' : isLeader ? 'leader' : roleList),
-    isLeader,
+    detail: source.hasBareNames ? '' : detail,
+    isLeader: isLeader && !source.hasBareNames,
     isCutOff,
     isDown: status === 'crashed',
     isSelected: highlights?.isSelected?.(server, null),
     highlight: highlights?.row?.(server),
     window: window ? [window[0] - labels.first, window[1] - labels.first] : undefined,
+    boundary: hasLine
+      ? { slot: progress.firstKept, column: progress.firstKept - labels.first }
+      : undefined,
+    progressCount: hasBar ? countUpTo(progress[getProgressMarker(source).of]) : undefined,
+    appliedCount: countUpTo(progress.applied),
+    holdUp: describeHoldUp(source, standing, server),
     values: fields.map(({ id, read }) => {
       const value = read(row);
       return (
@@ -132,6 +211,26 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
 export function formatLogRoles(roles: LogRowView['roles']): string {
   if (roles.length === ALL_SERVER_ROLES.length) return '';
   return roles.join(', ') || 'spare';
+}
+
+/** The values of so many slots decide the width of the cells. */
+const RECENT_SLOTS = 10;
+/** A value that is wider than this, in em, takes two lines rather than widen every cell. */
+const MAX_ONE_LINE_VALUE = 6.6;
+
+/** The user's own values. A request counts before it has a slot, so that cells keep their width during its round. */
+function getWidestRecentValue({ snapshot, stores }: LogSource): number {
+  if (stores) return 0;
+  const last = getHighestSlot(snapshot);
+  const slots = range(Math.max(0, last - RECENT_SLOTS), last + 1);
+  const values = [
+    ...slots.flatMap((slot) => getSlotFacts(snapshot.facts, slot).proposed),
+    ...snapshot.facts.calls.slice(-1).map(encodeOperation),
+  ];
+  return Math.min(
+    MAX_ONE_LINE_VALUE,
+    max(values, (value) => getChipWidth(formatValueLabel(value))) ?? 0,
+  );
 }
 
 const valueWidths = new WeakMap<Scenario, number>();

@@ -34,7 +34,7 @@ export function explainCell(
     case 'skipped':
       return `${server} has skipped ${value} in ${slot}, because it had ${labels.applied} that request before.`;
     case 'forgotten':
-      return `${server} has ${labels.forgotten} ${slot} to free its memory.`;
+      return `${server} has ${labels.forgotten} ${slot} to free its memory, and no longer has this entry.`;
     default:
       return undefined;
   }

@@ -1,14 +1,18 @@
-import { getSlotFacts } from '../../check/recordFacts';
+import { greatest, range } from 'd3-array';
+import { getSlotFacts, type SlotFacts } from '../../check/recordFacts';
 import { getPresenter } from '../../cluster/presenters';
-import { formatBallot } from '../../paxos/ballot';
+import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
 import { formatOperationId } from '../../paxos/kv/operation';
+import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Value } from '../../paxos/value';
+import { abbreviateServers } from '../../paxos/valueLabels';
 import type { LogCellState, LogRowView } from '../../paxos/viewModels';
 import type { ConfigurationChange } from '../../session/queries/configurations';
 import { formatLogCellLabel, getLogCell, getServerData } from '../../session/queries/logCells';
 import { getProposalWindow } from '../../session/queries/logMarkers';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { formatValueLabel, getValueBadge } from '../../session/queries/valueBadges';
+import type { Address } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import type { LogCell, LogChosen, LogColumn } from '../../ui/diagrams/log/model';
 import { explainCell } from './cellReason';
@@ -24,6 +28,10 @@ export function buildLogColumn(
 ): LogColumn {
   const { labels, highlights = {} } = source;
   const membership = source.showsMembers ? getSlotMembership(source.snapshot, slot) : null;
+  const cellSource = {
+    ...source,
+    showsRequestIds: source.showsRequestIds ?? hasNamesake(source, slot),
+  };
   return {
     slot,
     accessibleName: `${labels.Position} ${slot}${change ? `, ${change.description}` : ''}`,
@@ -32,8 +40,8 @@ export function buildLogColumn(
     isFocused: slot === highlights.focusedSlot,
     isSelected: highlights.isSelected?.(null, slot),
     highlight: highlights.column?.(slot),
-    chosen: buildChosen(source, slot),
-    cells: rows.map((row) => buildCell(source, row, slot, membership)),
+    ...(source.showsChosen && { chosen: buildChosen(source, slot) }),
+    cells: rows.map((row) => buildCell(cellSource, row, slot, membership)),
   };
 }
 
@@ -62,13 +70,26 @@ function buildChosen(
   };
 }
 
-/** A vote or promise has its ballot instead. */
-const BRIEF_STATUS: Partial<Record<LogCell['kind'], string>> = {
-  proposed: 'prop.',
-  decided: '✓',
-  applied: '✓✓',
-  skipped: '✕',
-};
+/** Requests this far apart may be in view together. */
+const NEIGHBOURHOOD = 5;
+
+/** Whether a nearby slot holds a request with the same text, so that only their ids tell whether they are one. */
+function hasNamesake({ snapshot: { facts } }: LogSource, slot: number): boolean {
+  const getLabel = (one: number): string | null => {
+    const [choice] = getSlotFacts(facts, one).chosen;
+    return choice ? formatValueLabel(choice.value) : null;
+  };
+  const own = getLabel(slot);
+  const nearby = range(Math.max(0, slot - NEIGHBOURHOOD), slot + NEIGHBOURHOOD + 1);
+  return own !== null && nearby.some((other) => other !== slot && getLabel(other) === own);
+}
+
+/** A server keeps nothing of a forgotten slot, so its last decision or vote comes from the history variables. */
+function findLastHeld({ learned, ballots }: SlotFacts, server: Address): Value | null {
+  const decision = learned.findLast((one) => one.server === server);
+  const votes = ballots.filter(({ acceptors }) => acceptors.includes(server));
+  return (decision ?? greatest(votes, (a, b) => compareBallots(a.ballot, b.ballot)))?.value ?? null;
+}
 
 function buildCell(
   source: LogSource,
@@ -77,7 +98,7 @@ function buildCell(
   membership: SlotMembership | null,
 ): LogCell {
   const { snapshot, scenario, labels, highlights } = source;
-  const { server, progress, markers } = row;
+  const { server } = row;
   const full = getLogCell(snapshot, server, slot);
   const state =
     source.showsChosen && !source.hidesChosen?.(slot) ? full : { ...full, unseen: null };
@@ -95,7 +116,7 @@ function buildCell(
   const highlight = highlights?.cell?.(server, slot);
   const differs = highlight === 'difference';
   const isHole = state.hole && kind !== 'forgotten';
-  const label = isHole && kind !== 'accepted' && kind !== 'promised' ? 'hole' : status;
+  const members = value === null ? null : decodeReconfiguration(value);
   const name = formatLogCellLabel({ ...state, value: truncateLongValue(state.value) }, labels);
   return {
     kind,
@@ -105,13 +126,9 @@ function buildCell(
     reason: explainCell(kind, state, labels),
     value: value === null ? null : getValueBadge(scenario, value),
     detail,
-    status: differs ? `≠ ${label}` : label,
-    briefStatus: isHole || differs ? undefined : (BRIEF_STATUS[kind] ?? detail),
+    status,
+    briefText: members ? abbreviateServers(members.acceptors) : undefined,
     isHole,
-    isBoundary:
-      source.showsGarbageCollection &&
-      slot === progress.firstKept &&
-      markers.some(({ of }) => of === 'firstKept'),
     majority,
     isSelected: highlights?.isSelected?.(server, slot),
     highlight,
@@ -132,8 +149,18 @@ function describeState(source: LogSource, row: LogRowView, cell: LogCellState): 
   const { server, seq: slot, state, value, ballot } = cell;
   const facts = getSlotFacts(snapshot.facts, slot);
   switch (state) {
-    case 'forgotten':
-      return { kind: 'forgotten', value, status: labels.forgotten };
+    case 'forgotten': {
+      const held = source.hidesForgotten ? null : findLastHeld(facts, server);
+      const id = source.showsRequestIds ? formatRequestId(held) : '';
+      // Without this mark, the store could not be read from the log.
+      const wasSkipped = held !== null && facts.skippedBy?.includes(server);
+      return {
+        kind: state,
+        value: held,
+        detail: wasSkipped ? `✕ ${id}` : id,
+        status: labels.forgotten,
+      };
+    }
     case 'promised':
       return { kind: state, value, detail: formatBallot(ballot), status: labels.promised };
     case 'accepted':
@@ -141,20 +168,20 @@ function describeState(source: LogSource, row: LogRowView, cell: LogCellState): 
     case 'decided': {
       const detail = source.showsRequestIds ? formatRequestId(value) : '';
       if (slot > (row.progress.applied ?? -1))
-        return { kind: state, value, detail, status: `✓ ${labels.decided}` };
+        return { kind: state, value, detail, status: labels.decided };
       if (facts.skippedBy?.includes(server))
         return {
           kind: 'skipped',
           value,
           detail,
-          status: '✕ duplicate',
+          status: 'duplicate',
           remark: 'skipped as a duplicate',
         };
       return {
         kind: 'applied',
         value,
         detail,
-        status: `✓✓ ${labels.applied}`,
+        status: labels.applied,
         remark: labels.applied,
       };
     }

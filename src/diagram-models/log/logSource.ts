@@ -25,11 +25,30 @@ export interface LogSource {
   /** Those that the fields have to fit. Without them, their widths are fixed. */
   readonly stores?: readonly KvState[];
   readonly showsGarbageCollection: boolean;
+  /** When a note says why Min is what it is. A hold-up is explained in each case. */
+  readonly explainsMin?: 'always' | 'at rest' | 'when waiting' | undefined;
+  /** Lessons leave forgotten cells blank, since their questions turn on what is gone. */
+  readonly hidesForgotten?: boolean;
+  /** Unless false, a store shows the entry that was last used, and whether it is wrong. */
+  readonly marksStores?: boolean;
+  /** Adds what the user can do, and why nothing happens. */
+  readonly advises?: boolean;
+  /** An empty log asks for the first request, because no caption does. */
+  readonly invites?: boolean;
+  /** Leaves out the note on who waits for a hole. */
+  readonly hidesWaiting?: boolean;
+  /** Leaves out each server's status and roles, where lanes show them. */
+  readonly hasBareNames?: boolean;
+  /** These fields keep their room, but are not drawn yet. */
+  readonly reservedFields?: readonly LogFieldId[];
+  /** The only slots to draw, where two logs are compared. */
+  readonly slots?: readonly number[];
   /** Names each slot's acceptors even before they have changed. */
   readonly showsMembers?: boolean;
   /** Frames each replica's window even without the window field. */
   readonly showsWindows?: boolean;
-  readonly showsRequestIds?: boolean;
+  /** By default, a request shows its id if a neighbour has the same text. */
+  readonly showsRequestIds?: boolean | undefined;
   /** Lists each client's latest call. */
   readonly showsCalls?: boolean;
   readonly highlights?: LogHighlights;
@@ -41,6 +60,8 @@ export interface LogHighlights {
   chosen?(slot: number): LogHighlight | undefined;
   row?(server: Address): LogHighlight | undefined;
   part?(server: Address, part: LogPartName): LogHighlight | undefined;
+  /** Whether what one server has heard from another is pointed at. */
+  heard?(server: Address, from: Address): boolean;
   isSelected?(server: Address | null, slot: number | null): boolean;
   readonly focusedSlot?: number | undefined;
 }

@@ -6,9 +6,9 @@ import {
   type ComparedVariant,
   type ComparisonResult,
 } from '../../session/sandbox/compareProtocols';
+import { getChipWidth } from '../../ui/diagrams/log/fitCell';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
 import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
-import { getTextWidth } from '../../ui/diagrams/textWidth';
 
 interface VariantLogsProps {
   readonly results: ReadonlyMap<ComparedVariant, ComparisonResult>;
@@ -49,8 +49,7 @@ export function VariantLogs({ results }: VariantLogsProps) {
       cells: COMPARED_VARIANTS.map((variant) => buildCell(variant, index)),
     }),
     // "majority-accepted" needs a wider cell.
-    valueWidth: getTextWidth(`★ ${chosen}`),
-    boundaryLabel: null,
+    valueWidth: getChipWidth(`★ ${chosen}`),
     notes: [],
     footerLines: 1,
   };

@@ -120,7 +120,6 @@ export function getKeyLog({ accepted, chosen }: Terms): LogGridModel {
       cells: NAMES.map((_, id) => (index === 0 && id !== CRASHED ? vote : empty)),
     }),
     valueWidth: 2,
-    boundaryLabel: null,
     notes: [],
     footerLines: 0,
   };

@@ -50,12 +50,12 @@ describe('the log', () => {
     expect(held.dataset.reason).toBe(
       'S1 has accepted apple in ballot 1.S1, but does not know that another value is chosen.',
     );
-    expect(held.textContent).toBe('appleaccepted 1.S1');
+    expect(held.textContent).toBe('apple1.S1accepted');
     const chosen = getByAccessibleName(
       page,
       'S2, instance 0, accepted 1.S3: pear, chosen but not known here',
     );
-    expect(chosen.textContent).toBe('pearaccepted 1.S3');
+    expect(chosen.textContent).toBe('pear1.S3accepted');
   });
 
   test('hides chosen values when the observer view is off', async () => {

@@ -1,45 +1,24 @@
 import { type ReactNode, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import {
-  buildLogModel,
-  getLogShape,
-  withoutIdleBoundary,
-} from '../../diagram-models/log/buildLogModel';
-import type { FieldReader } from '../../diagram-models/log/logFields';
-import type { LogHighlights } from '../../diagram-models/log/logSource';
-import { clamp } from '../../lib/geometry';
+import { buildLogModel } from '../../diagram-models/log/buildLogModel';
+import type { LogHighlights, LogSource } from '../../diagram-models/log/logSource';
+import { listKeptColumns, measureRunningLog } from '../../diagram-models/log/runningLog';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { getRequestedAt } from '../../session/explanation/openRound';
-import type { RunTrace } from '../../session/indexes/runTrace';
-import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
 import type { PictureName } from '../../session/pictures';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
-import { getHighestMin, getLogProgress } from '../../session/queries/logMarkers';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
-import type { LogMeasures } from '../../ui/diagrams/log/layout';
-import {
-  measureLogBesideHistory,
-  measureScrollingLog,
-  measureYieldingLog,
-} from '../../ui/diagrams/log/layout';
-import type { LogGridModel, LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
+import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
+import type { LogMeasures } from '../../ui/diagrams/log/sizes';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
-import {
-  getEmptyStoreNotes,
-  getUnawaitedHoleNotes,
-  getWindowNotes,
-  isGarbageCollectionHeldUp,
-  withoutGarbageCollectionNotes,
-} from './panelNotes';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
 
@@ -68,65 +47,37 @@ export function LogPanel({ rows }: LogPanelProps) {
   );
 }
 
-const getFieldOptions = ({ fields, toggled }: Pick<LogFieldChoice, 'fields' | 'toggled'>) => ({
+type ChosenOptions = Omit<LogSource, 'snapshot' | 'scenario' | 'labels' | 'showsChosen'>;
+
+const getOptions = ({
+  fields,
+  toggled,
+  isDetailed,
+}: Omit<LogFieldChoice, 'toggle'>): ChosenOptions => ({
   fields,
   requestedFields: fields.filter((id) => toggled[id]),
   showsGarbageCollection: true,
-  showsRequestIds: fields.includes('duplicates'),
+  showsRequestIds: fields.includes('duplicates') || undefined,
+  explainsMin: isDetailed ? 'always' : 'at rest',
+  advises: true,
+  invites: isDetailed,
 });
 
-/** Counts as of the latest request, with that request's own slot, so that the log keeps its width during a round. */
-function countKeptSlots(trace: RunTrace, eventIndex: number, firstSlot: number): number {
-  const count = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
-  const { decidedCount, min } = (trace.slotEvents[count - 1] as SlotEvent).after;
-  return decidedCount - (min - firstSlot) + 1;
-}
-
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */
-export function useLogMeasures(maxUsedColumns: number, picture: PictureName): LogMeasures {
+export function useLogMeasures(picture: PictureName): LogMeasures {
   const choice = useLogFields();
   const labels = useProtocolTerms();
+  const fields = choice.fields.filter((id) => isEssentialField(id, choice));
   return useSession(
-    useShallow(
-      ({ snapshot, scenario, trace, eventIndex, preferences: { observer: showsChosen } }) => {
-        const shape = getLogShape({
-          snapshot,
-          scenario,
-          labels,
-          showsChosen,
-          ...getFieldOptions(choice),
-        });
-        const essential = shape.fields.filter(({ id }: FieldReader) =>
-          isEssentialField(id, choice),
-        );
-        const usedColumns = getHighestSlot(snapshot) - labels.first + 1;
-        // With Details open, even a single slot gets the room to spell out its state.
-        const minColumns = choice.isDetailed ? 2 : 1;
-        const usual = measureScrollingLog(
-          shape,
-          essential,
-          clamp(usedColumns, minColumns, maxUsedColumns),
-        );
-        if (picture === 'messages')
-          return usedColumns >= maxUsedColumns
-            ? measureLogBesideHistory(
-                shape,
-                usual,
-                essential,
-                countKeptSlots(trace, eventIndex, labels.first),
-              )
-            : usual;
-        // The forgotten slots share one column.
-        const lowestMin = Math.min(
-          ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
-        );
-        const columns = usedColumns - Math.max(0, lowestMin - labels.first - 1);
-        // A contest for the only slot has nothing to do with Done and Min.
-        const isOnlyContest = picture === 'ballots' && usedColumns <= 1;
-        const fields = isOnlyContest ? essential.filter(({ id }) => id === 'store') : essential;
-        return measureYieldingLog(shape, usual, fields, clamp(columns, 1, maxUsedColumns + 1));
-      },
-    ),
+    useShallow((state) => {
+      const { snapshot, scenario, preferences } = state;
+      const options = getOptions({ ...choice, fields });
+      return measureRunningLog(
+        { snapshot, scenario, labels, showsChosen: preferences.observer, ...options },
+        state,
+        picture,
+      );
+    }),
   );
 }
 
@@ -142,66 +93,26 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const revealColumn = useSession(({ selection, focus }) =>
     selection && selection.kind !== 'server' ? focus - labels.first : null,
   );
-  const earlierMin = useSession(({ captionTopic }) => {
-    const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
-    const collection = parts.find(({ kind }) => kind === 'min');
-    return collection ? getHighestMin(collection.step.before) : Infinity;
-  });
-  const model = useMemo((): LogGridModel => {
-    const whole = buildLogModel({
-      snapshot,
-      scenario,
-      labels,
-      highlights,
-      showsChosen,
-      ...getFieldOptions({ fields, toggled }),
-    });
-    const hasSeveralSlots = whole.columnCount > 1;
-    const explainsMin = isDetailed || (hasSeveralSlots && isGarbageCollectionHeldUp(snapshot));
-    const built = explainsMin ? whole : withoutIdleBoundary(withoutGarbageCollectionNotes(whole));
-    if (built.columnCount > 0)
-      return {
-        ...built,
-        justForgottenCount: Math.max(0, (built.forgottenCount ?? 0) + labels.first - earlierMin),
-        notes: [
-          ...getUnawaitedHoleNotes({ snapshot, scenario, labels }),
-          ...built.notes,
-          ...getWindowNotes({ snapshot, scenario, labels, fields }),
-          ...getEmptyStoreNotes(snapshot),
-        ],
-      };
-    const hasClients = snapshot.world.clerks.length > 0;
-    const hint = hasClients ? 'Send a Put, Append or Get.' : labels.emptyLogHint;
-    const { calls, commands } = snapshot.facts;
-    const isAsked = calls.length + commands.length > 0;
-    const text = isAsked
-      ? 'No server has accepted anything yet.'
-      : `Nothing has been proposed yet. ${hint}`;
-    // Without Details, the caption alone asks for the first request.
-    const isInCaption = hasClients && !isAsked && !isDetailed;
-    return { ...built, boundaryLabel: null, notes: isInCaption ? [] : [{ kind: 'info', text }] };
-  }, [
-    snapshot,
-    scenario,
-    labels,
-    fields,
-    toggled,
-    highlights,
-    showsChosen,
-    isDetailed,
-    earlierMin,
-  ]);
+  const model = useMemo(
+    () =>
+      buildLogModel({
+        snapshot,
+        scenario,
+        labels,
+        highlights,
+        showsChosen,
+        ...getOptions({ fields, toggled, isDetailed }),
+      }),
+    [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed],
+  );
   const focusedSlot = useSession((state) => state.focus);
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
-    const noted = model.notes.flatMap(({ slot }) =>
-      slot === undefined ? [] : slot - labels.first,
-    );
     // A selected slot is revealed only once, so that Newest can leave it.
     const focus = revealColumn === null ? focusedSlot - labels.first : newest;
     // The end of the log comes first with Details open, or if a reconfiguration takes effect there.
     const followsEnd = isDetailed || newest + labels.first > getHighestSlot(snapshot);
-    return [followsEnd ? newest : focus, focus, ...noted];
+    return [...(followsEnd ? [newest] : []), ...listKeptColumns(model, focus)];
   }, [model, snapshot, labels, focusedSlot, revealColumn, isDetailed]);
   const actions = useMemo<LogGridActions>(
     () => ({
@@ -235,7 +146,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsTitle={!isDetailed}
       rows={rows}
       renderCellOverlay={renderCellLabel}
-      prefersSlots={!isDetailed}
+      folds={!isDetailed}
       keptColumns={keptColumns}
       revealColumn={revealColumn}
       actions={actions}

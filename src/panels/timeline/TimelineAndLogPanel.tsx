@@ -30,10 +30,8 @@ export function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
       <TimelineWithLog
         lanes={lanes}
         serverCount={serverCount}
-        log={useLogMeasures(SANDBOX_ROOM.usedColumns, picture)}
-        room={
-          hasArrows ? SANDBOX_ROOM : { ...SANDBOX_ROOM, timelineWidth: SANDBOX_ROOM.columnsWidth }
-        }
+        log={useLogMeasures(picture)}
+        room={SANDBOX_ROOM}
         renderTimeline={(rows) => (
           <>
             {renderTimeline(rows)}

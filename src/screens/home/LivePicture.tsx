@@ -1,10 +1,11 @@
 import { type ReactElement, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { buildLogModel } from '../../diagram-models/log/buildLogModel';
 import {
-  buildLogModel,
-  getLogShape,
-  withoutIdleBoundary,
-} from '../../diagram-models/log/buildLogModel';
+  listKeptColumns,
+  measureRunningLog,
+  RUNNING_LOG_OPTIONS,
+} from '../../diagram-models/log/runningLog';
 import { getFocusedLanes, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
@@ -18,7 +19,6 @@ import { useTimelineView } from '../../panels/timeline/useTimelineView';
 import { choosePicture } from '../../session/explanation/choosePicture';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
-import { measureScrollingLog } from '../../ui/diagrams/log/layout';
 import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
@@ -29,16 +29,6 @@ import { useMediaQuery } from '../../ui/useMediaQuery';
 import type { LiveRun } from './liveRun';
 
 const TIMELINE_NAME = 'Space-time diagram of the latest request';
-
-const LOG_OPTIONS = {
-  fields: ['done', 'min', 'store'],
-  showsChosen: true,
-  showsGarbageCollection: true,
-} as const;
-/** Enough for a hole and the decision that it blocks. */
-const MIN_LOG_COLUMNS = 2;
-/** The caption says what the log's notes would. */
-const LOG_FOOTER = { notes: [], footerLines: 1, boundaryLabel: { text: 'Min', brief: 'Min' } };
 
 /** About the timeline's size on a laptop and on a phone. */
 const STILL_SIZES = {
@@ -92,12 +82,13 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const labels = useProtocolTerms();
   const log = useSession(
-    useShallow(({ snapshot, scenario }) => {
-      const shape = {
-        ...getLogShape({ snapshot, scenario, labels, ...LOG_OPTIONS }),
-        ...LOG_FOOTER,
-      };
-      return measureScrollingLog(shape, shape.fields, MIN_LOG_COLUMNS);
+    useShallow((state) => {
+      const { snapshot, scenario } = state;
+      return measureRunningLog(
+        { snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS },
+        state,
+        choosePicture(state).picture,
+      );
     }),
   );
   return (
@@ -149,11 +140,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
   const focus = useSession((state) => state.focus);
   const labels = useProtocolTerms();
   const model = useMemo(
-    () =>
-      withoutIdleBoundary({
-        ...buildLogModel({ snapshot, scenario, labels, ...LOG_OPTIONS }),
-        ...LOG_FOOTER,
-      }),
+    () => buildLogModel({ snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS }),
     [snapshot, scenario, labels],
   );
   return (
@@ -162,8 +149,8 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         model={model}
         density="compact"
         rows={rows}
-        keptColumns={[focus, model.columnCount - 1]}
-        prefersSlots
+        keptColumns={listKeptColumns(model, focus - labels.first)}
+        folds
         showsTitle
       />
     </section>

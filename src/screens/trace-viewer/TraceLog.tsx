@@ -63,7 +63,6 @@ export function TraceLog({ index: { trace, slots, bySlot }, names, selectedStep 
     },
     // A ballot may contain its peer's name.
     valueWidth: 5 + Math.max(...trace.names.map(getTextWidth)),
-    boundaryLabel: null,
     notes: [],
     footerLines: 0,
   };
@@ -101,6 +100,6 @@ function buildCell(
     accessibleName: `${name}, ${stateLabel}${ballot && ` ${ballot}`}${value ? `: ${value.text}` : ''}`,
     value,
     detail: ballot,
-    status: state === 'decided' ? `✓ ${labels.decided}` : stateLabel,
+    status: stateLabel,
   };
 }

@@ -1,12 +1,11 @@
 import { describeMessage } from '../../cluster/presenters';
 import { addMovedColumns } from '../../diagram-models/columns/movedColumns';
-import { getLogShape } from '../../diagram-models/log/buildLogModel';
+import { measureRunningLog, RUNNING_LOG_OPTIONS } from '../../diagram-models/log/runningLog';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
 } from '../../diagram-models/timeline/columnTimeline';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
-import { measureScrollingLog } from '../../ui/diagrams/log/layout';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
 import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
@@ -20,24 +19,21 @@ export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 /** The joined timeline and log in a window of 1280×720. `e2e/picture.spec.ts` checks the width. */
 const PICTURE = { width: 1232, height: 263, em: 14 };
 
-export function layOut(model, { snapshot, scenario }, picture = PICTURE) {
-  const room = SANDBOX_ROOM;
-  const usedColumns = getHighestSlot(snapshot) - getProtocolLabels(snapshot.protocol).first + 1;
-  const shape = getLogShape({
+export function layOut(model, source, picture = PICTURE) {
+  const { snapshot, scenario } = source;
+  const log = {
     snapshot,
     scenario,
     labels: getProtocolLabels(snapshot.protocol),
-    fields: ['done', 'applied', 'min', 'store'],
-    showsChosen: true,
-    showsGarbageCollection: true,
-  });
+    ...RUNNING_LOG_OPTIONS,
+  };
   const { rows, logShare } = layoutSharedRows(
     picture,
     picture.em,
     model.lanes.map(({ id }) => id),
     snapshot.world.nodes.length,
-    measureScrollingLog(shape, shape.fields, Math.min(room.usedColumns, usedColumns)),
-    room,
+    measureRunningLog(log, source, model.hasOnlyColumns ? 'instances' : 'messages'),
+    SANDBOX_ROOM,
   );
   const box = { ...picture, width: picture.width * (1 - logShare) };
   return layoutTimeline(model, {

@@ -1,6 +1,6 @@
 import { type ScaleBand, scaleBand } from 'd3-scale';
 import type { Size } from '../../lib/geometry';
-import type { LogMeasures } from './log/layout';
+import { getMinHeight, LABELLED_ROW, type LogMeasures } from './log/sizes';
 import { LANE_MARGIN } from './timeline/geometry';
 
 /** Where each server's row is when the timeline's lanes run into the log. Both diagrams are given the same one. */
@@ -18,12 +18,11 @@ export interface SharedRows {
 const MIN_TIMELINE_WIDTH = 17.5;
 
 /** A timeline of this width has room for a few columns beside a round. */
-const ROUND_AND_COLUMNS_WIDTH = 52;
+const ROUND_AND_COLUMNS_WIDTH = 49;
+const SLIDE_TIMELINE_WIDTH = 37;
 
 /** What the timeline would like to have, in em. */
 export interface TimelineRoom {
-  /** It gets this before the log gets more than it needs. */
-  readonly timelineWidth: number;
   /** Its text is enlarged only if it keeps this width, so that larger text folds no columns. */
   readonly enlargingWidth: number;
   /** The room above the first lane. */
@@ -31,21 +30,11 @@ export interface TimelineRoom {
 }
 
 const SLIDE_ROOM: TimelineRoom = {
-  timelineWidth: 37,
-  enlargingWidth: 37,
+  enlargingWidth: SLIDE_TIMELINE_WIDTH,
   headingMargin: LANE_MARGIN,
 };
-/**
- * How the sandbox divides its width, in em and in the log's columns. The timeline has room for a
- * round beside a few columns. Beside columns alone, the log gives way until they have `columnsWidth`.
- */
-export const SANDBOX_ROOM = {
-  timelineWidth: 68,
-  enlargingWidth: 68,
-  headingMargin: 2.6,
-  columnsWidth: 56,
-  usedColumns: 3,
-} as const;
+/** The sandbox's text already grows with the window, and further width goes to the log's slots. */
+export const SANDBOX_ROOM: TimelineRoom = { enlargingWidth: Infinity, headingMargin: 2.6 };
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const SPARE_ROW_HEIGHT = 3.8;
@@ -89,7 +78,7 @@ export function layoutSharedRows(
   lanes: readonly number[],
   serverCount: number,
   log: LogMeasures,
-  { timelineWidth, enlargingWidth, headingMargin }: TimelineRoom = SLIDE_ROOM,
+  { enlargingWidth, headingMargin }: TimelineRoom = SLIDE_ROOM,
 ): { readonly rows: SharedRows; readonly logShare: number } {
   const getBottom = (fontSize: number): number =>
     box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
@@ -112,11 +101,13 @@ export function layoutSharedRows(
   const scale = scaleBand(lanes, [bottom - lanes.length * rowHeight, bottom]);
 
   const width = box.width / fontSize;
+  const { minWidth, compactWidth = minWidth, timelineWidth = SLIDE_TIMELINE_WIDTH } = log;
+  const added = rowHeight < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
   const least = Math.max(
-    log.compactWidth ?? log.minWidth,
-    Math.min(log.minWidth, width - ROUND_AND_COLUMNS_WIDTH),
+    compactWidth + added,
+    Math.min(minWidth + added, width - ROUND_AND_COLUMNS_WIDTH),
   );
-  const wanted = Math.max(least, Math.min(log.width, width - timelineWidth));
+  const wanted = Math.max(least, Math.min(log.width + added, width - timelineWidth, width / 2));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
   return { rows: { fontSize, scale }, logShare: logWidth / width };
 }

@@ -2,7 +2,7 @@ import { buildLogModel } from '../../../diagram-models/log/buildLogModel';
 import { useSession } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import { LogGrid } from '../../../ui/diagrams/log/LogGrid';
-import type { LogGridModel, LogHighlight } from '../../../ui/diagrams/log/model';
+import type { LogHighlight } from '../../../ui/diagrams/log/model';
 import type { ComparisonSide } from './BranchComparison';
 import type { ReplicaComparison, SlotComparison } from './compareBranches';
 
@@ -21,10 +21,11 @@ export function BranchLog({ side: { snapshot, name }, slots, stores }: BranchLog
   const labels = useProtocolTerms();
   if (slots.length === 0) return null;
   const find = (slot: number) => slots.find(({ seq }) => seq === slot);
-  const whole = buildLogModel({
+  const model = buildLogModel({
     snapshot,
     scenario,
     labels,
+    slots: slots.map(({ seq }) => seq),
     fields: ['store'],
     showsChosen: true,
     showsGarbageCollection: false,
@@ -34,13 +35,6 @@ export function BranchLog({ side: { snapshot, name }, slots, stores }: BranchLog
       part: (server, part) => (part === 'store' ? mark(stores[server - 1]) : undefined),
     },
   });
-  const model: LogGridModel = {
-    ...whole,
-    columnCount: slots.length,
-    isOpenEnded: false,
-    forgottenCount: 0,
-    getColumn: (index) => whole.getColumn((slots[index] as SlotComparison).seq - labels.first),
-  };
   const firstDifference = Math.max(
     0,
     slots.findIndex(({ differs }) => differs),

@@ -1,22 +1,42 @@
 import type { ReactNode } from 'react';
 import { memoByValue } from '../../memoByValue';
 import { getReasonProps } from '../../reasonProps';
-import { ValueChip } from '../../ValueChip';
+import { type CellPart, type CellRoom, fitCell } from './fitCell';
 import type { LogCell } from './model';
 import type { GridCellProps } from './useGridFocus';
 
-interface LogCellViewProps {
+interface LogCellViewProps extends CellRoom {
   readonly cell: LogCell;
   readonly row: number;
   readonly slot: number;
+  /** It is the first cell that its server has kept. */
+  readonly isBoundary: boolean;
   readonly gridProps: GridCellProps;
   readonly children: ReactNode;
 }
 
-/** One server's state in one slot. Each state is named, so that none relies on colour alone. */
+const PART_CLASSES = { value: 'log-value', detail: 'log-detail', status: 'log-status' };
+
+const renderPart = ({ role, text }: CellPart): ReactNode => (
+  <span key={role} className={PART_CLASSES[role]}>
+    {text}
+  </span>
+);
+
+const renderLine = (parts: readonly CellPart[]): ReactNode =>
+  parts.length === 1 ? (
+    renderPart(parts[0] as CellPart)
+  ) : (
+    <span key={parts[0]?.role} className="log-content">
+      {parts.map(renderPart)}
+    </span>
+  );
+
+/** One server's state in one slot. The states differ in fill and in words, so that none relies on colour alone. */
 export const LogCellView = memoByValue(function LogCellView(props: LogCellViewProps) {
   const { cell, row, slot, gridProps, children } = props;
-  const { kind, accessibleName, value, detail, status } = cell;
+  const { kind, accessibleName, value } = cell;
+  const lines = fitCell(cell, props);
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: the role is in gridProps
     <div
@@ -29,21 +49,14 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       data-seq={slot}
       data-state={kind}
       data-look={value ? (value.styleIndex ?? 'none') : undefined}
+      data-spare-line={lines.length < props.cellLines || undefined}
       data-hole={cell.isHole || undefined}
       data-majority={cell.majority}
-      data-boundary={cell.isBoundary || undefined}
+      data-boundary={props.isBoundary || undefined}
       data-lit={cell.highlight}
       {...gridProps}
     >
-      {detail ? (
-        <span className="log-content">
-          {value && <ValueChip {...value} />}
-          <span>{detail}</span>
-        </span>
-      ) : (
-        value && <ValueChip {...value} />
-      )}
-      {status && <span className="log-status">{status}</span>}
+      {lines.map(renderLine)}
       {children}
     </div>
   );

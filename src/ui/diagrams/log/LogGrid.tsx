@@ -1,27 +1,36 @@
+import { sort } from 'd3-array';
 import {
   type CSSProperties,
   type FocusEvent,
   type KeyboardEvent,
   type MouseEvent,
   memo,
+  type ReactNode,
 } from 'react';
 import { BREAKPOINTS } from '../../breakpoints';
 import { useElementSize } from '../../useElementSize';
 import { useMediaQuery } from '../../useMediaQuery';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import type { SharedRows } from '../rowScale';
+import { getTextWidth } from '../textWidth';
+import type { FieldPlace } from './LogFieldView';
 import { LogFooter } from './LogFooter';
 import { renderHead } from './LogHead';
 import { type LogOverlays, type PlacedField, type RowContext, renderServerRow } from './LogRows';
-import { EMPTY_COLUMNS, type LogLayout, layoutLogGrid, layoutSharedLog } from './layout';
-import { getFirstColumn, getKeptColumns } from './mergeForgotten';
-import type { LogDensity, LogGridModel, LogTarget } from './model';
-import { createSlotScale, type SlotScale } from './slotScale';
-import { useColumnWindow } from './useColumnWindow';
+import { type LogLayout, layoutLogGrid, layoutSharedLog } from './layout';
+import type { LogDensity, LogField, LogGridModel, LogTarget } from './model';
+import { type LabelSource, placeLabels } from './placeLabels';
+import { hasSecondHeadRow } from './sizes';
+import { createSlotScale } from './slotScale';
+import { useApplyingMotion } from './useApplyingMotion';
+import { type ColumnWindowOptions, useColumnWindow } from './useColumnWindow';
 import { type GetCellProps, getStaticCellProps, useGridFocus } from './useGridFocus';
 import './logGrid.css';
+import './logCells.css';
+import './logMarks.css';
+import './logFields.css';
 
-interface LogGridProps extends LogOverlays {
+interface LogGridProps extends LogOverlays, ColumnWindowOptions {
   readonly model: LogGridModel;
   readonly density: LogDensity;
   /** Puts the rows where a timeline has its lanes. The timeline then names the servers. */
@@ -31,14 +40,6 @@ interface LogGridProps extends LogOverlays {
   /** Beside a timeline, says what this is in the room that the clients' lanes leave above it. */
   readonly showsTitle?: boolean;
   readonly maxColumns?: number;
-  /** Makes the cells narrow to show more slots. */
-  readonly prefersSlots?: boolean;
-  /** Columns to have in view until the user scrolls, the most important first. */
-  readonly keptColumns?: readonly number[];
-  /** A column to keep in view. When it changes, the log scrolls back to it. */
-  readonly focusColumn?: number | null;
-  /** A column to scroll into view once. */
-  readonly revealColumn?: number | null;
   /** Without these, the grid is a static table. */
   readonly actions?: LogGridActions;
 }
@@ -63,82 +64,56 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const em = probeWidth / PROBE_WIDTH || 1;
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const layout = rows
-    ? layoutSharedLog(model, size.width / rows.fontSize, rows.scale.step(), maxColumns)
+    ? layoutSharedLog(
+        model,
+        { width: size.width / rows.fontSize, density, maxColumns },
+        rows.scale.step(),
+      )
     : layoutLogGrid(model, {
         width: size.width / em,
         height: hasAutoHeight ? Number.POSITIVE_INFINITY : size.height / em,
         density,
         maxColumns,
         isPhone,
-        prefersSlots: props.prefersSlots,
       });
 
-  const narrowCount = layout.emptyWidth === undefined ? 0 : EMPTY_COLUMNS;
-  const boundary = model.forgottenCount ?? 0;
-  // The column that stands for all forgotten slots. A slide decides for itself what is in view.
-  const merged = density === 'compact' ? Math.max(0, boundary - 1) : 0;
-  // An empty column after the last can always be reached, if need be by scrolling.
-  const hasSpareColumn = model.isOpenEnded && actions && narrowCount === 0;
-  const filled = narrowCount === 0 ? merged + layout.visibleColumns : layout.visibleColumns;
-  const end = model.isOpenEnded ? Math.max(model.columnCount, filled) : model.columnCount;
-  const total = Math.max(end, model.columnCount + (hasSpareColumn ? 1 : 0));
-  const visible = Math.min(total, layout.visibleColumns);
-  const kept =
-    density === 'compact'
-      ? getKeptColumns(model, props.keptColumns ?? [])
-      : (props.keptColumns ?? []);
-  const view = useColumnWindow({
-    total,
-    end,
-    visible,
-    focus: props.focusColumn ?? null,
-    kept,
-    reveal: props.revealColumn ?? null,
-  });
-  const { start } = view;
-  const narrowShown = start + visible === total ? narrowCount : 0;
-  const slotCount = total + narrowCount;
-  // The boundary of a long log takes the first place, unless that is needed or the user has scrolled.
-  const showsBoundary =
-    rows && actions && visible > 2 && boundary < start && view.isFollowing && !kept.includes(start);
-  const first = showsBoundary
-    ? { ...model.getColumn(boundary), hiddenAfter: start - boundary }
-    : { ...getFirstColumn(model, start), hiddenBefore: Math.max(0, start - boundary) };
-  const hiddenAtEnd = Math.max(0, model.columnCount - Math.max(boundary, start + visible));
-  const columns = Array.from({ length: visible + narrowShown }, (_, i) => {
-    const column = i === 0 ? first : model.getColumn(start + i);
-    return i === visible - 1 && hiddenAtEnd > 0 ? { ...column, hiddenAfter: hiddenAtEnd } : column;
-  });
+  const view = useColumnWindow(model, layout, props, model.isOpenEnded && actions !== undefined);
+  const tracks = view.tracks.map((track) => ({ ...track, column: model.getColumn(track.last) }));
+  const scale = createSlotScale(layout, tracks);
+  const slotCount = Math.max(view.total, tracks.length > 0 ? scale.end : 0);
   const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
-  const fieldCount = layout.fields.length;
-  const chosenRow = model.chosenHeading ? 1 : null;
   const focus = useGridFocus(
-    { rowCount, slotCount, fieldCount, start, visible: columns.length, chosenRow },
+    {
+      rowCount,
+      slotCount,
+      fieldCount: model.fields.filter((field) => getFieldPlace(field, layout) !== 'hidden').length,
+      shown: tracks.flatMap(({ first, isFold }) => (isFold ? [] : first)),
+      chosenRow: model.chosenHeading ? 1 : null,
+    },
     view.show,
   );
   const columnKeys = useRecycledKeys(
-    columns.map(({ slot }) => slot),
+    tracks.map(({ first }) => first),
     focus.grid,
   );
+  useApplyingMotion(focus.grid, model.rows);
 
-  const scale = createSlotScale(layout, start, narrowShown);
+  const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
+  const hasTitle = props.showsTitle === true && top !== undefined && top >= TITLE_HEIGHT;
+  const source = { model, layout, tracks, scale, termPlace: getTermPlace(model, layout, hasTitle) };
   const getCellProps = actions ? focus.getCellProps : getStaticCellProps;
   const context: RowContext = {
-    model,
-    columns,
-    // A slide has no spare column, so its boundary may follow the last one.
-    boundaryColumns:
-      density === 'presentation' ? [...columns, model.getColumn(start + visible)] : columns,
+    ...source,
+    labels: placeLabels(source),
     columnKeys,
-    start,
-    scale,
     fields: placeFields(model, layout, slotCount + 1, getCellProps, actions !== undefined),
-    layout,
     overlays: props,
     getCellProps,
   };
-  const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
-  const showsAllUsed = start <= boundary && hiddenAtEnd === 0 && !layout.overflows;
+  const showsAllUsed =
+    scale.start <= (model.forgottenCount ?? 0) &&
+    scale.end >= model.columnCount &&
+    !layout.overflows;
   // Without cells that take focus, the keyboard needs another way to scroll.
   const isScrollStop = !actions && (layout.overflows || density === 'compact');
   return (
@@ -148,17 +123,18 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       translate="no"
       data-density={density}
       data-auto-height={hasAutoHeight || undefined}
-      data-single-line={layout.isSingleLine || undefined}
+      data-single-line={layout.cellLines === 1 || undefined}
+      data-row-labels={layout.hasRowLabels || undefined}
       data-overflows={layout.overflows || undefined}
       data-shared={rows ? true : undefined}
       data-row-cards={layout.hasFieldsBelow || undefined}
       style={rows && { fontSize: rows.fontSize }}
     >
       <i className="log-probe" ref={probe} />
-      {props.showsTitle && top !== undefined && top >= TITLE_HEIGHT && (
-        <b className="log-title" aria-hidden="true">
-          Log
-        </b>
+      {hasTitle && (
+        <span className="log-title" aria-hidden="true">
+          <b>Log</b> {`by ${model.slotTerm}`}
+        </span>
       )}
       <div
         ref={view.scroller}
@@ -167,7 +143,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         {...(isScrollStop && { role: 'group', 'aria-label': 'Scrollable log', tabIndex: 0 })}
         onScroll={density === 'compact' ? view.onScroll : undefined}
       >
-        <div className="log-sheet" style={getSheetStyle(layout, scale, narrowShown, top)}>
+        <div className="log-sheet" style={getSheetStyle(source, top)}>
           <div
             ref={focus.grid}
             className="log-grid"
@@ -182,11 +158,12 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
             {renderHead(context)}
             {model.rows.map((row, i) => renderServerRow(context, row, i))}
           </div>
+          {renderFolds(source, view.show)}
           <LogFooter context={context} isClipped={rows !== undefined && density === 'compact'} />
         </div>
         {density === 'compact' && <i style={{ flex: `0 0 ${view.scrollRange}px` }} />}
       </div>
-      {view.isScrolledAway && actions && (
+      {view.isScrolledAway && (actions || props.folds) && (
         <button type="button" className="button log-newest" onClick={view.follow}>
           Newest
         </button>
@@ -194,6 +171,48 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     </div>
   );
 });
+
+function getTermPlace(
+  model: LogGridModel,
+  layout: LogLayout,
+  hasTitle: boolean,
+): LabelSource['termPlace'] {
+  if (hasTitle || model.hasWordHeadings) return 'title';
+  const fitsColumn = getTextWidth(`★ ${model.slotTerm} 0`) <= layout.cellWidth + layout.gap;
+  return fitsColumn || !hasSecondHeadRow(model) ? 'first column' : 'above';
+}
+
+/** Each fold is a button across all rows, which scrolls to its first column. */
+function renderFolds(
+  { model, tracks, scale }: LabelSource,
+  show: (column: number) => void,
+): ReactNode {
+  const folds = tracks.filter(({ isFold }) => isFold);
+  if (folds.length === 0) return null;
+  return (
+    <div className="log-folds">
+      {folds.map(({ first, last }) => {
+        const count = last - first + 1;
+        return (
+          <button
+            key={first}
+            type="button"
+            style={scale.getSpan(first, last)}
+            aria-label={`Show ${count} more ${model.slotTerm}${count > 1 ? 's' : ''}`}
+            onClick={() => show(first)}
+          >
+            {`+${count}`}
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+function getFieldPlace({ id, role }: LogField, layout: LogLayout): FieldPlace {
+  if (layout.fields.some((one) => one.id === id)) return layout.hasFieldsBelow ? 'below' : 'column';
+  return role === 'progress' || role === 'boundary' ? 'label' : 'hidden';
+}
 
 /** The fields without room come last, and the arrow keys do not reach them. */
 function placeFields(
@@ -203,37 +222,41 @@ function placeFields(
   getCellProps: GetCellProps,
   isGrid: boolean,
 ): readonly PlacedField[] {
-  const omitted = fields.filter((field) => !layout.fields.some(({ id }) => id === field.id));
-  return [...layout.fields, ...omitted].map((field, i) => ({
-    field,
-    index: fields.findIndex(({ id }) => id === field.id),
-    isShown: !omitted.includes(field),
-    getProps: (row, role) =>
-      isGrid && omitted.includes(field)
-        ? { role: role ?? 'gridcell', 'aria-colindex': firstColumn + i + 1 }
-        : getCellProps(row, firstColumn + i, role),
-  }));
+  const isHidden = (field: LogField): boolean => getFieldPlace(field, layout) === 'hidden';
+  return sort(fields, isHidden).map((field, i) => {
+    const place = getFieldPlace(field, layout);
+    const column = layout.fields.findIndex(({ id }) => id === field.id);
+    return {
+      field: layout.fields[column] ?? field,
+      index: fields.indexOf(field),
+      place,
+      style: place === 'column' ? { gridColumn: column - layout.fields.length - 1 } : undefined,
+      getProps: (row, role) =>
+        isGrid && isHidden(field)
+          ? { role: role ?? 'gridcell', 'aria-colindex': firstColumn + i + 1 }
+          : getCellProps(row, firstColumn + i, role),
+    };
+  });
 }
 
 /** @param top of the head, if the rows are shared */
-function getSheetStyle(
-  layout: LogLayout,
-  scale: SlotScale,
-  narrowColumns: number,
-  top?: number,
-): CSSProperties {
+function getSheetStyle({ model, layout, tracks, scale }: LabelSource, top?: number): CSSProperties {
   const toEm = (length: number): string => `${length.toFixed(3)}em`;
+  const fields = layout.hasFieldsBelow ? [] : layout.fields;
   const columns = [
-    ...(layout.nameWidth > 0 ? [toEm(layout.nameWidth)] : []),
-    `repeat(${layout.visibleColumns}, ${scale.cellWidth})`,
-    ...Array<string>(narrowColumns).fill(toEm(layout.emptyWidth ?? 0)),
-    ...(layout.hasFieldsBelow ? [] : layout.fields.map(({ width }) => toEm(width))),
+    ...(layout.nameWidth > 0 ? [scale.toCss(layout.nameWidth)] : []),
+    ...tracks.map(({ width }) => scale.toCss(width)),
+    ...(fields.length > 0 ? ['1fr'] : []),
+    ...fields.map(({ width }) => scale.toCss(width)),
   ];
   return {
     fontSize: toEm(layout.scale),
     padding: toEm(layout.padding),
     marginTop: top === undefined ? undefined : toEm(top),
     '--log-columns': columns.join(' '),
+    '--log-column-gap': scale.toCss(layout.gap),
+    '--log-gap': toEm(layout.gap),
+    '--log-row-count': model.rows.length,
     '--log-grid-width': toEm(layout.gridWidth),
     '--log-row-height': toEm(layout.rowHeight),
     '--log-cell-height': toEm(layout.cellHeight),

@@ -2,25 +2,31 @@ import type { ReactNode } from 'react';
 import { getReasonProps, STAR_REASON } from '../../reasonProps';
 import { ValueChip } from '../../ValueChip';
 import { getTextWidth } from '../textWidth';
+import { getSubcolumnStyle } from './LogFieldView';
 import { getRowProps, named, type RowContext } from './LogRows';
-import { GAP, hasSecondHeadRow } from './layout';
-import type { LogChosen } from './model';
+import type { LogColumn, LogField } from './model';
+import { getValuesToName } from './placeLabels';
+import { renderBoundary, renderLabels } from './rowMarks';
+import { hasSecondHeadRow } from './sizes';
 
-/** The slot numbers and field headings, each slot's acceptors, and the chosen values. */
+/** Each slot's acceptors, its number and what is chosen there, and the fields' headings. */
 export function renderHead(context: RowContext): ReactNode {
-  const { model } = context;
+  const { model, labels } = context;
   return (
     <div className="log-head">
-      {renderHeadings(context)}
       {model.membersHeading && renderMembers(context)}
-      {hasSecondHeadRow(model) && renderChosenRow(context)}
+      <div className="log-headings" data-two-lines={hasSecondHeadRow(model) || undefined}>
+        {renderBoundary(context, 0)}
+        {renderHeadings(context)}
+        {hasSecondHeadRow(model) && renderChosenRow(context)}
+        {renderLabels(context, labels.head)}
+      </div>
     </div>
   );
 }
 
 function renderHeadings(context: RowContext): ReactNode {
-  const { model, columns, columnKeys, start, layout, fields, getCellProps } = context;
-  const termIndex = findTermIndex(context);
+  const { model, tracks, columnKeys, fields, termPlace, getCellProps } = context;
   return (
     <div className="log-row" {...getRowProps(0)}>
       <div
@@ -30,35 +36,37 @@ function renderHeadings(context: RowContext): ReactNode {
       >
         <span className="visually-hidden">{model.slotTerm}</span>
       </div>
-      {columns.map((column, i) => (
-        <div
-          key={columnKeys[i]}
-          className="log-column"
-          title={column.isChange ? column.accessibleName : undefined}
-          data-seq={column.slot}
-          data-focus={column.isFocused || undefined}
-          data-change={column.isChange || undefined}
-          data-lit={column.highlight}
-          {...named(column.accessibleName, column.isSelected)}
-          {...getCellProps(0, start + i + 1, 'columnheader')}
-        >
-          {renderHiddenCount(column.hiddenBefore, 'before')}
-          {i === termIndex &&
-            !model.hasWordHeadings &&
-            !column.hiddenBefore &&
-            !column.hiddenAfter && (
-              <span className="log-term">{`${model.slotTerm}${column.heading ? 's' : ''} `}</span>
+      {tracks.map(({ first, isFold, column }, i) =>
+        isFold ? (
+          <i key={columnKeys[i]} />
+        ) : (
+          <div
+            key={columnKeys[i]}
+            className="log-column"
+            title={column.isChange ? column.accessibleName : undefined}
+            data-seq={column.slot}
+            data-focus={column.isFocused || undefined}
+            data-change={column.isChange || undefined}
+            data-lit={column.highlight}
+            {...named(column.accessibleName, column.isSelected)}
+            {...getCellProps(0, first + 1, 'columnheader')}
+          >
+            {renderStar(column)}
+            {i === 0 && termPlace === 'first column' && (
+              <span className="log-term">{`${model.slotTerm} `}</span>
             )}
-          {column.heading ?? column.slot}
-          {renderHiddenCount(column.hiddenAfter, 'after')}
-        </div>
-      ))}
-      {fields.map(({ field, isShown, getProps }) => (
+            {column.heading ?? column.slot}
+          </div>
+        ),
+      )}
+      {fields.map(({ field, place, style, getProps }) => (
         <div
           key={field.id}
-          className={isShown && !layout.hasFieldsBelow ? 'log-heading' : 'visually-hidden'}
+          className={place === 'column' ? 'log-heading' : 'log-hidden-heading'}
+          style={style}
           {...getReasonProps(field.description)}
           data-field-heading={field.id}
+          data-raised={field.subheading || field.subcolumns ? true : undefined}
           data-reserved={field.isReserved || undefined}
           {...named(field.accessibleName)}
           {...getProps(0, 'columnheader')}
@@ -70,25 +78,32 @@ function renderHeadings(context: RowContext): ReactNode {
   );
 }
 
-/** The first column says what the numbers are. If "instances 0–4" would be cut off, the second does. */
-function findTermIndex({ model, columns, layout }: RowContext): number {
-  const range = columns[0]?.heading;
-  const isTooWide = range && getTextWidth(`${model.slotTerm}s ${range}`) > layout.cellWidth + GAP;
-  return isTooWide ? 1 : 0;
-}
+/** A single key under the heading would read as the store's name. */
+const isLoneKey = ({ role, subcolumns = [], hasMoreKeys, width }: LogField): boolean =>
+  role === 'store' &&
+  subcolumns.length === 1 &&
+  !hasMoreKeys &&
+  getTextWidth(`key ${subcolumns[0]?.heading}`) <= width;
 
-/** Says at the edge of a column how many slots in use are out of view there. */
-function renderHiddenCount(count: number | undefined, side: 'before' | 'after'): ReactNode {
-  if (!count) return null;
+function renderStar({ chosen }: LogColumn): ReactNode {
+  const count = chosen?.values.length ?? 0;
+  if (count === 0) return null;
+  if (count > 1)
+    return (
+      <span className="log-star" data-violation>
+        ⚠
+      </span>
+    );
   return (
-    <span className="log-hidden-count" data-side={side} title={`${count} more in use, out of view`}>
-      {`+${count}`}
+    <span className="log-star" {...getReasonProps(STAR_REASON)}>
+      ★
     </span>
   );
 }
 
 /** One label for each stretch of slots with the same acceptors. The column headers say the same. */
-function renderMembers({ model, columns, layout }: RowContext): ReactNode {
+function renderMembers({ model, tracks, layout }: RowContext): ReactNode {
+  const columns = tracks.map(({ column, isFold }) => ({ members: isFold ? '…' : column.members }));
   const starts = columns.flatMap(({ members }, i) =>
     members === columns[i - 1]?.members ? [] : i,
   );
@@ -114,22 +129,31 @@ function renderMembers({ model, columns, layout }: RowContext): ReactNode {
 }
 
 function renderChosenRow(context: RowContext): ReactNode {
-  const { model, columns, columnKeys, start, layout, getCellProps } = context;
+  const { model, tracks, columnKeys, fields, getCellProps } = context;
   const { chosenHeading } = model;
-  const subheadings = (layout.hasFieldsBelow ? [] : layout.fields).map((field, i) => (
-    <div
-      key={field.id}
-      className="log-subheadings"
-      style={{ gridColumn: i - layout.fields.length - 1 }}
-      data-reserved={field.isReserved || undefined}
-      aria-hidden="true"
-    >
-      {field.subheadings?.map((text) => (
-        <span key={text}>{text}</span>
-      ))}
-    </div>
-  ));
+  const subheadings = fields.map(
+    ({ field, place, style }) =>
+      place === 'column' && (
+        <div
+          key={field.id}
+          className="log-subheadings"
+          style={{ ...style, ...getSubcolumnStyle(field) }}
+          data-kind={field.role}
+          data-reserved={field.isReserved || undefined}
+          aria-hidden="true"
+        >
+          {field.subheading && <span>{field.subheading}</span>}
+          {field.subcolumns?.map(({ key, heading }) => (
+            <span key={key}>
+              {isLoneKey(field) && <span className="log-term">key </span>}
+              {heading}
+            </span>
+          ))}
+        </div>
+      ),
+  );
   if (chosenHeading === null) return <div className="log-row">{subheadings}</div>;
+  const namesStar = !model.hasBareNames && context.layout.namesEveryState;
   return (
     <div className="log-row log-chosen" {...getRowProps(1)}>
       <div
@@ -138,43 +162,31 @@ function renderChosenRow(context: RowContext): ReactNode {
         {...named(chosenHeading)}
         {...getCellProps(1, 0, 'rowheader')}
       >
-        {model.hasBareNames ? (
-          <span className="visually-hidden">{chosenHeading}</span>
-        ) : (
-          chosenHeading
-        )}
+        <span className={namesStar ? undefined : 'visually-hidden'}>{chosenHeading}</span>
       </div>
-      {columns.map(({ slot, chosen }, i) => (
-        <div
-          key={columnKeys[i]}
-          className="log-content"
-          {...getReasonProps(
-            chosen?.values.length === 1 && !chosen.isHidden ? STAR_REASON : undefined,
-          )}
-          data-seq={slot}
-          data-violation={(chosen && chosen.values.length > 1) || undefined}
-          data-lit={chosen?.highlight}
-          {...named(chosen?.accessibleName ?? '')}
-          {...getCellProps(1, start + i + 1)}
-        >
-          {chosen && renderChosen(chosen)}
-        </div>
-      ))}
+      {tracks.map(({ first, isFold, column }, i) => {
+        const { slot, chosen } = column;
+        if (isFold) return <i key={columnKeys[i]} />;
+        return (
+          <div
+            key={columnKeys[i]}
+            className="log-content"
+            {...getReasonProps(chosen?.values.length === 1 ? STAR_REASON : undefined)}
+            data-seq={slot}
+            data-violation={(chosen && chosen.values.length > 1) || undefined}
+            data-lit={chosen?.highlight}
+            {...named(chosen?.accessibleName ?? '')}
+            {...getCellProps(1, first + 1)}
+          >
+            {chosen?.isHidden && <span className="log-unknown">?</span>}
+            {getValuesToName(column).map((value, nth) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: values are only ever appended
+              <ValueChip key={nth} {...value} />
+            ))}
+          </div>
+        );
+      })}
       {subheadings}
     </div>
-  );
-}
-
-function renderChosen({ values, isHidden }: LogChosen): ReactNode {
-  if (isHidden) return <span className="log-unknown">?</span>;
-  if (values.length === 0) return null;
-  return (
-    <>
-      <span>{values.length > 1 ? '⚠' : '★'}</span>
-      {values.map((value, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: values are only ever appended
-        <ValueChip key={i} {...value} />
-      ))}
-    </>
   );
 }

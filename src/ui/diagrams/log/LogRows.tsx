@@ -1,12 +1,11 @@
 import { Crown } from 'lucide-react';
-import type { ReactNode } from 'react';
-import { memoByValue } from '../../memoByValue';
-import { fitCell, fitEntries } from './fitText';
+import type { CSSProperties, ReactNode } from 'react';
+import { fitEntries } from './fitCell';
 import { LogCellView } from './LogCellView';
-import type { LogLayout } from './layout';
-import type { LogColumn, LogField, LogFieldValue, LogGridModel, LogRow } from './model';
-import { renderRowMarks } from './rowMarks';
-import type { SlotScale } from './slotScale';
+import { type FieldPlace, LogFieldView } from './LogFieldView';
+import type { LogField, LogRow } from './model';
+import type { LabelSource, LogLabels } from './placeLabels';
+import { renderLabels, renderRowMarks } from './rowMarks';
 import type { CellRole, GetCellProps, GridCellProps } from './useGridFocus';
 
 /** What is laid over a cell, a server's name or a field, such as a button. */
@@ -20,24 +19,18 @@ export interface PlacedField {
   readonly field: LogField;
   /** Among the model's fields. */
   readonly index: number;
-  /** A field without room is there only for screen readers. */
-  readonly isShown: boolean;
+  readonly place: FieldPlace;
+  /** Puts a column at the end of the row, whatever the slots leave free. */
+  readonly style: CSSProperties | undefined;
   getProps(row: number, role?: CellRole): GridCellProps;
 }
 
 /** What all rows share. */
-export interface RowContext {
-  readonly model: LogGridModel;
-  /** The visible columns, and the index of the first. */
-  readonly columns: readonly LogColumn[];
-  readonly start: number;
-  /** Those, and any further one that the boundary may precede. */
-  readonly boundaryColumns: readonly LogColumn[];
-  readonly scale: SlotScale;
-  /** The React key of each visible column. */
+export interface RowContext extends LabelSource {
+  readonly labels: LogLabels;
+  /** The React key of each track. */
   readonly columnKeys: readonly number[];
   readonly fields: readonly PlacedField[];
-  readonly layout: LogLayout;
   readonly getCellProps: GetCellProps;
   readonly overlays: LogOverlays;
 }
@@ -50,29 +43,41 @@ export const named = (name: string, isSelected?: boolean) => ({
 export const getRowProps = (index: number) => ({ role: 'row', 'aria-rowindex': index + 1 });
 
 export function renderServerRow(context: RowContext, row: LogRow, index: number): ReactNode {
-  const { model, columns, columnKeys, start, layout, getCellProps, overlays } = context;
+  const { model, tracks, columnKeys, scale, layout, getCellProps, overlays } = context;
   const gridRow = index + (model.chosenHeading ? 2 : 1);
-  const fields = context.fields.map(({ field, index: i, isShown, getProps }) => (
-    <FieldCell
-      key={field.id}
-      id={field.id}
-      place={!isShown ? 'hidden' : layout.hasFieldsBelow ? 'below' : 'column'}
-      isReserved={field.isReserved}
-      heading={field.shortHeading}
-      subheadings={field.subheadings}
-      name={row.values[i]?.accessibleName ?? `${row.name} has no ${field.accessibleName}`}
-      value={isShown ? fitValue(row.values[i] ?? null, field, layout) : (row.values[i] ?? null)}
-      row={row.id}
-      gridProps={getProps(gridRow)}
-    >
-      {overlays.renderFieldOverlay?.(row.id, i)}
-    </FieldCell>
-  ));
+  const labels = context.labels.rows[index] ?? [];
+  // Done and Min are cells of the grid wherever they are drawn, so the fields render those labels.
+  const otherLabels = labels.filter(({ kind }) =>
+    context.fields.every(({ field }) => field.role !== kind || field.isReserved),
+  );
+  const fields = context.fields.map(({ field, index: i, place, style, getProps }) => {
+    const label = labels.find(({ kind }) => kind === field.role);
+    return (
+      <LogFieldView
+        key={field.id}
+        field={field}
+        place={place}
+        label={label?.text}
+        style={label ? { left: scale.toCss(label.left), width: scale.toCss(label.width) } : style}
+        name={row.values[i]?.accessibleName ?? `${row.name} has no ${field.accessibleName}`}
+        value={
+          place === 'column'
+            ? fitEntries(row.values[i] ?? null, field, layout.cellLines)
+            : (row.values[i] ?? null)
+        }
+        row={row.id}
+        gridProps={getProps(gridRow)}
+      >
+        {overlays.renderFieldOverlay?.(row.id, i)}
+      </LogFieldView>
+    );
+  });
   return (
     <div
       key={row.id}
       className="log-row log-server"
       data-cut-off={row.isCutOff || undefined}
+      data-holds-up={row.holdUp ? true : undefined}
       data-down={row.isDown || undefined}
       {...getRowProps(gridRow)}
     >
@@ -91,15 +96,25 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
         {row.detail && <span>{row.detail}</span>}
         {layout.nameWidth > 0 && overlays.renderNameOverlay?.(row.id)}
       </div>
-      {columns.map(({ slot, cells: { [index]: cell } }, i) => {
-        if (!cell) return null;
+      {tracks.map(({ first, isFold, column: { slot, cells } }, i) => {
+        const cell = cells[index];
+        if (isFold || !cell)
+          return (
+            <i key={columnKeys[i]} className="log-folded" aria-hidden="true">
+              ···
+            </i>
+          );
         return (
           <LogCellView
             key={columnKeys[i]}
-            cell={fitCell(cell, layout)}
+            cell={cell}
+            cellWidth={layout.cellWidth}
+            cellLines={layout.cellLines}
+            namesEveryState={layout.namesEveryState}
+            isBoundary={first === row.boundary?.column}
             row={row.id}
             slot={slot}
-            gridProps={getCellProps(gridRow, start + i + 1)}
+            gridProps={getCellProps(gridRow, first + 1)}
           >
             {overlays.renderCellOverlay?.(row.id, slot)}
           </LogCellView>
@@ -107,54 +122,7 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
       })}
       {layout.hasFieldsBelow ? <div className="log-fields">{fields}</div> : fields}
       {renderRowMarks(context, index)}
+      {renderLabels(context, otherLabels)}
     </div>
   );
 }
-
-function fitValue(value: LogFieldValue | null, field: LogField, layout: LogLayout) {
-  if (!value || field.subheadings) return value;
-  const width = layout.hasFieldsBelow ? Infinity : field.width;
-  const entries = fitEntries(value.entries, width, layout.isSingleLine ? 1 : 2);
-  return { ...value, entries };
-}
-
-interface FieldCellProps {
-  readonly id: string;
-  readonly place: 'column' | 'below' | 'hidden';
-  readonly isReserved: boolean | undefined;
-  readonly heading: string;
-  readonly subheadings: LogField['subheadings'];
-  readonly name: string;
-  readonly value: LogFieldValue | null;
-  readonly row: number;
-  readonly gridProps: GridCellProps;
-  readonly children: ReactNode;
-}
-
-const FieldCell = memoByValue(function FieldCell(props: FieldCellProps) {
-  const { id, place, heading, subheadings, name, value, row, gridProps, children } = props;
-  const hasSubcolumns = subheadings && subheadings.length > 1;
-  return (
-    <div
-      className={place === 'hidden' ? 'visually-hidden' : 'log-field'}
-      title={name}
-      data-server={row}
-      data-field={id}
-      data-reserved={props.isReserved || undefined}
-      data-subcolumns={(hasSubcolumns && place === 'column') || undefined}
-      data-lit={value?.highlight}
-      {...named(name)}
-      {...gridProps}
-    >
-      {value && place === 'below' && <span>{heading}</span>}
-      {value?.entries.length === 0 && <span>empty</span>}
-      {value?.entries.map(({ text, isEmphasized, isLit }, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: entries are plain text and may repeat
-        <b key={i} data-emphasized={isEmphasized || undefined} data-lit={isLit || undefined}>
-          {hasSubcolumns && place === 'below' ? `${subheadings[i]}: ${text}` : text}
-        </b>
-      ))}
-      {children}
-    </div>
-  );
-});

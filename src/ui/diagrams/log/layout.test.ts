@@ -1,12 +1,8 @@
 import { expect, test } from 'vitest';
-import { fitCell, fitEntries } from './fitText';
-import {
-  getDefaultStart,
-  getStartShowing,
-  layoutLogGrid,
-  layoutSharedLog,
-  measureLog,
-} from './layout';
+import { fitCell, fitEntries } from './fitCell';
+import { layoutLogGrid, layoutSharedLog } from './layout';
+import { getDefaultStart, getStartShowing } from './selectColumns';
+import { measureLog } from './sizes';
 import type { LogCell, LogGridModel } from './model';
 
 function createModel(servers: number): LogGridModel {
@@ -30,17 +26,17 @@ function createModel(servers: number): LogGridModel {
 const layOutPanel = (servers: number, width: number, height: number, isPhone = false) =>
   layoutLogGrid(createModel(servers), { width, height, density: 'compact', isPhone });
 
-test('a narrow panel omits fields, the least important first, only to keep two slots', () => {
-  const shown = [60, 40, 32, 26].map((width) => {
+test('a narrow panel omits fields, the least important first, to keep its slots', () => {
+  const shown = [60, 40, 32, 28].map((width) => {
     const { fields, visibleColumns, hasFieldsBelow } = layOutPanel(3, width, 16);
     expect([visibleColumns >= 2, hasFieldsBelow]).toEqual([true, false]);
     return fields.map(({ id }) => id).join();
   });
-  expect(shown).toEqual(['min,max,store', 'min,max,store', 'min,max,store', 'store']);
+  expect(shown).toEqual(['min,max,store', 'min,max,store', 'min,store', 'min,store']);
 });
 
 test('only a phone puts the fields below the cells, and it keeps them all', () => {
-  expect(layOutPanel(3, 30, 40, true)).toMatchObject({
+  expect(layOutPanel(3, 26, 40, true)).toMatchObject({
     hasFieldsBelow: true,
     fields: { length: 3 },
     overflows: false,
@@ -66,22 +62,27 @@ test('on a phone, only the rows that have fields need room for them', () => {
 
 test('on a phone, a slide with short values has narrow cells rather than omit a slot', () => {
   const box = { width: 25.2, height: 21, density: 'presentation', isPhone: true } as const;
-  const count = (hasShortValues: boolean, maxColumns: number) =>
-    layoutLogGrid({ ...createModel(3), hasBareNames: true, hasShortValues }, { ...box, maxColumns })
+  const count = (valueWidth: number, maxColumns: number) =>
+    layoutLogGrid({ ...createModel(3), hasBareNames: true, valueWidth }, { ...box, maxColumns })
       .visibleColumns;
-  expect([count(true, 4), count(false, 4), count(true, 5)]).toEqual([4, 3, 3]);
+  expect([count(3.5, 4), count(6, 4), count(3.5, 5)]).toEqual([4, 3, 4]);
 });
+
+const word = (cell, cellWidth, cellLines, namesEveryState = false) =>
+  fitCell({ detail: '', ...cell }, { cellWidth, cellLines, namesEveryState })
+    .map((line) => line.map(({ text }) => text).join(' '))
+    .join(' / ');
 
 test('a promise on one line keeps its ballot however narrow it is', () => {
   const cell = { kind: 'promised', detail: '1.S3', status: 'promised' } as LogCell;
-  const fit = (cellWidth: number) => fitCell(cell, { cellWidth, isSingleLine: true }).status;
-  expect([8, 6.7, 5].map(fit)).toEqual(['promised 1.S3', 'promise 1.S3', 'P 1.S3']);
+  const fit = (cellWidth: number) => word(cell, cellWidth, 1);
+  expect([8, 5, 2].map(fit)).toEqual(['promised 1.S3', 'P 1.S3', '1.S3']);
 });
 
 test('uses single-line cells before it overflows, and never shrinks the text', () => {
-  expect(layOutPanel(3, 50, 16)).toMatchObject({ isSingleLine: false, overflows: false });
-  expect(layOutPanel(5, 50, 16)).toMatchObject({ isSingleLine: true, overflows: false });
-  expect(layOutPanel(9, 50, 10)).toMatchObject({ scale: 1, overflows: true, isSingleLine: true });
+  expect(layOutPanel(3, 50, 16)).toMatchObject({ cellLines: 2, overflows: false });
+  expect(layOutPanel(5, 50, 16)).toMatchObject({ cellLines: 1, overflows: false });
+  expect(layOutPanel(9, 50, 10)).toMatchObject({ scale: 1, overflows: true, cellLines: 1 });
   expect(layOutPanel(3, 0, 0)).toMatchObject({ scale: 1, visibleColumns: 1 });
 });
 
@@ -99,12 +100,14 @@ test.each([1, 2, 3, 4, 5])(
 test('beside lanes, all slots fit the measured widths, and a narrower box has fewer', () => {
   const model = createModel(3);
   const { minWidth, width, headHeight } = measureLog(model, 4);
-  const layouts = [width, minWidth, minWidth - 10].map((one) => layoutSharedLog(model, one, 5, 4));
+  const layOut = (one, rowHeight) =>
+    layoutSharedLog(model, { width: one, density: 'presentation', maxColumns: 4 }, rowHeight);
+  const layouts = [width, minWidth, minWidth - 12].map((one) => layOut(one, 5));
   expect(layouts.map(({ visibleColumns }) => visibleColumns)).toEqual([4, 4, 3]);
   for (const layout of layouts)
-    expect(layout).toMatchObject({ headHeight, rowHeight: 5, isSingleLine: false });
-  expect(layoutSharedLog(model, width, 9, 4).cellHeight).toBe(3.9);
-  expect(layoutSharedLog(model, width, 2.5, 4).isSingleLine).toBe(true);
+    expect(layout).toMatchObject({ headHeight, rowHeight: 5, cellLines: 3 });
+  expect(layOut(width, 9).cellHeight).toBe(3.7);
+  expect(layOut(width, 2.5).cellLines).toBe(1);
 });
 
 test('a cell has the fullest wording that fits', () => {
@@ -113,22 +116,27 @@ test('a cell has the fullest wording that fits', () => {
     value: { text: 'no-op' },
     detail: '1.S3',
     status: 'accepted',
-    briefStatus: '1.S3',
   } as LogCell;
-  const getWording = (cellWidth: number, isSingleLine: boolean) => {
-    const { detail, status } = fitCell(vote, { cellWidth, isSingleLine });
-    return [detail, status];
-  };
-  expect(getWording(7.3, false)).toEqual(['', 'accepted 1.S3']);
-  expect(getWording(6, false)).toEqual(['1.S3', 'accepted']);
-  expect(getWording(9, true)).toEqual(['', 'accepted']);
-  expect(getWording(6, true)).toEqual(['', '1.S3']);
+  expect(word(vote, 7.3, 2)).toBe('no-op / accepted 1.S3');
+  expect(word(vote, 6, 2)).toBe('no-op 1.S3 / accepted');
+  expect(word({ ...vote, isHole: true }, 5, 3)).toBe('no-op / accepted / 1.S3');
+  expect(word(vote, 5, 2)).toBe('no-op / 1.S3');
+  expect(word(vote, 9, 1, true)).toBe('no-op accepted');
+  expect(word(vote, 6, 1)).toBe('no-op 1.S3');
+});
+
+test('an applied cell shows only its value, except on a slide', () => {
+  const cell = { kind: 'applied', value: { text: 'a=1' }, status: 'applied' };
+  expect([word(cell, 7.3, 2), word(cell, 7.3, 2, true)]).toEqual(['a=1', 'a=1 / ✓✓ applied']);
 });
 
 test('a field ends in an ellipsis where its entries do not fit', () => {
   const entries = ['a: 1', 'b: 2', 'c: 3', 'd: 4'].map((text) => ({ text }));
-  expect(fitEntries(entries, 5, 2)).toEqual(entries);
-  expect(fitEntries(entries, 5, 1).map(({ text }) => text)).toEqual(['a: 1', '…']);
+  expect(fitEntries({ entries }, { width: 5 }, 2).entries).toEqual(entries);
+  expect(fitEntries({ entries }, { width: 5 }, 1).entries.map(({ text }) => text)).toEqual([
+    'a: 1',
+    '…',
+  ]);
 });
 
 test('shows the newest columns unless that hides the focused one', () => {

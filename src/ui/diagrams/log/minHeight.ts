@@ -1,5 +1,6 @@
-import { LINE, layoutLogGrid } from './layout';
+import { layoutLogGrid } from './layout';
 import type { LogGridModel } from './model';
+import { LINE } from './sizes';
 
 /** The height at which a slide's log of this width has room for every server and note. */
 export function getMinLogHeight(

@@ -18,29 +18,27 @@ export interface LogGridModel {
   getColumn(index: number): LogColumn;
   /** How many of the first columns every server has forgotten. */
   readonly forgottenCount?: number;
-  /** So many of those have been forgotten just now, and keep their own columns if there is room. */
-  readonly justForgottenCount?: number;
+  /** The lowest column that is a hole on a running server. */
+  readonly firstHole?: number | undefined;
+  /** Names the grey ground, where forgotten cells show their last value instead of that word. */
+  readonly forgottenTerm?: string | undefined;
   /** The room in em for a cell's value, and for what a row says below its name. */
   readonly valueWidth: number;
-  /** The script's values are single letters, so a phone may make the cells narrow. */
-  readonly hasShortValues?: boolean | undefined;
   readonly detailWidth?: number;
   /** No row ever has a detail, so the names need no room for one. */
-  readonly hasBareNames?: boolean;
-  /** Labels the garbage collection boundary. */
-  readonly boundaryLabel: { readonly text: string; readonly brief: string } | null;
-  /** The index of the row in which the boundary ends, and under which the footer has its label. */
-  readonly boundaryRow?: number;
+  readonly hasBareNames?: boolean | undefined;
+  /** What the line before each row's first kept slot is called, such as "Min". */
+  readonly boundaryName?: string | undefined;
   readonly notes: readonly LogNote[];
-  /** The lines reserved for the label and the notes, so that rows stay put when they change. */
+  /** The lines reserved for the notes, so that rows stay put when they change. */
   readonly footerLines: number;
   /** A narrow box keeps another line. */
-  readonly hasLongNotes?: boolean;
+  readonly hasLongNotes?: boolean | undefined;
 }
 
 export type LogShape = Pick<
   LogGridModel,
-  'chosenHeading' | 'membersHeading' | 'fields' | 'valueWidth' | 'hasShortValues' | 'footerLines'
+  'chosenHeading' | 'membersHeading' | 'fields' | 'valueWidth' | 'footerLines'
 >;
 
 export type LogDensity = 'presentation' | 'compact';
@@ -52,8 +50,13 @@ export type LogHighlight = 'hover' | 'selection' | 'difference';
 export interface LogField {
   readonly id: string;
   readonly heading: string;
-  /** Below the heading. With several, each entry has a column of its own. */
-  readonly subheadings?: readonly string[];
+  /** Progress labels a row's bar and a boundary its line, where there is room. A store is a boxed table. */
+  readonly role?: 'progress' | 'boundary' | 'store' | undefined;
+  readonly subheading?: string;
+  /** Gives each entry a column of its own. */
+  readonly subcolumns?: readonly LogSubcolumn[];
+  /** The store has further keys, which each row counts. */
+  readonly hasMoreKeys?: boolean;
   /** Precedes the value where there is no room for a column. */
   readonly shortHeading: string;
   readonly accessibleName: string;
@@ -61,12 +64,19 @@ export interface LogField {
   /** In em: its column, and its entries on one line. */
   readonly width: number;
   readonly inlineWidth: number;
-  /** What its column takes in addition, if the cells leave room. */
-  readonly extraWidth?: number | undefined;
   /** A panel that is short of room omits the lowest first. */
   readonly priority: number;
   /** It keeps its room, but is not drawn yet. */
   readonly isReserved?: boolean;
+}
+
+export interface LogSubcolumn {
+  /** A server's name, or a key of the store. */
+  readonly key: string;
+  readonly heading: string;
+  readonly width: number;
+  /** The latest request is about this key, so it is the last to be left out. */
+  readonly isInUse?: boolean;
 }
 
 export interface LogRow {
@@ -83,6 +93,14 @@ export interface LogRow {
   readonly highlight?: LogHighlight | undefined;
   /** The first and last column in which it may propose. */
   readonly window?: readonly [number, number] | undefined;
+  /** The first slot that it has not garbage-collected. */
+  readonly boundary?: { readonly column: number; readonly slot: number } | undefined;
+  /** How many columns its bar covers. */
+  readonly progressCount?: number | undefined;
+  /** How many columns it has applied, which in basic Paxos may differ from its Done. */
+  readonly appliedCount?: number;
+  /** A fault makes it hold up garbage collection. This follows the label of its bar. */
+  readonly holdUp?: string | undefined;
   /** One per field; null where this server has no such state. */
   readonly values: readonly (LogFieldValue | null)[];
 }
@@ -90,25 +108,30 @@ export interface LogRow {
 export interface LogFieldValue {
   readonly accessibleName: string;
   readonly entries: readonly LogFieldEntry[];
+  /** The number of keys in a store, which may be more than its entries. */
+  readonly keyCount?: number;
+  /** Says what is wrong with a store. */
+  readonly problem?: string | undefined;
   readonly highlight?: LogHighlight | undefined;
 }
 
 export interface LogFieldEntry {
   readonly text: string;
   readonly isEmphasized?: boolean;
-  /** Where it stands among the entries that fit, if they are listed by importance. */
-  readonly order?: number;
+  /** Its subcolumn. */
+  readonly key?: string;
+  /** What the server's last applied cell did with this entry, and that cell's colour. */
+  readonly access?:
+    | { readonly kind: 'written' | 'read'; readonly styleIndex: number | null }
+    | undefined;
   /** A slide points at this entry alone. */
-  readonly isLit?: boolean;
+  readonly isLit?: boolean | undefined;
 }
 
 export interface LogColumn {
   readonly slot: number;
   /** In place of the slot's number. */
   readonly heading?: string;
-  /** How many slots in use are out of view just before this column, and just after it. */
-  readonly hiddenBefore?: number;
-  readonly hiddenAfter?: number;
   readonly accessibleName: string;
   /** The acceptors that vote in this slot, such as "S3, S4, S5", or "?" if not known yet. */
   readonly members?: string | undefined;
@@ -158,13 +181,11 @@ export interface LogCell {
   readonly value: LogValue | null;
   /** Follows the value: a ballot or a request id. */
   readonly detail: string;
-  /** The state in words, such as "✓ decided". */
+  /** The state in the reader's vocabulary, such as "decided". `fitCell` decides whether it is shown. */
   readonly status: string;
-  /** Replaces it where one narrow line has to hold the value too. */
-  readonly briefStatus?: string | undefined;
+  /** Replaces the value's text in a cell that is too narrow for it. */
+  readonly briefText?: string | undefined;
   readonly isHole?: boolean;
-  /** The first slot that this server has not garbage-collected. */
-  readonly isBoundary?: boolean;
   /** Names the majority that this vote belongs to, where that is disputed. */
   readonly majority?: string | undefined;
   readonly isSelected?: boolean | undefined;
@@ -176,9 +197,7 @@ export const getCellText = (cell: LogCell | undefined): string =>
   [cell?.value?.text, cell?.detail, cell?.status, cell?.isHole].join();
 
 export interface LogNote {
-  readonly kind: 'hole' | 'gc' | 'window' | 'info';
-  /** The slot that it is about. */
-  readonly slot?: number;
+  readonly kind: 'hole' | 'gc' | 'store' | 'window' | 'info';
   /** Precedes the text. */
   readonly value?: LogValue;
   readonly text: string;

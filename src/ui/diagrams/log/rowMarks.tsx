@@ -1,38 +1,83 @@
 import type { ReactNode } from 'react';
+import { getReasonProps } from '../../reasonProps';
 import type { RowContext } from './LogRows';
-import type { LogColumn } from './model';
+import { findGroundEnd, type PlacedLabel } from './placeLabels';
 
-/** Which of `columns` is the first that a row has kept; -1 if none is. */
-export const findBoundary = (columns: readonly LogColumn[], row: number): number =>
-  columns.findIndex(({ cells }) => cells[row]?.isBoundary);
+export function renderLabels(
+  { model, scale }: RowContext,
+  labels: readonly PlacedLabel[],
+): ReactNode {
+  const description = model.fields.find(({ role }) => role === 'boundary')?.description;
+  return labels.map(({ kind, text, left, width }, i) => (
+    <span
+      // biome-ignore lint/suspicious/noArrayIndexKey: a label keeps its element while its number changes
+      key={i}
+      className="log-label"
+      style={{ left: scale.toCss(left), width: scale.toCss(width) }}
+      data-kind={kind}
+      {...getReasonProps(kind === 'boundary' ? description : undefined)}
+      aria-hidden="true"
+    >
+      {text}
+    </span>
+  ));
+}
 
-/**
- * What is drawn over one server's cells: its part of the garbage collection boundary, its window,
- * membership changes and disputed majorities. The accessible names and the notes say the same.
- */
-export function renderRowMarks(context: RowContext, row: number): ReactNode {
-  const { model, columns, boundaryColumns, start, scale } = context;
-  const [first, last] = model.rows[row]?.window ?? [-1, -1];
-  const end = start + columns.length - 1;
-  const [own, below] = [findBoundary(boundaryColumns, row), findBoundary(boundaryColumns, row + 1)];
-  const hasLine = own >= 0 && model.boundaryLabel !== null;
-  const getSpan = (from: number, to: number) => scale.getSpan(start + from, start + to);
-  const getLine = (column: number) => ({ left: scale.getEdge(start + column) });
+/** The grey ground behind what a server has forgotten, and its part of the Min line. The head continues the first row's. */
+export function renderBoundary(context: RowContext, row: number): ReactNode {
+  const { model, scale } = context;
+  const groundEnd = findGroundEnd(context, row);
+  const column = model.rows[row]?.boundary?.column ?? -1;
+  const isInView = column >= scale.start && column <= scale.end;
   return (
     <>
-      {first <= end && last >= start && (
+      {groundEnd > scale.start && (
+        <i className="log-ground" style={scale.getSpan(scale.start, groundEnd - 1)} />
+      )}
+      {isInView && (
+        <i className="log-boundary" style={{ left: scale.toCss(scale.getEdge(column)) }} />
+      )}
+    </>
+  );
+}
+
+/**
+ * What is drawn around one server's cells: its bar, its part of the Min line, its window, membership
+ * changes and disputed majorities. The accessible names and the notes say the same.
+ */
+export function renderRowMarks(context: RowContext, row: number): ReactNode {
+  const { model, scale } = context;
+  const { window = [-1, -1], boundary, progressCount = 0 } = model.rows[row] ?? {};
+  const [first, last] = window;
+  const own = boundary?.column;
+  const below = model.rows[row + 1]?.boundary?.column;
+  const hasStep = own !== undefined && below !== undefined && own !== below;
+  const slots = context.tracks.filter(({ isFold }) => !isFold);
+  return (
+    <>
+      {renderBoundary(context, row)}
+      {progressCount > scale.start && (
+        <i className="log-bar" style={scale.getSpan(scale.start, progressCount - 1)} />
+      )}
+      {first < scale.end && last >= scale.start && (
         <i
           className="log-window"
           style={scale.getSpan(first, last)}
-          data-open-start={first < start || undefined}
-          data-open-end={last > end || undefined}
+          data-open-start={first < scale.start || undefined}
+          data-open-end={last >= scale.end || undefined}
         />
       )}
-      {columns.map(
-        ({ slot, isChange }, i) =>
-          isChange && <i key={slot} className="log-change" style={getLine(i)} />,
+      {slots.map(
+        ({ first: index, column }) =>
+          column.isChange && (
+            <i
+              key={index}
+              className="log-change"
+              style={{ left: scale.toCss(scale.getEdge(index)) }}
+            />
+          ),
       )}
-      {columns.map(({ slot, cells }, i) => {
+      {slots.map(({ first: index, column: { slot, cells } }) => {
         const { majority, value } = cells[row] ?? {};
         if (!majority) return null;
         const joins = (other: number) => cells[other]?.majority === majority || undefined;
@@ -40,18 +85,17 @@ export function renderRowMarks(context: RowContext, row: number): ReactNode {
           <i
             key={slot}
             className="log-majority"
-            style={getSpan(i, i)}
+            style={scale.getSpan(index, index)}
             data-look={value?.styleIndex ?? 'none'}
             data-joins-above={joins(row - 1)}
             data-joins-below={joins(row + 1)}
           />
         );
       })}
-      {hasLine && <i className="log-boundary" style={getLine(own)} />}
-      {hasLine && below >= 0 && own !== below && (
+      {hasStep && (
         <i
           className="log-boundary-step"
-          style={getSpan(Math.min(own, below), Math.max(own, below) - 1)}
+          style={scale.getSpan(Math.min(own, below), Math.max(own, below) - 1)}
         />
       )}
     </>

@@ -1,44 +1,43 @@
-import { range } from 'd3-array';
-import { scaleBand } from 'd3-scale';
-import { clamp } from '../../../lib/geometry';
-import { GAP, type LogLayout } from './layout';
+import { scaleLinear } from 'd3-scale';
+import type { LogLayout } from './layout';
+import type { Track } from './selectColumns';
 
-/** Where slots are in a row of the log, as CSS lengths. Columns are numbered from the log's first. */
+/** Where slots are in a row of the log, in em. Columns are numbered from the log's first. */
 export interface SlotScale {
-  /** The width of a cell. */
-  readonly cellWidth: string;
-  /** From the start of the row to the middle of the gap before a column. */
-  getEdge(column: number): string;
-  /** The box from the edge before `first` to the edge after `last`, cut to the visible columns. */
+  /** The first column in view, and the one after the last. */
+  readonly start: number;
+  readonly end: number;
+  /** The middle of the gap before a column. A folded column lies within its fold, and any other one at the view's edge. */
+  getEdge(column: number): number;
+  /** A length as a share of the row, which holds when a scrollbar narrows the row. */
+  toCss(length: number): string;
+  /** The box from the edge before `first` to the edge after `last`. */
   getSpan(first: number, last: number): { readonly left: string; readonly width: string };
 }
 
-/**
- * One band per visible column, which includes half of the gap on either side. The range is the
- * share of the room that names and fields leave, so it holds when a scrollbar narrows the row.
- */
-export function createSlotScale(layout: LogLayout, start: number, emptyColumns = 0): SlotScale {
-  const { visibleColumns, nameWidth, fieldsWidth, emptyWidth = 0 } = layout;
-  const end = start + visibleColumns;
-  const band = scaleBand(range(start, end), [0, 1]);
-  const getShare = (column: number) => band(column) ?? (column < start ? 0 : 1);
-  // The narrow, empty columns after the visible ones have a fixed width.
-  const getEmptyRoom = (column: number): number =>
-    clamp(column - end, 0, emptyColumns) * (emptyWidth + GAP);
-  const fixedWidth = nameWidth + fieldsWidth + getEmptyRoom(Infinity);
-  const toLength = (share: number, em: number) =>
-    `calc(${(100 * share).toFixed(3)}% + ${(em - share * fixedWidth).toFixed(3)}em)`;
-  const getEdge = (column: number) =>
-    toLength(getShare(column), nameWidth + GAP / 2 + getEmptyRoom(column));
+export function createSlotScale(
+  { nameWidth, gap, gridWidth }: Pick<LogLayout, 'nameWidth' | 'gap' | 'gridWidth'>,
+  tracks: readonly Track[],
+): SlotScale {
+  const start = tracks[0]?.first ?? 0;
+  const end = (tracks.at(-1)?.last ?? start) + 1;
+  let x = nameWidth > 0 ? nameWidth + gap / 2 : -gap / 2;
+  const edges = [x];
+  for (const { width } of tracks) {
+    x += width + gap;
+    edges.push(x);
+  }
+  const scale = scaleLinear([start, ...tracks.map(({ last }) => last + 1)], edges).clamp(true);
+  const getEdge = (column: number): number => (tracks.length > 0 ? scale(column) : x);
+  const toCss = (length: number): string => `${((100 * length) / (gridWidth || 1)).toFixed(3)}%`;
   return {
-    cellWidth: toLength(band.bandwidth(), -GAP),
+    start,
+    end,
     getEdge,
+    toCss,
     getSpan: (first, last) => ({
-      left: getEdge(first),
-      width: toLength(
-        getShare(last + 1) - getShare(first),
-        getEmptyRoom(last + 1) - getEmptyRoom(first),
-      ),
+      left: toCss(getEdge(first)),
+      width: toCss(getEdge(last + 1) - getEdge(first)),
     }),
   };
 }

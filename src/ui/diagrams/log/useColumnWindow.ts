@@ -1,73 +1,128 @@
-import { useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { clamp } from '../../../lib/geometry';
-import { getDefaultStart, getStartShowing } from './layout';
+import type { LogLayout } from './layout';
+import type { LogGridModel } from './model';
+import {
+  addEmptyColumns,
+  foldLog,
+  getDefaultStart,
+  getStartShowing,
+  listWindow,
+  type Track,
+} from './selectColumns';
 
 /** Browsers limit the width of an element. */
 const MAX_SCROLL_WIDTH = 8_000_000;
 const PIXELS_PER_COLUMN = 80;
 
-interface ColumnWindowOptions {
-  readonly total: number;
-  /** The window follows this end of the log. Any further columns can only be scrolled to. */
-  readonly end: number;
-  readonly visible: number;
-  /** Kept in view until the user scrolls. */
-  readonly focus: number | null;
-  /** Likewise as far as they fit, but a change does not undo the user's scrolling. */
-  readonly kept: readonly number[];
-  /** Scrolled into view once, when it changes. */
-  readonly reveal: number | null;
+export interface ColumnWindowOptions {
+  /** Until the user scrolls, a long log folds what lies between its kept columns. */
+  readonly folds?: boolean;
+  /** Columns to have in view until the user scrolls, the most important first. */
+  readonly keptColumns?: readonly number[];
+  /** A column to keep in view. When it changes, the log scrolls back to it. */
+  readonly focusColumn?: number | null;
+  /** A column to scroll into view once. */
+  readonly revealColumn?: number | null;
 }
+
+interface ColumnWindow {
+  readonly scroller: RefObject<HTMLDivElement | null>;
+  readonly tracks: readonly Track[];
+  /** The number of columns that can be reached. */
+  readonly total: number;
+  /** The width to add to the scroller's content, in pixels. */
+  readonly scrollRange: number;
+  readonly isScrolledAway: boolean;
+  /** Scrolls as little as possible. */
+  show(column: number): void;
+  follow(): void;
+  onScroll(): void;
+}
+
+const hasColumn = (tracks: readonly Track[], column: number): boolean =>
+  tracks.some(({ first, isFold }) => first === column && !isFold);
 
 /**
  * Maps a native scrollbar to a window of whole columns. The window follows the end of the log until
  * the user scrolls away.
+ * @param hasSpareColumn an empty column after the last can be reached, if need be by scrolling
  */
-export function useColumnWindow(options: ColumnWindowOptions) {
-  const { total, end, visible, focus, kept, reveal } = options;
+export function useColumnWindow(
+  model: LogGridModel,
+  layout: LogLayout,
+  options: ColumnWindowOptions,
+  hasSpareColumn: boolean,
+): ColumnWindow {
+  const { folds = false, focusColumn: focus = null, revealColumn: reveal = null } = options;
+  const { columnCount, isOpenEnded } = model;
   const scroller = useRef<HTMLDivElement>(null);
   const [scrolledStart, setScrolledStart] = useState<number | null>(null);
-  const hidden = Math.max(0, total - visible);
-  const defaultStart = Math.min(
-    getDefaultStart(end, visible, focus),
-    getStartShowing(kept, visible),
+  /** A click may change the kept columns, but the clicked cell has to stay under the pointer. */
+  const [pinned, setPinned] = useState<{ kept: readonly number[]; columnCount: number } | null>(
+    null,
   );
+  const kept = pinned?.columnCount === columnCount ? pinned.kept : (options.keptColumns ?? []);
+
+  const end = isOpenEnded ? Math.max(columnCount, layout.visibleColumns) : columnCount;
+  const total = Math.max(end, columnCount + (hasSpareColumn ? 1 : 0));
+  const visible = Math.min(total, layout.visibleColumns);
+  const hidden = total - visible;
+  const defaultStart = folds
+    ? hidden
+    : Math.min(getDefaultStart(end, visible, focus), getStartShowing(kept, visible));
   const start = Math.min(hidden, scrolledStart ?? defaultStart);
   const step = Math.min(PIXELS_PER_COLUMN, MAX_SCROLL_WIDTH / Math.max(1, hidden));
 
-  function scrollTo(column: number): void {
+  function listTracks(): readonly Track[] {
+    if (folds && scrolledStart === null) return foldLog(model, kept, layout);
+    const window = listWindow(start, visible, layout);
+    const lacksSpare = hasSpareColumn && start + visible === columnCount;
+    return lacksSpare ? addEmptyColumns(window, columnCount, layout) : window;
+  }
+  const tracks = listTracks();
+
+  function show(column: number): void {
+    if (hasColumn(tracks, column)) return;
+    const wanted = clamp(clamp(start, column - visible + 1, column), 0, hidden);
+    setScrolledStart(wanted === defaultStart && !folds ? null : wanted);
+  }
+  function follow(): void {
+    setScrolledStart(null);
+    setPinned(null);
+  }
+  function onScroll(): void {
+    const column = Math.round((scroller.current?.scrollLeft ?? 0) / step);
     if (column !== start) setScrolledStart(column === defaultStart ? null : column);
   }
-  /** Scrolls as little as possible. */
-  const show = (column: number, from = start): void =>
-    scrollTo(clamp(clamp(from, column - visible + 1, column), 0, hidden));
 
-  const drawnStart = useRef(start);
+  const drawn = useRef({ kept, tracks });
   const [previous, setPrevious] = useState({ focus, reveal });
   if (previous.focus !== focus || previous.reveal !== reveal) {
     setPrevious({ focus, reveal });
-    if (previous.focus !== focus || reveal === null) setScrolledStart(null);
-    // A click may change the default start, but the clicked cell has to stay under the pointer.
-    else show(reveal, drawnStart.current);
+    if (previous.focus !== focus || reveal === null) follow();
+    else if (hasColumn(drawn.current.tracks, reveal))
+      setPinned({ kept: drawn.current.kept, columnCount });
+    else show(reveal);
   }
-
-  const getScrolledColumn = (): number => Math.round((scroller.current?.scrollLeft ?? 0) / step);
   useLayoutEffect(() => {
-    drawnStart.current = start;
+    drawn.current = { kept, tracks };
+  });
+  useLayoutEffect(() => {
     const element = scroller.current;
     if (element && Math.round(element.scrollLeft / step) !== start)
       element.scrollLeft = start * step;
   }, [start, step]);
 
+  const isScrolledAway = scrolledStart !== null && (folds ? hidden > 0 : start < defaultStart);
   return {
     scroller,
-    start,
-    /** The width to add to the scroller's content, in pixels. */
+    tracks,
+    total,
     scrollRange: hidden * step,
-    isFollowing: scrolledStart === null,
-    isScrolledAway: scrolledStart !== null && start < defaultStart,
+    isScrolledAway,
     show,
-    follow: (): void => setScrolledStart(null),
-    onScroll: (): void => scrollTo(getScrolledColumn()),
+    follow,
+    onScroll,
   };
 }

@@ -1,3 +1,4 @@
+import { least } from 'd3-array';
 import { type FocusEvent, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { clamp } from '../../../lib/geometry';
 import { type GridPosition, moveInGrid } from './gridNavigation';
@@ -7,9 +8,8 @@ interface GridShape {
   readonly rowCount: number;
   readonly slotCount: number;
   readonly fieldCount: number;
-  /** The visible slots. */
-  readonly start: number;
-  readonly visible: number;
+  /** The indexes of the slots in view. */
+  readonly shown: readonly number[];
   /** The row of chosen values, which has no fields; null if there is none. */
   readonly chosenRow: number | null;
 }
@@ -32,7 +32,7 @@ export const getStaticCellProps: GetCellProps = (_, column, role = 'cell') => ({
 
 /** Gives the grid a single tab stop, which the arrow keys move, as in the ARIA grid pattern. */
 export function useGridFocus(shape: GridShape, showSlot: (index: number) => void) {
-  const { rowCount, slotCount, fieldCount, start, visible, chosenRow } = shape;
+  const { rowCount, slotCount, fieldCount, shown, chosenRow } = shape;
   const grid = useRef<HTMLDivElement>(null);
   const [active, setActive] = useState<GridPosition>({ row: 1, column: 1 });
   const hasFocus = useRef(false);
@@ -41,7 +41,8 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
   const row = Math.min(active.row, rowCount - 1);
   const lastColumn = slotCount + (row === chosenRow ? 0 : fieldCount);
   const wanted = Math.min(active.column, lastColumn);
-  const column = isSlot(wanted) ? clamp(wanted, start + 1, start + visible) : wanted;
+  const nearestShown = least(shown, (index) => Math.abs(index + 1 - wanted)) ?? 0;
+  const column = isSlot(wanted) ? nearestShown + 1 : wanted;
 
   // Focus follows the tab stop, also when the focused cell scrolls out of the window.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the tab stop moves
@@ -61,7 +62,7 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
     getCellProps,
     /** Returns whether the key moves the focus. */
     move(event: KeyboardEvent): boolean {
-      const size = { rows: rowCount, columns: 1 + slotCount + fieldCount, page: visible };
+      const size = { rows: rowCount, columns: 1 + slotCount + fieldCount, page: shown.length };
       const to = moveInGrid(event, { row, column }, size);
       if (!to) return false;
       // React reports no focus that a closing form gives back, but a key proves that the grid has it.

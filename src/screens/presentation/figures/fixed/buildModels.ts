@@ -8,6 +8,7 @@ import type {
   TextLine,
 } from '../../../../ui/diagrams/cluster/model';
 import type { LogCell, LogGridModel, LogValue } from '../../../../ui/diagrams/log/model';
+import { createStoreField } from '../../../../ui/diagrams/log/storeField';
 import { getTextWidth } from '../../../../ui/diagrams/textWidth';
 import type {
   Label,
@@ -176,7 +177,7 @@ export const EMPTY: FixedCell = { kind: 'empty', value: null, status: '' };
 export const applied = (value: LogValue): FixedCell => ({
   kind: 'applied',
   value,
-  status: '✓✓ applied',
+  status: 'applied',
 });
 
 export const emphasize = (cell: FixedCell): FixedCell => ({ ...cell, isEmphasized: true });
@@ -196,6 +197,8 @@ export interface FixedLog {
   /** In place of the columns' numbers. */
   readonly headings?: readonly (string | number)[];
   readonly stateHeading?: string;
+  /** Makes that column a store with this one key. */
+  readonly storeKey?: string;
   /** A timeline says who has crashed, so the names need no room for it. */
   readonly isBesideTimeline?: boolean;
   /** The starred value of each column, and the word for it. */
@@ -203,7 +206,15 @@ export interface FixedLog {
 }
 
 export function buildLog(log: FixedLog): LogGridModel {
-  const { slotTerm, rows, headings, stateHeading, chosen, isBesideTimeline = false } = log;
+  const {
+    slotTerm,
+    rows,
+    headings,
+    stateHeading,
+    storeKey,
+    chosen,
+    isBesideTimeline = false,
+  } = log;
   const stateWidth = Math.max(
     ...[stateHeading, ...rows.map(({ state }) => state)].map((text) => getTextWidth(text ?? '')),
   );
@@ -219,12 +230,13 @@ export function buildLog(log: FixedLog): LogGridModel {
       width: stateWidth + 1,
       inlineWidth: stateWidth,
       priority: 0,
+      ...(storeKey && createStoreField([{ key: storeKey, heading: storeKey, width: stateWidth }])),
     })),
     rows: rows.map(({ isCrashed = false, state }, i) => {
       const name = formatAddress(i + 1);
       const values = [state ?? []].flat().map((text) => ({
-        accessibleName: `${name}, ${stateHeading}: ${text}`,
-        entries: [{ text }],
+        accessibleName: `${name}, ${[stateHeading, storeKey, text].filter(Boolean).join(': ')}`,
+        entries: [{ key: storeKey ?? '', text }],
       }));
       return {
         id: i + 1,
@@ -266,7 +278,6 @@ export function buildLog(log: FixedLog): LogGridModel {
     },
     valueWidth: 0,
     hasBareNames: isBesideTimeline || !rows.some(({ isCrashed }) => isCrashed),
-    boundaryLabel: null,
     notes: [],
     footerLines: 0,
   };

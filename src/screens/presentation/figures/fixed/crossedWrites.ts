@@ -83,7 +83,8 @@ const buildAgreedLog = (first: FixedCell, headings: readonly (string | number)[]
     slotTerm: 'instance',
     headings,
     stateHeading: 'store',
-    rows: SERVERS.map(() => ({ cells: [first, applied(Y)], state: 'a: y' })),
+    storeKey: 'a',
+    rows: SERVERS.map(() => ({ cells: [first, applied(Y)], state: 'y' })),
   });
 
 export const ONE_LOG: LogGridModel = {

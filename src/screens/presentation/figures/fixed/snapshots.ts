@@ -39,8 +39,9 @@ export const TRANSFERRED_LOG = buildLog({
   slotTerm: 'slot',
   headings: ['1–3', 4],
   stateHeading: 'store',
+  storeKey: 'k',
   rows: [SAVED, SAVED, emphasize(SAVED)].map((first) => ({
     cells: [first, applied(NEXT)],
-    state: 'k: d',
+    state: 'd',
   })),
 });

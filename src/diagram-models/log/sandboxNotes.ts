@@ -1,3 +1,5 @@
+import { getFirstChosenSlot, getSlotFacts } from '../../check/recordFacts';
+import { getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import {
   getFirstRetainedSlot,
@@ -6,15 +8,17 @@ import {
   isHole,
   isProposingInSlot,
 } from '../../cluster/serverQueries';
-import { type HoleSource, MAX_LISTED, mindsHoles } from '../../diagram-models/log/logNotes';
-import type { LogSource } from '../../diagram-models/log/logSource';
 import { formatList } from '../../paxos/ruleText';
+import type { LogRowView } from '../../paxos/viewModels';
 import type { Snapshot } from '../../scenario/run';
 import { getHighestSlot, getServerData } from '../../session/queries/logCells';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
-import type { LogGridModel, LogNote } from '../../ui/diagrams/log/model';
+import type { LogNote } from '../../ui/diagrams/log/model';
+import { formatSession } from './logFields';
+import { type HoleSource, MAX_LISTED, mindsHoles } from './logNotes';
+import type { LogSource } from './logSource';
 
 // Notes that only the sandbox's log has.
 
@@ -32,31 +36,53 @@ export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
   });
   if (holes.length === 0) return [];
   const slot = Math.min(...holes);
-  if (running.some(({ state }) => isProposingInSlot(state, slot))) return [];
+  const isBeingFilled = running.some(({ state }) => isProposingInSlot(state, slot));
+  const isDecisionInFlight = snapshot.world.wires.some(
+    ({ message }) => getMessageCategory(message) === 'decided' && isMessageAboutSlot(message, slot),
+  );
+  if (isBeingFilled || isDecisionInFlight) return [];
   const text = `No request is waiting for the hole in ${labels.position} ${slot}. Click it to propose a no-op.`;
-  return [{ kind: 'hole', slot, text }];
+  return [{ kind: 'hole', text }];
 }
 
-/** A healthy cluster keeps its latest slot, and the one before it until the next round's messages arrive. */
-const USUAL_KEPT_SLOTS = 2;
-
-/** Whether garbage collection needs explaining: a server is not running, or slots are piling up on all of them. */
-export function isGarbageCollectionHeldUp(snapshot: Snapshot): boolean {
-  const { nodes } = snapshot.world;
-  const highest = getHighestSlot(snapshot);
-  const keepsMany = ({ address }: (typeof nodes)[number]): boolean =>
-    highest - getLogProgress(snapshot, address).firstKept >= USUAL_KEPT_SLOTS;
-  return nodes.some(({ status }) => status !== 'up') || nodes.every(keepsMany);
+/** Says why the log has no columns. */
+export function getEmptyLogNotes({ snapshot, labels, invites }: LogSource): readonly LogNote[] {
+  const { world, facts } = snapshot;
+  const isAsked = facts.calls.length + facts.commands.length > 0;
+  if (isAsked) return [{ kind: 'info', text: 'No server has accepted anything yet.' }];
+  const hasClients = world.clerks.length > 0;
+  if (hasClients && !invites) return [];
+  const hint = hasClients ? 'Send a Put, Append or Get.' : labels.emptyLogHint;
+  return [{ kind: 'info', text: `Nothing has been proposed yet. ${hint}` }];
 }
 
-/** The log with only the name of its boundary, and no note on why it is there. */
-export function withoutGarbageCollectionNotes(model: LogGridModel): LogGridModel {
-  const { boundaryLabel, notes } = model;
-  return {
-    ...model,
-    boundaryLabel: boundaryLabel && { ...boundaryLabel, text: boundaryLabel.brief },
-    notes: notes.filter(({ kind }) => kind !== 'gc'),
-  };
+/** Once the latest request has come twice, this shows the entry that keeps it from being applied twice. */
+export function getDuplicateNotes(
+  { snapshot, labels }: LogSource,
+  rows: readonly LogRowView[],
+): readonly LogNote[] {
+  const { facts, world } = snapshot;
+  const call = facts.calls.at(-1);
+  const retry = call?.tries.slice(1).at(-1);
+  if (!call || !retry || (world.broken ?? []).length > 0) return [];
+  const [choice] = getSlotFacts(facts, getFirstChosenSlot(facts, call)).chosen;
+  const { skippedBy = [] } = getSlotFacts(facts, getHighestSlot(snapshot));
+  const hasReplied = (server: number): boolean =>
+    server === call.answeredBy ||
+    world.wires.some(
+      ({ from, to, message }) => from === server && to === call.clerk && message.kind === 'reply',
+    );
+  const wasChosenBefore = choice !== undefined && choice.at < retry.at;
+  const catchers = [...(wasChosenBefore ? retry.servers.filter(hasReplied) : []), ...skippedBy];
+  for (const server of catchers) {
+    const entry = rows[server - 1]?.store?.sessions.find(
+      ({ clerk, id }) => clerk === call.clerk && id === call.id,
+    );
+    if (!entry) continue;
+    const text = `${formatAddress(server)}’s duplicate table has ${formatSession(entry)}, so that request is ${labels.applied} only once.`;
+    return [{ kind: 'info', text }];
+  }
+  return [];
 }
 
 /** For a panel, where a window may have no field and its queue out of view. */

@@ -1,0 +1,218 @@
+import { cross, pairs, range, sort } from 'd3-array';
+import { describe, expect, test } from 'vitest';
+import {
+  getFirstRetainedSlot,
+  getFirstRetainedVote,
+  getNodeKvState,
+  getServerData,
+  getSlotState,
+} from '../../cluster/serverQueries';
+import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
+import { loadBundled } from '../../scenario/catalogue.testkit';
+import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { formatValueLabel } from '../../session/queries/valueBadges';
+import { createTestSession } from '../../session/session.testkit';
+import { layoutSharedLog } from '../../ui/diagrams/log/layout';
+import { placeLabels } from '../../ui/diagrams/log/placeLabels';
+import { foldLog } from '../../ui/diagrams/log/selectColumns';
+import { createSlotScale } from '../../ui/diagrams/log/slotScale';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { playUnsafeRun } from '../columns/unsafeRuns.testkit';
+import { buildLogModel } from './buildLogModel';
+import { listKeptColumns, RUNNING_LOG_OPTIONS } from './runningLog';
+
+const build = ({ snapshot, scenario }) =>
+  buildLogModel({
+    snapshot,
+    scenario,
+    labels: getProtocolLabels(snapshot.protocol),
+    ...RUNNING_LOG_OPTIONS,
+    advises: true,
+  });
+
+const getStore = (model, row) => model.rows[row].values.at(-1);
+const getNotes = (run) => build(run.state()).notes.map(({ text }) => text);
+
+/** @param lastHeld what each server was last seen to hold in each slot */
+function checkRows(model, snapshot, lastHeld) {
+  const { first } = getProtocolLabels(snapshot.protocol);
+  const columns = range(model.columnCount).map(model.getColumn);
+  for (const [i, node] of snapshot.world.nodes.entries()) {
+    const data = getServerData(node);
+    if (!data) continue;
+    for (const { slot, cells } of columns) {
+      const state = getSlotState(data, slot);
+      const held = state?.decided ?? state?.vote?.value;
+      const { kind, value } = cells[i];
+      if (slot < getFirstRetainedSlot(data)) {
+        expect(kind).toBe('forgotten');
+        if (lastHeld.has(`${i} ${slot}`)) expect(value?.text).toBe(lastHeld.get(`${i} ${slot}`));
+      } else if (held !== undefined) {
+        expect([value.text, kind === 'accepted']).toEqual([
+          formatValueLabel(held),
+          state.decided === null,
+        ]);
+        lastHeld.set(`${i} ${slot}`, value.text);
+      }
+    }
+    const { boundary, progressCount } = model.rows[i];
+    const reached =
+      snapshot.protocol === 'basic' ? data.done[i] : getProtocolOf(data).getLastExecutedSlot(data);
+    expect(progressCount ?? 0).toBe(reached - first + 1);
+    if (boundary || model.columnCount > 1) expect(boundary.slot).toBe(getFirstRetainedVote(data));
+    const entries = getStore(model, i)?.entries.filter(({ text }) => text);
+    expect(entries?.map(({ key, text }) => [key, text])).toEqual(getNodeKvState(node)?.database);
+  }
+}
+
+function checkLabels(model, width) {
+  const layout = layoutSharedLog(model, { width, density: 'compact' }, 5);
+  const tracks = foldLog(model, listKeptColumns(model, model.columnCount - 1), layout).map(
+    (track) => ({ ...track, column: model.getColumn(track.last) }),
+  );
+  const { head, rows } = placeLabels({
+    model,
+    layout,
+    tracks,
+    scale: createSlotScale(layout, tracks),
+    termPlace: 'above',
+  });
+  for (const line of [head, ...rows])
+    for (const [a, b] of pairs(sort(line, ({ left }) => left)))
+      expect(a.left + a.width).toBeLessThan(b.left + 0.02);
+  const numbers = [head, ...rows]
+    .flat()
+    .filter(({ kind }) => kind === 'boundary')
+    .map(({ text }) => Number(text.match(/\d+/)));
+  expect(new Set(numbers)).toEqual(
+    new Set(model.rows.flatMap(({ boundary }) => boundary?.slot ?? [])),
+  );
+  const labelled = rows.map((line) => line.some(({ kind }) => kind === 'progress'));
+  expect(labelled).toEqual(model.rows.map(({ progressCount }) => progressCount > 0));
+}
+
+describe.each(PROTOCOL_NAMES)(
+  'the log shows the servers’ states after every event in %s',
+  (protocol) => {
+    for (const [peers, seed] of cross([1, 3, 5, 9], range(4)))
+      test(`${peers} servers, seed ${seed}`, {
+        tags: peers === 3 && seed === 0 ? [] : ['slow'],
+      }, () => {
+        const lastHeld = new Map();
+        let next = 0;
+        function checkUpTo({ records, scenario, eventIndex }) {
+          for (; next <= eventIndex; next++) {
+            const snapshot = records.snapshotAt(next);
+            const model = build({ snapshot, scenario });
+            checkRows(model, snapshot, lastHeld);
+            checkLabels(model, next % 2 === 0 ? 24 : 46);
+          }
+        }
+        playUnsafeRun(protocol, seed, checkUpTo, peers);
+        expect(next).toBeGreaterThan(20);
+      });
+  },
+);
+
+function send(run, op, key, value = '') {
+  const servers = run.state().snapshot.world.nodes.map(({ address }) => address);
+  run.act({
+    type: 'call',
+    node: 101,
+    request: { type: 'call', call: { op, key, value, servers } },
+  });
+  return run.goByPhase().map(({ caption }) => caption);
+}
+
+const crash = (run, node) => run.act({ type: 'crash', node, storage: 'kept' });
+
+test('the log, the timeline and the caption name the same server as holding Min', () => {
+  const run = openRun({ protocol: 'basic', peers: 5 });
+  send(run, 'put', 'a', '1');
+  crash(run, 3);
+  send(run, 'put', 'a', '2');
+  send(run, 'put', 'a', '3');
+  crash(run, 2);
+  expect(send(run, 'put', 'a', '4').at(-1)).toContain('without a new Done from S3');
+  expect(getNotes(run)).toEqual([
+    'S3 is holding up garbage collection: S1 has not heard Done 0 from it.',
+  ]);
+  expect(build(run.state()).rows.filter(({ holdUp }) => holdUp)).toMatchObject([{ name: 'S3' }]);
+  expect(buildPicture(run.source(), 'instances').columns.row.holds.at(-1).label).toBe('held by S3');
+});
+
+test('a server that is cut off holds Min in the view of the majority', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  for (const value of '12') send(run, 'put', 'a', value);
+  run.act({ type: 'partition', groups: [[1], [2, 3]] });
+  for (const value of '345') send(run, 'put', 'a', value);
+  expect(getNotes(run).join()).toMatch(/^S1 is holding up garbage collection: S[23] has not heard/);
+});
+
+test('the first forgetting gets a caption, and a later one a label and a note', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  send(run, 'put', 'a', '1');
+  expect(getNotes(run)).toEqual([]);
+  expect(send(run, 'put', 'a', '2').join()).toContain(
+    'S3’s promise brings Done 0, so S1’s Min moves to 1: it forgets instance 0.',
+  );
+  expect(send(run, 'put', 'a', '3').join()).not.toContain('brings');
+  expect(getNotes(run)).toEqual([
+    'S1’s Min is 1 + 1: the lowest Done that it has heard is 1, from S2 and S3.',
+  ]);
+  const { arrows, columns } = buildPicture(run.source(), 'messages');
+  expect(arrows.filter(({ lines }) => getText(lines).includes('with Done 1'))).toMatchObject([
+    { from: 3, to: 1 },
+  ]);
+  expect(columns.columns).toEqual([]);
+});
+
+test('keys keep their places, and the key in use is shown, named and marked', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  for (const key of 'gfedcba') send(run, 'put', key, '1');
+  const read = () =>
+    getStore(build(run.state()), 0).entries.map(({ key, access }) =>
+      access ? `${key} ${access.kind}` : key,
+    );
+  expect(read()).toEqual(['g', 'f', 'e', 'd', 'a written']);
+  expect(getStore(build(run.state()), 0).accessibleName).toBe(
+    'S1, key/value store: a: 1, f: 1, g: 1, +4 more',
+  );
+  send(run, 'get', 'f');
+  expect(read()).toEqual(['g', 'f read', 'e', 'd', 'c']);
+});
+
+test('requests with equal text show their ids, and a retry shows its entry in the duplicate table', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  send(run, 'put', 'a', '1');
+  send(run, 'append', 'a', '7');
+  run.call(0, 'append', '7');
+  const findReply = () =>
+    run.state().snapshot.world.wires.find(({ message }) => message.kind === 'reply');
+  while (!findReply()) run.step();
+  expect(getNotes(run).join()).not.toContain('duplicate');
+  run.act({ type: 'drop', wire: findReply().id });
+  run.goByPhase();
+  expect(range(3).map((slot) => build(run.state()).getColumn(slot).cells[0].detail)).toEqual([
+    '',
+    'C1.2',
+    'C1.3',
+  ]);
+  expect(getNotes(run)[0]).toBe(
+    'S2’s duplicate table has C1.3 → ok, so that request is applied only once.',
+  );
+});
+
+test('a store is marked if it has applied a request twice, but not if it lags', () => {
+  const { session, state } = createTestSession(loadBundled('bugs/append-twice'));
+  session.playback.goToEnd();
+  const marks = range(state().eventIndex + 1).flatMap((at) => {
+    const model = build({ ...state(), snapshot: session.record.snapshotAt(at) });
+    return range(3).map(
+      (row) =>
+        `${getStore(model, row).entries[0]?.text.length ?? 0} ${Boolean(getStore(model, row).problem)}`,
+    );
+  });
+  expect(new Set(marks)).toEqual(new Set(['0 false', '1 false', '2 true']));
+});

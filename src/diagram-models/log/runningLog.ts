@@ -1,0 +1,78 @@
+/* The log of a run that goes on, as the sandbox, Present and Home draw it. */
+
+import { clamp } from '../../lib/geometry';
+import { getRequestedAt } from '../../session/explanation/openRound';
+import type { HistorySource } from '../../session/explanation/slotHistory';
+import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
+import type { PictureName } from '../../session/pictures';
+import { getHighestSlot } from '../../session/queries/logCells';
+import { USUAL_KEYS } from '../../ui/diagrams/log/layout';
+import type { LogGridModel } from '../../ui/diagrams/log/model';
+import { FOLD_WIDTH, GAP, type LogMeasures, measureLog } from '../../ui/diagrams/log/sizes';
+import { limitKeys } from '../../ui/diagrams/log/storeField';
+import { countNotableEntries } from '../columns/routineColumns';
+import { getLogShape } from './buildLogModel';
+import type { LogSource } from './logSource';
+
+export const RUNNING_LOG_OPTIONS = {
+  fields: ['done', 'applied', 'min', 'store'],
+  showsChosen: true,
+  showsGarbageCollection: true,
+  explainsMin: 'at rest',
+} as const;
+
+/** The caption's slot, the newest, the first hole and the lowest Min, in the order of their importance. */
+export function listKeptColumns(model: LogGridModel, focusColumn: number): readonly number[] {
+  const { columnCount, firstHole, forgottenCount = 0 } = model;
+  const columns = [focusColumn, columnCount - 1, firstHole ?? -1, forgottenCount];
+  return columns.filter((column) => column >= 0 && column < columnCount);
+}
+
+/** The widths in em that the timeline keeps before the log gets more than it needs. */
+const TIMELINE_WIDTHS = { round: 43, wideRound: 64, columns: 56 };
+/** The slots that the log needs beside a round, and beside columns. */
+const NEEDED_COLUMNS = { round: 6, columns: 4 };
+/** The slots that it keeps in a narrow window. */
+const LEAST_COLUMNS = { round: 3, columns: 2 };
+
+/** A new run is about its round, and its log has room for so many slots. */
+const FIRST_COLUMNS = 3;
+
+/** The room for the log beside the timeline. Without faults it widens once, at the second request. */
+export function measureRunningLog(
+  source: LogSource,
+  run: HistorySource,
+  picture: PictureName,
+): LogMeasures {
+  const whole = getLogShape(source);
+  const shape = { ...whole, fields: whole.fields.map((field) => limitKeys(field, USUAL_KEYS)) };
+  const { used, kept } = countSlots(source, run);
+  const measure = (maxColumns: number): LogMeasures =>
+    measureLog(shape, clamp(used, LEAST_COLUMNS.columns, maxColumns), 'compact');
+  const notable = picture === 'messages' ? countNotableEntries(run) : Infinity;
+  const neighbour = notable > 1 ? 'columns' : 'round';
+  const needed = measure(NEEDED_COLUMNS[neighbour]);
+  const requestedAt = getRequestedAt(run.trace, run.eventIndex);
+  const isDisturbed = run.trace.actions.some((at) => at > requestedAt && at <= run.eventIndex);
+  const takesSpareRoom = notable === 0 && !isDisturbed && used > 1;
+  const wantedColumns = clamp(used, FIRST_COLUMNS, NEEDED_COLUMNS.round);
+  const roundWidth = takesSpareRoom ? TIMELINE_WIDTHS.round : TIMELINE_WIDTHS.wideRound;
+  const foldRoom = kept > LEAST_COLUMNS[neighbour] ? FOLD_WIDTH + GAP.compact : 0;
+  return {
+    ...needed,
+    compactWidth: measure(LEAST_COLUMNS[neighbour]).minWidth + foldRoom,
+    width: takesSpareRoom ? Infinity : measureLog(shape, wantedColumns, 'compact').minWidth,
+    timelineWidth: picture === 'messages' ? roundWidth : TIMELINE_WIDTHS.columns,
+  };
+}
+
+/** The latest request counts before it has a slot, so that the log keeps its width during the round. */
+function countSlots(
+  { snapshot, labels }: LogSource,
+  { trace, eventIndex }: HistorySource,
+): { readonly used: number; readonly kept: number } {
+  const count = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
+  const { decidedCount, min } = (trace.slotEvents[count - 1] as SlotEvent).after;
+  const used = Math.max(decidedCount + 1, getHighestSlot(snapshot) - labels.first + 1);
+  return { used, kept: used - (min - labels.first) };
+}

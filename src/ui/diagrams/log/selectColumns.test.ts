@@ -1,0 +1,54 @@
+import { cross, pairs, range, sum } from 'd3-array';
+import { expect, test } from 'vitest';
+import { foldLog } from './selectColumns';
+import { createSlotScale } from './slotScale';
+
+const getRoom = (slotsWidth) => ({ slotsWidth, cellWidth: 5, gap: 0.3 });
+
+const draw = (columnCount, forgottenCount, kept, width) =>
+  foldLog({ columnCount, forgottenCount }, kept, getRoom(width))
+    .map(({ first, last, isFold }) => (isFold ? `+${last - first + 1}` : first))
+    .join(' ');
+
+test('empty columns give way first, then the oldest forgotten ones, and then the middle', () => {
+  expect(draw(2, 1, [1], 34)).toBe('0 1 2 3 4 5');
+  expect(draw(6, 5, [5], 34)).toBe('0 1 2 3 4 5 6');
+  expect(draw(9, 8, [8], 34)).toBe('3 4 5 6 7 8 9');
+  expect(draw(20, 1, [19, 1], 34)).toBe('1 +14 16 17 18 19 20');
+  expect(draw(20, 1, [9, 19, 5, 1], 34)).toBe('1 +3 5 +3 9 +9 19 20');
+});
+
+test('any log fits its room, shows its most important column, and skips none unnoticed', () => {
+  for (const [count, width] of cross(range(1, 13), range(12, 46, 3)))
+    for (const [min, focus] of cross(range(count), range(count))) {
+      const tracks = foldLog(
+        { columnCount: count, forgottenCount: min },
+        [focus, count - 1, min],
+        getRoom(width),
+      );
+      const isSound =
+        sum(tracks, (one) => one.width + 0.3) <= width + 0.02 &&
+        tracks.some(({ first, isFold }) => first === focus && !isFold) &&
+        pairs(tracks).every(([a, b]) => b.first === a.last + 1) &&
+        tracks[0].first <= min &&
+        tracks.at(-1).last >= count - 1;
+      expect(isSound, `${[count, width, min, focus]}`).toBe(true);
+      const fitsWhole = (count - Math.min(min, focus)) * 5.3 + 2.05 <= width;
+      if (fitsWhole)
+        expect(
+          tracks.filter(({ isFold }) => isFold),
+          `${[count, width, min, focus]}`,
+        ).toEqual([]);
+    }
+});
+
+test('a position in a fold lies within it, and one out of view at the edge', () => {
+  const tracks = [
+    { first: 2, last: 2, width: 4 },
+    { first: 3, last: 6, width: 3 },
+    { first: 7, last: 7, width: 4 },
+  ];
+  const scale = createSlotScale({ nameWidth: 4.5, gap: 1, gridWidth: 50 }, tracks);
+  expect([0, 2, 3, 5, 7, 8, 99].map(scale.getEdge)).toEqual([5, 5, 10, 12, 14, 19, 19]);
+  expect(scale.getSpan(3, 7)).toEqual({ left: '20.000%', width: '18.000%' });
+});

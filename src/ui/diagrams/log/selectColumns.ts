@@ -1,0 +1,105 @@
+/*
+ * Decides which of the log's columns are in view. A log that follows its run folds what lies between
+ * the columns that matter, and a log that scrolls shows neighbouring ones:
+ *
+ *   folded    [1] [9 more] [11] [12] [13] [ ]
+ *   scrolled  [2] [3] [4] [5] [6]
+ */
+
+import { range, sort, sum } from 'd3-array';
+import type { LogLayout } from './layout';
+import type { LogGridModel } from './model';
+import { FOLD_WIDTH, SPARE_WIDTH } from './sizes';
+
+/** A column in view, or a fold. It stands for the columns from `first` to `last`. */
+export interface Track {
+  readonly first: number;
+  readonly last: number;
+  readonly isFold: boolean;
+  /** In em. */
+  readonly width: number;
+}
+
+type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap'>;
+type Extent = Pick<LogGridModel, 'columnCount' | 'forgottenCount'>;
+
+const toTrack = (column: number, width: number): Track => ({
+  first: column,
+  last: column,
+  isFold: false,
+  width,
+});
+
+const getFreeWidth = (tracks: readonly Track[], { slotsWidth, gap }: Room): number =>
+  slotsWidth + 0.01 - sum(tracks, ({ width }) => width + gap);
+
+export const listWindow = (start: number, count: number, { cellWidth }: Room): readonly Track[] =>
+  range(start, start + count).map((column) => toTrack(column, cellWidth));
+
+/** Fills what the tracks leave with empty columns from `next` on. If hardly any fit, the last may be narrow. */
+export function addEmptyColumns(
+  tracks: readonly Track[],
+  next: number,
+  room: Room,
+): readonly Track[] {
+  const free = getFreeWidth(tracks, room);
+  const count = Math.floor(free / (room.cellWidth + room.gap));
+  const full = [...tracks, ...listWindow(next, count, room)];
+  const width = getFreeWidth(full, room) - room.gap;
+  const needsNarrow = count < 2 && width >= SPARE_WIDTH;
+  return needsNarrow ? [...full, toTrack(next + count, width)] : full;
+}
+
+/** Every stretch that is left out gets a fold, apart from the oldest forgotten columns. */
+function listTracks(columns: readonly number[], extent: Extent, room: Room): readonly Track[] {
+  const tracks: Track[] = [];
+  let next = Math.min(extent.forgottenCount ?? 0, ...columns);
+  for (const column of sort(new Set([...columns, extent.columnCount]))) {
+    if (column > next)
+      tracks.push({ first: next, last: column - 1, isFold: true, width: FOLD_WIDTH });
+    if (column < extent.columnCount) tracks.push(toTrack(column, room.cellWidth));
+    next = column + 1;
+  }
+  return tracks;
+}
+
+/**
+ * Shows the kept columns, and then as many of the newest as fit.
+ * @param kept the most important first
+ */
+export function foldLog(extent: Extent, kept: readonly number[], room: Room): readonly Track[] {
+  const { columnCount } = extent;
+  const getFree = (columns: readonly number[]): number =>
+    getFreeWidth(listTracks(columns, extent, room), room);
+  const maxCells = Math.floor(room.slotsWidth / (room.cellWidth + room.gap));
+  const newest = range(columnCount - 1, columnCount - 2 - maxCells, -1);
+  const candidates = [...new Set([...kept, ...newest])].filter(
+    (column) => column >= 0 && column < columnCount,
+  );
+  const shown = candidates.slice(0, 1);
+  for (const column of candidates.slice(1)) {
+    // Where there is room for only one of them, a second entry says more than an empty column.
+    const spareRoom = shown.length > 1 ? SPARE_WIDTH + room.gap : 0;
+    const isWanted = kept.includes(column) || shown.includes(column + 1);
+    if (isWanted && getFree([...shown, column]) >= spareRoom) shown.push(column);
+  }
+  const tracks = listTracks(shown, extent, room);
+  if (getFreeWidth(tracks, room) < 0) return tracks.filter(({ isFold }) => !isFold);
+  return addEmptyColumns(tracks, columnCount, room);
+}
+
+/** The first visible column: the last ones are shown, unless that would hide `focus`. */
+export function getDefaultStart(total: number, visible: number, focus: number | null): number {
+  const last = Math.max(0, total - visible);
+  // The column before the focus gives it context.
+  return focus === null || focus >= last ? last : Math.max(0, focus - (visible > 2 ? 1 : 0));
+}
+
+/** The last start that shows each column that fits together with those listed before it. */
+export function getStartShowing(columns: readonly number[], visible: number): number {
+  const shown: number[] = [];
+  for (const column of columns)
+    if (column >= 0 && shown.every((other) => Math.abs(other - column) < visible))
+      shown.push(column);
+  return Math.min(...shown);
+}

@@ -1,0 +1,44 @@
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { useMediaQuery } from '../../useMediaQuery';
+import type { LogRow } from './model';
+
+/** However many cells a server applies at once, they and the store take at most a second. */
+const MAX_CELLS_MS = 750;
+const FILL_MS = 250;
+
+/** Fills the cells that a server has just applied, one after another, and then colours the entry of its store. */
+export function useApplyingMotion(
+  grid: RefObject<HTMLElement | null>,
+  rows: readonly LogRow[],
+): void {
+  const isMotionReduced = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const previous = useRef(rows);
+  useLayoutEffect(() => {
+    const before = previous.current;
+    previous.current = rows;
+    if (isMotionReduced) return;
+    for (const [i, { appliedCount = 0 }] of rows.entries()) {
+      const appliedBefore = before[i]?.appliedCount ?? appliedCount;
+      if (appliedCount <= appliedBefore) continue;
+      const row = grid.current?.querySelectorAll('.log-server')[i];
+      if (row) animateRow(row, appliedBefore);
+    }
+  }, [grid, rows, isMotionReduced]);
+}
+
+function animateRow(row: Element, firstColumn: number): void {
+  // The ARIA index counts from one, and includes the names' column.
+  const cells = [...row.querySelectorAll('[data-state="applied"]')].filter(
+    (cell) => Number(cell.getAttribute('aria-colindex')) - 2 >= firstColumn,
+  );
+  const duration = Math.min(FILL_MS, MAX_CELLS_MS / cells.length);
+  const boxShadow = [
+    'inset 0 calc(-0.35 * var(--log-cell-height)) var(--surface)',
+    'inset 0 0 var(--surface)',
+  ];
+  for (const [i, cell] of cells.entries())
+    cell.animate?.({ boxShadow }, { duration, delay: i * duration, fill: 'backwards' });
+  const plain = { offset: 0, color: 'var(--ink)', backgroundColor: 'transparent' };
+  const timing = { duration: FILL_MS, delay: cells.length * duration, fill: 'backwards' } as const;
+  row.querySelector('[data-access]')?.animate?.([plain], timing);
+}
