@@ -42,6 +42,16 @@ for (const [input, viewport] of [
     });
   });
 
+test('a film that was only watched stays behind, and the sandbox opens with its welcome', async ({
+  page,
+}) => {
+  await openHome(page);
+  await page.clock.resume();
+  await page.getByRole('button', { name: 'Open the sandbox' }).click();
+  await expect(page.getByText('Press Put, Append or Get')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Make a hole', exact: true })).toBeVisible();
+});
+
 test('the run goes along to the sandbox, which the Sandbox tab returns to after a lesson', async ({
   page,
 }) => {

@@ -17,7 +17,7 @@ import './home.css';
 /** The first screen: what this is, a running cluster, and the course. */
 export function Home(): ReactElement {
   const { openInView } = useSessionPart('scenarios');
-  const { homeRequest, continueInSandbox } = useSessionPart('screens');
+  const { homeRequest, continueInSandbox, showSandbox } = useSessionPart('screens');
   const place = useContinue();
   const [run] = useState(() => createLiveRun(browserFrameScheduler));
   const page = useRef<HTMLElement>(null);
@@ -33,7 +33,8 @@ export function Home(): ReactElement {
 
   function openSandbox(): void {
     const { run: current, path } = run.session.record.getCurrentRun();
-    void continueInSandbox(current.scenario, path);
+    if (run.hasVisitorActed()) void continueInSandbox(current.scenario, path);
+    else void showSandbox();
   }
 
   return (
@@ -61,7 +62,7 @@ export function Home(): ReactElement {
               <button
                 type="button"
                 className="button button-large"
-                title="Return to your own run, or else continue this one"
+                title="Return to your own run, or start one"
                 onClick={openSandbox}
               >
                 Open the sandbox

@@ -32,6 +32,7 @@ export interface LiveRun {
   isOpening(state: SessionState): boolean;
   /** Goes to the start of a chapter, without anything that the visitor has done. */
   goToChapter(chapter: number): void;
+  hasVisitorActed(): boolean;
   setRunning(isRunning: boolean): void;
   /** The run holds still while the visitor points at an arrow. */
   setPointing(isPointing: boolean): void;
@@ -223,6 +224,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
       act(() => goToChapter(chapter));
       playOrPause();
     },
+    hasVisitorActed: () => hasVisitorActed,
     setRunning(wanted: boolean): void {
       isRunning = wanted;
       playOrPause();
