@@ -314,3 +314,18 @@ test.describe('on a touch screen', () => {
       await expect(shown).toBeInViewport({ ratio: 1 });
   });
 });
+
+test('the slider shows how far a request has played', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.clock.install();
+  await page.goto('./#view=sandbox');
+  await expect(scope.lane('S1')).toBeVisible();
+  await scope.stopClock();
+  await scope.button('Put').click();
+  await scope.playUntil(scope.cell(/^S1, instance 0, promised/));
+  const end = await scope.position.getAttribute('max');
+  expect(Number(await scope.position.inputValue())).toBeLessThan(Number(end) / 2);
+  await scope.toEnd();
+  await page.clock.resume();
+  await expect(scope.position).toHaveValue(end);
+});

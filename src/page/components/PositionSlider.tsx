@@ -1,9 +1,20 @@
 import { type CSSProperties, useRef, useState } from 'react';
 import { getMainViolationPerStep } from '../../check/mainViolation';
+import { getForecast } from '../../session/playback/forecast';
 import { useSession, useSessionPart } from '../hooks/useSession';
 import { useBranchViolations } from '../hooks/useViolations';
 import { RunMarks } from './RunMarks';
 import './positionSlider.css';
+
+/** The event at which a playing run will rest, if the timeline has looked ahead. Otherwise 0. */
+function useForecastEnd(): number {
+  const records = useSessionPart('record');
+  return useSession(({ player, keepsSending, trace, eventIndex, snapshot }) => {
+    const willRest = player === 'autoplaying' && !keepsSending;
+    if (!willRest) return 0;
+    return getForecast(records, { trace, eventIndex, snapshot, records }, false)?.eventIndex ?? 0;
+  });
+}
 
 /** A slider with one step per event, and marks for requests, faults, violations and the branch's fork. */
 export function PositionSlider() {
@@ -17,7 +28,7 @@ export function PositionSlider() {
     const current = branches.find(({ isCurrent }) => isCurrent);
     return current && current.parent !== null ? current.forkEventIndex : null;
   });
-  const max = Math.max(1, length);
+  const max = Math.max(1, length, useForecastEnd());
   const slider = useRef<HTMLInputElement>(null);
   /** The thumb's position during a drag. It follows the pointer at once, even if rendering lags. */
   const [dragValue, setDragValue] = useState(eventIndex);
@@ -65,7 +76,7 @@ export function PositionSlider() {
           </svg>
         </svg>
       )}
-      <RunMarks />
+      <RunMarks length={max} />
     </span>
   );
 }

@@ -7,12 +7,11 @@ import { usePageSession, useSession } from '../hooks/useSession';
 import '../../ui/badges.css';
 
 /** The run's requests, faults and repairs along the slider, as dots with words. A click goes to a request's outcome, or to the action. */
-export function RunMarks(): ReactElement {
+export function RunMarks({ length }: { readonly length: number }): ReactElement {
   const { playback, record: records } = usePageSession();
   const [ref, size] = useElementSize<HTMLSpanElement>();
   const scenario = useSession((state) => state.scenario);
   const trace = useSession((state) => state.trace);
-  const length = useSession((state) => state.length);
   // The marks are twice as high as their text.
   const width = size.height > 0 ? (2 * size.width) / size.height : 0;
   const marks = useMemo(
