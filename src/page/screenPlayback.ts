@@ -18,8 +18,10 @@ const POLICIES: Readonly<Partial<Record<PageView, PlaybackPolicy>>> = {
 /** Gives the player the policy of the screen that is shown. */
 export function followScreenPolicy({ store, playback }: Session, layout: LayoutStore): void {
   function enter(view: PageView): void {
+    const presentsOwnRun = view === 'stage' && isOwnRun(store.getState().scenario);
+    if (!isSandboxView(view) && !presentsOwnRun) playback.setKeepSending(false);
     playback.setPolicy(POLICIES[view] ?? DEFAULT_POLICY);
-    if (view === 'stage' && isOwnRun(store.getState().scenario)) playback.showPhaseCaption();
+    if (presentsOwnRun) playback.showPhaseCaption();
   }
   enter(layout.getState().view);
   layout.subscribe(({ view }, before) => view !== before.view && enter(view));

@@ -25,7 +25,7 @@ export const FOLLOWING: LookBack = {
 export const isLookingBack = ({ round, lastStep, pannedBy }: LookBack): boolean =>
   round !== null || lastStep !== null || pannedBy > 0;
 
-/** A step or a request ends a look back. Playback that is already running does not, or nobody could pan meanwhile. */
+/** A step or a request ends a look back. Playback that is already running does not, nor does a request of Keep sending, or nobody could pan meanwhile. */
 export function getRemainingLookBack(now: SessionState, before: SessionState): LookBack {
   const { lookBack, trace, eventIndex, playing } = now;
   if (lookBack === FOLLOWING) return lookBack;
@@ -35,7 +35,7 @@ export function getRemainingLookBack(now: SessionState, before: SessionState): L
   const hasStepped = hasActed || (playing ? !before.playing : hasMoved);
   // A workload's requests come too fast for anyone to pan between two of them.
   const isPanningInPlay = !hasStepped && lookBack.lastStep !== null;
-  if (hasNewRequest && !isPanningInPlay) return FOLLOWING;
+  if (hasNewRequest && !isPanningInPlay && !now.keepsSending) return FOLLOWING;
   if (!hasStepped || !isLookingBack(lookBack)) return lookBack;
   return { ...FOLLOWING, showsMessages: lookBack.showsMessages };
 }
@@ -56,5 +56,7 @@ export function getShownPicture(state: SessionState, hasDetails: boolean): Pictu
   if (picture !== null && picture !== 'cluster') return picture;
   // Details is for looking at messages, and a lesson's captions point at them.
   const needsArrows = hasDetails || state.lesson.stepping === 'beats';
-  return needsArrows || state.lookBack.round ? 'messages' : choosePicture(state).picture;
+  // A cluster that is kept busy would get another picture with every few requests.
+  const holdsStill = state.keepsSending || state.lookBack.round !== null;
+  return needsArrows || holdsStill ? 'messages' : choosePicture(state).picture;
 }

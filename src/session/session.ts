@@ -21,6 +21,7 @@ import { createRunLoader } from './playback/runLoader';
 import type { Preferences } from './preferences';
 import { getHighestSlot } from './queries/logCells';
 import { isSameTarget, type SelectionTarget } from './queries/selectionTarget';
+import type { RequestOptions } from './sandbox/requestOptions';
 import { createUserActions, type UserActions } from './sandbox/userActions';
 import { createSessionCore, type SessionCore, type SessionOptions } from './sessionCore';
 import type { OpenDialog, Problem, SessionState } from './state';
@@ -73,6 +74,7 @@ export interface Session {
   /** Shows this server as separate roles; null for none. */
   unfold(server: Address | null): void;
   openForm(form: OpenDialog | null): void;
+  setRequestOptions(options: RequestOptions): void;
   updatePreferences(change: Partial<Preferences>): void;
 }
 
@@ -225,6 +227,7 @@ export function createSession(
     },
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),
+    setRequestOptions: (requestOptions) => store.setState({ requestOptions }),
     updatePreferences(change) {
       const preferences = { ...store.getState().preferences, ...change };
       store.setState({ preferences });

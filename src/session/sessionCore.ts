@@ -29,6 +29,7 @@ import { getFocusedSlot } from './queries/focusedSlot';
 import type { SelectionTarget } from './queries/selectionTarget';
 import { assignValueStyles } from './queries/valueBadges';
 import { getPropertyStatement } from './queries/violations';
+import { DEFAULT_REQUEST_OPTIONS } from './sandbox/requestOptions';
 import type { CaptionTopic, Problem, SessionState } from './state';
 
 export interface SessionOptions {
@@ -65,6 +66,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     hasReplacedRun: false,
     player: 'ready',
     playing: false,
+    keepsSending: false,
+    requestOptions: DEFAULT_REQUEST_OPTIONS,
     work: null,
     breakpoints: [],
     search: EMPTY_EVENT_SEARCH,
@@ -125,12 +128,13 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     selection: SelectionTarget | null,
     topic = store.getState().captionTopic,
   ): number {
-    const { playing, picture, lookBack } = store.getState();
+    const { playing, picture, lookBack, keepsSending } = store.getState();
     if (lookBack.round) return lookBack.round.slot;
     const isStep = topic === 'event' && !playing;
     const described = typeof topic === 'object' ? topic : isStep ? branch : undefined;
     const isAtFullSpeed = topic === 'event' && playing;
-    const shown = picture ?? (isAtFullSpeed ? 'messages' : choosePicture(branch).picture);
+    const staysOnMessages = isAtFullSpeed || keepsSending;
+    const shown = picture ?? (staysOnMessages ? 'messages' : choosePicture(branch).picture);
     return getFocusedSlot(selection, branch, described?.eventIndex, shown);
   }
 
@@ -241,6 +245,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
         speed: speedOf(next),
         lesson: { ...lesson, stepping },
         work: null,
+        keepsSending: false,
         // Breakpoints are kept when the same scenario is reopened.
         breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
         selection: null,

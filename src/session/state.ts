@@ -15,6 +15,7 @@ import type { Milestone } from './playback/milestones';
 import type { PlayerState } from './playback/playerMachine';
 import type { Preferences } from './preferences';
 import type { SelectionTarget } from './queries/selectionTarget';
+import type { RequestOptions } from './sandbox/requestOptions';
 
 /** `undo` is true if the toast reports an action that can be undone. */
 export interface Toast {
@@ -77,6 +78,9 @@ export interface SessionState {
   /** The state of the player machine, and whether the clock runs in that state. */
   readonly player: PlayerState;
   readonly playing: boolean;
+  /** Whether Keep sending is on. It stays on during a pause, and is never saved. */
+  readonly keepsSending: boolean;
+  readonly requestOptions: RequestOptions;
   /** Progress of a long seek or replay, whose result is shown at the end; null if there is none. */
   readonly work: WorkProgress | null;
   readonly breakpoints: readonly Breakpoint[];

@@ -4,6 +4,8 @@ import './dock.css';
 interface DockProps {
   /** The form that sends requests, if the run has one here. */
   readonly requests: ReactNode;
+  /** The switch that goes with that form. A phone has it in another row. */
+  readonly keepSending: ReactNode;
   /** The buttons that go back, play and go on. */
   readonly transport: ReactNode;
   /** The slider, with the buttons for its two ends. */
@@ -13,11 +15,18 @@ interface DockProps {
 }
 
 /** The controls of a run, in one row where they fit. The sandbox and Present share it. */
-export function Dock({ requests, transport, position, extras }: DockProps): ReactElement {
+export function Dock({
+  requests,
+  keepSending,
+  transport,
+  position,
+  extras,
+}: DockProps): ReactElement {
   return (
     <div className="dock-frame">
       <div className="dock">
         {requests}
+        {keepSending}
         <div className="dock-transport">{transport}</div>
         <div className="dock-position">{position}</div>
         <div className="dock-extras">{extras}</div>

@@ -11,8 +11,10 @@ export function useIsRunOver(): boolean {
     const isAtEnd = !playing && eventIndex === length && lesson.stepping === 'events';
     return isAtEnd && !isStep ? snapshot : null;
   });
+  const keepsSending = useSession((state) => state.keepsSending);
   return useMemo(
-    () => end !== null && findNextStop({ ...record, ...store.getState() }) === null,
-    [end, record, store],
+    () =>
+      !keepsSending && end !== null && findNextStop({ ...record, ...store.getState() }) === null,
+    [keepsSending, end, record, store],
   );
 }

@@ -24,7 +24,10 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   const scenario = useSession((state) => state.scenario);
   const snapshot = useSession((state) => state.snapshot);
   const listed = useMemo(() => getListedCalls(snapshot), [snapshot]);
-  const calls = isBrief ? listed.slice(0, 1) : listed;
+  // A client that keeps sending always waits, so its answers would never be seen.
+  const showsAnswer = useSession(({ keepsSending, playing }) => keepsSending && playing);
+  const briefCalls = listed.filter(({ returnedAt }) => !showsAnswer || returnedAt !== null);
+  const calls = isBrief ? briefCalls.slice(0, 1) : listed;
   const highlighted = useHighlightedCall();
   const { clerks, nodes } = snapshot.world;
   const queued = clerks.reduce((sum, { state }) => sum + (state?.context.queue.size ?? 0), 0);

@@ -3,9 +3,10 @@ import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
+import type { RequestOptions } from '../../session/sandbox/requestOptions';
 import { formatAddress } from '../../sim/address';
 import { Menu, MenuHeading, MenuItem } from '../../ui/Menu';
-import { type RequestOptions, useRequestOptions } from './useRequestOptions';
+import { useRequestOptions } from './useRequestOptions';
 
 /** Where requests go, whether they play by themselves, and sending many at once. */
 export function RequestOptionsMenu(): ReactElement {

@@ -1,22 +1,17 @@
 import { sum } from 'd3-array';
 import { encodeOperation, formatOperation, type OperationKind } from '../../paxos/kv';
-import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
+import { listServersToTry, type RequestOptions } from '../../session/sandbox/requestOptions';
 import type { Session } from '../../session/session';
-import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 
 const MAX_TEXT_LENGTH = 200;
 
-export interface ClerkCallForm {
+export interface ClerkCallForm extends RequestOptions {
   readonly clerk: Address;
   readonly op: OperationKind;
   readonly key: string;
   readonly value: string;
-  /** The server to try first; the others follow in order. Null means S1 for C1, S2 for C2 and so on, so that clients race. */
-  readonly first: Address | null;
-  /** Try no other server. */
-  readonly only: boolean;
-  readonly autoplay: boolean;
 }
 
 /** Leaves out the letters that keys usually have, and those that look like digits. */
@@ -37,7 +32,7 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
     return `At most ${MAX_TEXT_LENGTH} characters here.`;
   const { clerk, op } = form;
   const value = op === 'get' ? '' : form.value;
-  const call = { op, key, value, servers: serversOf(session, form) };
+  const call = { op, key, value, servers: listServersToTry(session.store.getState(), clerk, form) };
   const label = formatOperation(encodeOperation({ ...call, clerk, id: 1 }));
   const { eventIndex, length } = session.store.getState();
   const isSent = session.actions.perform(
@@ -50,12 +45,4 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
     session.playback.autoplay();
   }
   return null;
-}
-
-function serversOf(session: Session, form: ClerkCallForm): readonly Address[] {
-  const { world, protocol } = session.store.getState().snapshot;
-  const all = world.nodes.map(({ address }) => address);
-  if (form.first === null && getProtocol(protocol).hasLeader) return all;
-  const first = form.first ?? ((form.clerk - CLERK_ADDRESS_BASE - 1) % all.length) + 1;
-  return form.only ? [first] : [...all.slice(first - 1), ...all.slice(0, first - 1)];
 }

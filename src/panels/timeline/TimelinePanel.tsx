@@ -139,7 +139,11 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
 
   return (
     <CommandContextMenu {...menu}>
-      <div ref={containerRef} className="timeline-panel">
+      <div
+        ref={containerRef}
+        className="timeline-panel"
+        onPointerMove={session.playback.noteAiming}
+      >
         {/* biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble up from the diagram */}
         <div onKeyDown={onKeyDown} onContextMenu={onMenu} onPointerDown={onMenu}>
           <SessionTimeline

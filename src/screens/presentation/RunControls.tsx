@@ -12,6 +12,7 @@ import { useIsNewRun } from '../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../page/hooks/useIsRunOver';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { NetworkFaults, NetworkMenu } from '../../panels/cluster/NetworkMenu';
+import { KeepSendingSwitch } from '../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../panels/key-value/RequestBar';
 import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
 import { NOTHING_WILL_CHANGE } from '../../session/playback/playback';
@@ -40,6 +41,7 @@ export function RunControls({
       </div>
       <Dock
         requests={hasClients && <RequestBar />}
+        keepSending={hasClients && <KeepSendingSwitch />}
         transport={<Transport />}
         position={<Position />}
         extras={
@@ -66,7 +68,7 @@ export function RunControls({
 /** Next is the black button here, because a talk goes from phase to phase. */
 function Transport(): ReactElement {
   const { back, next, toggleSlideshow } = useSessionPart('lessonPlayer');
-  const isPlaying = useSession(({ player }) => player === 'slideshow');
+  const isPlaying = useSession(({ player, playing }) => playing || player === 'slideshow');
   const isAtStart = useSession(({ eventIndex }) => eventIndex === 0);
   const isNewRun = useIsNewRun();
   const isOver = useIsRunOver();

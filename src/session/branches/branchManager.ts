@@ -189,6 +189,11 @@ export function createBranchManager(branch: () => Branch) {
       redoStack = [];
       return left;
     },
+    /** Begins an action whose events are still to come. Undo returns to this point. */
+    beginAction(): void {
+      undoStack = [...undoStack, captureState()];
+      redoStack = [];
+    },
     /** The last two actions become one for Undo. */
     joinLastActions(): void {
       undoStack = undoStack.slice(0, -1);

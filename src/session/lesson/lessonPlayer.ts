@@ -229,7 +229,9 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       else options.playback.finish();
     },
     toggleSlideshow() {
-      if (store.getState().player === 'slideshow') return core.pause();
+      const { player, playing, keepsSending } = store.getState();
+      if (player === 'slideshow' || playing) return core.pause();
+      if (keepsSending) return options.playback.autoplay();
       const attempt = getSituation().exercise;
       // The slideshow would otherwise continue the attempt.
       if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();

@@ -8,6 +8,7 @@ import { getFollowedProposer } from '../queries/followedProposer';
 import { describeCluster } from '../sandbox/newRun';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
+import { describeBusyCluster } from './describeBusyCluster';
 import { describeHighestVote } from './describeContest';
 import { describeMilestone } from './describeMilestone';
 import { describeOpenedRound } from './describeOpenedRound';
@@ -68,6 +69,8 @@ function describeTopic(
   const { round } = state.lookBack;
   if (round)
     return renderPhrase(describeOpenedRound(round, state.snapshot, record), preferences.words);
+  if (state.keepsSending && isAutoplayOn(player))
+    return renderPhrase(describeBusyCluster({ ...state, records: record }), preferences.words);
   if (captionTopic === 'newRun') return undefined;
   const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;

@@ -132,7 +132,7 @@ export function findStrandedClient({ world }: Snapshot, client: Address): Obstac
 }
 
 /** A clause such as "S3 is down"; null if all servers are up. */
-function describeDownServers(world: ClusterWorld): string | null {
+export function describeDownServers(world: ClusterWorld): string | null {
   const down = world.nodes.map(getAddress).filter((server) => !isUp(world, server));
   return down.length > 0 ? `${formatServers(down)} ${isOrAre(down.length)} down` : null;
 }

@@ -1,3 +1,4 @@
+import { getProtocol } from '../../protocols/registry';
 import { type Micros, msToMicros } from '../../sim/time';
 import type { Branch } from '../branches/branch';
 import { SANDBOX_SPEED } from '../sandbox/newRun';
@@ -5,6 +6,7 @@ import type { SessionState } from '../state';
 import { createMilestonePacer } from './milestonePacer';
 import type { Milestone } from './milestones';
 import { hasPart } from './milestones';
+import { findIdleClient } from './requestSender';
 import { findStopToPlay } from './rest';
 import {
   findNextChange,
@@ -22,6 +24,8 @@ const HOVER_SPEED_FACTOR = 0.15;
 const AIMING = { speedFactor: 0.3, ms: 500 };
 /** How long a script's caption is shown before the run goes on. */
 const READING_MS_PER_CHARACTER = 28;
+/** Without a leader a request takes this much longer. Keep sending makes up for that, so that it takes four seconds in every protocol. */
+const LEADERLESS_SPEED_FACTOR = 2.25;
 
 /** Sets the pace of autoplay: messages at the chosen speed, waits quickly, and a stop when idle. */
 export interface AutoplayPacer {
@@ -31,6 +35,8 @@ export interface AutoplayPacer {
    */
   reset(goesOn?: boolean): void;
   noteAiming(): void;
+  /** Must be called after a request of Keep sending, in place of `noteEvent`. */
+  noteRequest(): void;
   /** The virtual time to advance to after `elapsedMs` of real time; null to stand still. */
   getTarget(now: Micros, elapsedMs: number): Micros | null;
   /** Must be called after each event. Returns whether the frame must end with it. */
@@ -46,7 +52,10 @@ export interface AutoplayPacer {
 
 export function createAutoplayPacer(
   getBranch: () => Branch,
-  getState: () => Pick<SessionState, 'speed' | 'hover' | 'lesson' | 'captionTopic'>,
+  getState: () => Pick<
+    SessionState,
+    'speed' | 'hover' | 'lesson' | 'captionTopic' | 'keepsSending'
+  >,
   getReadingMs: () => number,
 ): AutoplayPacer {
   let plan: { branch: Branch; from: Micros; change: UpcomingChange | null } | null = null;
@@ -86,12 +95,20 @@ export function createAutoplayPacer(
     return reading.leftMs > 0;
   }
 
+  const hasRequestToCome = (): boolean =>
+    getState().keepsSending && findIdleClient(getBranch().snapshot.world) !== undefined;
+
   function getFullSpeedTarget(now: Micros, elapsedMs: number): Micros {
     const { branch, from, change } = getPlan();
-    const { world } = branch.snapshot;
-    const { speed, hover } = getState();
+    const { world, protocol } = branch.snapshot;
+    const { speed, hover, keepsSending } = getState();
+    // Only heartbeats are left of the recorded run, and the next request comes after them.
+    if (!change && hasRequestToCome()) return branch.eventAt(branch.length)?.at ?? now;
+    const isHurried = keepsSending && !getProtocol(protocol).hasLeader;
+    const usualFactor = isHurried ? LEADERLESS_SPEED_FACTOR : 1;
     const isHovered = hover?.kind === 'message' && world.wires.some(({ id }) => id === hover.id);
-    const target = now + msToMicros(elapsedMs * speed * (isHovered ? HOVER_SPEED_FACTOR : 1));
+    const target =
+      now + msToMicros(elapsedMs * speed * (isHovered ? HOVER_SPEED_FACTOR : usualFactor));
     if (!change || isHovered || hasMessageInFlight(world, (to) => isRunning(world, to)))
       return target;
     const skipped = now + ((change.startsAt - from) * elapsedMs) / IDLE_STRETCH_MS;
@@ -99,6 +116,7 @@ export function createAutoplayPacer(
   }
 
   function isIdle(): boolean {
+    if (hasRequestToCome()) return false;
     // Past the place where the run rests, there are no stops to go by.
     if (isGoingOn) return !hasMessageInFlight(getBranch().snapshot.world) && !getPlan().change;
     return nextStopAt === null;
@@ -113,6 +131,7 @@ export function createAutoplayPacer(
   /** Spares a busy run from looking ahead: a script goes on, and a client retries until that is futile. */
   function hasWorkLeft(): boolean {
     const { isScriptOver, eventIndex, snapshot, upcoming } = getBranch();
+    if (hasRequestToCome()) return true;
     if (upcoming() === null) return false;
     return !isScriptOver(eventIndex, snapshot) || hasBusyClient(snapshot.world);
   }
@@ -129,6 +148,12 @@ export function createAutoplayPacer(
     },
     noteAiming() {
       aimingMs = AIMING.ms;
+    },
+    noteRequest() {
+      plan = null;
+      isGoingOn = false;
+      nextStopAt = 0;
+      milestones.reset('event');
     },
     isNarrating,
     getTarget(now, frameMs) {

@@ -17,6 +17,7 @@ import {
   type PlaybackPolicy,
   type PlayerState,
 } from './playerMachine';
+import { createRequestSender } from './requestSender';
 import { findStopToPlay, getStopsUntilRest } from './rest';
 import type { RunGoal } from './runGoal';
 import { getRunLimitWarning } from './runLimits';
@@ -32,6 +33,8 @@ export interface PlaybackControls {
   playOn(): boolean;
   /** The user's next action will play by itself, unless they have paused or stepped. */
   awaitAction(): void;
+  /** While it is on, each client sends its next request once it has its answer. Switching it on starts playing. */
+  setKeepSending(isOn: boolean): void;
   /** Each screen declares how it plays. Whatever the new policy does not allow stops. */
   setPolicy(policy: PlaybackPolicy): void;
   /** The pointer has moved among the messages, so autoplay slows down for a moment. */
@@ -84,6 +87,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
 
   const pacer = createAutoplayPacer(branch, store.getState, () => player.getPolicy().readingMs);
   const isAutoplaying = (): boolean => getMode() === 'autoplaying';
+  const sender = createRequestSender(core);
 
   const loop = createPlaybackLoop({
     frames: core.frames,
@@ -95,8 +99,9 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       // A proposal is meant for the state that the user saw when opening its form.
       return form?.kind === 'start' ? null : pacer.getTarget(now, elapsedMs);
     },
-    onEvent: () => isAutoplaying() && pacer.noteEvent(),
+    onEvent: () => isAutoplaying() && (pacer.noteEvent() || sender.isRequestDue()),
     onFrameEnd() {
+      if (isAutoplaying()) sendDueRequests();
       if (isAutoplaying() && pacer.isOver()) core.rest('REST');
     },
     isPlaying: () => getMode() === 'playing' || isAutoplaying(),
@@ -119,6 +124,22 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     onMoved: () => core.publishMove(),
     onEnd: stopped,
   });
+
+  function sendDueRequests(): void {
+    if (!sender.isRequestDue()) return;
+    while (sender.sendDueRequest()) pacer.noteRequest();
+    const hasReachedLimit = !store.getState().keepsSending;
+    if (hasReachedLimit) pacer.reset();
+    core.show(undefined, pacer.getMilestone() ?? 'event');
+  }
+
+  function setKeepSending(isOn: boolean): void {
+    const { keepsSending, player: mode } = store.getState();
+    if (isOn === keepsSending || mode === 'loading') return;
+    if (isOn) sender.switchOn();
+    else sender.switchOff();
+    if (isOn || isAutoplaying()) autoplay();
+  }
 
   function stopped(message: PhraseOrString): void {
     pause();
@@ -151,8 +172,15 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     if (justViolated()) violated();
   }
 
+  /** With Keep sending, the next request follows the last stop. */
+  function stopAtNextRequest(): Stop | null {
+    return sender.sendDueRequest()
+      ? findNextStop(cursorAt(branch(), branch().eventIndex - 1))
+      : null;
+  }
+
   function nextPhase(): boolean {
-    const stop = findNextStop(branch());
+    const stop = findNextStop(branch()) ?? stopAtNextRequest();
     if (stop) goToStop(core, stop);
     else {
       pause();
@@ -214,12 +242,15 @@ export function createPlayback(core: SessionCore): PlaybackControls {
   }
 
   function play(): void {
-    if (player.send({ type: 'PLAY' }) === 'playing') loop.start();
+    if (store.getState().keepsSending) autoplay();
+    else if (player.send({ type: 'PLAY' }) === 'playing') loop.start();
   }
 
   function startAutoplay(): void {
     const captionTopic = pacer.getMilestone() ?? store.getState().captionTopic;
-    if (player.send({ type: 'AUTOPLAY' }, { captionTopic }) === 'autoplaying') loop.start();
+    if (player.send({ type: 'AUTOPLAY' }, { captionTopic }) !== 'autoplaying') return;
+    loop.start();
+    sendDueRequests();
   }
 
   function autoplay(): void {
@@ -266,14 +297,18 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       return canPlay;
     },
     awaitAction: () => void player.send({ type: 'EXPECT_ACTION' }),
+    setKeepSending,
     setPolicy: player.setPolicy,
     noteAiming: pacer.noteAiming,
     pause,
     cancel: () => void player.send({ type: 'CANCEL' }),
     suspend() {
       const before = getMode();
+      const { keepsSending } = store.getState();
       pause();
       return () => {
+        // Adding a client opens the run anew, which switches Keep sending off.
+        if (keepsSending && isAutoplayOn(before)) setKeepSending(true);
         if (isAutoplayOn(before)) autoplay();
         else if (isClockRunning(before)) play();
       };

@@ -24,11 +24,15 @@ export interface Player {
 const stepper = createRoleStepper<{ policy: PlaybackPolicy }, never, PlayerEvent>(playerMachine);
 
 export function createPlayer(store: StoreApi<SessionState>): Player {
-  let policy = DEFAULT_POLICY;
+  let screenPolicy = DEFAULT_POLICY;
+
+  /** Keep sending plays alike on every screen, and lingers at no milestone. */
+  const getPolicy = (): PlaybackPolicy =>
+    store.getState().keepsSending ? DEFAULT_POLICY : screenPolicy;
 
   function send(event: PlayerEvent, alongside?: Partial<SessionState>): PlayerState {
     const before = store.getState().player;
-    const player = stepper.step({ value: before, context: { policy } }, event).state
+    const player = stepper.step({ value: before, context: { policy: getPolicy() } }, event).state
       .value as PlayerState;
     // Work that spans several frames belongs to the state that began it.
     if (player !== before)
@@ -39,9 +43,9 @@ export function createPlayer(store: StoreApi<SessionState>): Player {
 
   return {
     send,
-    getPolicy: () => policy,
+    getPolicy,
     setPolicy(next) {
-      policy = next;
+      screenPolicy = next;
       send({ type: 'NEW_POLICY' });
     },
   };

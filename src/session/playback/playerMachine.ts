@@ -36,7 +36,7 @@ type Event =
   /** The user gives up on whatever is running. Unlike PAUSE, this also ends a replay. */
   | { type: 'CANCEL' }
   | { type: 'PAUSE' | 'PLAY' | 'AUTOPLAY' | 'START_SLIDESHOW' | 'RUN_TO_GOAL' }
-  /** Another screen is shown. Its policy is in the context already. */
+  /** Another screen is shown, or Keep sending has ended. The policy is in the context already. */
   | { type: 'NEW_POLICY' };
 
 /**

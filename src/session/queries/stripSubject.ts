@@ -2,6 +2,7 @@ import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Address } from '../../sim/address';
 import { explainRun } from '../explanation/explainRun';
 import type { BranchRecords } from '../indexes/branchRecords';
+import { isScriptCaption } from '../narration/caption';
 import { findOutcome } from '../narration/outcome';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
@@ -30,8 +31,12 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const actor = describedEvent === null ? null : findActor(describedEvent, records);
   const leader = mainPart?.kind === 'elected' ? findAnsweringLeader(state, records) : null;
   const isAboutServer = actor !== null && !isClerk(actor);
+  // These captions stay while one server after another acts.
+  const hasLastingCaption =
+    state.playing && (state.keepsSending || isScriptCaption(state, records));
+  const described = hasLastingCaption ? null : (leader ?? (isAboutServer ? actor : null));
   return {
-    server: leader ?? (isAboutServer ? actor : getFollowedProposer(snapshot, seq)),
+    server: described ?? getFollowedProposer(snapshot, seq),
     seq,
     firstEvent: Math.min(eventIndex, ...parts.map(({ step }) => step.eventIndex)),
     lastEvent: eventIndex,

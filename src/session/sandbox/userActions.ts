@@ -66,7 +66,7 @@ export function createUserActions(
 ): UserActions {
   const { store, clock, branch, branchManager, publishMove, showToast } = cursor;
 
-  /** Autoplay stops, but still resumes with the user's next action. */
+  /** Autoplay stops unless Keep sending is on, but still resumes with the user's next action. */
   function showRestored(): void {
     const { player, captionTopic } = store.getState();
     const isStepping = captionTopic === 'event' && !isAutoplayOn(player);
@@ -74,8 +74,9 @@ export function createUserActions(
     else if (player === 'goingToStop' || player === 'slideshow') cursor.pause();
     publishMove();
     if (isStepping) return;
+    if (store.getState().keepsSending && isAutoplayOn(player)) autoplay();
     // The picture is again the one that the user acted on.
-    if (isAtRest(branch())) cursor.show(undefined, 'outcome');
+    else if (isAtRest(branch())) cursor.show(undefined, 'outcome');
     else showPhaseCaption();
   }
 

@@ -13,10 +13,12 @@ import { useStore } from 'zustand';
 import { CommandButton } from '../../../page/components/CommandButton';
 import { Dock } from '../../../page/components/Dock';
 import { PositionSlider } from '../../../page/components/PositionSlider';
+import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../../page/hooks/useIsRunOver';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { hasRequestsInDock } from '../../../page/layout';
+import { KeepSendingSwitch } from '../../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
 import { DetailsRow } from './DetailsRow';
@@ -33,11 +35,14 @@ export function PlaybackBar(): ReactElement {
   const hasRequests = useStore(layout, hasRequestsInDock) && hasClients;
   // The editor has an Undo button of its own.
   const isEditing = useStore(layout, ({ view }) => view === 'write');
+  const isEmbedded = useEmbeddedIn() !== null;
+  const offersKeepSending = hasRequests || (hasClients && !isEditing && !isEmbedded);
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
       {hasDetails && <DetailsRow />}
       <Dock
         requests={hasRequests && <RequestBar />}
+        keepSending={offersKeepSending && <KeepSendingSwitch />}
         transport={
           <>
             <PlaybackButton command="previous-phase" shape="words">

@@ -1,0 +1,90 @@
+import type { Locator, Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+const SERVERS = ['S1', 'S2', 'S3'];
+
+const getSwitch = (page: Page): Locator => page.getByRole('switch', { name: 'Keep sending' });
+
+async function openSandbox(page: Page): Promise<Paxoscope> {
+  const scope = new Paxoscope(page);
+  await page.clock.install();
+  await page.goto('./#view=sandbox');
+  await scope.select('Speed', '0.1');
+  return scope;
+}
+
+/** What follows the name of a field of the log, such as "Min ", for each server. */
+function readField(scope: Paxoscope, field: string): Promise<string[]> {
+  return Promise.all(
+    SERVERS.map(async (server) => {
+      const prefix = `${server}, ${field}`;
+      const element = scope.panel('Log').getByLabel(new RegExp(`^${prefix}`));
+      return (await element.getAttribute('aria-label')).slice(prefix.length);
+    }),
+  );
+}
+
+test('a busy log outgrows Min while a server is down, and all catch up after its restart', {
+  tag: '@fast',
+}, async ({ page }) => {
+  const scope = await openSandbox(page);
+  const readMins = async () => (await readField(scope, 'Min ')).map(Number);
+  const countStores = async () => new Set(await readField(scope, 'key/value store')).size;
+  await scope.stopClock();
+  await getSwitch(page).click();
+  await scope.playUntil(scope.cell(/^S1, instance 1, decided/));
+  await scope.lane('S3').press('Enter');
+  await scope.playUntil(scope.cell(/^S1, instance 6, decided/));
+  const heldMin = Math.max(...(await readMins()));
+  expect(heldMin).toBeLessThan(4);
+  await expect(scope.narration).toHaveText(new RegExp(`S3 is down.*forget instance ${heldMin}`));
+  expect(await countStores()).toBeGreaterThan(1);
+
+  await scope.lane('S3', 'restart').press('Enter');
+  await scope.playUntil(scope.narration.getByText('Every store keeps up'));
+  const hasRecovered = async () =>
+    Math.min(...(await readMins())) > 6 && (await countStores()) === 1;
+  for (let frame = 0; frame < 100 && !(await hasRecovered()); frame++)
+    await page.clock.fastForward(100);
+  expect(await hasRecovered()).toBe(true);
+  await expect(scope.pictureChoice('Messages')).toBeChecked();
+
+  await scope.button('Pause').click();
+  await page.clock.resume();
+  await scope.sessionKept();
+  const stores = await readField(scope, 'key/value store');
+  await expect(getSwitch(page)).toBeChecked();
+  await page.reload();
+  await expect.poll(() => readField(scope, 'key/value store')).toEqual(stores);
+  await expect(getSwitch(page)).not.toBeChecked();
+});
+
+test('in Present it goes on through faults, offers a remedy, and can be paused', async ({
+  page,
+}) => {
+  const scope = await openSandbox(page);
+  await scope.button('Present').click();
+  await expect(scope.button('Next')).toBeVisible();
+  await expect(scope.lane('S2')).toBeVisible();
+  await scope.stopClock();
+  await getSwitch(page).click();
+  await scope.lane('S2').press('Enter');
+  await scope.lane('S3').press('Enter');
+  await scope.playUntil(scope.button('Restart S2'));
+  await scope.button('Restart S2').click();
+  await scope.playUntil(scope.cell(/^S2, instance 2, decided/));
+  await scope.button('Pause').click();
+  await scope.playUntil(scope.button('Play'));
+  await scope.button('Play').click();
+  await scope.playUntil(scope.cell(/^S2, instance 4, decided/));
+});
+
+test('a phone has the switch under Controls', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const scope = await openSandbox(page);
+  await scope.stopClock();
+  await expect(getSwitch(page)).toBeHidden();
+  await scope.withControls(() => getSwitch(page).click());
+  await scope.playUntil(page.getByLabel(/^S1, key\/value store: .*b: 2/));
+});

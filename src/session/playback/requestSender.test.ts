@@ -1,0 +1,232 @@
+import { describe, expect, test } from 'vitest';
+import { keyedHash, randomIntBetween } from '../../lib/random';
+import type { ClusterCall } from '../../protocol-api/world';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { testSeeds } from '../../scenario/seeds.testkit';
+import type { UntimedEvent } from '../../sim/events';
+import { getShownPicture } from '../lookBack';
+import { getReplicaViews } from '../queries/keyValue';
+import { getHighestMin } from '../queries/logMarkers';
+import { getCaptionSubject } from '../queries/stripSubject';
+import type { NewRunOptions } from '../sandbox/newRun';
+import { openTestSandbox } from '../sandbox/sandbox.testkit';
+
+const FRAMES_PER_SECOND = 20;
+
+function openBusySandbox(options: Partial<NewRunOptions> = {}, speed = 0.1) {
+  const sandbox = openTestSandbox(options);
+  const { session, state, frames } = sandbox;
+  const calls = () => state().snapshot.facts.calls;
+
+  function act(action: UntimedEvent<ClusterCall>): void {
+    expect(session.actions.perform(action, '')).toBe(true);
+  }
+
+  /** Returns the number of frames that it took. */
+  function playUntil(isReached: () => boolean, onFrame = (): unknown => null): number {
+    let count = 0;
+    for (; !isReached(); count++) {
+      if (count > 5000) throw new Error(`Stuck at: ${sandbox.caption()}`);
+      frames(1);
+      onFrame();
+    }
+    return count;
+  }
+
+  function playRequests(count: number, onFrame?: () => unknown): number {
+    const wanted = calls().length + count;
+    return playUntil(() => calls().length >= wanted, onFrame);
+  }
+
+  /** The stores must agree while requests keep coming, on more than any of them holds now. */
+  function expectRecovery(): void {
+    const replicas = () => getReplicaViews(state().snapshot);
+    const highest = Math.max(...replicas().map(({ applied }) => applied));
+    playUntil(() =>
+      replicas().every(({ applied }, _, [first]) => applied > highest && applied === first.applied),
+    );
+    for (const { entries } of replicas()) expect(entries).toEqual(replicas()[0].entries);
+    expect(state().snapshot.violations).toEqual([]);
+    expect(state().keepsSending).toBe(true);
+  }
+
+  session.playback.setSpeed(speed);
+  session.playback.setKeepSending(true);
+  return { ...sandbox, calls, act, playUntil, playRequests, expectRecovery };
+}
+
+describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
+  test('a request takes about four seconds, under one caption and one server’s machines', () => {
+    const { session, state, caption, playRequests } = openBusySandbox({ protocol }, 0.01);
+    const shown = new Set<string>();
+    const frameCount = playRequests(5, () =>
+      shown.add(`${caption()} ${getCaptionSubject(state(), session.record).server}`),
+    );
+    expect(frameCount / FRAMES_PER_SECOND / 5).toBeCloseTo(4, 0);
+    expect([...shown]).toEqual([expect.stringMatching(/^All servers are up\./)]);
+  });
+
+  test('it rests without a majority, and resumes with the repair', () => {
+    const { state, caption, act, playUntil, playRequests } = openBusySandbox({ protocol });
+    playRequests(2);
+    act({ type: 'crash', node: 1 });
+    act({ type: 'crash', node: 2 });
+    playUntil(() => !state().playing);
+    expect(caption()).toBe('S1 and S2 are down.');
+    act({ type: 'restart', node: 2 });
+    playRequests(3);
+    expect(caption()).toMatch(/^S1 is down\./);
+  });
+
+  test('Next phase gives the usual stops, and goes on into the next request', () => {
+    const { session, caption, calls } = openBusySandbox({ protocol });
+    const captions: string[] = [];
+    while (calls().length < 2) {
+      expect(session.playback.nextPhase()).toBe(true);
+      captions.push(caption());
+    }
+    expect(captions.join('\n')).toMatch(/chosen.*is answered.*b=2/s);
+  });
+
+  test('the run replays exactly, with the switch off', async () => {
+    const { session, state, act, playRequests } = openBusySandbox({ protocol, clerks: 2 });
+    playRequests(3);
+    act({ type: 'crash', node: 2 });
+    playRequests(3);
+    const { scenario, snapshot, eventIndex } = state();
+    const { path } = session.record.getCurrentRun();
+    expect(await session.openRunPath(scenario, null, path, eventIndex, null)).toBeNull();
+    expect(state().snapshot).toEqual(snapshot);
+    expect(state().keepsSending).toBe(false);
+  });
+
+  testSeeds('the stores agree once random faults are mended', 12, (seed) => {
+    let draws = 0;
+    const draw = (max: number): number => randomIntBetween(keyedHash(seed, draws++), 1, max);
+    const sandbox = openBusySandbox({ protocol, peers: 2 + draw(3), clerks: draw(3) });
+    const { state, frames, act } = sandbox;
+    for (let fault = 0; fault < 10; fault++) {
+      frames(draw(20));
+      expect(getShownPicture(state(), false)).toBe('messages');
+      const { nodes, clerks, wires } = state().snapshot.world;
+      const saysAllAreUp = sandbox.caption().includes('All servers are up');
+      expect(saysAllAreUp && nodes.some(({ status }) => status !== 'up')).toBe(false);
+      const { address: node, status } = nodes[draw(nodes.length) - 1];
+      const others = [...nodes, ...clerks].flatMap(({ address }) =>
+        address === node ? [] : address,
+      );
+      const kind = draw(4);
+      if (kind === 1) act({ type: 'partition', groups: [[node], others] });
+      else if (kind === 2 && wires.length > 0)
+        act({ type: 'drop', wire: wires[draw(wires.length) - 1].id });
+      else act({ type: status === 'up' ? 'crash' : 'restart', node });
+    }
+    act({ type: 'heal' });
+    for (const { address, status } of state().snapshot.world.nodes)
+      if (status !== 'up') act({ type: 'restart', node: address });
+    sandbox.expectRecovery();
+  });
+
+  test('a server catches up on 100 requests', { tags: ['slow'] }, () => {
+    const { act, playRequests, expectRecovery } = openBusySandbox({ protocol });
+    act({ type: 'crash', node: 3 });
+    playRequests(100);
+    act({ type: 'restart', node: 3 });
+    expectRecovery();
+  });
+});
+
+test('the caption follows a crash, a recovery and a drop', () => {
+  const { state, caption, act, playUntil, playRequests } = openBusySandbox();
+  playRequests(2);
+  act({ type: 'crash', node: 3 });
+  playRequests(4);
+  const min = getHighestMin(state().snapshot);
+  expect(caption()).toBe(
+    `S3 is down. A majority is still connected, but cannot forget instance ${min}.`,
+  );
+  act({ type: 'restart', node: 3 });
+  expect(caption()).toBe('All servers are up. S3 must catch up.');
+  playUntil(() => caption().includes('S3 must fill a hole'));
+  expect(getReplicaViews(state().snapshot)[2].waitsFor?.hole).toBe(true);
+  playUntil(() => caption().includes('Every store keeps up'));
+  playRequests(1);
+  act({ type: 'drop', wire: state().snapshot.world.sent });
+  expect(caption()).toMatch(/request.* was dropped\./);
+  playRequests(2);
+  expect(caption()).toMatch(/^All servers are up/);
+});
+
+test('the caption names a hole in which nothing is chosen', () => {
+  const { caption, act, playUntil } = openBusySandbox();
+  act({ type: 'call', node: 2, request: { type: 'start', seq: 5, value: 'X' } });
+  playUntil(() => caption().includes('hole'));
+  expect(caption()).toMatch(/Instance [01] is a hole, so later instances cannot be applied\.$/);
+});
+
+test('the caption follows an election', () => {
+  const { caption, act, playRequests } = openBusySandbox({ protocol: 'multi' });
+  expect(caption()).toContain('S2 leads');
+  act({ type: 'crash', node: 2 });
+  expect(caption()).toBe('S2 is down. The cluster has to elect a leader.');
+  playRequests(2);
+  expect(caption()).toMatch(/^S2 is down\. S[13] leads/);
+});
+
+test('a request first tries the server that last answered, unless the user has chosen one', () => {
+  const { session, calls, act, playRequests } = openBusySandbox();
+  act({ type: 'crash', node: 1 });
+  playRequests(1);
+  session.setRequestOptions({ first: 3, only: false, autoplay: true });
+  playRequests(1);
+  expect(calls().map(({ tries }) => tries[0].servers)).toEqual([[1], [2], [3]]);
+});
+
+test('the user’s own request goes next', () => {
+  const { put, calls, playRequests } = openBusySandbox();
+  put();
+  playRequests(2);
+  expect(calls().map(({ value }) => value)).toEqual(['1', 'x', '3']);
+});
+
+test('Undo takes back the last fault and goes on, and then takes back the switch', () => {
+  const { session, state, calls, act, playRequests } = openBusySandbox();
+  playRequests(2);
+  const { snapshot } = state();
+  act({ type: 'crash', node: 3 });
+  playRequests(3);
+  session.actions.undo();
+  expect(state().snapshot).toEqual(snapshot);
+  playRequests(2);
+  session.actions.undo();
+  expect(calls()).toEqual([]);
+  expect(state()).toMatchObject({ keepsSending: false, playing: false, undoable: 0 });
+});
+
+test('after a rewind it plays the recorded requests, and then new ones', () => {
+  const { session, state, calls, playRequests } = openBusySandbox({ protocol: 'multi' });
+  playRequests(3);
+  const answered = calls().slice(0, 3);
+  session.playback.goToStart();
+  session.playback.playOn();
+  playRequests(6);
+  expect(calls().slice(0, 3)).toEqual(answered);
+  expect(state().branches).toHaveLength(1);
+});
+
+test('the arrows of an opened column outlast the next request', () => {
+  const { session, state, playRequests } = openBusySandbox();
+  session.choosePicture('instances');
+  session.lookAt({ showsMessages: true });
+  playRequests(2);
+  expect(getShownPicture(state(), false)).toBe('messages');
+});
+
+test('it switches itself off after 200 requests with short values', { tags: ['slow'] }, () => {
+  const { state, calls, playUntil } = openBusySandbox({}, 5);
+  playUntil(() => !state().playing);
+  expect(calls()).toHaveLength(200);
+  expect(state().keepsSending).toBe(false);
+  expect(state().toast?.text).toContain('off after 200 requests');
+  expect(getReplicaViews(state().snapshot)[0].entries.join(' ')).toMatch(/^a,..? b,..? c,..?$/);
+});

@@ -1,0 +1,76 @@
+import type { ClusterWorld } from '../../protocol-api/world';
+import type { Address } from '../../sim/address';
+import { generateRequest } from '../sandbox/generateRequest';
+import { getPossibleOptions, listServersToTry } from '../sandbox/requestOptions';
+import type { SessionCore } from '../sessionCore';
+
+/** A page that is left alone must not grow its run for ever. */
+const MAX_REQUESTS = 200;
+
+/** Makes the requests of Keep sending. They are ordinary calls, so the run knows nothing of the switch. */
+export interface RequestSender {
+  /** This is the user's action, which Undo takes back together with all the requests that follow. */
+  switchOn(): void;
+  switchOff(): void;
+  /** In the past none is due, since the recorded requests are played first. */
+  isRequestDue(): boolean;
+  /** Adds a request to the branch if one is due, and returns whether it did. */
+  sendDueRequest(): boolean;
+}
+
+export const findIdleClient = ({ clerks }: ClusterWorld): Address | undefined =>
+  clerks.find(({ state }) => state?.value === 'idle')?.address;
+
+export function createRequestSender(core: SessionCore): RequestSender {
+  const { store, branch, player } = core;
+  let callsAtStart = 0;
+  let undoableAtStart = 0;
+
+  function switchOff(): void {
+    if (!store.getState().keepsSending) return;
+    store.setState({ keepsSending: false });
+    player.send({ type: 'NEW_POLICY' });
+  }
+
+  store.subscribe(({ keepsSending, undoable }) => {
+    const isUndone = keepsSending && undoable < undoableAtStart;
+    if (isUndone) switchOff();
+  });
+
+  function findDueClient(): Address | undefined {
+    const { eventIndex, length, snapshot } = branch();
+    const maySend = store.getState().keepsSending && eventIndex === length;
+    return maySend ? findIdleClient(snapshot.world) : undefined;
+  }
+
+  return {
+    switchOn() {
+      core.branchManager.beginAction();
+      core.show();
+      callsAtStart = branch().snapshotAt(branch().length)?.facts.calls.length ?? 0;
+      undoableAtStart = store.getState().undoable;
+      // A selection would keep the panels on an earlier slot.
+      store.setState({ keepsSending: true, selection: null });
+    },
+    switchOff,
+    isRequestDue: () => findDueClient() !== undefined,
+    sendDueRequest() {
+      const node = findDueClient();
+      if (node === undefined) return false;
+      const { snapshot } = branch();
+      const callCount = snapshot.facts.calls.length;
+      if (callCount - callsAtStart >= MAX_REQUESTS) {
+        switchOff();
+        core.showToast(`Keep sending has switched itself off after ${MAX_REQUESTS} requests.`);
+        return false;
+      }
+      const options = getPossibleOptions(store.getState().requestOptions, snapshot);
+      const servers = listServersToTry({ snapshot, keepsSending: true }, node, options);
+      const call = { ...generateRequest(callCount), servers };
+      const at = snapshot.world.now;
+      branch().apply({ type: 'call', node, request: { type: 'call', call }, at });
+      core.clock.set(at);
+      return true;
+    },
+  };
+}
