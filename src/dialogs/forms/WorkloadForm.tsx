@@ -25,8 +25,7 @@ export function WorkloadForm() {
           .map(({ address }) => address)
           .filter((address) => chosen === ALL_CLERKS || address === chosen);
         const load = { calls: number('calls'), perSecond: number('rate'), keys: number('keys') };
-        const errors = selectedClerks.map((clerk) => startWorkload(session, { clerk, ...load }));
-        return errors.find((message) => message !== null) ?? null;
+        return startWorkload(session, { clerks: selectedClerks, ...load });
       }}
     >
       <p>Gets, puts and appends in mixed order. Each request waits for the previous reply.</p>

@@ -2,7 +2,7 @@ import { ChevronDown, List } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import { memo, type ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { useSession } from '../../page/hooks/useSession';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { type Address, formatAddress } from '../../sim/address';
 import { ClientCallForm } from './ClientCallForm';
 import { ClientTools } from './ClientTools';
@@ -14,6 +14,7 @@ import './requestBar.css';
 /** The form and the latest answer in one line. The earlier requests and the clients' tools open above it. */
 export const RequestBar = memo(function RequestBar(): ReactElement {
   const [options] = useRequestOptions();
+  const openForm = useSessionPart('openForm');
   const clients = useSession(
     useShallow(({ snapshot }) => snapshot.world.clerks.map(({ address }) => address)),
   );
@@ -42,6 +43,12 @@ export const RequestBar = memo(function RequestBar(): ReactElement {
               <ClientTools />
             </div>
             <RequestList />
+            <Popover.Close
+              className="button request-popover-workload"
+              onClick={() => openForm({ kind: 'workload' })}
+            >
+              Send many requests…
+            </Popover.Close>
           </Popover.Content>
         </Popover.Portal>
       </Popover.Root>
