@@ -91,3 +91,34 @@ test('a server in a minority does not answer a get until it is healed', async ({
   await scope.button('Play').click();
   await expect(answers).toHaveCount(2);
 });
+
+test('a short word fits the dock’s fields, with one client and with two', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  async function expectWordToFit(): Promise<void> {
+    for (const name of ['Key', 'Value']) {
+      const field = page.getByRole('textbox', { name });
+      await field.fill('apple');
+      expect(await field.evaluate((one) => one.scrollWidth - one.clientWidth), name).toBe(0);
+    }
+  }
+  await page.goto('./#view=sandbox');
+  await expectWordToFit();
+  await scope.button('C1 Requests and clients').click();
+  await scope.button('+ Client').click();
+  await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
+  await expectWordToFit();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await scope.withControls(expectWordToFit);
+});
+
+test('Send many requests has a button in the dock, and starts playing', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.clock.install();
+  await page.goto('./#view=sandbox');
+  await scope.button('C1 Requests and clients').click();
+  await scope.button('Send many requests…').click();
+  await expect(scope.button('Send')).toBeVisible();
+  await scope.stopClock();
+  await scope.button('Send').click();
+  await scope.playUntil(scope.button('Pause'));
+});
