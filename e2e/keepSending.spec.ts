@@ -49,9 +49,16 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
     await page.clock.fastForward(100);
   expect(await hasRecovered()).toBe(true);
   await expect(scope.pictureChoice('Messages')).toBeChecked();
+});
 
+// With a driven clock, the page cannot tell a reload from a new visit.
+test('a reload restores the busy run, with the switch off', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await scope.select('Speed', '0.05');
+  await getSwitch(page).click();
+  await expect(page.getByLabel(/^S1, key\/value store: .*b: /)).toBeVisible();
   await scope.button('Pause').click();
-  await page.clock.resume();
   await scope.sessionKept();
   const stores = await readField(scope, 'key/value store');
   await expect(getSwitch(page)).toBeChecked();

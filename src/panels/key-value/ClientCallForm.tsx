@@ -31,7 +31,7 @@ export function ClientCallForm({ children }: ClientCallFormProps): ReactElement 
   const [options] = useRequestOptions();
   const clients = useSession((state) => state.snapshot.world.clerks);
   const [typed, setTyped] = useTypedFields(session.store);
-  const suggested = useSession(({ snapshot }) => suggestRequestValue(snapshot));
+  const suggested = useSession(suggestRequestValue);
   const isNewRun = useIsNewRun();
   const [error, setError] = useState<string | null>(null);
 
@@ -46,7 +46,7 @@ export function ClientCallForm({ children }: ClientCallFormProps): ReactElement 
         op: OPERATIONS.find(({ op }) => op === submitter?.dataset.op)?.op ?? 'put',
         key: typed.key,
         // The field may be a few frames behind the run.
-        value: typed.value ?? suggestRequestValue(session.store.getState().snapshot),
+        value: typed.value ?? suggestRequestValue(session.store.getState()),
       }),
     );
   }

@@ -1,8 +1,8 @@
 import { sum } from 'd3-array';
 import { encodeOperation, formatOperation, type OperationKind } from '../../paxos/kv';
-import type { Snapshot } from '../../scenario/run';
 import { listServersToTry, type RequestOptions } from '../../session/sandbox/requestOptions';
 import type { Session } from '../../session/session';
+import type { SessionState } from '../../session/state';
 import { type Address, formatAddress } from '../../sim/address';
 
 const MAX_TEXT_LENGTH = 200;
@@ -18,7 +18,10 @@ export interface ClerkCallForm extends RequestOptions {
 const SUGGESTED_VALUES = 'xyzuvwpqrstmn';
 
 /** Each Put or Append of a run gets another value, so that they can be told apart. */
-export function suggestRequestValue({ facts, world }: Snapshot): string {
+export function suggestRequestValue({ snapshot, keepsSending }: SessionState): string {
+  // The field would otherwise change by itself, just as the user wants to type in it.
+  if (keepsSending) return SUGGESTED_VALUES.charAt(0);
+  const { facts, world } = snapshot;
   const queued = sum(world.clerks, ({ state }) => state?.context.queue.size ?? 0);
   const written = sum(facts.calls, ({ op }) => Number(op !== 'get'));
   return SUGGESTED_VALUES.charAt((written + queued) % SUGGESTED_VALUES.length);

@@ -214,6 +214,22 @@ test('after a rewind it plays the recorded requests, and then new ones', () => {
   expect(state().branches).toHaveLength(1);
 });
 
+test('it goes on after a click on a message that has arrived', () => {
+  const { session, state, playRequests, expectRecovery } = openBusySandbox({ clerks: 2 });
+  playRequests(3);
+  const { id, endEventIndex } = state().trace.messages.findLast(({ fate }) => fate === 'received');
+  session.actions.perform({ type: 'drop', wire: id }, '', endEventIndex - 1);
+  playRequests(3);
+  expect(state().trace.messages[id - 1].fate).toBe('dropped');
+  expectRecovery();
+});
+
+test('aiming at the messages slows them down', () => {
+  const { session, playRequests } = openBusySandbox({}, 0.02);
+  const usualFrames = playRequests(1);
+  expect(playRequests(1, session.playback.noteAiming)).toBeGreaterThan(2 * usualFrames);
+});
+
 test('the arrows of an opened column outlast the next request', () => {
   const { session, state, playRequests } = openBusySandbox();
   session.choosePicture('instances');
