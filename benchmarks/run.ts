@@ -4,6 +4,7 @@ import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { buildPage } from '../scripts/build/build.mjs';
 import { measureEventCostScaling, measureHeadlessThroughput } from './model';
 import { measureCalibrationJob } from './page/calibration';
+import { measureKeepSending } from './page/keepSending';
 import type { CpuMs } from './page/meter';
 import { createPageBenchmarks } from './page/pageBenchmarks';
 import { type Measurement, printReport } from './report';
@@ -118,6 +119,7 @@ printReport(
       benchmarks.playLesson('multi/stable-leader'),
     )),
     ...(await longRun()),
+    ...(await measureKeepSending(browser, address)),
     ...(await firstView()),
   ],
   job,
