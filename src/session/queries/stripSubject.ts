@@ -34,9 +34,10 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   // These captions stay while one server after another acts.
   const hasLastingCaption =
     state.playing && (state.keepsSending || isScriptCaption(state, records));
-  const described = hasLastingCaption ? null : (leader ?? (isAboutServer ? actor : null));
+  const proposer = getFollowedProposer(snapshot, seq);
+  const described = leader ?? (isAboutServer ? actor : proposer);
   return {
-    server: described ?? getFollowedProposer(snapshot, seq),
+    server: hasLastingCaption ? proposer : described,
     seq,
     firstEvent: Math.min(eventIndex, ...parts.map(({ step }) => step.eventIndex)),
     lastEvent: eventIndex,
