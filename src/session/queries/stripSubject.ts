@@ -2,6 +2,7 @@ import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Address } from '../../sim/address';
 import { explainRun } from '../explanation/explainRun';
 import type { BranchRecords } from '../indexes/branchRecords';
+import { isScriptCaption } from '../narration/caption';
 import { findOutcome } from '../narration/outcome';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
@@ -30,8 +31,13 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const actor = describedEvent === null ? null : findActor(describedEvent, records);
   const leader = mainPart?.kind === 'elected' ? findAnsweringLeader(state, records) : null;
   const isAboutServer = actor !== null && !isClerk(actor);
+  // These captions stay while one server after another acts.
+  const hasLastingCaption =
+    state.playing && (state.keepsSending || isScriptCaption(state, records));
+  const proposer = getFollowedProposer(snapshot, seq);
+  const described = leader ?? (isAboutServer ? actor : proposer);
   return {
-    server: leader ?? (isAboutServer ? actor : getFollowedProposer(snapshot, seq)),
+    server: hasLastingCaption ? proposer : described,
     seq,
     firstEvent: Math.min(eventIndex, ...parts.map(({ step }) => step.eventIndex)),
     lastEvent: eventIndex,
