@@ -12,6 +12,7 @@ const fromD78ffbb9 = (name: string): string => `fixtures/releases/d78ffbb9/comma
 const from0aefccf7 = (name: string): string => `fixtures/releases/0aefccf7/commands/${name}`;
 const fromEd311fb5 = (name: string): string => `fixtures/releases/ed311fb5/commands/${name}`;
 const from09795bbe = (name: string): string => `fixtures/releases/09795bbe/commands/${name}`;
+const from0d532ec0 = (name: string): string => `fixtures/releases/0d532ec0/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -120,6 +121,7 @@ test.each([
   ['scenario', later('slide-keys'), [later('slide-keys.json')], 0],
   ['scenario', fromEd311fb5('slide-keys-6'), [fromEd311fb5('slide-keys-6.json')], 0],
   ['scenario', from09795bbe('slide-keys-7'), [from09795bbe('slide-keys-7.json')], 0],
+  ['scenario', from0d532ec0('slide-keys-8'), [from0d532ec0('slide-keys-8.json')], 0],
   ...[
     ['check', 'round-0-without-majority', 'jsonl', 1],
     ['check', 'vote-overwrites-decision', 'jsonl', 0],

@@ -1,5 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
+import phaseKeys from '../../../fixtures/releases/0d532ec0/commands/slide-keys-8.json';
+import openedColumn from '../../../fixtures/releases/0d532ec0/opened-column.json';
 import items1e9776b0 from '../../../fixtures/releases/1e9776b0/items.json';
 import attempts from '../../../fixtures/releases/2e93b16/attempts.json';
 import items from '../../../fixtures/releases/2e93b16/items.json';
@@ -14,7 +16,7 @@ import undoHistory from '../../../fixtures/releases/ed311fb5/undo-history.json';
 import places from '../../../fixtures/releases/lesson-links.json';
 import { browserSessionStorage } from '../../app/browserSessionStorage';
 import { openTestPage } from '../../app/createPageSession.testkit';
-import { reopenTab } from '../../app/tab.testkit';
+import { openTab, reopenTab } from '../../app/tab.testkit';
 import { runCliJson } from '../../cli/runCli.testkit';
 import { findProblem } from '../../practice/problems';
 import { formatTable } from '../../practice/table';
@@ -292,6 +294,36 @@ test('the slides that ask for those pictures draw the same facts', async () => {
   const instances = draw(2, 'instances');
   expect(listNames(instances)).toMatch(/^Instance 0: fig.*\|Instance 1: kiwi/);
   expect(instances.columns.stretches).toMatchObject([{ lane: 3, label: 'hole in 0' }]);
+});
+
+test('a slide may ask for phases, and hide the past of a growing timeline', () => {
+  const { scenario } = loadScenarioFromText(JSON.stringify(phaseKeys));
+  expect([0, 1, 2, 3].map((slide) => resolveSlideOptions(scenario, { slide }))).toMatchObject([
+    { showsPhases: true, showsPast: true },
+    { showsPhases: true, showsPast: true },
+    { showsPhases: false, showsPast: true },
+    { showsPhases: true, showsPast: false },
+  ]);
+});
+
+describe('the opened column that 0d532ec0 stored', () => {
+  const expected = {
+    eventIndex: openedColumn.event,
+    problem: null,
+    picture: 'instances',
+    focus: 1,
+    lookBack: { round: { slot: 1, lastStep: 48 }, showsMessages: true },
+  };
+
+  test('is open after a reload', async () => {
+    expect((await reopenTab(openedColumn)).state()).toMatchObject(expected);
+  });
+
+  test('is open in a new tab', async () => {
+    for (const [key, value] of Object.entries(openedColumn.localStorage))
+      localStorage.setItem(key, value);
+    expect((await openTab('')).state()).toMatchObject(expected);
+  });
 });
 
 test('each Undo of 09795bbe brings back its cells', async () => {

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import from0aefccf7 from '../../../fixtures/releases/0aefccf7/links.json';
 import firstTour from '../../../fixtures/releases/0aefccf7/tour.json';
+import from0d532ec0 from '../../../fixtures/releases/0d532ec0/links.json';
+import roundLinks from '../../../fixtures/releases/0d532ec0/round-links.json';
 import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
 import from09795bbe from '../../../fixtures/releases/09795bbe/links.json';
@@ -10,6 +12,7 @@ import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
+import { getShownPicture } from '../../session/lookBack';
 import { getCaption } from '../../session/narration/caption';
 import { microsToMs } from '../../sim/time';
 
@@ -21,6 +24,7 @@ const released = [
   ...from0aefccf7,
   ...fromEd311fb5,
   ...from09795bbe,
+  ...from0d532ec0,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
@@ -71,6 +75,30 @@ test('the links of 09795bbe without Details keep the facts of their captions', a
     /b=y was chosen in instance 0, in ballot 1\.S3.*a=x lost.*instance 1.*no vote/,
   ];
   expect(captions).toEqual(facts.map((pattern) => expect.stringMatching(pattern)));
+});
+
+test('the links of 0d532ec0 without Details keep their subjects and speeds', async () => {
+  const opened = [];
+  for (const { link } of from0d532ec0.filter((one) => one.link?.startsWith('view=sandbox'))) {
+    const { session, state } = await openTestPage(link);
+    const { focus, speed } = state();
+    opened.push({ focus, speed, caption: getCaption(state(), session.record) });
+  }
+  expect(opened).toEqual([
+    { focus: 0, speed: 0.01, caption: expect.stringContaining('b=y') },
+    { focus: 0, speed: 0.01, caption: expect.stringContaining('no-op') },
+    { focus: 3, speed: 0.01, caption: expect.stringContaining('d=4') },
+    { focus: 2, speed: 0.01, caption: expect.stringContaining('b=2') },
+    { focus: 1, speed: 0.01, caption: expect.stringContaining('a+=y') },
+    { focus: 1, speed: 0.005, caption: expect.stringContaining('a=x') },
+  ]);
+});
+
+test.each(roundLinks)('a link keeps its round: $what', async ({ hash, picture, event }) => {
+  const { state } = await openTestPage(hash.slice(1));
+  const slot = hash.includes('round=latest') ? 2 : 1;
+  expect(state()).toMatchObject({ eventIndex: event, focus: slot, problem: null });
+  expect(getShownPicture(state(), false)).toBe(picture.toLowerCase());
 });
 
 test.each(SESSIONS)('a session: $about', async ({ session, ...kept }) => {
