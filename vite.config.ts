@@ -9,7 +9,6 @@ import { restingPointer } from './scripts/build/restingPointer.mjs';
 import { serviceWorker } from './scripts/build/serviceWorker.mjs';
 import { singleFile, singleFileDownload } from './scripts/build/singleFile.mjs';
 import { withoutSchemaDescriptions } from './scripts/build/withoutSchemaDescriptions.mjs';
-import { withoutZoomTransitions } from './scripts/build/withoutZoomTransitions.mjs';
 import { EnvironmentSequencer } from './scripts/test/environmentSequencer.mjs';
 import { plainExports } from './scripts/test/plainExports.mjs';
 import { LARGE_YOUNG_GENERATION } from './scripts/test/v8Flags.mjs';
@@ -21,7 +20,6 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     withoutSchemaDescriptions(),
-    withoutZoomTransitions(),
     compileTimelineEarly(),
     mode === 'single' ? singleFile() : [contentSecurityPolicy(), firstPictures(), serviceWorker()],
     // In the mode `start`, the server builds the download when it is first requested.

@@ -1,8 +1,8 @@
 import { easeCubicInOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
 import { useContext, useMemo, useState } from 'react';
 import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
 import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
-import { interpolate } from '../lib/interpolate';
 import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useClusterReasons } from '../page/clicks/useClusterReasons';
@@ -126,9 +126,9 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
         // Until the next render, the messages stay where this phase left them.
         const t = getCurrentPhase(now) === phase ? easeCubicInOut(getPhaseProgress(now)) : 1;
         if (phase.kind === 'leaving')
-          return message.sentEventIndex > phase.from ? interpolate(0, rest, t) : rest;
+          return message.sentEventIndex > phase.from ? interpolateNumber(0, rest)(t) : rest;
         const arrives = getMessageFateAt(message, phase.to) === 'received';
-        return arrives ? interpolate(rest, 1, t) : rest;
+        return arrives ? interpolateNumber(rest, 1)(t) : rest;
       },
       subscribe: transition.subscribe,
     }),

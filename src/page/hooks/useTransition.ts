@@ -1,7 +1,7 @@
 import { easeCubicOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { interpolate } from '../../lib/interpolate';
 import type { Snapshot } from '../../scenario/run';
 import {
   getCurrentPhase,
@@ -80,7 +80,7 @@ export function useTransitionStyle<T extends HTMLElement>(
 
 /** The share of a transition in which a new diagram fades in. */
 const FADE_SHARE = 0.2;
-const FIRST_OPACITY = 0.35;
+const fadeIn = interpolateNumber(0.35, 1);
 
 /**
  * Marks the diagrams' container as busy during a transition, and fades new diagrams in.
@@ -98,10 +98,7 @@ export function useDiagramsFade(
       }
       const entered = changesDiagrams(now) ? Math.min(1, now.progress / FADE_SHARE) : 1;
       element.setAttribute('aria-busy', 'true');
-      element.style.setProperty(
-        'opacity',
-        interpolate(FIRST_OPACITY, 1, easeCubicOut(entered)).toFixed(2),
-      );
+      element.style.setProperty('opacity', fadeIn(easeCubicOut(entered)).toFixed(2));
     },
     [changesDiagrams],
   );

@@ -7,7 +7,7 @@
  *   frame    request   prepare   promise
  */
 
-import { interpolatePoints } from '../../../lib/interpolate';
+import { scaleLinear } from 'd3-scale';
 import { type Fit, fitToLabels, type Room } from './fitToLabels';
 import type { LaneLayout } from './geometry';
 import { getLabelRequests } from './labelRequests';
@@ -36,10 +36,10 @@ export function fitToPlan(
 export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
   const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
-  const scale = interpolatePoints(
+  const scale = scaleLinear(
     [plan.model.firstStep - 1, ...steps],
     [0, ...steps.map(plan.xOf)],
-  );
+  ).clamp(true);
   const getEnd = (start: number, planned: number | undefined): number =>
     planned === undefined
       ? Math.min(width - plan.left, scale(start) + UNPLANNED_WIDTH)

@@ -9,10 +9,9 @@
  * Ballots and Instances have no arrows, so their columns get the whole width.
  */
 
-import { bisectLeft, ticks as listTicks } from 'd3-array';
-import type { ScaleBand } from 'd3-scale';
+import { bisectLeft } from 'd3-array';
+import { type ScaleBand, type ScaleLinear, scaleLinear } from 'd3-scale';
 import { type Box, clamp } from '../../../lib/geometry';
-import { interpolatePoints } from '../../../lib/interpolate';
 import { abbreviateColumns, THREE_ROW_PLOT } from '../columns/abbreviateColumns';
 import { createColumnLaneScale } from '../columns/columnLanes';
 import { findColumnStepAt } from '../columns/findColumnTarget';
@@ -329,7 +328,7 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
   const steps = moments.map(({ step }) => step);
   const times = new Map(getAllMoments(model).map(({ step, time }) => [step, time]));
   const timeScale = getTimeScale(model, options);
-  const stepScale = interpolatePoints([-1, steps.length], [0, options.width]);
+  const stepScale = scaleLinear([-1, steps.length], [0, options.width]);
   const xOf: StepScale =
     options.spacing === 'time'
       ? (step) => timeScale(times.get(step) ?? 0)
@@ -347,16 +346,15 @@ function moveCursorToFootnote(model: TimelineModel): TimelineModel {
   return { ...model, markers, footnote };
 }
 
-function getTimeRange(model: TimelineModel, { timeRange }: LayoutOptions): [number, number] {
+function getTimeScale(
+  model: TimelineModel,
+  { timeRange, width }: LayoutOptions,
+): ScaleLinear<number, number> {
   const times = getMoments(model)
     .map(({ time }) => time)
     .filter(Number.isFinite);
   const [from, to] = timeRange ?? [times[0] ?? 0, Math.max(0, ...times)];
-  return [from, Math.max(to, from + 1)];
-}
-
-function getTimeScale(model: TimelineModel, options: LayoutOptions): (ms: number) => number {
-  return interpolatePoints(getTimeRange(model, options), [1, options.width - 1]);
+  return scaleLinear([from, Math.max(to, from + 1)], [1, width - 1]).clamp(true);
 }
 
 const TICK_GAP = 7;
@@ -368,7 +366,7 @@ const formatTime = (ms: number): string =>
 
 function getTimeTicks(model: TimelineModel, options: LayoutOptions): Tick[] {
   const scale = getTimeScale(model, options);
-  const times = listTicks(...getTimeRange(model, options), options.width / TICK_GAP);
+  const times = scale.ticks(options.width / TICK_GAP);
   return times.map((ms) => ({ x: scale(ms), text: `${ms} ms` }));
 }
 

@@ -1,7 +1,9 @@
 import { sort } from 'd3-array';
 import { easeCubicInOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
+import { scaleLinear } from 'd3-scale';
+import { timer } from 'd3-timer';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { interpolate, interpolatePoints } from '../../../lib/interpolate';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineLayout } from './layout';
 import { getText, type TimelineModel } from './model';
@@ -44,14 +46,13 @@ export function useSlidingLayout(
   const { from, progress } = slide;
   useEffect(() => {
     if (!from) return;
-    let start: number | undefined;
-    let frame = requestAnimationFrame(function advance(now) {
-      start ??= now;
-      const share = (now - start) / SLIDE_MS;
-      setSlide((old) => ({ ...old, from: share < 1 ? from : null, progress: share }));
-      if (share < 1) frame = requestAnimationFrame(advance);
+    const tween = timer((elapsed) => {
+      const share = elapsed / SLIDE_MS;
+      const isOver = share >= 1;
+      setSlide((old) => ({ ...old, from: isOver ? null : from, progress: share }));
+      if (isOver) tween.stop();
     });
-    return () => cancelAnimationFrame(frame);
+    return () => tween.stop();
   }, [from]);
   const result = from ? blendLayouts(from, layout, easeCubicInOut(progress)) : layout;
   useLayoutEffect(() => {
@@ -80,10 +81,10 @@ export function blendLayouts(
   }
   if (shifts.size < 2) return to;
   const xs = sort(shifts.keys());
-  const getShift = interpolatePoints(
+  const getShift = scaleLinear(
     xs,
     xs.map((x) => shifts.get(x) ?? 0),
-  );
+  ).clamp(true);
   const move = (x: number): number => x + (1 - progress) * getShift(x);
   return {
     ...to,
@@ -98,8 +99,8 @@ export function blendLayouts(
           ...label,
           box: {
             ...label.box,
-            x: interpolate(old.x, x, progress),
-            y: interpolate(old.y, y, progress),
+            x: interpolateNumber(old.x, x)(progress),
+            y: interpolateNumber(old.y, y)(progress),
           },
         };
       }
