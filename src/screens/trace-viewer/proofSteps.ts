@@ -7,6 +7,7 @@ import {
   listViolations,
 } from '../../trace-import/verdict/finding';
 import {
+  findLoweringStep,
   findSilentPromise,
   findStaleMessage,
   findStateLosses,
@@ -49,6 +50,7 @@ export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Findi
     const { ballot } = stepAt(violation.step);
     const suspects = [
       ...findStateLosses(trace, violation),
+      findLoweringStep(trace, violation),
       findStaleMessage(trace, violation),
       findSilentPromise(trace, violation),
     ];

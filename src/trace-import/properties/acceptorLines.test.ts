@@ -150,3 +150,83 @@ describe('a report at round 0', () => {
     expect(findings([accepted(0, [0, 0], 'fig'), report(empty)])).toEqual(['SD-no-invention@3']);
   });
 });
+
+const reporting = (peer, ballot, at, value) => promise(peer, ballot, { ballot: at, value });
+const choose = (ballot, value, vote = null) => [
+  promise(0, ballot, vote),
+  promise(1, ballot, vote),
+  accepted(0, ballot, value),
+  accepted(1, ballot, value),
+];
+const INCOMPLETE = { ...CLUSTER, complete: false };
+
+/** Pear has one vote at 3. Plum is chosen at 5, and S1 decides it on line 9. */
+const DECIDED = [
+  promise(1, 3),
+  promise(2, 3),
+  accepted(2, 3, 'pear'),
+  ...choose(5, 'plum'),
+  decide(0, 'plum'),
+];
+
+describe('the decided value in place of a vote', () => {
+  const safe = { verdict: 'ok', notes: [expect.stringMatching(/This is safe\.$/)] };
+  const atOwnBallot = [decide(2, 'plum'), reporting(2, 6, 3, 'plum')];
+  const lowered = reporting(0, 7, 0, 'plum');
+  const harm = [reporting(2, 7, 3, 'pear'), accepted(1, 7, 'pear'), accepted(2, 7, 'pear')];
+
+  test('is safe at the ballot of that vote, but not below', () => {
+    expect(check([...DECIDED, ...atOwnBallot])).toMatchObject(safe);
+    expect(findings([...DECIDED, reporting(2, 6, 2, 'plum')])).toEqual(['SD-no-invention@10']);
+  });
+
+  test('is safe at the lowest chosen ballot, but not below', () => {
+    const again = [...DECIDED, ...choose(6, 'plum', { ballot: 5, value: 'plum' })];
+    expect(check([...again, reporting(0, 7, 5, 'plum')])).toMatchObject(safe);
+    expect(findings([...again, reporting(0, 7, 4, 'plum')])).toEqual(['SD-no-invention@14']);
+  });
+
+  test('has to be marked as decided below both', () => {
+    expect(check([...DECIDED, ...atOwnBallot, lowered])).toMatchObject({
+      leadingFinding: { line: 12, exception: expect.stringContaining('"decided":true') },
+      notes: [],
+    });
+    const marked = promise(0, 7, { ...lowered.vote, decided: true });
+    expect(check([...DECIDED, marked]).verdict).toBe('ok');
+  });
+
+  test('gets a warning if unlogged votes may have chosen it earlier', () => {
+    expect(check([...DECIDED, lowered], INCOMPLETE)).toMatchObject({
+      verdict: 'ok',
+      notes: [expect.stringContaining('safe only if')],
+    });
+  });
+
+  test.each([CLUSTER, INCOMPLETE])('is blamed for its harm (complete: $complete)', (cluster) => {
+    expect(check([...DECIDED, lowered, ...harm], cluster)).toMatchObject({
+      leadingFinding: { line: 10, exception: null },
+      likelyCause: { text: expect.stringContaining('when it decided (line 9)') },
+    });
+  });
+
+  test('is blamed in the instance where it did harm', () => {
+    const harmless = [...DECIDED, lowered].map((line) => ({ ...line, seq: 1 }));
+    expect(check([...harmless, ...DECIDED, lowered, ...harm]).leadingFinding.line).toBe(19);
+  });
+
+  test('may be accepted late, unless that lowers the vote', () => {
+    const late = [promise(0, 2), promise(1, 2), ...DECIDED, accepted(0, 2, 'plum')];
+    expect(check([...late, reporting(0, 7, 5, 'plum')]).verdict).toBe('ok');
+    expect(check([...late, reporting(0, 7, 2, 'plum'), ...harm])).toMatchObject({
+      leadingFinding: { line: 13 },
+      likelyCause: { text: expect.stringContaining('late request (line 12)') },
+      notes: [expect.stringContaining('safe only if')],
+    });
+  });
+
+  test('may answer a lower prepare, unless that lowers the promise', () => {
+    const answered = [...DECIDED, reporting(0, 3, 5, 'plum')];
+    expect(check(answered).verdict).toBe('ok');
+    expect(findings([...answered, accepted(0, 3, 'pear')])).toContain('SD-accept-guard@11');
+  });
+});

@@ -107,9 +107,13 @@ function answersAfterForgetting({ trace, step, ledger }: LineCheckContext): Prop
   };
 }
 
+/**
+ * An answer with the decided value cannot help another value to be chosen. But the handler may also
+ * have stored the lower ballot, which only the acceptor's later lines can show.
+ */
 function answersFromDecision({ trace, step }: LineCheckContext): PropertyNote {
   return {
-    note: `${getPeerName(trace, step.peer)} ignores its promise once it knows the decision ${citeLines(trace, step.line)}. This is safe, because it answers only with the decided value.`,
+    note: `${getPeerName(trace, step.peer)} ignores its promise once it knows the decision ${citeLines(trace, step.line)}. It answers with the decided value, which is safe only if it keeps its higher promise and the ballot of its vote.`,
   };
 }
 
@@ -132,9 +136,9 @@ export const reportsLatestVoteProperty: ImportedProperty = {
       const given = own.get(vote.position);
       if (!contradictsOwnVote(vote, given) && !isInvented(context, vote)) continue;
       if (!mayBeDecided(context, vote)) return misreport(context, vote, given);
-      result = {
-        note: `${getPeerName(context.trace, peer)} reports the decided value in place of its own vote ${citeLines(context.trace, step.line)}. This is safe.`,
-      };
+      const replaced = checkReplacedVote(context, vote, given);
+      if (!('note' in replaced)) return replaced;
+      result = replaced;
     }
     return checkMissingVotes(context) ?? result;
   },
@@ -148,6 +152,48 @@ function mayBeDecided(
   const { learned, chosen } = (fullLedger ?? ledger).at(position);
   if (value === null) return false;
   return learned?.value === value || (trace.shows !== 'all' && chosen.has(value));
+}
+
+export const REPLACED_VOTE_TOPIC = 'replaced-vote';
+
+const TOLD_DECIDED =
+  'the promise tells the proposer that the value is decided. If so, add "decided":true to the logged vote.';
+
+/**
+ * Checks a report of the decided value that differs from the acceptor's own vote.
+ *
+ * Let c be the lowest ballot that chose the value. Every later majority includes an acceptor that
+ * voted at c, and every vote from c on is for that value. So the highest report has that value, as
+ * long as each acceptor reports at least c or the ballot of its own vote. A report below both can
+ * lose to an older vote for another value.
+ */
+function checkReplacedVote(
+  context: LineCheckContext,
+  vote: ReportedVote,
+  given: SeenVote | undefined,
+): PropertyFailure | PropertyNote {
+  const { trace, step, getFullLedger } = context;
+  const report = `${getPeerName(trace, step.peer)} reports the decided value in place of its own vote ${citeLines(trace, step.line)}`;
+  const safe = { topic: REPLACED_VOTE_TOPIC, note: `${report}. This is safe.` };
+  if (!given || compareBallots(vote.ballot, given.ballot) >= 0) return safe;
+  const { lowest, highest } = getFullLedger().at(vote.position);
+  if (lowest && compareBallots(vote.ballot, lowest.ballot) >= 0) return safe;
+
+  const failure = misreport(context, vote, given);
+  const isOverridden = highest.some(
+    ({ ballot, value }) =>
+      value !== vote.value &&
+      compareBallots(ballot, step.ballot) >= 0 &&
+      compareBallots(ballot, given.ballot) > 0,
+  );
+  if (isOverridden) return failure;
+  if (trace.shows === 'all')
+    return { ...failure, exception: `Reporting a lower ballot is safe if ${TOLD_DECIDED}` };
+  // Votes that are not logged may have chosen the value in a lower ballot.
+  return {
+    topic: 'lowered-report',
+    note: `${report}, with a lower ballot. This is safe only if the value was already chosen at that ballot, or if ${TOLD_DECIDED}`,
+  };
 }
 
 /** Whether the report hides the acceptor's latest vote, or changes its value. */

@@ -5,6 +5,7 @@ import {
   type ImportedTrace,
   isUndeclaredVote,
 } from '../trace';
+import { REPLACED_VOTE_TOPIC } from './acceptorProperties';
 import { agreementProperty } from './agreementProperties';
 import { checkClientCalls } from './clientHistory';
 import { findUnpreparedBallot } from './leaders';
@@ -111,6 +112,8 @@ function checkProperties(trace: ImportedTrace): TraceCheckResult {
   const agreement = tallies.find(({ property }) => property === agreementProperty) as Tally;
   // After a violation, a vote against a decision is no longer a lead of its own.
   if (violations.length > 0) agreement.notes.clear();
+  // A handler that breaks its rule on one line must not be called safe for another.
+  for (const { violation, notes } of tallies) if (violation) notes.delete(REPLACED_VOTE_TOPIC);
   return {
     verdicts,
     violations,

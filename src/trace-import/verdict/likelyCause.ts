@@ -45,6 +45,7 @@ export function findLikelyCause(
   const earlier = trace.steps.slice(0, violation.step);
   const context = { trace, logsForgetting, violation, step, earlier };
   return (
+    describeLoweredVote(context) ??
     findMissingVoteBallot(context) ??
     findLoggedForgetting(context) ??
     findNullValue(context) ??
@@ -71,6 +72,38 @@ const REFUSE_FORGOTTEN = 'Refuse requests for instances below Min().';
 /** A promise that still has its value comes from a peer that has not forgotten the instance. */
 const carriesValue = ({ votes, valueWithoutBallot }: ImportedStep): boolean =>
   valueWithoutBallot !== undefined || (votes?.length ?? 0) > 0;
+
+/** The late vote or the decision after which an acceptor reports its value with a lower ballot. */
+export function findLoweringStep(
+  { steps }: ImportedTrace,
+  violation: ImportedViolation,
+): ImportedStep | undefined {
+  if (violation.property !== 'SD-no-invention') return undefined;
+  const promise = steps[violation.step] as ImportedStep;
+  const slot = getViolationSlot(violation);
+  const report = promise.votes?.find(({ position }) => position === slot);
+  const since = steps.findIndex(({ line }) => line === violation.because[0]);
+  if (!report || compareBallots(report.ballot, steps[since]?.ballot ?? null) >= 0) return undefined;
+  const own = steps
+    .slice(since + 1, violation.step)
+    .filter(({ peer, position }) => peer === promise.peer && position === slot);
+  const lateVote = own.findLast(
+    (it) => it.act === 'accepted' && isLoggedBySender(it) && isSameBallot(it.ballot, report.ballot),
+  );
+  return lateVote ?? own.find(({ act, value }) => act === 'decide' && value === report.value);
+}
+
+function describeLoweredVote({ trace, violation, step }: Context): LikelyCause | null {
+  const lowering = findLoweringStep(trace, violation);
+  if (!lowering) return null;
+  const name = getPeerName(trace, step.peer);
+  const line = citeLines(trace, lowering.line);
+  const text =
+    lowering.act === 'decide'
+      ? `${name} may have reset the ballot of its vote when it decided ${line}. Store n_a together with v_a when accepting, and keep it after deciding.`
+      : `${name} lowered the ballot of its vote when it accepted a late request ${line}. Never lower n_a, even for the decided value.`;
+  return { code: 'vote-ballot', text };
+}
 
 /** A promise reports the value that was accepted, but still the initial ballot. */
 function findMissingVoteBallot({ trace, violation, step, earlier }: Context): LikelyCause | null {
