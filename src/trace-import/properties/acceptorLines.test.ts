@@ -230,3 +230,61 @@ describe('the decided value in place of a vote', () => {
     expect(findings([...answered, accepted(0, 3, 'pear')])).toContain('SD-accept-guard@11');
   });
 });
+
+test.each([
+  {
+    variant: 'a copied vote may be above the acceptor’s own, but not below',
+    before: DECIDED.slice(0, -1),
+    safe: [reporting(2, 7, 5, 'plum')],
+    unsafe: [reporting(0, 7, 3, 'pear')],
+    property: 'SD-no-invention',
+  },
+  {
+    variant: 'the decided value may skip phase 1, but no other',
+    before: DECIDED,
+    safe: [accepted(2, 7, 'plum')],
+    unsafe: [accepted(2, 7, 'pear')],
+    property: 'SD-quorum-distinct',
+  },
+  {
+    variant: 'the lowest ballot of round 0 may skip phase 1, but not the next',
+    before: [accepted(0, '0.S1', 'fig')],
+    safe: [accepted(1, '0.S1', 'fig')],
+    unsafe: [accepted(1, '0.S2', 'lime')],
+    property: 'SD-quorum-distinct',
+  },
+  {
+    variant: 'a lower prepare may be answered, but its proposal not accepted',
+    before: [promise(0, 5), promise(0, 3), promise(1, 3)],
+    safe: [accepted(1, 3, 'fig')],
+    unsafe: [accepted(0, 3, 'fig')],
+    property: 'SD-accept-guard',
+  },
+  {
+    variant: 'a number may be shared, but not carry two values',
+    before: [
+      ...[0, 1].map((peer) => ({ kind: 'prepare', peer, to: 2, seq: 0, ballot: 3 })),
+      ...CHOSEN,
+    ],
+    safe: [accepted(2, 3, 'fig')],
+    unsafe: [accepted(2, 3, 'lime')],
+    property: 'SD-one-value-per-n',
+  },
+  {
+    variant: 'a vote may be ignored, unless its value is chosen',
+    before: [
+      ...CHOSEN.slice(0, 3),
+      reporting(0, 5, 3, 'fig'),
+      promise(2, 5),
+      accepted(2, 5, 'lime'),
+    ],
+    safe: [promise(1, 5)],
+    unsafe: [accepted(1, 3, 'fig')],
+    property: 'SD-P2c',
+  },
+])('$variant', ({ before, safe, unsafe, property }) => {
+  const findUnexcused = (lines) =>
+    check([...before, ...lines]).violations.find((it) => !it.exception);
+  expect(findUnexcused(safe)).toBeUndefined();
+  expect(findUnexcused(unsafe)).toMatchObject({ property });
+});

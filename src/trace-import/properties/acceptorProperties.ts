@@ -54,6 +54,7 @@ export const keepsPromisesProperty: ImportedProperty = {
       phrase`${getPeerName(trace, peer)} promises ${mentionBallot(ballot)}${mentionSlot(trace, slot)}, although ${describePromiseBound(bound)} ${citeLines(trace, bound.line)}.`,
       bound.line,
     );
+    // The higher promise already rules out every vote that the lower one would.
     return {
       ...failure,
       exception:
@@ -207,7 +208,10 @@ function contradictsOwnVote(vote: ReportedVote, given: SeenVote | undefined): bo
 const findBallotRecord = ({ ledger, fullLedger }: LineCheckContext, vote: ReportedVote) =>
   (fullLedger ?? ledger).at(vote.position).ballots.get(formatImportedBallot(vote.ballot));
 
-/** Whether nobody proposed it. Reporting a proposal that only others voted for is safe. */
+/**
+ * Whether nobody proposed it. Reporting a proposal that only others voted for is safe: no other value
+ * can be chosen at or below its ballot, and `contradictsOwnVote` finds a hidden vote above it.
+ */
 function isInvented(context: LineCheckContext, vote: ReportedVote): boolean {
   const values = findBallotRecord(context, vote)?.values;
   // A peer that does not log its votes could have cast any.

@@ -124,8 +124,9 @@ export function withEarlierPromises(
 }
 
 /**
- * A decided value may be sent without phase 1. Once every peer has decided and one has forgotten,
- * peers answer in ways that a log of promises does not show.
+ * A decided value may be sent without phase 1, because more votes for it cannot choose another.
+ * Once every peer has decided and one has forgotten, peers answer in ways that a log of promises
+ * does not show. Another value is then left to the properties about chosen values.
  */
 export function isSettled(
   { trace, step: { peer, value }, ledger, fullLedger }: LineCheckContext,
@@ -143,7 +144,10 @@ export function isSettled(
   return isDecidedValue || (isForgotten && deciders.length >= trace.peers);
 }
 
-/** Whether the slot is settled, or the proposal is the first leader's, or the slot's lowest and in round 0. */
+/**
+ * Whether the slot is settled, or the proposal is the first leader's, or the slot's lowest and in
+ * round 0. Phase 1 only guards against lower ballots, and in the last two cases the run has none.
+ */
 export function needsNoPromises(context: LineCheckContext, proposal: Proposal): boolean {
   const { ballot, position } = proposal;
   if (isSettled(context, ballot, position) || isUnprepared(context, proposal)) return true;

@@ -65,6 +65,7 @@ export const uniqueBallotsProperty: ImportedProperty = {
   },
 };
 
+/** Two majorities share an acceptor. If it promises a number once, only one proposer can use it. */
 const sharedBallot = (sentence: Phrase, ...because: number[]): PropertyFailure => ({
   ...definiteFailure(sentence, ...because),
   exception: 'Sharing ballot numbers is safe if no acceptor ever promises the same number twice.',
@@ -134,7 +135,10 @@ export const promiseQuorumProperty: ImportedProperty = {
   },
 };
 
-/** Some leaders ask for a promise for one slot, and get one for all later slots too. */
+/**
+ * Some leaders ask for a promise for one slot, and get one for all later slots too. If it reports
+ * their votes, it is an ordinary phase 1 for each of them.
+ */
 function findCoveringException(
   { trace, ledger, fullLedger }: LineCheckContext,
   { ballot, position, promises }: Proposal,
@@ -194,6 +198,7 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
         causeLike: promiseQuorumProperty.id,
         ...findCoveringException(context, proposal),
       };
+    // A vote is adopted only because its value may be chosen. See `findExcuse` for when it was.
     return {
       ...failure,
       exception: 'Ignoring a vote is safe if the promises prove that it can no longer be chosen.',
