@@ -129,6 +129,8 @@ export interface ImportedStep {
   readonly votes: readonly ReportedVote[] | null;
   /** The lower votes that it also lists. */
   readonly supersededVotes?: readonly ReportedVote[];
+  /** The promise reports a ballot with an empty value, which was read as no vote. */
+  readonly hasEmptyReport?: boolean;
   /** A value that a promise reports with no ballot, so that it is not a vote. */
   readonly valueWithoutBallot?: string | undefined;
   /**

@@ -288,3 +288,36 @@ test.each([
   expect(findUnexcused(safe)).toBeUndefined();
   expect(findUnexcused(unsafe)).toMatchObject({ property });
 });
+
+describe.each([null, 0, '', { Key: '' }])('a report of %j with a ballot', (empty) => {
+  const start = choose(4, 'plum', { ballot: 4, value: empty });
+
+  test.each([CLUSTER, INCOMPLETE])('is no vote (complete: $complete)', (cluster) => {
+    expect(check(start, cluster)).toMatchObject({
+      verdict: 'ok',
+      notes: [expect.stringContaining('"vote":null')],
+    });
+  });
+
+  test('hides no bug', () => {
+    expect(check([...start, accepted(1, 8, 'pear')]).leadingFinding.line).toBe(6);
+    const preferred = [
+      reporting(0, 8, 4, 'plum'),
+      reporting(2, 8, 7, empty),
+      accepted(2, 8, 'pear'),
+    ];
+    expect(findings([...start, ...preferred])).toEqual(['SD-P2c@8', 'SD-future@8']);
+  });
+
+  test('is a vote if its acceptor has voted, or if that value is proposed', () => {
+    expect(findings([...start, reporting(0, 8, 4, empty)])).toEqual(['SD-no-invention@6']);
+    const elsewhere = choose(4, empty).map((line) => ({ ...line, seq: 1 }));
+    expect(findings([...start, ...elsewhere])).toEqual(['SD-no-invention@2']);
+  });
+});
+
+test('a report that leaves out its value names the cure, and does not lead over a bug', () => {
+  const start = choose(4, 'plum', { ballot: 4 });
+  expect(check(start).leadingFinding.exception).toContain('"vote":null');
+  expect(check([...start, accepted(1, 8, 'pear')]).leadingFinding.line).toBe(6);
+});

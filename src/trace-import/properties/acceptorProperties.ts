@@ -131,7 +131,7 @@ export const reportsLatestVoteProperty: ImportedProperty = {
     if (votes === null) return 'untold';
     const own = ledger.ownVotes(peer);
     const gone = Math.max(cleared ?? -1, ledger.clearedBy(peer));
-    let result: LineCheckResult = 'holds';
+    let result: LineCheckResult = step.hasEmptyReport ? noteEmptyReport(context) : 'holds';
     for (const vote of votes) {
       if (vote.position <= gone || vote.isDecided) continue;
       const given = own.get(vote.position);
@@ -144,6 +144,15 @@ export const reportsLatestVoteProperty: ImportedProperty = {
     return checkMissingVotes(context) ?? result;
   },
 };
+
+const LOG_NO_VOTE = 'Log "vote":null, or the ballot -1, until the acceptor has voted.';
+
+function noteEmptyReport({ trace, step }: LineCheckContext): PropertyNote {
+  return {
+    topic: 'empty-report',
+    note: `${getPeerName(trace, step.peer)} reports a ballot with an empty value ${citeLines(trace, step.line)}. This was read as no vote, and your proposer must ignore that ballot too. ${LOG_NO_VOTE}`,
+  };
+}
 
 /** Many solutions store the decided value over the accepted one, and report it from then on. */
 function mayBeDecided(
@@ -228,6 +237,12 @@ function misreport(
   const prefix = phrase`${getPeerName(trace, step.peer)} reports that it accepted ${mentionVote(vote)}${mentionSlot(trace, vote.position)}`;
   const isCertain = contradictsOwnVote(vote, given);
   const [proposed] = findBallotRecord(context, vote)?.values ?? [];
+  // A value that is left out may be empty, or just not logged.
+  if (!given && vote.value === null)
+    return {
+      ...failureIfComplete(phrase`${prefix}, but the trace shows no such vote.`),
+      exception: `A ballot without a value is safe if proposers take it for no vote. ${LOG_NO_VOTE}`,
+    };
   if (proposed && !isCertain) {
     const [value, line] = proposed;
     return failureIfComplete(

@@ -209,6 +209,7 @@ function stepsOf(
       votes: action !== 'promise' ? NO_VOTES : areVotesKnown ? highest : null,
       ...(superseded && { supersededVotes: superseded }),
       valueWithoutBallot: statement.valueWithoutBallot,
+      ...(statement.hasEmptyReport && { hasEmptyReport: true }),
       cleared,
       ...(statement.entries && { entries: statement.entries.flatMap(toCarriedEntry) }),
     };

@@ -60,6 +60,50 @@ export function dropInitialVotes(
   });
 }
 
+/**
+ * Some acceptors signal "no vote" by an empty value alone, beside any ballot. That hides nothing if
+ * the acceptor has not voted, and a proposer can tell it from a vote if nobody proposes that value.
+ * @param statements one run, in order
+ */
+export function dropEmptyReports(
+  statements: readonly LogStatement[],
+  shows: TraceCompleteness,
+): readonly LogStatement[] {
+  const isComplete = shows === 'all';
+  const hasEmptyVote = statements.some(({ votes }) => votes?.some(isEmptyVote));
+  if (!hasEmptyVote || !(isComplete || statements.some(isOwnVote))) return statements;
+  const proposedValues = new Set(
+    statements.filter((it) => getPhase(it) !== 1).map(({ value }) => value),
+  );
+  // Each key of these three sets begins with a slot.
+  const voters = new Set<string>();
+  const proposedBallots = new Set<string>();
+  const dropped = new Set<string>();
+
+  function isVote(promise: LogStatement, vote: RawVote): boolean {
+    if (!isEmptyVote(vote) || proposedValues.has(vote.value)) return true;
+    const slot = vote.position ?? promise.position;
+    const key = `${slot} ${promise.from} ${promise.ballot?.text} ${vote.ballot.text}`;
+    // The promise may arrive after its acceptor has gone on to vote.
+    if (!isOwn(promise) && dropped.has(key)) return false;
+    const mayBeUnlogged = !isComplete && proposedBallots.has(`${slot} ${vote.ballot.text}`);
+    if (mayBeUnlogged || voters.has(`${slot} ${promise.from}`)) return true;
+    dropped.add(key);
+    return false;
+  }
+
+  return statements.map((it) => {
+    if (getPhase(it) === 2) proposedBallots.add(`${it.position} ${it.ballot?.text}`);
+    if (it.kind.act === 'accepted' && !isRejection(it)) voters.add(`${it.position} ${it.from}`);
+    if (!it.votes) return it;
+    const votes = it.votes.filter((vote) => isVote(it, vote));
+    return votes.length < it.votes.length ? { ...it, votes, hasEmptyReport: true } : it;
+  });
+}
+
+const isEmptyVote = ({ value, isDecided }: RawVote): boolean =>
+  value !== null && !isDecided && isEmptyValue(value);
+
 const isOwn = ({ peer, from, isReceipt }: LogStatement): boolean => peer === from && !isReceipt;
 
 const isOwnVote = (it: LogStatement): boolean =>

@@ -23,7 +23,7 @@ import {
 import { completeMessages } from './completeMessages';
 import type { DeclaredAcceptors } from './declaredCluster';
 import { groupRuns, type RunGroup, type RunPart } from './groupRuns';
-import { dropInitialVotes } from './initialVotes';
+import { dropEmptyReports, dropInitialVotes } from './initialVotes';
 import { findLateLines } from './lateLines';
 import { findMappedLine } from './mappedLine';
 import { isChronological, mergeStatements } from './mergeStatements';
@@ -165,10 +165,9 @@ export function parseLogFiles(
   function readRun(index: number, order: BallotOrder): ImportedRun {
     const run = completed[index] as ReturnType<typeof completeRun>;
     const { title, parts, problems, isMerged, isUnmatched } = run;
-    const statements = dropInitialVotes(
-      applyBallotOrder(run.statements, order),
-      parts.some(({ cluster }) => cluster?.isComplete) ? 'all' : completeness,
-    );
+    const shows = parts.some(({ cluster }) => cluster?.isComplete) ? 'all' : completeness;
+    const ordered = applyBallotOrder(run.statements, order);
+    const statements = dropEmptyReports(dropInitialVotes(ordered, shows), shows);
     const allParts = [...parts, ...run.eventless];
     const unread = mergeUnreadSummaries([
       ...allParts.map((part) => part.unread),

@@ -53,6 +53,8 @@ export interface LogStatement {
   readonly chosenEntries: readonly ReportedEntry[] | undefined;
   /** A value that a promise reports with no ballot, so that it is not a vote. */
   readonly valueWithoutBallot: string | undefined;
+  /** See `dropEmptyReports`. */
+  readonly hasEmptyReport?: boolean;
   readonly cleared: number | null;
   /** Fields of a printed message that may hold the parts that it lacks. */
   readonly unknownFields: readonly UnknownField[] | undefined;
