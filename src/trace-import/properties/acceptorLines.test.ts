@@ -321,3 +321,20 @@ test('a report that leaves out its value names the cure, and does not lead over 
   expect(check(start).leadingFinding.exception).toContain('"vote":null');
   expect(check([...start, accepted(1, 8, 'pear')]).leadingFinding.line).toBe(6);
 });
+
+test.each([
+  [1, 1.2],
+  [1.25, 1.3],
+  [1.9, 2],
+  [1e-7, 0.5],
+  ['1.3', '2.25'],
+])('the ballot %j is below %j', (low, high) => {
+  const lines = [reporting(0, low, -0.5, null), promise(1, low), ...choose(high, 'plum')];
+  expect(check(lines).verdict).toBe('ok');
+  expect(findings([...lines, accepted(1, low, 'pear')])).toEqual(['SD-accept-guard@8']);
+});
+
+test('a quoted decimal is a round and a server', () => {
+  const lines = [promise(0, '1.3'), ...choose('1.25', 'plum')];
+  expect(check(lines)).toMatchObject({ verdict: 'ok', assumptions: [] });
+});

@@ -14,7 +14,7 @@ export interface RawBallot {
   readonly fields: readonly string[] | undefined;
 }
 
-const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a whole number from 0';
+const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a number from 0';
 const MAX_LENGTH = 80;
 const MAX_PARTS = 3;
 
@@ -27,6 +27,9 @@ const NEGATIVE_ROUND = /^\D*(?<![a-z])-\d/i;
 /** Returns null for no ballot, which logs write as nothing or with a negative round. */
 export function parseRawBallot(given: unknown, pointer: string): RawBallot | null {
   if (given === undefined || given === null) return null;
+  // The number 1.25 is below 1.3, whereas the text "1.25" is round 1 of server 25.
+  if (isDecimal(given))
+    return given < 0 ? null : { text: String(given), parts: [given], fields: undefined };
   if (given === latest?.text && !latest.fields) return latest;
   const listed = typeof given === 'object' ? listEntries(given) : listPrintedEntries(given);
   const entries = listed && putNamesLast(listed);
@@ -47,6 +50,9 @@ export function parseRawBallot(given: unknown, pointer: string): RawBallot | nul
   latest = { text, parts, fields: fields?.length === parts.length ? fields : undefined };
   return latest;
 }
+
+const isDecimal = (given: unknown): given is number =>
+  Number.isFinite(given) && !Number.isInteger(given);
 
 const NAME_OR_ADDRESS = /\p{L}|\d\.\d+\.\d+\.\d|:\d/u;
 /** A numbered server, no server, or a number with an exponent. */
@@ -198,7 +204,7 @@ export function normalizeBallots(
   return ranks;
 }
 
-const isSafe = (parts: RawBallot['parts']) => parts.every((part) => typeof part === 'number');
+const isSafe = (parts: RawBallot['parts']) => parts.every(Number.isSafeInteger);
 
 function namedBallot(text: string): ImportedBallot {
   const [round, server = ''] = text.split('.');

@@ -142,8 +142,8 @@ describe('an invalid line is reported with a reason, and the others are parsed:'
     ],
     [{ ...prepare, peer: 'S3' }, '"peer": "S3" is neither the sender nor the receiver'],
     [
-      { ...prepare, ballot: 1.5 },
-      '"ballot": expected a ballot: "2.S3", or a whole number from 0, found 1.5',
+      { ...prepare, ballot: true },
+      '"ballot": expected a ballot: "2.S3", or a number from 0, found true',
     ],
     [{ ...prepare, ballot: undefined }, 'missing "ballot"'],
     [{ ...prepare, ballot: 1 }, '"ballot": 1 has a different format than the ballot on line 1'],
