@@ -338,3 +338,19 @@ test('a quoted decimal is a round and a server', () => {
   const lines = [promise(0, '1.3'), ...choose('1.25', 'plum')];
   expect(check(lines)).toMatchObject({ verdict: 'ok', assumptions: [] });
 });
+
+describe.each([reporting(2, 6, 9, 'plum'), accepted(2, 6, 'pear')])('a lower $kind', (lower) => {
+  const voted = [promise(0, 9), promise(1, 9), accepted(1, 9, 'plum'), accepted(2, 9, 'plum')];
+
+  test('after a vote suggests that accepting does not raise the promise', () => {
+    expect(check([...voted, lower]).likelyCause.code).toBe('promise-not-raised');
+    expect(check([...voted, { kind: 'restart', peer: 2 }, lower]).likelyCause.text).toMatch(
+      /accepting raises the promise.*restart/,
+    );
+  });
+
+  test.each([7, 9])('after a promise of %i does not', (ballot) => {
+    const run = check([promise(2, ballot), ...voted, lower]);
+    expect(run).toMatchObject({ verdict: 'violation', likelyCause: null });
+  });
+});

@@ -24,6 +24,7 @@ export interface LikelyCause {
     | 'null-value'
     | 'vote-ballot'
     | 'lost-state'
+    | 'promise-not-raised'
     | 'missing-vote';
   /** The mistake and its cure, in a few sentences. */
   readonly text: string;
@@ -54,6 +55,7 @@ export function findLikelyCause(
     describeStaleMessage(context, formatBallot) ??
     findLostPromise(context) ??
     describeStateLoss(context) ??
+    describeUnraisedPromise(context) ??
     describeSilentPromise(context)
   );
 }
@@ -289,7 +291,34 @@ export function findStateLosses(
   return decision && !hasKeptVote ? [decision] : [];
 }
 
-function describeStateLoss({ trace, violation, step }: Context): LikelyCause | null {
+/** The vote that an acceptor went below. It is cited only if no earlier promise was as high. */
+function findBindingVote({ violation, earlier }: Context): ImportedStep | undefined {
+  if (!PROMISE_PROPERTIES.includes(violation.property)) return undefined;
+  return earlier.find(({ line, act }) => line === violation.because[0] && act === 'accepted');
+}
+
+function describeUnraisedPromise(context: Context): LikelyCause | null {
+  const { trace, step, earlier } = context;
+  const vote = findBindingVote(context);
+  if (!vote) return null;
+  const coversAllSlots = usesOneBallotForAllSlots(trace.protocol);
+  const breaksPromiseToo = earlier.some(
+    ({ act, from, position, ballot }) =>
+      act === 'promise' &&
+      from === step.peer &&
+      (coversAllSlots || position === step.position) &&
+      compareBallots(ballot, step.ballot) > 0,
+  );
+  if (breaksPromiseToo) return null;
+  const handler = step.act === 'promise' ? 'prepare' : 'accept';
+  return {
+    code: 'promise-not-raised',
+    text: `${getPeerName(trace, step.peer)} went below the ballot of its own vote ${citeLines(trace, vote.line)}. Accepting must raise the promise to that ballot. If it does, check that the ${handler} handler compares with the promise.`,
+  };
+}
+
+function describeStateLoss(context: Context): LikelyCause | null {
+  const { trace, violation, step } = context;
   const loss = findStateLosses(trace, violation).at(-1);
   if (!loss) return null;
   const [name, line] = [getPeerName(trace, step.peer), citeLines(trace, loss.line)];
@@ -303,9 +332,10 @@ function describeStateLoss({ trace, violation, step }: Context): LikelyCause | n
             `erased its state${slot} when it decided`,
             'Keep the promise and the vote after deciding.',
           ];
-  const guard = PROMISE_PROPERTIES.includes(violation.property)
-    ? 'Check that the handler compares the ballot with its promise. If it does, '
-    : '';
+  const duty = findBindingVote(context)
+    ? 'accepting raises the promise, and that the handler compares the ballot with it. If so'
+    : 'the handler compares the ballot with its promise. If it does';
+  const guard = PROMISE_PROPERTIES.includes(violation.property) ? `Check that ${duty}, ` : '';
   return { code: 'lost-state', text: `${guard}${name} may have ${cause} ${line}. ${cure}` };
 }
 
