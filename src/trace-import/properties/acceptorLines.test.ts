@@ -354,3 +354,14 @@ describe.each([reporting(2, 6, 9, 'plum'), accepted(2, 6, 'pear')])('a lower $ki
     expect(run).toMatchObject({ verdict: 'violation', likelyCause: null });
   });
 });
+
+test.each([accepted(1, 7, 'plum'), { ...accepted(1, 7, 'plum'), kind: 'accept', to: 0 }])(
+  'an $kind of the decided value with too few promises gets a note if its ballot was prepared',
+  (proposal) => {
+    expect(check([...DECIDED, proposal])).toMatchObject({ verdict: 'ok', notes: [] });
+    expect(check([...DECIDED, reporting(1, 7, 5, 'plum'), proposal])).toMatchObject({
+      verdict: 'ok',
+      notes: [expect.stringContaining('has 1 promise and needs 2')],
+    });
+  },
+);

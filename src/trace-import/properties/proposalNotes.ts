@@ -6,6 +6,7 @@ import {
   type ConflictingVote,
   findReportedSupport,
   findSupport,
+  isSettled,
   needsNoPromises,
   type Proposal,
   skipsPhase1OnPurpose,
@@ -27,7 +28,10 @@ export function noteSkippedPhase(
 
 export function noteShortfall(context: LineCheckContext, proposal: Proposal): PropertyNote {
   const { trace, step } = context;
+  // A shortfall for a decided value must not displace one that could have done harm.
+  const isDecided = isSettled(context, proposal.ballot, proposal.position);
   return {
+    topic: isDecided ? 'shortfall-after-decision' : 'shortfall',
     note: `Ballot ${formatImportedBallot(proposal.ballot)}${formatSlotSuffix(trace, proposal.position)} ${describeShortfall(context, proposal)} ${citeLines(trace, step.line)}. It was safe in this run; check how you count replies.`,
   };
 }

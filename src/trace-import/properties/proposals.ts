@@ -73,7 +73,11 @@ function fromVote(context: LineCheckContext, ballot: Ballot, position: number): 
     value === null
       ? record && record.values.size + record.votesWithoutValue.size > 0
       : record?.values.has(value);
-  if (isRepeat || isSettled(context, ballot, position)) return null;
+  if (isRepeat) return null;
+  if (isSettled(context, ballot, position)) {
+    const mayMiscount = coverage.hasAllPromises && awaitsPromises(context, ballot, position);
+    if (!mayMiscount) return null;
+  }
   const promises = coverage.hasAllPromises ? getFullLedger().promises(ballot, position) : [];
   const proposal = { ballot, position, value, promises, unseen: 0, isFromVote: true };
   // In a log without any promise, phase 1 is missed only where it could have changed the value.
@@ -156,16 +160,22 @@ export function needsNoPromises(context: LineCheckContext, proposal: Proposal): 
   return [...ballots.values()].every((other) => compareBallots(other.ballot, ballot) >= 0);
 }
 
-/**
- * Whether a proposal with too few promises is no sign of miscounting. Round 0 is safe without them,
- * but a proposer that asks for promises means to wait for a majority.
- */
-export function skipsPhase1OnPurpose(context: LineCheckContext, proposal: Proposal): boolean {
-  const { ballot, position } = proposal;
-  if (isSettled(context, ballot, position)) return true;
-  const isPrepared = (context.fullLedger ?? context.ledger).isPrepared(ballot, position);
-  return !isPrepared && needsNoPromises(context, proposal);
+/** A proposer that asks for promises means to wait for a majority, until the slot is forgotten. */
+function awaitsPromises(
+  { trace, ledger, fullLedger }: LineCheckContext,
+  ballot: Ballot,
+  position: number,
+): boolean {
+  const known = fullLedger ?? ledger;
+  const { isForgotten, deciders } = known.at(position);
+  const isCollected = isForgotten && deciders.length >= trace.peers;
+  return known.isPrepared(ballot, position) && !isCollected;
 }
+
+/** Whether a proposal with too few promises is no sign of miscounting. */
+export const skipsPhase1OnPurpose = (context: LineCheckContext, proposal: Proposal): boolean =>
+  !awaitsPromises(context, proposal.ballot, proposal.position) &&
+  needsNoPromises(context, proposal);
 
 /** A vote between a proposal's ballot and the latest one that proposed the same value. */
 export interface ConflictingVote extends SeenVote {
