@@ -1,7 +1,7 @@
 import { formatThousands } from '../paxos/ruleText';
 import { VIOLATION_TITLES } from '../protocol-api/properties/property';
 import type { ReportedViolation } from '../trace-import/verdict/verdict';
-import { summarizeVerdicts } from '../trace-import/verdict/verdictText';
+import { PEER_NUMBERING, summarizeVerdicts } from '../trace-import/verdict/verdictText';
 import { getViolationKind } from '../trace-import/verdict/violationKinds';
 import type { CheckLine, RunLine } from './checkTraceFiles';
 import { escapeControls } from './escapeControls';
@@ -56,7 +56,10 @@ function listCheckDetails(line: CheckLine): string[] {
     line.sampleReading,
     [checkSummary, ...assumptions.map((assumption) => `Assumed: ${assumption}`)].join(' '),
   ];
-  return [...new Set(details)].filter((it) => typeof it === 'string');
+  const sentences = [...new Set(details)].filter((it) => typeof it === 'string');
+  const text = [line.summary, ...sentences].join(' ');
+  const needsNumbering = line.isFromZero && /\bS\d/.test(text) && !text.includes(PEER_NUMBERING);
+  return needsNumbering ? [...sentences, PEER_NUMBERING] : sentences;
 }
 
 /** Returns null if the input was invalid. */

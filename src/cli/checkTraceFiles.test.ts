@@ -101,6 +101,14 @@ test('the terminal leads with the violation that has no excuse, and gives the li
   expect(errors).not.toContain('is safe if');
 });
 
+test.each([
+  [0, true],
+  [1, false],
+])('with peers from %i, the terminal explains S1: %s', async (first, isExplained) => {
+  const log = file('numbered.jsonl', jsonl(decide(first, 0, 'a'), decide(first + 1, 0, 'b')));
+  expect((await check(log)).errors.includes('peer 0 is S1')).toBe(isExplained);
+});
+
 test('a general cause has its own key in JSON', async () => {
   expect(await checkTraceFiles([fixture('stale-value-is-lucky.jsonl')])).toMatchObject([
     {

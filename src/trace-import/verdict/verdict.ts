@@ -67,6 +67,8 @@ export interface RunVerdict {
   readonly assumptions: readonly string[];
   /** One line as it was read, if the run rests on the user's names for messages or fields. */
   readonly sampleReading: string | null;
+  /** The log numbers its peers from 0, so that its peer 0 is called S1. */
+  readonly isFromZero: boolean;
   readonly notes: readonly string[];
   /** Not empty if and only if the verdict is inconclusive. */
   readonly reasons: readonly InconclusiveReason[];
@@ -144,6 +146,7 @@ function getRunVerdict(
     checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
     assumptions: listAssumptions(run),
     sampleReading: describeSampleReading(run),
+    isFromZero: trace.isFromZero ?? false,
     notes: listNotes(run, reasons),
     reasons,
   };

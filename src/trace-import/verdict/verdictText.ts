@@ -149,6 +149,8 @@ function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): 
   return `Whether each leader ${lacksQuorums ? 'had enough promises and ' : ''}adopted the reported votes was not checked, because ${cause}.`;
 }
 
+export const PEER_NUMBERING = 'Your peer 0 is S1 here.';
+
 /** The acceptors change, or are declared wrongly, such as by counting peers from 1 instead of 0. */
 function describeUndeclaredVote(
   trace: ImportedTrace,
@@ -159,7 +161,7 @@ function describeUndeclaredVote(
   const effect = needsUndeclaredVote
     ? 'majorities could not be checked'
     : 'that vote was not counted. No decision needs it';
-  const numbering = trace.isFromZero ? ' Your peer 0 is S1 here.' : '';
+  const numbering = trace.isFromZero ? ` ${PEER_NUMBERING}` : '';
   return {
     code: 'undeclared-acceptor',
     problem: `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but the declared acceptors are ${formatPeerNames(trace, trace.voters.acceptors)}, so ${effect}.${numbering}`,
