@@ -1,5 +1,6 @@
 import { formatThousands } from '../paxos/ruleText';
 import { VIOLATION_TITLES } from '../protocol-api/properties/property';
+import { getAdviceForOk } from '../trace-import/verdict/advice';
 import type { ReportedViolation } from '../trace-import/verdict/verdict';
 import { PEER_NUMBERING, summarizeVerdicts } from '../trace-import/verdict/verdictText';
 import { getViolationKind } from '../trace-import/verdict/violationKinds';
@@ -48,7 +49,10 @@ function listCheckDetails(line: CheckLine): string[] {
   const others = violations
     .filter((it) => !isLeading(line, it))
     .map((it) => `${it.property} (${it.file}:${it.line})`);
+  const isFailureUnexplained = line.verdict === 'ok' && line.testResult === 'failed';
   const details = [
+    line.testFailure && `The test’s last message: ${line.testFailure}`,
+    isFailureUnexplained && `Next: ${getAdviceForOk(line)}`,
     ...reasons.flatMap(({ problem, advice }, i) => [i > 0 && problem, `Next: ${advice}`]),
     ...formatExplanation(line),
     others.length > 0 && `Also violated: ${others.join(', ')}.`,

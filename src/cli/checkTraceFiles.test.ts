@@ -109,6 +109,11 @@ test.each([
   expect((await check(log)).errors.includes('peer 0 is S1')).toBe(isExplained);
 });
 
+test('a timeout is quoted, with a next step', async () => {
+  const { errors } = await check(fixture('timeout.jsonl'), fixture('timeout.log'));
+  expect(errors).toMatch(/test timed out after 10m0s\s+Next: .*deadlock/);
+});
+
 test('a general cause has its own key in JSON', async () => {
   expect(await checkTraceFiles([fixture('stale-value-is-lucky.jsonl')])).toMatchObject([
     {

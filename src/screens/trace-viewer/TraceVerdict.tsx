@@ -5,7 +5,7 @@ import { formatLessonTitle } from '../../scenario/course/course';
 import type { ImportedViolation } from '../../trace-import/properties/property';
 import { formatSlotSuffix } from '../../trace-import/properties/sentenceParts';
 import { formatLineReference } from '../../trace-import/trace';
-import { getAdvice } from '../../trace-import/verdict/advice';
+import { getAdvice, getAdviceForOk } from '../../trace-import/verdict/advice';
 import {
   type Finding,
   getLeadingDoubt,
@@ -37,11 +37,6 @@ interface Props {
   readonly children: ReactNode;
 }
 
-const UNSEEN_BUGS =
-  'look for a bug that stalls progress, a decided value that is not stored as it was logged, or a bug outside Paxos.';
-const ADVICE_FOR_OK = `This covers only what happened in this run. Also check tests with an unreliable network. If a test still fails, ${UNSEEN_BUGS}`;
-const ADVICE_FOR_FAILED_TEST = `The log does not explain why the test failed, so ${UNSEEN_BUGS}`;
-
 /** A run's verdict, the broken rule and its likely cause. The rest is folded away. */
 export function TraceVerdict(props: Props) {
   const { run, names, verdict, finding, hasOffer, children } = props;
@@ -65,6 +60,11 @@ export function TraceVerdict(props: Props) {
             <b>Note:</b> {note}
           </p>
         ))}
+      {verdict.testFailure && (
+        <p>
+          <b>The test’s last message:</b> {verdict.testFailure}
+        </p>
+      )}
       {verdict.sampleReading && <p>{verdict.sampleReading}</p>}
       {guessedOrder && (
         <p>
@@ -91,7 +91,7 @@ export function TraceVerdict(props: Props) {
         )}
         {verdict.verdict === 'ok' && (
           <p>
-            <b>Next:</b> {verdict.testResult === 'failed' ? ADVICE_FOR_FAILED_TEST : ADVICE_FOR_OK}
+            <b>Next:</b> {getAdviceForOk(verdict)}
           </p>
         )}
         <button

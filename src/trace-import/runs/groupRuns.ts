@@ -6,6 +6,7 @@ import type { RawRun } from './splitRuns';
 /** The part of a run that is in one file. */
 export interface RunPart extends Omit<RawRun, 'unread'> {
   readonly fileName: string;
+  readonly testFailure: string | null;
   readonly hasSlotsInP1b: boolean;
   readonly isDslabs: boolean;
   readonly unread: UnreadSummary;

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { ParseError } from '../../scenario/format/parseError';
 import { CLUSTER_LINE_KIND, findLineKind } from '../lineKinds';
@@ -9,12 +10,13 @@ import {
   type UnparsedLine,
 } from '../lines/logEntries';
 import { isMeantAsEvent } from '../lines/messageShapes';
+import { findTestFailures } from '../lines/testFailures';
 import { isDslabsLog } from '../lines/testOutput';
 import { summarizeUnreadLines, type UnreadLine } from '../lines/unreadLines';
 import { parseDeclaredCluster } from './declaredCluster';
 import type { RunPart } from './groupRuns';
 import { hasSlotsInP1b, normalizeProtocol } from './inferProtocol';
-import { type ClusterMarker, type RunMarker, splitIntoRuns } from './splitRuns';
+import { type ClusterMarker, type RawRun, type RunMarker, splitIntoRuns } from './splitRuns';
 import {
   forgetsNothing,
   getMessageReading,
@@ -150,7 +152,21 @@ export function parseFile(
     clusterIds.set(statement.line, statement.clusterId);
     return false;
   });
-  for (const it of [...unread, ...skipped])
+  const failures = markers.some(isFailure) ? findTestFailures(file.text, offset) : [];
+  const failureLines = new Set(failures.map(({ line }) => line));
+  const unknown = skipped.filter(({ line, isMessage }) => isMessage || !failureLines.has(line));
+  const failuresByTitle = group(failures, ({ title }) => title);
+
+  function findFailureMessage({ title, testResult, firstLine }: RawRun): string | null {
+    if (testResult !== 'failed') return null;
+    const findNext = (name: string | null) =>
+      failuresByTitle.get(name)?.find(({ line }) => line >= firstLine);
+    // Without -v, a test that has timed out is first named after the line that says so.
+    const failure = findNext(title) ?? findNext(null) ?? failuresByTitle.get(null)?.at(-1);
+    return failure?.message ?? null;
+  }
+
+  for (const it of [...unread, ...unknown])
     markers.push({
       type: 'unread',
       line: it.line,
@@ -166,13 +182,17 @@ export function parseFile(
     hasSlotsInP1b: isPerSlot,
     isDslabs,
     fileName: file.name,
+    testFailure: findFailureMessage(run),
     unread: summarizeUnreadLines(run.unread),
     isTruncated: isTruncated && i === runs.length - 1,
   }));
-  const unknownNames = skipped.flatMap(({ name }) => name || []);
-  const unmatched = skipped.length - unknownNames.length;
+  const unknownNames = unknown.flatMap(({ name }) => name || []);
+  const unmatched = unknown.length - unknownNames.length;
   return { parts, lines, eventLines, unread, unknownNames, unmatched, other, assumptions };
 }
+
+const isFailure = (marker: RunMarker): boolean =>
+  marker.type === 'runner-end' || (marker.type === 'test-end' && marker.result === 'failed');
 
 /** A wrong or missing mapping says more than the parse error that it causes. */
 function explainInvalidLine(

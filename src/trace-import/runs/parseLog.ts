@@ -53,6 +53,8 @@ export interface RunReading {
   readonly missingValue: { readonly line: number; readonly key: string | null } | null;
   /** What the test runner said, if its output is among the files. */
   readonly testResult: TestResult | null;
+  /** The last message of a failed test, or the line about its timeout or crash. */
+  readonly testFailure: string | null;
   /** The files that end in the middle of this run. */
   readonly truncatedFiles: readonly string[];
   /** Other files hold the other peers' lines, but it is unknown which of their runs match. */
@@ -200,12 +202,15 @@ export function parseLogFiles(
         'A reply without a ballot or instance answers the only open request between its two peers.',
     ].filter((it) => it !== false);
     const results = new Set(allParts.flatMap(({ testResult }) => testResult ?? []));
+    const failures = new Set(allParts.flatMap(({ testFailure }) => testFailure ?? []));
+    const hasOneFailure = results.size === 1 && failures.size === 1;
     const reading = {
       unread,
       isJsonDeclared: parts.some(({ cluster }) => cluster !== null),
       missingValue: findMissingValue(statements),
       // If a test was repeated with different results, it is unknown which one is this run's.
       testResult: results.size === 1 ? ([...results][0] as TestResult) : null,
+      testFailure: hasOneFailure ? ([...failures][0] as string) : null,
       truncatedFiles: allParts.filter((part) => part.isTruncated).map((part) => part.fileName),
       isUnmatched,
       isDslabs,

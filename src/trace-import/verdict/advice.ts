@@ -4,6 +4,7 @@ import { formatImportedBallot } from '../trace';
 import type { Finding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { findForgettingLesson, findRuleLesson } from './ruleLessons';
+import type { RunVerdict } from './verdict';
 import type { CheckedRun } from './verdictText';
 
 /** For a log that points to no particular mistake. */
@@ -60,4 +61,16 @@ export function getAdvice(
     exception: finding.exception,
     lesson: isForgetting ? findForgettingLesson() : findRuleLesson(run.trace.protocol, property),
   };
+}
+
+const UNSEEN_BUGS =
+  'look for a bug that stalls progress, a decided value that is not stored as it was logged, or a bug outside Paxos.';
+
+/** What to do after a run that violates nothing. */
+export function getAdviceForOk({ testResult, testFailure }: RunVerdict): string {
+  if (testResult !== 'failed')
+    return `This covers only what happened in this run. Also check tests with an unreliable network. If a test still fails, ${UNSEEN_BUGS}`;
+  if (/test timed out/.test(testFailure ?? ''))
+    return 'The test timed out, so look for a deadlock, a proposer that gives up, or proposers that keep preempting each other.';
+  return `No Paxos line explains why the test failed, so ${UNSEEN_BUGS}`;
 }

@@ -51,6 +51,8 @@ export interface RunVerdict {
   readonly leadingFinding: ReportedViolation | null;
   /** What the test runner said; null if its output is not among the files. */
   readonly testResult: TestResult | null;
+  /** See `RunReading.testFailure`. */
+  readonly testFailure: string | null;
   /** What the log suggests about the leading violation, certain or possible. */
   readonly likelyCause: LikelyCause | null;
   /** See `TraceCheckResult.violations`. */
@@ -137,6 +139,7 @@ function getRunVerdict(
     summary: summarizeRun(trace, leading, reasons),
     leadingFinding: isSummarized ? report(finding.violation, 0, findings) : null,
     testResult: run.reading?.testResult ?? null,
+    testFailure: run.reading?.testFailure ?? null,
     likelyCause: finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null,
     violations,
     possibleViolations: checkResult.possibleViolations.map(report),
