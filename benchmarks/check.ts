@@ -13,6 +13,13 @@ import { type TraceWorkload, writeTrace } from './traceWorkload';
 const WORKLOADS: Readonly<Record<string, TraceWorkload>> = {
   'JSON, 1 MB values': { format: 'json', instances: 2, valueLength: 1_000_000 },
   'JSON, short values': { format: 'json', instances: 2_174, valueLength: 12 },
+  'JSON, many integer ballots': {
+    format: 'json',
+    instances: 110,
+    valueLength: 12,
+    duel: 'integers',
+  },
+  'JSON, many clock ballots': { format: 'json', instances: 110, valueLength: 12, duel: 'times' },
   DSLabs: { format: 'dslabs', instances: 2_174, valueLength: 12 },
 };
 

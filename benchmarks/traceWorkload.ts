@@ -6,7 +6,7 @@ interface Event {
   readonly from?: number;
   readonly to?: number;
   readonly seq: number;
-  readonly ballot?: number;
+  readonly ballot?: number | string;
   readonly value?: string;
   readonly vote?: null;
 }
@@ -32,6 +32,32 @@ function* getInstanceEvents(seq: number, value: string): Generator<Event> {
   for (const peer of PEERS) yield { peer, kind: 'decide', seq, value };
 }
 
+const BALLOT_FORMS = {
+  integers: (count: number): number => count,
+  /** As Go prints a time, without trailing zeros. */
+  times(count: number): string {
+    const nanos = String(100_000_000 + 997 * count);
+    return `2026-01-12 10:15:02.${nanos.replace(/0+$/, '')} +0000 UTC m=+0.${nanos}`;
+  },
+};
+
+const BALLOTS_PER_DUEL = 100;
+
+/** The acceptors' lines of one instance, nearly each of which has a new ballot. */
+function* getDuelEvents(
+  seq: number,
+  value: string,
+  toBallot: (count: number) => number | string,
+): Generator<Event> {
+  const first = seq * BALLOTS_PER_DUEL;
+  for (let i = 1; i < BALLOTS_PER_DUEL; i++)
+    yield { peer: i % PEERS.length, kind: 'promise', seq, ballot: toBallot(first + i), vote: null };
+  const ballot = toBallot(first + BALLOTS_PER_DUEL);
+  for (const peer of PEERS) yield { peer, kind: 'promise', seq, ballot, vote: null };
+  for (const peer of PEERS) yield { peer, kind: 'accepted', seq, ballot, value };
+  for (const peer of PEERS) yield { peer, kind: 'decide', seq, value };
+}
+
 const DSLABS_NAMES = { prepare: 'P1a', promise: 'P1b', accept: 'P2a', accepted: 'P2b' };
 
 function formatAsDslabs({ peer, kind, from = 0, to = peer, seq, value }: Event): string {
@@ -52,6 +78,8 @@ export interface TraceWorkload {
   readonly format: 'json' | 'dslabs';
   readonly instances: number;
   readonly valueLength: number;
+  /** Proposers keep preempting each other, with ballots in this form. */
+  readonly duel?: keyof typeof BALLOT_FORMS;
 }
 
 /**
@@ -60,7 +88,7 @@ export interface TraceWorkload {
  */
 export function writeTrace(
   path: string,
-  { format, instances, valueLength }: TraceWorkload,
+  { format, instances, valueLength, duel }: TraceWorkload,
 ): number {
   const file = openSync(path, 'w');
   let lines = 0;
@@ -73,8 +101,12 @@ export function writeTrace(
     lines += events.length;
     writeSync(file, `${texts.join('\n')}\n`);
   }
-  for (let seq = 0; seq < instances; seq++)
-    write([...getInstanceEvents(seq, String(seq).padStart(valueLength, 'v'))]);
+  for (let seq = 0; seq < instances; seq++) {
+    const value = String(seq).padStart(valueLength, 'v');
+    write([
+      ...(duel ? getDuelEvents(seq, value, BALLOT_FORMS[duel]) : getInstanceEvents(seq, value)),
+    ]);
+  }
   write([{ peer: 1, kind: 'decide', seq: 0, value: 'another' }]);
   closeSync(file);
   return lines;

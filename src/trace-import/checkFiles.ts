@@ -88,9 +88,10 @@ function checkAsWritten(
   }
   const correct = (run: ImportedRun, i: number) => applyCorrection(run, options.corrections?.[i]);
   const runs = result.runs.map(correct);
-  const otherOrders = (result.otherOrders ?? []).map((read) => (i: number) => correct(read(i), i));
+  const listOtherOrders = () =>
+    (result.listOtherOrders?.() ?? []).map((read) => (i: number) => correct(read(i), i));
   const gaps: InputGap[] = options.isStale ? [{ type: 'stale' }] : [];
-  return { type: 'checked', log: checkLog({ ...result, runs, otherOrders }, gaps), patterns };
+  return { type: 'checked', log: checkLog({ ...result, runs, listOtherOrders }, gaps), patterns };
 }
 
 /** Treats the log as incomplete: events that it does not show may still have happened. */

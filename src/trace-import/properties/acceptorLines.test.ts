@@ -365,3 +365,18 @@ test.each([accepted(1, 7, 'plum'), { ...accepted(1, 7, 'plum'), kind: 'accept', 
     });
   },
 );
+
+test.each([
+  ['45', '5', 'character by character'],
+  ['5', '45', 'number by number'],
+])('times that end in .%s and then .%s compare %s', (first, second, order) => {
+  const [low, high] = [first, second].map((end) => `2020-01-02 03:04:05.${end} +0000 UTC`);
+  const earliest = '2020-01-02 03:04:04 +0000 UTC';
+  const promises = [earliest, low].flatMap((ballot) => [promise(0, ballot), promise(1, ballot)]);
+  const lines = [...promises, ...choose(high, 'plum')];
+  expect(check(lines)).toMatchObject({
+    verdict: 'ok',
+    assumptions: [expect.stringContaining(`are times, compared ${order}`)],
+  });
+  expect(findings([...lines, accepted(1, low, 'pear')])).toEqual(['SD-accept-guard@10']);
+});

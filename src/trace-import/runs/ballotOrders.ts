@@ -20,40 +20,60 @@ export interface BallotOrder {
   readonly lowerWins: boolean;
   /** The parts' names, if ballots are objects. */
   readonly fields: RawBallot['fields'];
+  /** Whether the ballots are printed times, which usually compare by character. */
+  readonly areTimes: boolean;
   /** Whether names are compared as plain strings, so that "n10" comes before "n9". */
   readonly isByCharacter: boolean;
-  /** The owners' names in the log, with their ranks from 1. */
+  /** The owners' names in the log, with their ranks from 1. The usual order needs none. */
   readonly ranks: ReadonlyMap<string, number>;
   /** Whether names decide between ballots, other than by a number as in "server2". */
   readonly comparesNames: boolean;
 }
 
-/** The usual order comes first. Orders that make no difference to these runs are left out. */
-export function listBallotOrders(runs: readonly (readonly LogStatement[])[]): BallotOrder[] {
+export interface BallotOrders {
+  readonly usual: BallotOrder;
+  /** Leaves out the orders that make no difference, which takes a sort of all ballots for each. */
+  listOthers(): BallotOrder[];
+}
+
+export function findBallotOrders(runs: readonly (readonly LogStatement[])[]): BallotOrders {
   const distinct = new Map<string, RawBallot>();
   for (const statements of runs)
     for (const statement of statements)
       for (const ballot of getStatementBallots(statement))
         if (ballot.parts.length > 1) distinct.set(ballot.text, ballot);
   const ballots = [...distinct.values()];
-  const { parts = [], fields } = ballots[0] ?? {};
-  const written = parts.map((_, i) => i);
+  const { parts = [], fields, isTime = false } = ballots[0] ?? {};
+  const usual: BallotOrder = {
+    indexes: parts.map((_, i) => i),
+    lowerWins: false,
+    fields,
+    areTimes: isTime,
+    isByCharacter: isTime,
+    ranks: new Map(),
+    comparesNames: !isTime && pairs(ballots.toSorted(compareRawBallots)).some(differByName),
+  };
+  return { usual, listOthers: () => listOtherOrders(ballots, usual) };
+}
+
+function listOtherOrders(ballots: readonly RawBallot[], usual: BallotOrder): BallotOrder[] {
+  const written = usual.indexes;
   const names = [...new Set(ballots.flatMap((ballot) => getName(ballot) ?? []))];
-  const comparesNames = pairs(ballots.toSorted(compareRawBallots)).some(differByName);
   // A name is always compared last.
-  const permutations = (fields ? listPermutations(written) : [written]).filter(
+  const permutations = (usual.fields ? listPermutations(written) : [written]).filter(
     (indexes) => names.length === 0 || indexes.at(-1) === written.at(-1),
   );
-  const orders = (names.length > 0 ? [false, true] : [false]).flatMap((isByCharacter) => {
+  const nameOrders = names.length > 0 ? [usual.isByCharacter, !usual.isByCharacter] : [false];
+  const orders = nameOrders.flatMap((isByCharacter) => {
     const sorted = names.toSorted(isByCharacter ? compareCharacters : compareNames);
     const ranks = new Map(sorted.map((name, i) => [name, i + 1]));
-    const common = { fields, isByCharacter, ranks, comparesNames };
     return permutations.flatMap((indexes) =>
-      [false, true].map((lowerWins) => ({ ...common, indexes, lowerWins })),
+      [false, true].map((lowerWins) => ({ ...usual, isByCharacter, ranks, indexes, lowerWins })),
     );
   });
   const rankings = orders.map((order) => getRanking(ballots, order));
-  return orders.filter((_, i) => rankings.indexOf(rankings[i] as string) === i);
+  // The first is the usual order.
+  return orders.filter((_, i) => i > 0 && rankings.indexOf(rankings[i] as string) === i);
 }
 
 const getName = ({ parts }: RawBallot): string | undefined =>
@@ -87,15 +107,18 @@ function getRanking(ballots: readonly RawBallot[], order: BallotOrder): string {
 
 const movesParts = ({ indexes }: BallotOrder): boolean => indexes.some((index, i) => index !== i);
 
+const changesLastPart = ({ lowerWins, isByCharacter, areTimes }: BallotOrder): boolean =>
+  lowerWins || isByCharacter !== areTimes;
+
 /** Returns null if the round turns out to be negative. */
 function reorderBallot(ballot: RawBallot, order: BallotOrder): RawBallot | null {
-  const { indexes, lowerWins, isByCharacter, ranks } = order;
+  const { indexes, lowerWins, ranks } = order;
   if (ballot.parts.length !== indexes.length) return ballot;
   const moved = movesParts(order) ? moveParts(ballot, indexes) : ballot;
-  if (!moved || !(lowerWins || isByCharacter)) return moved;
+  if (!moved || !changesLastPart(order)) return moved;
   const last = moved.parts.at(-1) ?? 0;
   const rank = typeof last === 'string' ? (ranks.get(last) ?? 0) : last;
-  return { ...moved, parts: moved.parts.with(-1, lowerWins ? -rank : rank) };
+  return { ...moved, isTime: false, parts: moved.parts.with(-1, lowerWins ? -rank : rank) };
 }
 
 function moveParts(ballot: RawBallot, indexes: readonly number[]): RawBallot | null {
@@ -112,7 +135,7 @@ export function applyBallotOrder(
   statements: readonly LogStatement[],
   order: BallotOrder,
 ): readonly LogStatement[] {
-  if (!movesParts(order) && !order.lowerWins && !order.isByCharacter) return statements;
+  if (!movesParts(order) && !changesLastPart(order)) return statements;
   const reordered = new Map<string, RawBallot | null>();
   function reorder(ballot: RawBallot | null): RawBallot | null {
     if (!ballot) return null;
@@ -134,6 +157,11 @@ export function applyBallotOrder(
 
 /** The sentences that state the order. There are none if the trace format defines it. */
 export function describeBallotOrder(order: BallotOrder): string[] {
+  if (order.areTimes) {
+    const unit = order.isByCharacter ? 'character' : 'number';
+    const winner = order.lowerWins ? 'earlier' : 'later';
+    return [`Ballots are times, compared ${unit} by ${unit}, and the ${winner} one wins.`];
+  }
   const names = order.indexes.flatMap((i) => order.fields?.[i] ?? []);
   const isGuessed = movesParts(order) || (names[0] !== undefined && !isRoundField(names[0]));
   return [

@@ -12,6 +12,8 @@ export interface RawBallot {
   readonly parts: readonly BallotPart[];
   /** The names of the parts, if the ballot is an object. Their order is then only a guess. */
   readonly fields: readonly string[] | undefined;
+  /** It is a printed time. That compares as text, because .5 seconds come after .45. */
+  readonly isTime?: boolean;
 }
 
 const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a number from 0';
@@ -31,6 +33,11 @@ export function parseRawBallot(given: unknown, pointer: string): RawBallot | nul
   if (isDecimal(given))
     return given < 0 ? null : { text: String(given), parts: [given], fields: undefined };
   if (given === latest?.text && !latest.fields) return latest;
+  const time = parseTime(given);
+  if (time) {
+    latest = time;
+    return time;
+  }
   const listed = typeof given === 'object' ? listEntries(given) : listPrintedEntries(given);
   const entries = listed && putNamesLast(listed);
   const text = entries ? joinValues(entries) : textOf(given);
@@ -49,6 +56,20 @@ export function parseRawBallot(given: unknown, pointer: string): RawBallot | nul
     throw new ParseError(pointer, `${EXPECTED_BALLOT}, found ${describeJsonValue(given)}`);
   latest = { text, parts, fields: fields?.length === parts.length ? fields : undefined };
   return latest;
+}
+
+const DATE_AND_TIME = /^\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d[^()[\]{}]*$/;
+
+/** The year takes the place of the round, and the rest that of a name. */
+function parseTime(text: unknown): RawBallot | null {
+  if (typeof text !== 'string' || text.length > MAX_LENGTH || !DATE_AND_TIME.test(text))
+    return null;
+  return {
+    text,
+    parts: [Number(text.slice(0, 4)), text.slice(5)],
+    fields: undefined,
+    isTime: true,
+  };
 }
 
 const isDecimal = (given: unknown): given is number =>
@@ -142,6 +163,7 @@ function numberOf(digits: string): number | bigint {
 
 /** Ballots tie only if they differ in nothing but punctuation. */
 export function compareRawBallots(a: RawBallot, b: RawBallot): number {
+  if (a.isTime && b.isTime) return compareCharacters(a.text, b.text);
   for (const [i, part] of a.parts.entries()) {
     const other = b.parts[i] ?? -Infinity;
     if (part === other) continue;
@@ -159,8 +181,24 @@ export const compareCharacters = (a: string, b: string): number => (a < b ? -1 :
 
 /** As strings, except that numbers compare by value, so that "n9" comes before "n10". */
 export function compareNames(a: string, b: string): number {
+  let first = 0;
+  while (first < a.length && a.charCodeAt(first) === b.charCodeAt(first)) first++;
+  const lengthOrder = Math.sign(skipDigits(a, first) - skipDigits(b, first));
+  // Numbers of the same length compare like their characters.
+  if (lengthOrder === 0) return compareCharacters(a, b);
+  while (isDigit(a.charAt(first - 1))) first--;
+  const arePlainNumbers = [a, b].every((name) => /[1-9]/.test(name.charAt(first)));
+  if (arePlainNumbers) return lengthOrder;
   const pad = (name: string) => name.replace(/\d+/g, (digits) => digits.padStart(MAX_LENGTH, '0'));
   return compareCharacters(pad(a), pad(b)) || compareCharacters(a, b);
+}
+
+const isDigit = (character: string): boolean => character >= '0' && character <= '9';
+
+function skipDigits(text: string, start: number): number {
+  let end = start;
+  while (isDigit(text.charAt(end))) end++;
+  return end;
 }
 
 /** Whether the ballots have a server as their last part, and differ at most in that. */

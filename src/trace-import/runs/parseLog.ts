@@ -18,7 +18,7 @@ import {
   applyBallotOrder,
   type BallotOrder,
   describeBallotOrder,
-  listBallotOrders,
+  findBallotOrders,
 } from './ballotOrders';
 import { completeMessages } from './completeMessages';
 import type { DeclaredAcceptors } from './declaredCluster';
@@ -92,7 +92,7 @@ export interface ImportedLog {
   /** With ballots in their usual order. */
   readonly runs: readonly ImportedRun[];
   /** For each other order that ballots may have, a function that reads the run at an index. */
-  readonly otherOrders?: readonly ((index: number) => ImportedRun)[];
+  readonly listOtherOrders?: () => readonly ((index: number) => ImportedRun)[];
   readonly lineStats: LineStats;
   readonly files: readonly ImportedFile[];
 }
@@ -222,10 +222,11 @@ export function parseLogFiles(
     return { title, trace, reading };
   }
 
-  const [usual, ...others] = listBallotOrders(nonEmpty.map(({ statements }) => statements));
-  const runs = completed.map((_, index) => readRun(index, usual as BallotOrder));
-  const otherOrders = others.map((order) => (index: number) => readRun(index, order));
-  return { ok: true, runs, otherOrders, lineStats, files };
+  const { usual, listOthers } = findBallotOrders(nonEmpty.map(({ statements }) => statements));
+  const runs = completed.map((_, index) => readRun(index, usual));
+  const listOtherOrders = () =>
+    listOthers().map((order) => (index: number) => readRun(index, order));
+  return { ok: true, runs, listOtherOrders, lineStats, files };
 }
 
 /** `flatMap` takes many times longer for long lists. */

@@ -22,15 +22,16 @@ const PERFECT_FIT: Misfit = { severity: 0, lines: 0 };
  * Checks all runs under the ballot order that gives the fewest findings, or the earliest of several
  * such orders. One program wrote the whole log, so its runs share the order.
  */
-export function checkInBestOrder({ runs, otherOrders = [] }: ImportedLog): CheckedRun[] {
+export function checkInBestOrder({ runs, listOtherOrders }: ImportedLog): CheckedRun[] {
   const logsForgetting = runs.some(({ trace }) => trace.steps.some(({ act }) => act === 'forget'));
   const checkRun = (run: ImportedRun): CheckedRun => {
     return { ...run, logsForgetting, checkResult: checkImportedTrace(run.trace) };
   };
   let best = runs.map(checkRun);
-  if (otherOrders.length === 0 || best.every(hasDefinedOrder)) return best;
+  const fits = best.every(({ checkResult }) => checkResult.orderFindings.length === 0);
+  if (fits || !listOtherOrders || best.every(hasDefinedOrder)) return best;
   let least = best.reduce(addMisfit, PERFECT_FIT);
-  for (const readRun of otherOrders) {
+  for (const readRun of listOtherOrders()) {
     if (least.severity === 0) break;
     const checked: CheckedRun[] = [];
     let misfit = PERFECT_FIT;

@@ -88,7 +88,7 @@ export interface LogVerdict {
   readonly unknownMessages: readonly UnknownMessage[];
 }
 
-export interface CheckedLog extends Omit<ImportedLog, 'otherOrders'> {
+export interface CheckedLog extends Omit<ImportedLog, 'listOtherOrders'> {
   readonly runs: readonly CheckedRun[];
   readonly verdict: LogVerdict;
 }
