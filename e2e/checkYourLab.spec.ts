@@ -132,6 +132,15 @@ test('a test without messages is listed, beside each test’s own result', async
   await expect(new Paxoscope(page).panel('Verdict')).toContainText('no Paxos message was logged');
 });
 
+test('a test’s timeout is quoted, with a next step', async ({ page }) => {
+  await page
+    .locator('input[type=file]')
+    .setInputFiles(['timeout.jsonl', 'timeout.log'].map(fixture));
+  await expect(new Paxoscope(page).panel('Verdict')).toContainText(
+    /test timed out after 10m0s.*Next: .*deadlock/,
+  );
+});
+
 test('an explanation names the likely cause, and only bugs that fit the log', async ({ page }) => {
   const scope = new Paxoscope(page);
   const verdict = scope.panel('Verdict');

@@ -55,6 +55,11 @@ test.each([
   expect(explain(check(read(name))[0])).toMatchObject({ diagram, lines });
 });
 
+test('the proof of a lowered report includes the late vote that lowered it', () => {
+  const { lines } = explain(check(read('late-vote-lowers-report.jsonl'))[0]);
+  expect(lines).toEqual(expect.arrayContaining([9, 12, 13]));
+});
+
 test('the votes show every line and value of every sentence about them', () => {
   const explained = readdirSync(FIXTURES)
     .flatMap((name) => check(read(name)))
