@@ -109,8 +109,11 @@ test.describe('without a service worker', () => {
 
   test('Home says so if a chart cannot be downloaded', async ({ page, context }) => {
     await page.goto('./', { waitUntil: 'networkidle' });
+    const learner = new Paxoscope(page).button('Learner');
+    // On a slow machine, the network is also idle while the page is still starting.
+    await expect(learner).toBeVisible();
     await context.setOffline(true);
-    await new Paxoscope(page).button('Learner').click();
+    await learner.click();
     await expect(page.getByRole('alert')).toContainText('could not be downloaded');
   });
 });
