@@ -1,7 +1,8 @@
 import { formatThousands } from '../paxos/ruleText';
 import { VIOLATION_TITLES } from '../protocol-api/properties/property';
+import { getAdviceForOk } from '../trace-import/verdict/advice';
 import type { ReportedViolation } from '../trace-import/verdict/verdict';
-import { summarizeVerdicts } from '../trace-import/verdict/verdictText';
+import { PEER_NUMBERING, summarizeVerdicts } from '../trace-import/verdict/verdictText';
 import { getViolationKind } from '../trace-import/verdict/violationKinds';
 import type { CheckLine, RunLine } from './checkTraceFiles';
 import { escapeControls } from './escapeControls';
@@ -48,7 +49,10 @@ function listCheckDetails(line: CheckLine): string[] {
   const others = violations
     .filter((it) => !isLeading(line, it))
     .map((it) => `${it.property} (${it.file}:${it.line})`);
+  const isFailureUnexplained = line.verdict === 'ok' && line.testResult === 'failed';
   const details = [
+    line.testFailure && `The test’s last message: ${line.testFailure}`,
+    isFailureUnexplained && `Next: ${getAdviceForOk(line)}`,
     ...reasons.flatMap(({ problem, advice }, i) => [i > 0 && problem, `Next: ${advice}`]),
     ...formatExplanation(line),
     others.length > 0 && `Also violated: ${others.join(', ')}.`,
@@ -56,7 +60,10 @@ function listCheckDetails(line: CheckLine): string[] {
     line.sampleReading,
     [checkSummary, ...assumptions.map((assumption) => `Assumed: ${assumption}`)].join(' '),
   ];
-  return [...new Set(details)].filter((it) => typeof it === 'string');
+  const sentences = [...new Set(details)].filter((it) => typeof it === 'string');
+  const text = [line.summary, ...sentences].join(' ');
+  const needsNumbering = line.isFromZero && /\bS\d/.test(text) && !text.includes(PEER_NUMBERING);
+  return needsNumbering ? [...sentences, PEER_NUMBERING] : sentences;
 }
 
 /** Returns null if the input was invalid. */

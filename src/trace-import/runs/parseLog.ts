@@ -18,12 +18,12 @@ import {
   applyBallotOrder,
   type BallotOrder,
   describeBallotOrder,
-  listBallotOrders,
+  findBallotOrders,
 } from './ballotOrders';
 import { completeMessages } from './completeMessages';
 import type { DeclaredAcceptors } from './declaredCluster';
 import { groupRuns, type RunGroup, type RunPart } from './groupRuns';
-import { dropInitialVotes } from './initialVotes';
+import { dropEmptyReports, dropInitialVotes } from './initialVotes';
 import { findLateLines } from './lateLines';
 import { findMappedLine } from './mappedLine';
 import { isChronological, mergeStatements } from './mergeStatements';
@@ -53,6 +53,8 @@ export interface RunReading {
   readonly missingValue: { readonly line: number; readonly key: string | null } | null;
   /** What the test runner said, if its output is among the files. */
   readonly testResult: TestResult | null;
+  /** The last message of a failed test, or the line about its timeout or crash. */
+  readonly testFailure: string | null;
   /** The files that end in the middle of this run. */
   readonly truncatedFiles: readonly string[];
   /** Other files hold the other peers' lines, but it is unknown which of their runs match. */
@@ -90,7 +92,7 @@ export interface ImportedLog {
   /** With ballots in their usual order. */
   readonly runs: readonly ImportedRun[];
   /** For each other order that ballots may have, a function that reads the run at an index. */
-  readonly otherOrders?: readonly ((index: number) => ImportedRun)[];
+  readonly listOtherOrders?: () => readonly ((index: number) => ImportedRun)[];
   readonly lineStats: LineStats;
   readonly files: readonly ImportedFile[];
 }
@@ -165,10 +167,9 @@ export function parseLogFiles(
   function readRun(index: number, order: BallotOrder): ImportedRun {
     const run = completed[index] as ReturnType<typeof completeRun>;
     const { title, parts, problems, isMerged, isUnmatched } = run;
-    const statements = dropInitialVotes(
-      applyBallotOrder(run.statements, order),
-      parts.some(({ cluster }) => cluster?.isComplete) ? 'all' : completeness,
-    );
+    const shows = parts.some(({ cluster }) => cluster?.isComplete) ? 'all' : completeness;
+    const ordered = applyBallotOrder(run.statements, order);
+    const statements = dropEmptyReports(dropInitialVotes(ordered, shows), shows);
     const allParts = [...parts, ...run.eventless];
     const unread = mergeUnreadSummaries([
       ...allParts.map((part) => part.unread),
@@ -201,12 +202,15 @@ export function parseLogFiles(
         'A reply without a ballot or instance answers the only open request between its two peers.',
     ].filter((it) => it !== false);
     const results = new Set(allParts.flatMap(({ testResult }) => testResult ?? []));
+    const failures = new Set(allParts.flatMap(({ testFailure }) => testFailure ?? []));
+    const hasOneFailure = results.size === 1 && failures.size === 1;
     const reading = {
       unread,
       isJsonDeclared: parts.some(({ cluster }) => cluster !== null),
       missingValue: findMissingValue(statements),
       // If a test was repeated with different results, it is unknown which one is this run's.
       testResult: results.size === 1 ? ([...results][0] as TestResult) : null,
+      testFailure: hasOneFailure ? ([...failures][0] as string) : null,
       truncatedFiles: allParts.filter((part) => part.isTruncated).map((part) => part.fileName),
       isUnmatched,
       isDslabs,
@@ -218,10 +222,11 @@ export function parseLogFiles(
     return { title, trace, reading };
   }
 
-  const [usual, ...others] = listBallotOrders(nonEmpty.map(({ statements }) => statements));
-  const runs = completed.map((_, index) => readRun(index, usual as BallotOrder));
-  const otherOrders = others.map((order) => (index: number) => readRun(index, order));
-  return { ok: true, runs, otherOrders, lineStats, files };
+  const { usual, listOthers } = findBallotOrders(nonEmpty.map(({ statements }) => statements));
+  const runs = completed.map((_, index) => readRun(index, usual));
+  const listOtherOrders = () =>
+    listOthers().map((order) => (index: number) => readRun(index, order));
+  return { ok: true, runs, listOtherOrders, lineStats, files };
 }
 
 /** `flatMap` takes many times longer for long lists. */

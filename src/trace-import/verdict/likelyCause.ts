@@ -24,6 +24,7 @@ export interface LikelyCause {
     | 'null-value'
     | 'vote-ballot'
     | 'lost-state'
+    | 'promise-not-raised'
     | 'missing-vote';
   /** The mistake and its cure, in a few sentences. */
   readonly text: string;
@@ -45,6 +46,7 @@ export function findLikelyCause(
   const earlier = trace.steps.slice(0, violation.step);
   const context = { trace, logsForgetting, violation, step, earlier };
   return (
+    describeLoweredVote(context) ??
     findMissingVoteBallot(context) ??
     findLoggedForgetting(context) ??
     findNullValue(context) ??
@@ -53,6 +55,7 @@ export function findLikelyCause(
     describeStaleMessage(context, formatBallot) ??
     findLostPromise(context) ??
     describeStateLoss(context) ??
+    describeUnraisedPromise(context) ??
     describeSilentPromise(context)
   );
 }
@@ -71,6 +74,38 @@ const REFUSE_FORGOTTEN = 'Refuse requests for instances below Min().';
 /** A promise that still has its value comes from a peer that has not forgotten the instance. */
 const carriesValue = ({ votes, valueWithoutBallot }: ImportedStep): boolean =>
   valueWithoutBallot !== undefined || (votes?.length ?? 0) > 0;
+
+/** The late vote or the decision after which an acceptor reports its value with a lower ballot. */
+export function findLoweringStep(
+  { steps }: ImportedTrace,
+  violation: ImportedViolation,
+): ImportedStep | undefined {
+  if (violation.property !== 'SD-no-invention') return undefined;
+  const promise = steps[violation.step] as ImportedStep;
+  const slot = getViolationSlot(violation);
+  const report = promise.votes?.find(({ position }) => position === slot);
+  const since = steps.findIndex(({ line }) => line === violation.because[0]);
+  if (!report || compareBallots(report.ballot, steps[since]?.ballot ?? null) >= 0) return undefined;
+  const own = steps
+    .slice(since + 1, violation.step)
+    .filter(({ peer, position }) => peer === promise.peer && position === slot);
+  const lateVote = own.findLast(
+    (it) => it.act === 'accepted' && isLoggedBySender(it) && isSameBallot(it.ballot, report.ballot),
+  );
+  return lateVote ?? own.find(({ act, value }) => act === 'decide' && value === report.value);
+}
+
+function describeLoweredVote({ trace, violation, step }: Context): LikelyCause | null {
+  const lowering = findLoweringStep(trace, violation);
+  if (!lowering) return null;
+  const name = getPeerName(trace, step.peer);
+  const line = citeLines(trace, lowering.line);
+  const text =
+    lowering.act === 'decide'
+      ? `${name} may have reset the ballot of its vote when it decided ${line}. Store n_a together with v_a when accepting, and keep it after deciding.`
+      : `${name} lowered the ballot of its vote when it accepted a late request ${line}. Never lower n_a, even for the decided value.`;
+  return { code: 'vote-ballot', text };
+}
 
 /** A promise reports the value that was accepted, but still the initial ballot. */
 function findMissingVoteBallot({ trace, violation, step, earlier }: Context): LikelyCause | null {
@@ -256,7 +291,34 @@ export function findStateLosses(
   return decision && !hasKeptVote ? [decision] : [];
 }
 
-function describeStateLoss({ trace, violation, step }: Context): LikelyCause | null {
+/** The vote that an acceptor went below. It is cited only if no earlier promise was as high. */
+function findBindingVote({ violation, earlier }: Context): ImportedStep | undefined {
+  if (!PROMISE_PROPERTIES.includes(violation.property)) return undefined;
+  return earlier.find(({ line, act }) => line === violation.because[0] && act === 'accepted');
+}
+
+function describeUnraisedPromise(context: Context): LikelyCause | null {
+  const { trace, step, earlier } = context;
+  const vote = findBindingVote(context);
+  if (!vote) return null;
+  const coversAllSlots = usesOneBallotForAllSlots(trace.protocol);
+  const breaksPromiseToo = earlier.some(
+    ({ act, from, position, ballot }) =>
+      act === 'promise' &&
+      from === step.peer &&
+      (coversAllSlots || position === step.position) &&
+      compareBallots(ballot, step.ballot) > 0,
+  );
+  if (breaksPromiseToo) return null;
+  const handler = step.act === 'promise' ? 'prepare' : 'accept';
+  return {
+    code: 'promise-not-raised',
+    text: `${getPeerName(trace, step.peer)} went below the ballot of its own vote ${citeLines(trace, vote.line)}. Accepting must raise the promise to that ballot. If it does, check that the ${handler} handler compares with the promise.`,
+  };
+}
+
+function describeStateLoss(context: Context): LikelyCause | null {
+  const { trace, violation, step } = context;
   const loss = findStateLosses(trace, violation).at(-1);
   if (!loss) return null;
   const [name, line] = [getPeerName(trace, step.peer), citeLines(trace, loss.line)];
@@ -270,9 +332,10 @@ function describeStateLoss({ trace, violation, step }: Context): LikelyCause | n
             `erased its state${slot} when it decided`,
             'Keep the promise and the vote after deciding.',
           ];
-  const guard = PROMISE_PROPERTIES.includes(violation.property)
-    ? 'Check that the handler compares the ballot with its promise. If it does, '
-    : '';
+  const duty = findBindingVote(context)
+    ? 'accepting raises the promise, and that the handler compares the ballot with it. If so'
+    : 'the handler compares the ballot with its promise. If it does';
+  const guard = PROMISE_PROPERTIES.includes(violation.property) ? `Check that ${duty}, ` : '';
   return { code: 'lost-state', text: `${guard}${name} may have ${cause} ${line}. ${cure}` };
 }
 

@@ -51,6 +51,8 @@ export interface RunVerdict {
   readonly leadingFinding: ReportedViolation | null;
   /** What the test runner said; null if its output is not among the files. */
   readonly testResult: TestResult | null;
+  /** See `RunReading.testFailure`. */
+  readonly testFailure: string | null;
   /** What the log suggests about the leading violation, certain or possible. */
   readonly likelyCause: LikelyCause | null;
   /** See `TraceCheckResult.violations`. */
@@ -67,6 +69,8 @@ export interface RunVerdict {
   readonly assumptions: readonly string[];
   /** One line as it was read, if the run rests on the user's names for messages or fields. */
   readonly sampleReading: string | null;
+  /** The log numbers its peers from 0, so that its peer 0 is called S1. */
+  readonly isFromZero: boolean;
   readonly notes: readonly string[];
   /** Not empty if and only if the verdict is inconclusive. */
   readonly reasons: readonly InconclusiveReason[];
@@ -84,7 +88,7 @@ export interface LogVerdict {
   readonly unknownMessages: readonly UnknownMessage[];
 }
 
-export interface CheckedLog extends Omit<ImportedLog, 'otherOrders'> {
+export interface CheckedLog extends Omit<ImportedLog, 'listOtherOrders'> {
   readonly runs: readonly CheckedRun[];
   readonly verdict: LogVerdict;
 }
@@ -135,6 +139,7 @@ function getRunVerdict(
     summary: summarizeRun(trace, leading, reasons),
     leadingFinding: isSummarized ? report(finding.violation, 0, findings) : null,
     testResult: run.reading?.testResult ?? null,
+    testFailure: run.reading?.testFailure ?? null,
     likelyCause: finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null,
     violations,
     possibleViolations: checkResult.possibleViolations.map(report),
@@ -144,6 +149,7 @@ function getRunVerdict(
     checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
     assumptions: listAssumptions(run),
     sampleReading: describeSampleReading(run),
+    isFromZero: trace.isFromZero ?? false,
     notes: listNotes(run, reasons),
     reasons,
   };
