@@ -156,7 +156,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     const { selection, snapshot, lesson, problem } = store.getState();
     const { remark } = branch.snapshot.cue;
     branchManager.noteMove();
-    assignValueStyles(store.getState().scenario, branch.trace.requests);
+    assignValueStyles(branch.run, branch.trace.requests);
     // Once the user has acted, a lesson or an experiment is over, and another script's captions are not shown.
     const isHidden =
       branch.departures.length > 0 &&

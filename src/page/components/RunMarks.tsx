@@ -23,14 +23,13 @@ export function RunMarks(): ReactElement {
     <span ref={ref} className="run-marks" translate="no">
       {marks.map((mark) => {
         const { kind, text, name, eventIndex, request } = mark;
-        const isRequest = request !== undefined && kind === 'request';
-        const badge = isRequest ? getValueBadge(scenario, request.value) : null;
+        const badge = request && getValueBadge(scenario, request.value);
         return (
           <Fragment key={eventIndex}>
             <span
               className="run-mark-dot"
               data-fault={kind === 'fault'}
-              data-look={badge?.styleIndex ?? 'none'}
+              data-look={badge && (badge.styleIndex ?? 'none')}
               style={{ left: `${((100 * eventIndex) / length).toFixed(1)}%` }}
             />
             <button

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { NO_OP } from '../../paxos/kv';
 import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
+import { openRun } from '../explanation/clicks.testkit';
 import { findBadgeForWord, getValueBadge } from './valueBadges';
 
 test('a client’s value has the same badge in the log and in a caption', () => {
@@ -36,4 +37,28 @@ test('a caption names the scenario’s own reconfiguration, and other values may
   expect(findBadgeForWord(lesson, 'use S4–S6')).toEqual({ text: 'use S4–S6', styleIndex: null });
   expect(findBadgeForWord(lesson, 'use S1,S2')).toBeNull();
   expect(getValueBadge(lesson, 'use S1,S2').styleIndex).not.toBeNull();
+});
+
+const propose = (run, node, seq, value) =>
+  run.act({ type: 'call', node, request: { type: 'start', seq, value } });
+const getStyles = (run, values) =>
+  values.map((value) => getValueBadge(run.state().scenario, value).styleIndex);
+
+test('a value keeps its colour when a rival is proposed before it, but not in a new run', () => {
+  const run = openRun({ peers: 3 });
+  propose(run, 1, 0, 'X');
+  run.session.playback.seek(0);
+  propose(run, 3, 0, 'Y');
+  expect(getStyles(run, ['X', 'Y'])).toEqual([0, 1]);
+  run.session.open(run.state().scenario, null);
+  propose(run, 3, 0, 'Y');
+  expect(getStyles(run, ['Y'])).toEqual([0]);
+});
+
+test('neighbours differ although another branch has used all other colours', () => {
+  const run = openRun({ peers: 3 });
+  for (const [seq, value] of [...'ABCDEF'].entries()) propose(run, 1, seq, value);
+  run.session.playback.seek(1);
+  propose(run, 1, 1, 'G');
+  expect(getStyles(run, ['A', 'G'])).toEqual([0, 1]);
 });

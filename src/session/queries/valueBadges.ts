@@ -3,6 +3,7 @@ import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Value } from '../../paxos/value';
 import { shortenEntryLabel } from '../../paxos/valueLabels';
 import type { Scenario, Step } from '../../scenario/format';
+import type { Run } from '../../scenario/run';
 import { getReconfigurationValue } from '../../scenario/stepEvents';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 
@@ -45,41 +46,57 @@ function getOwnBadges(scenario: Scenario): ReadonlyMap<string, ValueBadge> {
   return badges;
 }
 
-/** The styles of the values that the user has requested, by label. */
+/** The styles of the values that the user has requested on any branch of a run, by label. */
 interface RequestedStyles {
-  readonly requests: readonly { readonly value: Value }[];
   readonly styles: Map<string, number>;
-  /** How many of the requests have been looked at. */
+  nextStyle: number;
+  /** The requests of the current branch, and how many of them have been looked at. */
+  requests: readonly { readonly value: Value }[];
   count: number;
 }
 
+const stylesByRun = new WeakMap<Run, RequestedStyles>();
+/** Those of the scenario's run that was shown last. */
 const stylesByScenario = new WeakMap<Scenario, RequestedStyles>();
 
+const getStyleAfter = (style: number): number => (style + 1) % BADGE_STYLE_COUNT;
+
 /**
- * Gives the values of a run's current branch their styles in order of appearance, after the
- * scenario's own, so that neighbours differ. The session calls this whenever the branch has changed.
+ * Gives a run's values their styles in the order in which the user requested them, after the
+ * scenario's own. A value keeps its style on every branch. The session calls this after every change.
  * @param requests may only grow; another branch has another array
  */
-export function assignValueStyles(scenario: Scenario, requests: RequestedStyles['requests']): void {
-  const known = stylesByScenario.get(scenario);
-  const assigned =
-    known?.requests === requests
-      ? known
-      : { requests, styles: new Map<string, number>(), count: 0 };
+export function assignValueStyles(run: Run, requests: RequestedStyles['requests']): void {
+  const { scenario } = run;
+  const assigned = stylesByRun.get(run) ?? {
+    styles: new Map<string, number>(),
+    nextStyle: getFirstFreeStyle(scenario),
+    requests,
+    count: 0,
+  };
+  stylesByRun.set(run, assigned);
   stylesByScenario.set(scenario, assigned);
-  for (const { value } of requests.slice(assigned.count)) {
+  const first = assigned.requests === requests ? assigned.count : 0;
+  requests.slice(first).forEach(({ value }, offset) => {
     const text = formatValueLabel(value);
     const isNew =
       !isProtocolCommand(value) && !getOwnBadges(scenario).has(text) && !assigned.styles.has(text);
-    if (isNew) assigned.styles.set(text, getNextStyle(scenario));
-  }
+    if (!isNew) return;
+    // The styles in between may have gone to values on other branches.
+    const previous = requests[first + offset - 1];
+    const repeatsNeighbour =
+      previous && getValueBadge(scenario, previous.value).styleIndex === assigned.nextStyle;
+    const style = repeatsNeighbour ? getStyleAfter(assigned.nextStyle) : assigned.nextStyle;
+    assigned.styles.set(text, style);
+    assigned.nextStyle = getStyleAfter(style);
+  });
+  assigned.requests = requests;
   assigned.count = requests.length;
 }
 
-function getNextStyle(scenario: Scenario): number {
+function getFirstFreeStyle(scenario: Scenario): number {
   const own = [...getOwnBadges(scenario).values()].filter(({ styleIndex }) => styleIndex !== null);
-  const requested = stylesByScenario.get(scenario)?.styles.size ?? 0;
-  return (own.length + requested) % BADGE_STYLE_COUNT;
+  return own.length % BADGE_STYLE_COUNT;
 }
 
 /** A value that has not been requested yet gets the style that the next request will. */
@@ -88,7 +105,9 @@ export function getValueBadge(scenario: Scenario, value: Value): ValueBadge {
   if (isProtocolCommand(value)) return { text, styleIndex: null };
   const own = getOwnBadges(scenario).get(text);
   if (own) return own;
-  const styleIndex = stylesByScenario.get(scenario)?.styles.get(text) ?? getNextStyle(scenario);
+  const assigned = stylesByScenario.get(scenario);
+  const styleIndex =
+    assigned?.styles.get(text) ?? assigned?.nextStyle ?? getFirstFreeStyle(scenario);
   return { text, styleIndex };
 }
 
