@@ -64,10 +64,10 @@ export function describeLeaderActivity(
 ): ServerDetails['activity'] {
   switch (leadership?.leaderStatus) {
     case 'electing':
-      return { phase: 1, count: leadership.promises.length, needed: needed.promises };
+      return { phase: 1, replies: leadership.promises, needed: needed.promises };
     case 'leading':
       return proposal && decided === null
-        ? { phase: 2, count: proposal.votes.length, needed: needed.votes ?? proposal.majority }
+        ? { phase: 2, replies: proposal.votes, needed: needed.votes ?? proposal.majority }
         : '';
     case 'backing off':
       return 'pauses';

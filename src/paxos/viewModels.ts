@@ -104,8 +104,8 @@ export interface ServerDetails {
   readonly round: ProposerRound | null;
   /** Null if the server is down or has no leader role. */
   readonly leadership: Leadership | null;
-  readonly scouts: readonly QuorumTally[];
-  readonly commanders: readonly (QuorumTally & SlotValue)[];
+  readonly scouts: readonly ConfigurationTally[];
+  readonly commanders: readonly (ConfigurationTally & SlotValue)[];
   /** Whether this leader had a commander for the slot, and now knows the decision. */
   readonly hasCommanderEnded?: boolean;
   /** The command that this replica has proposed for the slot. */
@@ -115,7 +115,7 @@ export interface ServerDetails {
 /** The replies that a server has counted in one phase. */
 export interface ReplyTally {
   readonly phase: 1 | 2;
-  readonly count: number;
+  readonly replies: readonly Address[];
   /** The threshold in force, which under a bug may be less than a majority. */
   readonly needed: number;
 }
@@ -126,6 +126,11 @@ export interface QuorumTally {
   /** The acceptors that have agreed so far. */
   readonly replies: readonly Address[];
   readonly majority: number;
+}
+
+/** A scout or commander asks the acceptors of its own configuration. */
+export interface ConfigurationTally extends QuorumTally {
+  readonly acceptors: readonly Address[];
 }
 
 export interface ProposerRound extends QuorumTally {

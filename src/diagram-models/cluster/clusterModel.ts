@@ -88,7 +88,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     showsOwnValue: !namesSlot && !getProtocol(protocol).hasLeader,
     terms,
     slot,
-    acceptorCount: getAcceptorsAt(world, slot).length,
+    acceptors: getAcceptorsAt(world, slot),
     offersRestart: !isPresentation,
     formatValue: (value) => ({ ...getValueBadge(scenario, value), kind: 'value' }),
   };

@@ -2,12 +2,17 @@ import { type Ballot, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
-import type { QuorumTally, ReplyTally, ServerRole, ServerView } from '../../paxos/viewModels';
+import type {
+  ConfigurationTally,
+  ReplyTally,
+  ServerRole,
+  ServerView,
+} from '../../paxos/viewModels';
 import type { BallotVotes } from '../../protocol-api/historyVariables';
 import type { Violation } from '../../protocol-api/properties/property';
 import { getNamedServer } from '../../session/narration/violationSummaries';
 import type { ValueBadge } from '../../session/queries/valueBadges';
-import { formatAddress } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 import type { CardRow, ServerModel, TextPart } from '../../ui/diagrams/cluster/model';
 
 /** What is needed to put servers and messages into words. */
@@ -26,7 +31,7 @@ export interface TextContext {
   /** Whether a proposer in phase 1 names the value that it started with. */
   readonly showsOwnValue?: boolean;
   /** How many servers vote in that slot. */
-  readonly acceptorCount: number;
+  readonly acceptors: readonly Address[];
   formatValue(value: Value): TextPart & ValueBadge;
 }
 
@@ -203,7 +208,7 @@ function getStateRows(
  */
 function getProcessRows(
   { scouts, commanders, activity, leadership, slot, hasCommanderEnded }: ServerView,
-  { terms, acceptorCount, formatValue }: TextContext,
+  { terms, formatValue }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const rows: CardRow[] = [];
@@ -218,14 +223,14 @@ function getProcessRows(
     name: string,
     scope: string,
     details: TextPart[],
-    tally: ReplyTally,
+    tally: CardRow,
     priority: number,
   ) => {
     const box = `${name} ${priority}`;
     const title: CardRow = {
+      ...tally,
       parts: [strong(name), ...details],
       priority,
-      tone: `phase-${tally.phase}`,
       box,
     };
     if (isGrouped)
@@ -238,18 +243,19 @@ function getProcessRows(
         },
       );
     else rows.push(title);
-    rows.push({ ...getTallyRow(tally, acceptorCount), priority: priority - 0.02, box });
+    rows.push({ ...tally, priority: priority - 0.02, box });
   };
-  const count = ({ replies, majority }: QuorumTally, phase: 1 | 2): ReplyTally => ({
-    phase,
-    count: replies.length,
-    needed: majority,
-  });
+  const count = (
+    { replies, majority, acceptors }: ConfigurationTally,
+    phase: 1 | 2,
+    needed = majority,
+  ): CardRow => getTallyRow({ phase, replies, needed }, acceptors);
 
   const scout = scouts.at(-1);
   if (scout?.ballot) {
     // The activity knows how many promises a bug makes it wait for.
-    const tally = typeof activity === 'object' && activity.phase === 1 ? activity : count(scout, 1);
+    const isElecting = typeof activity === 'object' && activity.phase === 1;
+    const tally = count(scout, 1, isElecting ? activity.needed : scout.majority);
     add('scout', 'all slots', [ballotPart(scout.ballot)], tally, PRIORITY.scout);
   } else if (isGrouped && leadership?.active) addEnded('scout: ended', PRIORITY.endedScout);
 
@@ -281,20 +287,20 @@ function getProcessRows(
   return rows;
 }
 
-/** "●○○ needs 1 more vote", with a dot for each acceptor. */
+/** "●○○ has heard 1 of 2 votes", with a dot for each acceptor. */
 function getTallyRow(
-  { phase, count, needed }: ReplyTally,
-  acceptorCount: number,
+  { phase, replies, needed }: ReplyTally,
+  acceptors: readonly Address[],
   styleIndex: number | null = null,
 ): CardRow {
-  const missing = needed - count;
-  const noun = `${phase === 1 ? 'promise' : 'vote'}${missing === 1 ? '' : 's'}`;
+  const dots = acceptors.map((one) => (replies.includes(one) ? '●' : '○'));
   return {
     parts: [
-      { text: '●'.repeat(count).padEnd(acceptorCount, '○'), kind: 'dots', styleIndex },
-      // Without "more", the number would be read as the size of a majority.
-      term(`needs ${missing} more`),
-      { ...term(noun), isOptional: true },
+      { text: dots.join(''), kind: 'dots', styleIndex },
+      // More acceptors may have agreed than the proposer knows of.
+      { ...term('has'), isOptional: true },
+      term(`heard ${replies.length} of ${needed}`),
+      { ...term(phase === 1 ? 'promises' : 'votes'), isOptional: true },
     ],
     priority: PRIORITY.activity,
     tone: `phase-${phase}`,
@@ -303,7 +309,7 @@ function getTallyRow(
 
 function getActivityRows(
   view: ServerView,
-  { omitsRivalry, acceptorCount, formatValue }: TextContext,
+  { omitsRivalry, acceptors, formatValue }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
@@ -317,7 +323,7 @@ function getActivityRows(
     const ownBallot = round?.ballot ?? leadership?.own ?? null;
     const hasOwnVote = accepted && isSameBallot(accepted.ballot, ownBallot);
     const styleIndex = hasOwnVote ? formatValue(accepted.value).styleIndex : null;
-    return [getTallyRow(activity, acceptorCount, styleIndex)];
+    return [getTallyRow(activity, acceptors, styleIndex)];
   }
   if (omitsRivalry && view.round && view.round.phase !== 'outvoted') return [];
   if (activity)

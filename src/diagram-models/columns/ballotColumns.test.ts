@@ -418,3 +418,49 @@ test('a retry competes only until a majority knows the decision', () => {
   expect(isThirdRival(false)).toBe(true);
   expect(isThirdRival(true)).toBe(false);
 });
+
+const listBallotColumns = (run) => buildPicture(run.source(), 'ballots').columns.columns;
+
+test('one rejection does not defeat a phase that goes on to get its majority', () => {
+  const run = openRun({ peers: 3 });
+  run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
+  run.act({ type: 'call', node: 3, request: { type: 'start', seq: 0, value: 'Y' } });
+  function deliver(from, to) {
+    const { id } = run
+      .state()
+      .snapshot.world.wires.findLast((one) => one.from === from && one.to === to);
+    run.act({ type: 'deliver', wire: id });
+    return getFooter(listBallotColumns(run)[0]);
+  }
+  expect(deliver(1, 3)).toBe('needs 1 more');
+  expect(deliver(3, 1)).toBe('needs 1 more');
+  expect(deliver(1, 2)).toBe('needs 1 more');
+  expect(deliver(2, 1)).toBe('majority');
+});
+
+test('a partition and its new leader are named, and a request to both leaders is no retry', () => {
+  const run = openRun({ protocol: 'multi', peers: 3 });
+  run.act({ type: 'partition', groups: [[2], [1, 3]] });
+  run.rest();
+  run.call();
+  run.rest();
+  expect(
+    listBallotColumns(run)
+      .slice(0, 4)
+      .map(({ name }) => name),
+  ).toEqual([
+    expect.stringMatching(/^Network: partition/),
+    'prepare 1.S3, election, S3 is leader',
+    expect.stringMatching(/^accept 1.S2, new a=x/),
+    'accept 1.S3, from client a=x, ★ chosen',
+  ]);
+});
+
+test.each(['basic', 'multi', 'pmmc'])('a single server in %s shows its decision', (protocol) => {
+  const run = openRun({ protocol, peers: 1 });
+  run.call();
+  run.rest();
+  expect(listBallotColumns(run).map(({ key }) => key)).toContainEqual(
+    expect.stringMatching(/^decided/),
+  );
+});

@@ -14,7 +14,7 @@ import {
   findDecidingVote,
 } from '../../session/explanation/phases';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
-import type { DecisionEvent } from '../../session/indexes/slotTrace';
+import { countSlotEvents, type DecisionEvent } from '../../session/indexes/slotTrace';
 import { listMessagesSentAt } from '../../session/indexes/traceSelections';
 import { formatValueLabel } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
@@ -289,12 +289,12 @@ function describeValue(context: Context, { kind, ballot }: BallotPhase): Detail 
   if (proposal.highest?.value === proposal.value) return { word: 'adopts', isKeyWord: true, value };
   if (ownValue === proposal.value) return { word: 'own', value };
   if (ownValue !== null || proposal.value === NO_OP) return { value };
-  // Without this, a command that its client sent again would look adopted.
+  // Without this, a command that has reached two leaders would look adopted.
   const wasProposedBefore = context.contest.ballots.some(
     (other) =>
       other.proposal?.value === proposal.value && other.proposal.eventIndex < proposal.eventIndex,
   );
-  return { word: wasProposedBefore ? 'asked again' : 'new', value };
+  return { word: wasProposedBefore ? 'from client' : 'new', value };
 }
 
 /** What the phase has achieved in this column and those before it. */
@@ -304,10 +304,10 @@ function describeResult(
   responsesSoFar: readonly AcceptorResponse[],
   tally: Tally,
 ): { readonly footer: Label; readonly briefFooter?: Label; readonly isCited?: boolean } {
-  const { kind, majority, acceptorCount } = phase;
+  const { kind, majority } = phase;
   const agreed = responsesSoFar.filter((one) => agrees(phase, one));
   const agreedBefore = agreed.length - responses.filter((one) => agrees(phase, one)).length;
-  const count: Label = [{ text: `${agreed.length} of ${acceptorCount}` }];
+  const count: Label = [{ text: `${agreed.length} of ${tally.size}` }];
   if (agreedBefore >= majority) return { footer: [] };
   if (agreed.length >= majority) {
     const { ballot, proposal } = phase.ballot;
@@ -320,7 +320,7 @@ function describeResult(
       (one) => one.kind === 'phase' && one.responses.some(({ result }) => result === 'rejected'),
     );
     const isCited = isChoice && phase.ballot !== ballots[0] && !hasRejection;
-    if (kind === 'prepare') return { footer: [{ text: 'majority', tone: 'phase-1' }], isCited };
+    if (kind === 'prepare') return { ...describeMajority(context, tally), isCited };
     if (context.hidesChosen) return { footer: count };
     const star = isChoice ? `★ ${context.terms.chosen}` : '★ again';
     const footer = describeChoice(star, agreedBefore > 0 ? agreed : []);
@@ -335,6 +335,23 @@ function describeResult(
   return {
     footer: [{ text: `${formatBallot(highest)} is higher`, tone: 'fault' }],
     briefFooter: [{ text: 'too low', tone: 'fault' }],
+  };
+}
+
+/** An election has no column for its new leader, so the footer names it. */
+function describeMajority(
+  { trace }: Context,
+  { steps, majority }: Tally,
+): { readonly footer: Label; readonly briefFooter?: Label } {
+  const step = steps[majority - 1] as number;
+  const { slotEvents } = trace;
+  const event = slotEvents
+    .slice(countSlotEvents(slotEvents, step - 1), countSlotEvents(slotEvents, step))
+    .find(({ kind }) => kind === 'lead');
+  if (event?.kind !== 'lead') return { footer: [{ text: 'majority', tone: 'phase-1' }] };
+  return {
+    footer: [{ text: `${formatAddress(event.server)} is leader`, tone: 'strong' }],
+    briefFooter: [{ text: 'leader', tone: 'strong' }],
   };
 }
 

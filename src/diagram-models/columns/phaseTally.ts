@@ -1,4 +1,4 @@
-import { greatest } from 'd3-array';
+import { greatest, sort } from 'd3-array';
 import { isProposing, isProposingInSlot } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
 import { getProtocol } from '../../protocols/registry';
@@ -36,6 +36,17 @@ export function findHigherBallot(
   return greatest(higher, compareBallots);
 }
 
+/** A rejection ends a phase only if the others can no longer make a majority, or once a leader has heard it. */
+function isDefeated({ snapshot }: TimelineSource, phase: BallotPhase): boolean {
+  const { responses, majority } = phase;
+  if (!findHigherBallot(phase, responses)) return false;
+  const heard = responses.filter(({ replyFate }) => replyFate === 'counted');
+  if (getProtocol(snapshot.protocol).hasLeader && findHigherBallot(phase, heard)) return true;
+  const isOnItsWay = ({ result, replyFate }: AcceptorResponse): boolean =>
+    result === 'inFlight' || (result === 'promised' && replyFate === 'inFlight');
+  return responses.filter((one) => agrees(phase, one) || isOnItsWay(one)).length < majority;
+}
+
 /** Whether the proposer has given up this phase, has gone on, or has crashed since it began. */
 function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhase): boolean {
   const { trace, eventIndex, snapshot } = source;
@@ -44,7 +55,7 @@ function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhas
   if (hasGoneOn || supersededAt !== null || abandonedAt !== null) return true;
   // A majority has promised the ballot that chose, so a lower one can never get its own.
   const hasLost = contest.choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
-  if (hasLost || findHigherBallot(phase, phase.responses)) return true;
+  if (hasLost || isDefeated(source, phase)) return true;
 
   const state = snapshot.world.nodes[ballot.server - 1]?.state;
   if (!state) return true;
@@ -67,19 +78,27 @@ export function getPhaseTally(
   phase: BallotPhase,
   responses: readonly AcceptorResponse[],
 ): Tally {
-  const { kind, ballot, majority, acceptorCount } = phase;
+  const { kind, ballot, majority, acceptors } = phase;
   const getCountingStep = ({ reply, eventIndex }: AcceptorResponse): number =>
     kind === 'prepare' ? (reply?.endEventIndex ?? eventIndex) : eventIndex;
-  const steps = responses
-    .filter((response) => agrees(phase, response))
-    .map(getCountingStep)
-    .sort((a, b) => a - b);
+  const counted = sort(
+    responses.filter((one) => agrees(phase, one)),
+    getCountingStep,
+  );
+  const quorum = counted.slice(0, majority);
+  const latePromises = responses.filter(({ replyFate }) => replyFate === 'late');
+  const dots = [...counted, ...latePromises].map((response) => ({
+    place: acceptors.indexOf(response.acceptor),
+    step: getCountingStep(response),
+    isLate: !quorum.includes(response),
+  }));
   const hasMajority = phase.responses.filter((one) => agrees(phase, one)).length >= majority;
   const isComplete = phase.responses.every((one) => !agrees(phase, one) || responses.includes(one));
   return {
-    size: acceptorCount,
+    size: acceptors.length,
     majority,
-    steps,
+    steps: counted.map(getCountingStep),
+    dots,
     value:
       kind === 'accept' && ballot.proposal
         ? getValuePart(ballot.proposal.value, source)

@@ -1,4 +1,5 @@
 import { range } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
 import { withMessageAsRead } from '../../cluster/presenters';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { isClerk } from '../../protocol-api/clerkCalls';
@@ -6,7 +7,11 @@ import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import type { BranchRecords } from '../../session/indexes/branchRecords';
 import type { RunTrace, TracedMessage } from '../../session/indexes/runTrace';
-import { matchesFilter, type TimelineFilter } from '../../session/indexes/traceSelections';
+import {
+  listMessagesSentAt,
+  matchesFilter,
+  type TimelineFilter,
+} from '../../session/indexes/traceSelections';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
@@ -172,7 +177,37 @@ function buildArrow(
   const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
   const isNamedDrop = focus === 'evidence' && arrow.dropLabel === 'dropped';
   const drop = isNamedDrop && { dropLabel: `${getText([heading.slice(0, 1)])} dropped` };
-  return { ...arrow, ...drop, lines, focus, from: getLane(message.from), to: getLane(message.to) };
+  // On a slide, the author decides what is pale.
+  const isDeciding =
+    focus === 'past' && style.labels === 'by round' && completesMajority(timeline, arrow);
+  return {
+    ...arrow,
+    ...drop,
+    lines,
+    focus,
+    isDeciding,
+    from: getLane(message.from),
+    to: getLane(message.to),
+  };
+}
+
+/** Whether this reply, within the focus, let its receiver lead, propose or decide. */
+function completesMajority(
+  { trace, marks, focusStep }: Timeline,
+  { category, status, sent, end }: TimelineArrow,
+): boolean {
+  const isAgreement = category === 'promise' || category === 'accepted';
+  if (!isAgreement || status !== 'delivered' || sent.step < focusStep) return false;
+  const next =
+    category === 'promise'
+      ? { mark: 'lead', message: 'accept' }
+      : { mark: 'decide', message: 'decided' };
+  return (
+    marks.some(({ kind, eventIndex }) => eventIndex === end.step && kind === next.mark) ||
+    listMessagesSentAt(trace, end.step).some(
+      ({ message }) => getMessageCategory(message) === next.message,
+    )
+  );
 }
 
 const getArrowSteps = (arrows: readonly TimelineArrow[]): number[] =>

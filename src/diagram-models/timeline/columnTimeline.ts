@@ -1,5 +1,6 @@
 import { type Contest, findContest, listDecisions } from '../../session/explanation/contest';
 import { findRoundEnd } from '../../session/explanation/openRound';
+import type { SlotEvent } from '../../session/indexes/slotTrace';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { formatAddress } from '../../sim/address';
@@ -46,6 +47,12 @@ export function buildBallotsTimeline(
   slot: number,
   options: ContestOptions = {},
 ): TimelineModel {
+  // A single server sends no messages, so its ballots leave nothing to draw but their result.
+  const isInOtherSlot = (event: SlotEvent): boolean => 'slot' in event && event.slot !== slot;
+  const isDecidedAlone =
+    source.snapshot.world.nodes.length === 1 && listDecisions(source, slot).length > 0;
+  if (isDecidedAlone && !findContest(source, slot, 1))
+    return buildInstancesTimeline(source, { isLeftOut: isInOtherSlot, showsMin: false });
   const seen = toColumnSource(
     findContest(source, slot, 1) ? source : goBackToDecision(source, slot),
   );

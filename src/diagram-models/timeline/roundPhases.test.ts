@@ -59,6 +59,8 @@ function findFalseTallies({ snapshot }, slot, tallies) {
     const faults = {
       [`has ${steps.length} dots instead of ${expected}`]:
         expected !== undefined && steps.length !== expected,
+      'fills the dot of a server that has not voted':
+        kind === 'accept' && tally.dots.some(({ place }) => !votes.acceptors.includes(place + 1)),
       'goes on after its majority': isInProgress && steps.length >= majority,
       'goes on although its proposer is down': isInProgress && proposer.status === 'crashed',
       'goes on although nobody counts': isInProgress && kind === 'prepare' && counted === undefined,
@@ -153,6 +155,8 @@ describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
           cluster.protocol === 'basic' ? ['majority', '★ chosen'] : ['★ chosen'],
         );
         expect(labels.filter(({ request }) => request.arrow?.category === 'accept')).toEqual([]);
+        const texts = labels.map(({ request }) => getText(request.rows));
+        expect(texts.filter((text) => /★|chosen/.test(text))).toEqual(['★']);
       }
     }
   });
@@ -199,4 +203,39 @@ test('a phase whose proposer has crashed needs no more', () => {
   run.act({ type: 'crash', node: 1 });
   expect(getPrepare().tally.isInProgress).toBe(false);
   expect(getText([getPrepare().result])).toBe('1 of 3');
+});
+
+test('in both phases, the reply that follows the majority has a pale dot', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  run.call();
+  run.rest();
+  const { phases } = buildPicture(run.source(), 'messages');
+  expect(phases.map(({ tally }) => tally.dots.map(({ isLate }) => isLate))).toEqual([
+    [false, false, true],
+    [false, false, true],
+  ]);
+});
+
+test('a token is its value’s chip only if the message carries that value', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  run.call();
+  const categories = new Set();
+  while (run.state().snapshot.world.wires.length > 0) {
+    const layout = layOut(buildPicture(run.source(), 'messages'), run.state(), PICTURES[0]);
+    for (const { chip, journey } of placeTokens(layout, null).tokens)
+      if (chip) categories.add(journey.category);
+    run.step();
+  }
+  expect([...categories]).toEqual(['request', 'accept', 'decided']);
+});
+
+test('the vote with which a hole is decided is not pale', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  run.call();
+  while (getSlotFacts(run.state().snapshot.facts, 0).chosen.length === 0) run.step();
+  run.act({ type: 'crash', node: 1 });
+  run.rest();
+  const { arrows } = buildPicture(run.source(), 'messages');
+  const deciding = arrows.filter(({ isDeciding }) => isDeciding);
+  expect(deciding).toMatchObject([{ category: 'accepted', from: 3, to: 2 }]);
 });

@@ -62,6 +62,9 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
     first,
     countSlotEvents(trace.slotEvents, findEnd(source, contest)),
   );
+  const start = (trace.slotEvents[first - 1] as SlotEvent).after;
+  const partition = findLastingPartition(trace.slotEvents, first);
+  if (partition) builder.addEvent(partition, contest.slot);
   const changes: StandingChange[] = [];
   const happenings: Happening[] = [
     ...phases.flatMap((phase) => [
@@ -81,11 +84,19 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
   ];
   happenings.sort((a, b) => a.eventIndex - b.eventIndex || a.rank - b.rank);
   for (const { enter } of happenings) enter();
-  return {
-    entries: builder.entries,
-    start: (trace.slotEvents[first - 1] as SlotEvent).after,
-    changes,
-  };
+  return { entries: builder.entries, start, changes };
+}
+
+/** Bounds the search in a long run. */
+const MAX_EVENTS_SINCE_PARTITION = 200;
+
+/** The change of the network that still cuts a server off before the event at this index. */
+function findLastingPartition(events: readonly SlotEvent[], index: number): SlotEvent | undefined {
+  const isAnyCutOff = ({ after }: SlotEvent): boolean =>
+    after.servers.some(({ isCutOff }) => isCutOff);
+  const earlier = events.slice(Math.max(0, index - MAX_EVENTS_SINCE_PARTITION), index);
+  const lastConnected = earlier.findLastIndex((event) => !isAnyCutOff(event));
+  return earlier.slice(lastConnected + 1).findLast(({ kind }) => kind === 'network');
 }
 
 /** The first leader's election is left out unless the slot had to wait for it. A rival's always matters. */
@@ -176,7 +187,7 @@ function createBuilder() {
     /** Returns the event's position. */
     addEvent(event: SlotEvent, slot: number): number {
       if (event.kind === 'decision' && event.slot === slot) addDecision(event);
-      // The majority in a prepare's footer already says that its proposer leads.
+      // A prepare's footer already says that its proposer leads.
       const isDrawnElection =
         event.kind === 'lead' &&
         (entries.length === 0 ||

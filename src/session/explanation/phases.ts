@@ -23,7 +23,8 @@ export interface BallotPhase {
   readonly startedAt: number;
   /** At most one for each acceptor, in the order in which they happened. */
   readonly responses: readonly AcceptorResponse[];
-  readonly acceptorCount: number;
+  /** In the order of their lanes. */
+  readonly acceptors: readonly Address[];
   readonly majority: number;
 }
 
@@ -107,7 +108,7 @@ function getPhase(
       kind === 'prepare'
         ? markLatePromises(responses, ballot, majority)
         : responses.map((one) => checkAgainstVotes(source, slot, ballot, one)),
-    acceptorCount: acceptors.length,
+    acceptors: acceptors.toSorted((a, b) => a - b),
     majority,
   };
 }

@@ -45,6 +45,6 @@ function describeRound(
   if (compareBallots(promised, ballot) > 0) return `${formatBallot(ballot)} is preempted`;
   const rules = withEnabledBugs(BASIC_RULES, BASIC_BUGS).proposer;
   return phase === 'preparing'
-    ? { phase: 1, count: replies.length, needed: rules.promisesNeeded(proposer) }
-    : { phase: 2, count: replies.length, needed: rules.votesNeeded(proposer) };
+    ? { phase: 1, replies, needed: rules.promisesNeeded(proposer) }
+    : { phase: 2, replies, needed: rules.votesNeeded(proposer) };
 }

@@ -3,7 +3,7 @@ import { describeLeaderActivity } from '../../../paxos/leaderPresenter';
 import type { ServerContext } from '../../../paxos/presenter';
 import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
 import { majoritySize } from '../../../paxos/quorum';
-import type { QuorumTally, ServerDetails, ServerRole } from '../../../paxos/viewModels';
+import type { ConfigurationTally, ServerDetails, ServerRole } from '../../../paxos/viewModels';
 import { PMMC_BUGS } from '../bugs';
 import type { CommanderState } from '../commander';
 import { getCorrectPmmcRules } from '../rules';
@@ -55,10 +55,11 @@ function describeLease(holder: PmmcServer['tenant']): string {
   return holder?.context.term?.isTooShort ? 'lease too short' : '';
 }
 
-function getTally({ context }: ScoutState | CommanderState): QuorumTally {
+function getTally({ context }: ScoutState | CommanderState): ConfigurationTally {
   const { acceptors } = context.configuration;
   return {
     ballot: context.ballot,
+    acceptors,
     replies: acceptors.filter((acceptor) => !context.waitfor.includes(acceptor)),
     majority: majoritySize(acceptors.length),
   };

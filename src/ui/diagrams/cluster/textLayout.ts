@@ -145,7 +145,7 @@ export function fitCardContent(
     countLines([...heading, ...widths], available, PART_GAP) ===
     countLines(heading, available, PART_GAP);
   const parts = [2, 1]
-    .map((count) => omitted?.parts.slice(0, count) ?? [])
+    .map((count) => omitted?.parts.filter(({ isOptional }) => !isOptional).slice(0, count) ?? [])
     .find((one) => fitsHeading(getLineWidth(one)));
   const tally = omitted && parts ? { ...omitted, parts } : null;
   const timerLabel = !tally && fitsHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;

@@ -13,7 +13,8 @@ interface TallyDotsProps {
 }
 
 export function TallyDots({ tally, x, y, spacing, px }: TallyDotsProps): ReactElement {
-  const { size, steps, value } = tally;
+  const { size, dots, value } = tally;
+  const fills = new Map(dots.map(({ place, isLate }) => [place, isLate ? 'late' : 'counted']));
   return (
     <g className="timeline-tally" data-look={getLook(value)}>
       {range(size).map((i) => (
@@ -22,7 +23,7 @@ export function TallyDots({ tally, x, y, spacing, px }: TallyDotsProps): ReactEl
           cx={px(x + (i - (size - 1) / 2) * spacing)}
           cy={px(y)}
           r={px(0.35 * spacing)}
-          data-filled={i < steps.length || undefined}
+          data-filled={fills.get(i)}
         />
       ))}
     </g>

@@ -250,7 +250,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 'data-message': arrow.id,
                 'data-waiting': travel === 'unsent' || undefined,
                 'data-look': getArrowLook(arrow),
-                'data-past': arrow.focus === 'past' || undefined,
+                'data-past': (arrow.focus === 'past' && !arrow.isDeciding) || undefined,
                 'data-tone': getArrowTone(arrow),
                 ...getArrowProps(arrow),
                 ...(!labelledIds.has(arrow.id) && getRole(arrow)),

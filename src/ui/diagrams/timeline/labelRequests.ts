@@ -181,6 +181,12 @@ function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelReque
   };
 }
 
+/** The label of a note, with only the star in place of the line that says what is chosen. */
+export function getBareStarRequest(note: TimelineNote, lanes: LaneLayout): LabelRequest {
+  const lines = note.lines.flatMap((line) => (line[0]?.text === '★' ? STAR : [line]));
+  return getNoteRequest(note, lines, lanes);
+}
+
 function getNoteRequest(
   note: TimelineNote,
   lines: readonly Label[],

@@ -47,7 +47,7 @@ import {
   placeArrow,
   placeLabels,
 } from './placement';
-import { isReplacedByHeading, movePhase, type PlacedPhase, placePhases } from './placePhases';
+import { movePhase, omitRepeatedLabels, type PlacedPhase, placePhases } from './placePhases';
 import { cutBefore, getAllMoments, getMoments } from './window';
 
 /** `even` gives each event the room that its labels need; `time` is to scale. */
@@ -144,8 +144,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     avoidsNeighbours: true,
     hasFocus: model.focusStep !== undefined,
   };
-  const requests = fit.requests.filter((request) => !isReplacedByHeading(request, phases));
-  const reserved = fit.reserved.filter(({ request }) => !isReplacedByHeading(request, phases));
+  const { requests, reserved } = omitRepeatedLabels(fit, phases, lanes);
   const labels = placeLabels(requests, reserved, drawnXOf, area);
   const move = (label: PlacedLabel): PlacedLabel => ({
     ...label,

@@ -72,12 +72,22 @@ export interface TimelinePhase {
   readonly briefResult: Label;
 }
 
+export interface TallyDot {
+  /** The position of its acceptor among all acceptors. */
+  readonly place: number;
+  readonly step: number;
+  /** It came too late to be part of the majority. */
+  readonly isLate: boolean;
+}
+
 /** A dot for each acceptor, which is filled once its promise or vote counts. */
 export interface Tally {
   readonly size: number;
   readonly majority: number;
-  /** The step at which each dot was filled, in order. */
+  /** The step at which each promise or vote was counted, in order. */
   readonly steps: readonly number[];
+  /** The dots that are not empty. */
+  readonly dots: readonly TallyDot[];
   /** The value that the votes are for. Promises have none. */
   readonly value: LabelPart | undefined;
   /** Its proposer is still waiting for a majority. */
@@ -155,6 +165,8 @@ export interface TimelineArrow extends Journey {
   readonly dropLabel?: string;
   /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
   readonly focus?: 'past' | 'evidence' | 'pointed' | undefined;
+  /** A past reply that has completed a majority within the focus has no label, but is not pale. */
+  readonly isDeciding?: boolean;
   /** The accessible name. */
   readonly name: string;
   readonly tooltip?: string;

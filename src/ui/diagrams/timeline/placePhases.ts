@@ -12,8 +12,8 @@ import { max, min } from 'd3-array';
 import { type Box, clamp } from '../../../lib/geometry';
 import type { Fit } from './fitToLabels';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
-import type { LabelRequest } from './labelRequests';
-import { getParts, type Label, type TimelinePhase } from './model';
+import { getBareStarRequest, type LabelRequest } from './labelRequests';
+import { getParts, type Label, type TimelineNote, type TimelinePhase } from './model';
 import { DOT_SPACING, describeBriefShortfall, describeShortfall } from './tally';
 
 export interface PlacedPhase {
@@ -162,10 +162,7 @@ export function placePhases(
 }
 
 /** A heading replaces the label of its broadcast, unless that says more or the user has stepped to it. */
-export function isReplacedByHeading(
-  request: LabelRequest,
-  phases: readonly PlacedPhase[],
-): boolean {
+function isReplacedByHeading(request: LabelRequest, phases: readonly PlacedPhase[]): boolean {
   const { kind, arrow, note, rows } = request;
   // In one row with "waiting", the headings would read as further notes on the client.
   if (note?.span?.kind === 'calling') return phases.length > 0;
@@ -174,6 +171,29 @@ export function isReplacedByHeading(
   const valueCount = getParts(rows).filter((part) => part.kind === 'value').length;
   const isBroadcast = phases.some(({ phase }) => phase.broadcastIds.includes(arrow.id));
   return isBroadcast && !saysMore && valueCount <= 1;
+}
+
+/** The labels without what the phases say. Where a tally says "chosen", the lane keeps only its star. */
+export function omitRepeatedLabels(
+  fit: Pick<Fit, 'requests' | 'reserved'>,
+  phases: readonly PlacedPhase[],
+  lanes: LaneLayout,
+): Pick<Fit, 'requests' | 'reserved'> {
+  const choosingSteps = phases.flatMap(({ phase: { tally } }) =>
+    tally.value ? tally.steps[tally.majority - 1] : [],
+  );
+  const repeatsTally = (note: TimelineNote | undefined): note is TimelineNote =>
+    note?.kinds.includes('chosen') === true && choosingSteps.includes(note.at.step);
+  return {
+    requests: fit.requests
+      .filter((request) => !isReplacedByHeading(request, phases))
+      .map((request) =>
+        repeatsTally(request.note) ? getBareStarRequest(request.note, lanes) : request,
+      ),
+    reserved: fit.reserved.filter(
+      ({ request }) => !isReplacedByHeading(request, phases) && !repeatsTally(request.note),
+    ),
+  };
 }
 
 export function movePhase(placed: PlacedPhase, move: (x: number) => number): PlacedPhase {

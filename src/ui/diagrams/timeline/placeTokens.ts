@@ -53,7 +53,7 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
     ({ arrow, ...ends }): Route => ({
       ...ends,
       journey: arrow,
-      isPale: arrow.focus === 'past',
+      isPale: arrow.focus === 'past' && !arrow.isDeciding,
       isPointed: arrow.focus === 'pointed',
       trailY: ends.y1,
     }),

@@ -14,8 +14,10 @@ export const describeBriefShortfall = (missing: number): Label => [
 /** The tally before the replies that a transition still holds back. The same object if there are none. */
 export function getTallyAt(tally: Tally, shownStep: number): Tally {
   const steps = tally.steps.filter((step) => step <= shownStep);
-  if (steps.length === tally.steps.length) return tally;
-  return { ...tally, steps, isInProgress: steps.length < tally.majority };
+  const dots = tally.dots.filter(({ step }) => step <= shownStep);
+  if (dots.length === tally.dots.length) return tally;
+  const awaitsCount = steps.length < Math.min(tally.steps.length, tally.majority);
+  return { ...tally, steps, dots, isInProgress: tally.isInProgress || awaitsCount };
 }
 
 /** How many more dots the majority needs. */
