@@ -30,7 +30,7 @@ const sendScouts: SentenceFor<'leader.sendScouts'> = ({ ballot, preemptedBy }, m
 const noteProposal: SentenceFor<'leader.note'> = ({ from, slot, value, kept }, me) => {
   const what = phrase`${me}’s leader learns that ${formatPossessive(from, me)} replica proposes ${formatValue(value)} in slot ${slot}`;
   return kept === value
-    ? phrase`${what}, and records the proposal.`
+    ? phrase`${what}, and holds that proposal.`
     : phrase`${what}, but keeps ${formatValue(kept)}, which it already has for that slot.`;
 };
 

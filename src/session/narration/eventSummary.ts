@@ -79,7 +79,14 @@ function headlineOf(
   const { decidingRules } = getPresenter(step.after.protocol).events;
   if (chosen && !decidingRules.includes(first?.rule ?? ''))
     return { headline: { rule: 'chosen', said: chosen }, instance: null };
-  const headline = first ?? { rule: 'environment', said: describeEnvironment(step) };
+  return toHeadline(first ?? { rule: 'environment', said: describeEnvironment(step) }, step);
+}
+
+/** An item that stands alone has to name its instance. */
+export function toHeadline(
+  headline: EventSummaryItem,
+  step: Step,
+): Pick<EventSummary, 'headline' | 'instance'> {
   return { headline, instance: needsInstanceLabel(headline, step) ? instanceOf(step) : null };
 }
 

@@ -33,3 +33,15 @@ test('a rejected request names the higher ballot, but only once it has arrived',
   expect(explainAll(run)).toContainEqual(['prepare', expect.stringMatching(rejection)]);
   expect(explainAll(run, before).join()).not.toContain('rejects');
 });
+
+test('a promise in a later instance names that instance', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  for (const value of ['x', 'y']) {
+    run.call(0, 'put', value);
+    run.rest();
+  }
+  expect(explainAll(run)).toContainEqual([
+    'prepare',
+    'Instance 1: S2 promises 1.S1: it had promised nothing before.',
+  ]);
+});

@@ -82,7 +82,7 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
     ),
     [
       [
-        ', and records the proposal.',
+        ', and holds that proposal.',
         (seen, { value, slot }) =>
           wants(seen, slot, value) ||
           seen.outcome.explanations.some(({ rule }) => rule === 'leader.respect'),
