@@ -26,7 +26,7 @@ const SLIDES = [
 const CHAPTERS = ['The problem', 'One request', 'A second proposer', 'Holes', 'Forgetting'];
 const UNTAUGHT_WORDS = /retr(y|ies)|timed out|timer|\back\b|poll|heartbeat|slot|quorum|leader/i;
 const PHONE_WIDTH = 390;
-const TIMELINE_TEXTS = '.timeline-label, .column-text';
+const TIMELINE_TEXTS = '.timeline-label, .timeline-result, .column-text';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const caption = (page: Page) => page.locator('.presentation-caption');
@@ -290,7 +290,7 @@ for (const [width, height, tag] of [
     await expect(caption(page)).toContainText('What if the accept from S1 to S2 is lost?');
     await expectVisible(page.locator('.timeline-label'), /dropped/);
     await expect(caption(page)).toContainText('chosen in instance 0: S1 and S3 accepted it');
-    await expectVisible(page.locator('.timeline-label'), /★ chosen/);
+    await expectVisible(page.locator(TIMELINE_TEXTS), /★ chosen/);
     await expect(caption(page)).toContainText('S1 and S3 were still a majority.');
     await next(page);
     await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);

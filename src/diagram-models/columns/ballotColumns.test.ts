@@ -74,6 +74,8 @@ function checkMarks({ session: { record }, state }, columns, slot) {
 function checkFooters({ state }, columns, slot) {
   const { snapshot } = state();
   const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
+  const getMajorityFooter = (ballotName = '') =>
+    snapshot.protocol === 'basic' ? 'majority' : `${ballotName.split('.')[1]} is leader`;
   const stars = columns.filter((column) => getFooter(column).startsWith('★'));
   expect(stars.map(({ group }) => group).sort()).toEqual(
     chosen.map(({ ballot }) => formatBallot(ballot)).sort(),
@@ -94,7 +96,8 @@ function checkFooters({ state }, columns, slot) {
     if (footer.startsWith('needs'))
       expect(footer).toBe(`needs ${Math.floor(servers / 2) + 1 - counted.length} more`);
     if (/^\d of/.test(footer)) expect(footer).toBe(`${counted.length} of ${servers}`);
-    if (footer === 'majority') expect(counted.length).toBe(Math.floor(servers / 2) + 1);
+    if (footer === getMajorityFooter(column.group))
+      expect(counted.length).toBe(Math.floor(servers / 2) + 1);
     const [, round, server] = /^(\d+)\.S(\d) is higher$/.exec(footer) ?? [];
     if (round) {
       const [ownRound, ownServer] = column.group.split('.S').map(Number);
@@ -108,7 +111,8 @@ function checkFooters({ state }, columns, slot) {
     const prepares = columns.filter(
       (one) => one.group === formatBallot(ballot) && getPhase(one) === 'prepare',
     );
-    if (prepares.length > 0) expect(prepares.map(getFooter)).toContain('majority');
+    if (prepares.length > 0)
+      expect(prepares.map(getFooter)).toContain(getMajorityFooter(formatBallot(ballot)));
   }
 }
 

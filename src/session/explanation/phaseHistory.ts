@@ -62,10 +62,13 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
     first,
     countSlotEvents(trace.slotEvents, findEnd(source, contest)),
   );
-  const start = (trace.slotEvents[first - 1] as SlotEvent).after;
+  const { after: standing } = trace.slotEvents[first - 1] as SlotEvent;
   const partition = findLastingPartition(trace.slotEvents, first);
-  if (partition) builder.addEvent(partition, contest.slot);
-  const changes: StandingChange[] = [];
+  const changes: StandingChange[] = partition
+    ? [{ position: builder.addEvent(partition, contest.slot), after: standing }]
+    : [];
+  const connected = standing.servers.map((server) => ({ ...server, isCutOff: false }));
+  const start = partition ? { ...standing, servers: connected } : standing;
   const happenings: Happening[] = [
     ...phases.flatMap((phase) => [
       { eventIndex: phase.startedAt, rank: 1, enter: () => builder.beginPhase(phase) },

@@ -183,7 +183,7 @@ function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelReque
 
 /** The label of a note, with only the star in place of the line that says what is chosen. */
 export function getBareStarRequest(note: TimelineNote, lanes: LaneLayout): LabelRequest {
-  const lines = note.lines.flatMap((line) => (line[0]?.text === '★' ? STAR : [line]));
+  const lines = note.lines.flatMap((line) => (line[0]?.text.startsWith('★') ? STAR : [line]));
   return getNoteRequest(note, lines, lanes);
 }
 
