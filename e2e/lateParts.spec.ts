@@ -8,6 +8,7 @@ import { expect, test } from './test';
 test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' });
 
 const DETAILS_SCRIPT = '**/assets/PanelLayout-*.js';
+const PAGE_STYLES = '**/assets/index-*.css';
 const DETAILS_STYLES = '**/assets/PanelLayout-*.css';
 
 const countDetailsRules = (page: Page): Promise<number> =>
@@ -64,6 +65,27 @@ test('Details waits for a stylesheet that is still on its way', async ({ page })
   await scope.button('Details').click();
   await expect(scope.panel('Inspector')).toBeVisible();
   expect(await countDetailsRules(page)).toBeGreaterThan(0);
+});
+
+test('a stylesheet that keeps failing blocks only its own part', async ({ page }) => {
+  await withoutPrefetch(page);
+  await page.route(DETAILS_STYLES, (route) => route.abort());
+  const scope = await openSandbox(page);
+  await scope.button('Details').click();
+  await expect(page.getByRole('alert')).toContainText('could not be downloaded');
+  await page.getByRole('link', { name: 'Practice' }).click();
+  await expect(page.getByRole('button', { name: 'Next problem' })).toBeVisible();
+});
+
+test('the page’s own stylesheet is requested again, and a second failure is reported', async ({
+  page,
+}) => {
+  await page.route(PAGE_STYLES, (route) => route.abort(), { times: 1 });
+  await openSandbox(page);
+  await expect(page.locator('body')).toHaveCSS('margin', '0px');
+  await page.route(PAGE_STYLES, (route) => route.abort());
+  await page.reload();
+  await expect(page.getByText(/\.css could not be loaded/)).toBeVisible();
 });
 
 for (const view of ['home', 'sandbox', 'bench'])

@@ -41,7 +41,7 @@ import { createCheckerWorker, createExplorerWorker } from './workers';
 
 /** Entry point: connects the page to the browser's clock, storage, network and URL. */
 async function main(root: HTMLElement): Promise<void> {
-  watchStylesheets();
+  await watchStylesheets();
   const pair = parseSpeakerPairId(location.hash);
   if (pair !== null) {
     const { mountSpeakerWindow } = await loadCode(() => import('../screens/presentation/lecture'));

@@ -1,5 +1,5 @@
 import { isPageReachable } from './scenarios/bundledFiles';
-import { completeStylesheets } from './stylesheets';
+import { importWithStylesheets } from './stylesheets';
 
 /** By then the screen's own files have arrived, and the user has seldom opened anything yet. */
 export const PREFETCH_DELAY_MS = 5000;
@@ -18,9 +18,7 @@ export class DownloadError extends Error {
 export async function loadCode<Module>(load: () => Promise<Module>): Promise<Module> {
   if (import.meta.env?.PROD && !(await isPageReachable())) throw new DownloadError();
   try {
-    const module = await load();
-    if (import.meta.env?.PROD) await completeStylesheets();
-    return module;
+    return await (import.meta.env?.PROD ? importWithStylesheets(load) : load());
   } catch (cause) {
     throw new DownloadError({ cause });
   }

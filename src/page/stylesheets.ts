@@ -7,18 +7,51 @@ const listStylesheets = (): HTMLLinkElement[] => [
   ...document.head.querySelectorAll<HTMLLinkElement>('link[rel="stylesheet"]'),
 ];
 
-/** Must be called before any part is downloaded. */
-export function watchStylesheets(): void {
-  // The page's own stylesheets have arrived or failed before its script runs.
-  for (const link of listStylesheets()) if (!link.sheet) failedLinks.add(link);
-  const noteFailure = ({ target }: Event): void => void (target && failedLinks.add(target));
-  document.head.addEventListener('error', noteFailure, { capture: true });
+/** The addresses of the stylesheets that each import has requested, by the import's source text. */
+const requestedByImport = new Map<string, readonly string[]>();
+
+/** Chromium gives even a failed link a sheet, whose rules cannot be read. */
+function hasRules({ sheet }: HTMLLinkElement): boolean {
+  try {
+    return Boolean(sheet?.cssRules.length);
+  } catch {
+    return false;
+  }
 }
 
-/** Requests the stylesheets that have failed again, and waits until every one has arrived. */
-export async function completeStylesheets(): Promise<void> {
+/** Must be called before any part is downloaded. Rejects if the page's own stylesheet fails twice. */
+export async function watchStylesheets(): Promise<void> {
+  const noteFailure = ({ target }: Event): void => void (target && failedLinks.add(target));
+  document.head.addEventListener('error', noteFailure, { capture: true });
+  // The page's own stylesheets have arrived or failed before its script runs. Others come from browser extensions.
+  const own = listStylesheets().filter(
+    ({ href }) => new URL(href, location.href).host === location.host,
+  );
+  await Promise.all(own.filter((link) => !hasRules(link)).map((link) => whenLoaded(retry(link))));
+}
+
+/**
+ * Runs a dynamic import, and requests all failed stylesheets again, since parts may share them.
+ * Only one that this import has requested makes it fail.
+ */
+export async function importWithStylesheets<Module>(load: () => Promise<Module>): Promise<Module> {
+  const earlier = listStylesheets();
+  const loading = load();
+  const added = listStylesheets().filter((link) => !earlier.includes(link));
+  const own = requestedByImport.get(String(load)) ?? added.map(({ href }) => href);
+  requestedByImport.set(String(load), own);
+  const module = await loading;
+
+  async function complete(link: HTMLLinkElement): Promise<void> {
+    try {
+      await whenLoaded(failedLinks.has(link) ? retry(link) : link);
+    } catch (error) {
+      if (own.includes(link.href)) throw error;
+    }
+  }
   const missing = listStylesheets().filter((link) => failedLinks.has(link) || !link.sheet);
-  await Promise.all(missing.map((link) => whenLoaded(failedLinks.has(link) ? retry(link) : link)));
+  await Promise.all(missing.map(complete));
+  return module;
 }
 
 /** The new link takes the old one's place, and so keeps the order of the styles. */
