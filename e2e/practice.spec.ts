@@ -247,3 +247,13 @@ test('in the single file, without a network', async ({
     (url) => !url.startsWith(href) && !url.startsWith('blob:'),
   );
 });
+
+test('Next problem is the black button only once the question is answered', async ({ page }) => {
+  await page.goto('./#view=practice&problem=change');
+  const nextProblem = page.getByRole('button', { name: 'Next problem' });
+  await expect(nextProblem).not.toHaveClass(/button-primary/);
+  await page.getByRole('button', { name: 'Unsafe' }).click();
+  await expect(nextProblem).toHaveClass(/button-primary/);
+  await nextProblem.click();
+  await expect(nextProblem).not.toHaveClass(/button-primary/);
+});

@@ -56,6 +56,9 @@ export function Practice(): ReactElement {
     [link],
   );
   const [progress, setProgress] = useState(loadProgress);
+  const [answeredLink, setAnsweredLink] = useState<typeof link | null>(null);
+  // Until then, the button for the next problem would skip this one.
+  const isFinished = answeredLink === link || problem?.id === END_OF_CHANGES;
   const page = useRef<HTMLElement>(null);
   const hash = createPracticeHash(link);
   const kind = problem?.kind ?? 'table';
@@ -128,7 +131,10 @@ export function Practice(): ReactElement {
           {problem && (
             <ProblemView
               problem={problem}
-              onAnswer={(isRight) => setProgress(recordAnswer(problem, isRight))}
+              onAnswer={(isRight) => {
+                setProgress(recordAnswer(problem, isRight));
+                setAnsweredLink(link);
+              }}
             />
           )}
         </div>
@@ -136,7 +142,7 @@ export function Practice(): ReactElement {
       <footer className="practice-footer">
         <button
           type="button"
-          className="button button-primary button-large"
+          className={isFinished ? 'button button-primary button-large' : 'button button-large'}
           onClick={() => open(problem?.nextId ?? resume('table'))}
         >
           Next problem <span aria-hidden="true">→</span>
