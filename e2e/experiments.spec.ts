@@ -157,3 +157,11 @@ test('a proposal in a decided instance says why nothing happens, and leaves no f
   await page.keyboard.press('Enter');
   await user.playUntil(page.locator('.toast', { hasText: /already knows/ }));
 });
+
+for (const options of ['protocol=basic', 'protocol=multi', 'picture=cluster'])
+  test(`a new sandbox with ${options} has the experiments in a small window`, async ({ page }) => {
+    await page.setViewportSize({ width: 800, height: 600 });
+    await page.goto(`./#view=sandbox&${options}`);
+    for (const name of ['Race two proposers', 'Make a hole', 'Block garbage collection'])
+      await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
+  });

@@ -11,6 +11,7 @@ import { getExpandedServer } from '../../../session/sandbox/expandRoles';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { PANEL_COMPONENTS } from '../layout/panelComponents';
+import { ExperimentButtons } from '../toolbar/experiments/ExperimentButtons';
 import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
 import { ClickInvitation } from './ClickInvitation';
 import type { PictureFit } from './fitPicture';
@@ -44,6 +45,7 @@ export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElem
             </ClickInvitation>
           )}
         </div>
+        {showsCluster && isNewRun && <ExperimentButtons />}
         {!hidden.includes('State machines') && (
           <ThrottledRender pace="legible">
             <SandboxMachineStrip isBrief={fit.hasBriefStrip && !isLow} />

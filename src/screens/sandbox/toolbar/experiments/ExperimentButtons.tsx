@@ -4,7 +4,7 @@ import { BugMenuItems } from './BugMenuItems';
 import { useExperiments } from './useExperiments';
 import './experiments.css';
 
-/** The experiments in one line, for Details. */
+/** The experiments in one line, for Details and the cluster's picture. */
 export function ExperimentButtons(): ReactElement {
   const experiments = useExperiments();
   return (
