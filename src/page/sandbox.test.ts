@@ -4,6 +4,7 @@ import { getSlotStatus } from '../cluster/serverQueries';
 import { addClient } from '../panels/key-value/addClient';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
 import { getActiveLeaders } from '../session/queries/leaderView';
+import { getValueBadge } from '../session/queries/valueBadges';
 import { getPageCommand } from './commands/pageCommands';
 import { setDetailsOpen, showPanel } from './layout';
 import { parseUrlOptions } from './url/urlHash';
@@ -226,4 +227,26 @@ test('killing a proposer leaves a hole, which a round fills with a no-op', async
   expect(state().snapshot.facts.calls).toMatchObject([
     { op: 'put', returnedAt: expect.any(Number) },
   ]);
+});
+
+test('adding a client keeps the other branches, and the colours of their values', async () => {
+  const { session, state, frames, send, playOut } = await openSandbox('protocol=basic');
+  send('put');
+  playOut();
+  const original = state().snapshot;
+  session.playback.seek(0);
+  send('append');
+  playOut();
+  session.branches.rename(0, 'with a Put');
+  const { branches } = state();
+  expect(branches).toHaveLength(2);
+  const added = addClient(session);
+  frames(20);
+  await added;
+  expect(state().branches).toEqual(branches);
+  expect(getValueBadge(state().scenario, state().trace.requests[0].value).styleIndex).toBe(1);
+  session.branches.show(0);
+  session.playback.seek(state().length);
+  expect(state().snapshot.world.nodes).toEqual(original.world.nodes);
+  expect(state().snapshot.world.clerks).toHaveLength(2);
 });

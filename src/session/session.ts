@@ -5,7 +5,7 @@ import type { Run } from '../scenario/run';
 import type { RunPath } from '../scenario/sharing/replay';
 import type { Address } from '../sim/address';
 import type { Branch, BranchReader } from './branches/branch';
-import type { EarlierRun } from './branches/branchManager';
+import type { CopiedBranches, EarlierRun } from './branches/branchManager';
 import type { CaptionedBranch } from './drafts/lessonDraft';
 import { findAdjacentMatch } from './indexes/eventSearch';
 import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlayer';
@@ -85,6 +85,12 @@ export interface BranchActions {
   read(id: number): BranchReader | undefined;
   /** The index of the last event that two branches share. */
   sharedEventIndex(a: number, b: number): number;
+  copy(): CopiedBranches;
+  /**
+   * Replays the branches of the run whose current branch this run has replayed.
+   * @returns whether each of them reached its end
+   */
+  adopt(copied: CopiedBranches): boolean;
   /** The run before each of the latest actions, oldest first. */
   getEarlierRuns(): readonly EarlierRun[];
 }
@@ -263,6 +269,12 @@ function createBranchActions({ branchManager, moveCursor, show }: SessionCore): 
     remove(id) {
       branchManager.remove(id);
       show();
+    },
+    copy: branchManager.copy,
+    adopt(copied) {
+      const isComplete = branchManager.adopt(copied);
+      show();
+      return isComplete;
     },
     getEarlierRuns: branchManager.getEarlierRuns,
     read: branchManager.read,

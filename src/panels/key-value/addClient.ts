@@ -1,9 +1,10 @@
 import { MAX_CLERKS } from '../../scenario/format/limits';
 import { getDrawing } from '../../session/lookBack';
+import { inheritValueStyles } from '../../session/queries/valueBadges';
 import type { Session } from '../../session/session';
 
 /**
- * A cluster's clients are fixed when its run begins. So this replays the current branch on a
+ * A cluster's clients are fixed when its run begins. So this replays every branch on a
  * cluster with one more, which has been idle so far.
  */
 export async function addClient(session: Session): Promise<void> {
@@ -13,17 +14,21 @@ export async function addClient(session: Session): Promise<void> {
   if (work) return;
   if (clerks > MAX_CLERKS)
     return session.notices.showToast(`A cluster has at most ${MAX_CLERKS} clients.`);
-  const { path } = session.record.getCurrentRun();
+  const { run, path } = session.record.getCurrentRun();
   const larger = { ...scenario, cluster: { ...scenario.cluster, clerks } };
   const resume = session.playback.suspend();
-  const stopped = await session.openRunPath(larger, null, path, eventIndex, selection);
+  const branches = session.branches.copy();
+  const replay = session.openRunPath(larger, null, path, eventIndex, selection);
+  inheritValueStyles(session.record.getCurrentRun().run, run);
+  const stopped = await replay;
   if (session.store.getState().scenario !== larger) return;
+  const isComplete = stopped === null && session.branches.adopt(branches);
   session.playback.setSpeed(speed);
   session.showDrawing(drawing);
-  if (stopped !== null)
+  if (!isComplete)
     return session.notices.report({
       title: 'The run could not be fully replayed with another client',
-      reason: `${stopped}. Undo brings back the whole run.`,
+      reason: `${stopped ?? 'Another branch ends early'}. Undo brings back the whole run.`,
     });
   if (captionTopic === 'newRun') session.store.setState({ captionTopic });
   resume();

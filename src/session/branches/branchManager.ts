@@ -51,6 +51,13 @@ export interface EarlierRun {
   readonly cursor: number;
 }
 
+/** A run's branches in a form that another run can replay. */
+export interface CopiedBranches {
+  readonly tree: BranchTree;
+  /** By id, for all but the current branch. */
+  readonly runPaths: ReadonlyMap<number, RunPath>;
+}
+
 const MAX_EARLIER_RUNS = 20;
 /** Undo replays an earlier run within one frame, so a longer one would freeze the page. */
 const MAX_EARLIER_RUN_EVENTS = 20_000;
@@ -119,19 +126,25 @@ export function createBranchManager(branch: () => Branch) {
       : eventIndex;
   }
 
+  /** Returns whether the whole path could be replayed. */
+  function replayFromStart(path: RunPath): boolean {
+    branch().restore(branch().path().slice(0, 1), 0);
+    const { stopped } = runGeneratorToEnd(
+      replayRunPath(branch().run, path, (_, event) => {
+        branch().apply(event);
+        return branch().snapshot;
+      }),
+    );
+    return stopped === null;
+  }
+
   /** Replays the latest stored run as a branch, and puts it on the undo stack. */
   function loadStoredRun(): void {
     const storable = storedRuns.at(-1);
     if (!storable) return;
     storedRuns = storedRuns.slice(0, -1);
     const current = captureState();
-    branch().restore(branch().path().slice(0, 1), 0);
-    runGeneratorToEnd(
-      replayRunPath(branch().run, storable.path, (_, event) => {
-        branch().apply(event);
-        return branch().snapshot;
-      }),
-    );
+    replayFromStart(storable.path);
     undoStack = [
       {
         tree: createBranchTree(branch().path()),
@@ -164,6 +177,31 @@ export function createBranchManager(branch: () => Branch) {
       return () => {
         ({ tree, undoStack, redoStack, keptAhead, storedRuns } = saved);
       };
+    },
+    copy(): CopiedBranches {
+      const current = captureState();
+      const runPaths = new Map<number, RunPath>();
+      for (const { id, path } of tree.entries.filter((entry) => entry.id !== tree.current)) {
+        branch().restore(path, 0);
+        runPaths.set(id, branch().runPath());
+      }
+      restoreState(current);
+      return { tree, runPaths };
+    },
+    /** Returns whether every branch could be replayed to its end. */
+    adopt(copied: CopiedBranches): boolean {
+      const { eventIndex } = branch();
+      const currentPath = branch().path();
+      let isComplete = true;
+      const entries = copied.tree.entries.map((entry) => {
+        const runPath = copied.runPaths.get(entry.id);
+        if (!runPath) return { ...entry, path: currentPath };
+        if (!replayFromStart(runPath)) isComplete = false;
+        return { ...entry, path: branch().path() };
+      });
+      tree = { ...copied.tree, entries };
+      branch().restore(currentPath, eventIndex);
+      return isComplete;
     },
     /**
      * Makes one undoable action, and puts the cursor just after it.

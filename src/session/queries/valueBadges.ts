@@ -94,6 +94,14 @@ export function assignValueStyles(run: Run, requests: RequestedStyles['requests'
   assigned.count = requests.length;
 }
 
+/** Gives a run the styles of the run that it replays. */
+export function inheritValueStyles(run: Run, original: Run): void {
+  const assigned = stylesByRun.get(original);
+  if (!assigned) return;
+  stylesByRun.set(run, assigned);
+  stylesByScenario.set(run.scenario, assigned);
+}
+
 function getFirstFreeStyle(scenario: Scenario): number {
   const own = [...getOwnBadges(scenario).values()].filter(({ styleIndex }) => styleIndex !== null);
   return own.length % BADGE_STYLE_COUNT;
