@@ -203,3 +203,34 @@ test('an image of a slide has its banner', async ({ page }) => {
   const { texts } = await inspect(page, await readFile(path, 'utf8'));
   expect(texts.join(' ')).toMatch(/Safety violated\.\s+Two values: Ann and Bob\./);
 });
+
+test('the image of an opened column has the screen’s caption and text widths', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  for (const operation of ['Put', 'Get']) {
+    await scope.button(operation).click();
+    await expect(scope.button('Pause')).toBeVisible();
+    await scope.toEnd();
+  }
+  await scope
+    .panel('Timeline')
+    .getByRole('button', { name: /^Instance 0/ })
+    .press('Enter');
+  await expect(scope.narration).toContainText('chosen in instance 0');
+  const caption = await scope.narration.textContent();
+  const measureBallot = () =>
+    page
+      .locator('text', { hasText: /^1\.S1$/ })
+      .first()
+      .evaluate(async (text: SVGTextElement) => {
+        await document.fonts.ready;
+        return text.getComputedTextLength();
+      });
+  const width = await measureBallot();
+
+  await scope.button('Share').click();
+  const { path } = await take(page, 'Timeline as SVG');
+  await page.goto(pathToFileURL(path).href);
+  expect((await page.locator('text').allTextContents()).join(' ')).toContain(caption);
+  expect(await measureBallot()).toBeCloseTo(width, 0);
+});

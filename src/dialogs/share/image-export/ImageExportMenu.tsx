@@ -1,11 +1,11 @@
 import { Image } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { parseRichText } from '../../../page/components/RichText';
 import { useDownload } from '../../../page/hooks/useDownload';
-import { useSessionPart } from '../../../page/hooks/useSession';
+import { useHasDetails, useSessionPart } from '../../../page/hooks/useSession';
 import { loadCode } from '../../../page/loadCode';
-import { renderPhrase } from '../../../paxos/phrase';
-import { findOutcome } from '../../../session/narration/outcome';
+import { getCaption, isScriptCaption } from '../../../session/narration/caption';
 import { getProtocol } from '../../../session/narration/protocolLabels';
 import type { CurrentBranchReader } from '../../../session/session';
 import type { SessionState } from '../../../session/state';
@@ -38,6 +38,7 @@ const PANEL_EXPORTS: readonly (readonly [ExportablePanel, ImageFormat])[] = [
 export function ImageExportMenu() {
   const store = useSessionPart('store');
   const record = useSessionPart('record');
+  const hasDetails = useHasDetails();
   const { catchUp } = useSessionPart('renderScheduler');
   const [status, setStatus] = useState<string | null>(null);
 
@@ -48,7 +49,12 @@ export function ImageExportMenu() {
     if (!slide) return;
     const [what, format] = slide;
     await attempt(({ downloadElementImage }) =>
-      downloadElementImage(sheet, what, format, getImageCaptions(store.getState(), record)),
+      downloadElementImage(
+        sheet,
+        what,
+        format,
+        getImageCaptions(store.getState(), record, hasDetails),
+      ),
     );
     setSlide(null);
   }
@@ -60,7 +66,7 @@ export function ImageExportMenu() {
       isVisible = await downloadPanelImage(
         panel,
         format,
-        getImageCaptions(store.getState(), record),
+        getImageCaptions(store.getState(), record, hasDetails),
       );
     });
     if (!isVisible) setStatus(`The ${panel} is hidden. Show it, then try again.`);
@@ -147,15 +153,19 @@ function ExportButton({
   );
 }
 
-function getImageCaptions(state: SessionState, record: CurrentBranchReader): ImageCaptions {
-  const { scenario, snapshot, narration, eventIndex, preferences } = state;
-  const outcome = findOutcome(state, record);
-  const sentence = outcome ? renderPhrase(outcome, preferences.words) : narration?.headline;
+function getImageCaptions(
+  state: SessionState,
+  record: CurrentBranchReader,
+  hasDetails: boolean,
+): ImageCaptions {
+  const { scenario, snapshot, eventIndex } = state;
+  const caption = getCaption(state, record, hasDetails);
+  const spans = isScriptCaption(state, record) ? parseRichText(caption) : [{ content: caption }];
   const { label } = getProtocol(scenario.cluster.protocol);
   const time = `t = ${formatMs(snapshot.world.now)}`;
   return {
     title: scenario.title,
     subtitle: [label, time, `event ${eventIndex}`].join(' · '),
-    narration: sentence ?? scenario.summary ?? '',
+    narration: spans.map(({ content }) => content).join(''),
   };
 }

@@ -28,17 +28,20 @@ export async function capturePanel(
   panel: ExportablePanel,
   captions: ImageCaptions,
 ): Promise<SvgImage | null> {
-  const panelElement = document.querySelector(`[data-region="${panel}"]`);
+  const panelElement = document.querySelector<HTMLElement>(`[data-region="${panel}"]`);
+  if (!panelElement) return null;
   const measure = createTextMeasurer();
   const patterns = createStripePatterns();
   const part = (element: Element, area: DOMRect): SvgFragment => {
     const context: HtmlToSvgContext = { patterns, area, ascentOf: measure.ascentOf };
     return createFragment(area, htmlToSvg(element, context));
   };
+  // Whatever covers a line with the ground's colour would otherwise show as a patch.
+  panelElement.style.setProperty('--ground', 'var(--image-ground)');
   const body =
-    panelElement &&
-    (panel === 'Timeline' ? captureTimeline(panelElement) : captureLog(panelElement, part));
-  if (!panelElement || !body) return null;
+    panel === 'Timeline' ? captureTimeline(panelElement) : captureLog(panelElement, part);
+  panelElement.style.removeProperty('--ground');
+  if (!body) return null;
   const theme = readImageTheme(getComputedStyle(document.documentElement));
   return toSvgImage(
     layoutImage(captions, [body], theme, measure.widthOf),

@@ -115,12 +115,16 @@ function getStyleAttributes(style: CSSStyleDeclaration, hasFill: boolean): SvgAt
 export function getFontAttributes(style: CSSStyleDeclaration): SvgAttributes {
   const read = (name: string) => style.getPropertyValue(name);
   const anchor = read('text-anchor');
+  const isPrecise = read('text-rendering').toLowerCase() === 'geometricprecision';
   const spacing = Number.parseFloat(read('letter-spacing'));
   return {
     'font-family': read('font-family'),
     'font-size': Number.parseFloat(read('font-size')) || 12,
     ...(read('font-weight') !== '400' && { 'font-weight': read('font-weight') || 400 }),
     ...(anchor !== '' && anchor !== 'start' && { 'text-anchor': anchor }),
+    ...(isPrecise && { 'text-rendering': 'geometricPrecision' }),
+    // SVG has no attribute for this, so the image's stylesheet applies it.
+    ...(read('font-variant-numeric') === 'tabular-nums' && { 'data-tabular': 'true' }),
     ...(spacing && { 'letter-spacing': spacing }),
   };
 }

@@ -102,6 +102,6 @@ export function createSvgDocument(
   );
 }
 
-/** Matches the page: tabular digits in copied content, and no ligatures in ballots. */
+/** Matches the page: tabular digits where it has them, and no ligatures in ballots. */
 const TEXT_CSS =
-  'svg svg text{font-variant-numeric:tabular-nums}text[font-family*="Mono"]{font-variant-ligatures:none}';
+  'text[data-tabular]{font-variant-numeric:tabular-nums}text[font-family*="Mono"]{font-variant-ligatures:none}';
