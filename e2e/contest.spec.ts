@@ -146,7 +146,7 @@ test('a mark drops its request or its reply, a cross takes that back, and the pr
   page,
 }) => {
   const board = await proposeX(page, 3);
-  const label = page.locator('.timeline-pointer .click-label');
+  const label = page.locator(':is(.timeline-pointer, .reason-card) .click-label');
   await board.point('prepare .*S1 to S3');
   await expect(label).toHaveText('drop it');
   await board.drop('prepare .*S1', 'S3');

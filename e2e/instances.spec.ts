@@ -92,7 +92,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   const position = await sandbox.position.getAttribute('aria-valuetext');
   const column = await sandbox.findColumn(/^Instance 0: /);
   await page.mouse.move(...column);
-  await expect(page.locator('.timeline-pointer .click-label')).toHaveText(
+  await expect(page.locator(':is(.timeline-pointer, .reason-card) .click-label')).toHaveText(
     'show the messages of instance 0',
   );
   await page.mouse.click(...column);

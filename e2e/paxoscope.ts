@@ -126,7 +126,9 @@ export class Paxoscope {
         return { x, y };
       });
     await this.page.mouse.move(x, y);
-    await expect(this.page.locator('.timeline-pointer .click-label')).toHaveText('drop it');
+    await expect(this.page.locator(':is(.timeline-pointer, .reason-card) .click-label')).toHaveText(
+      'drop it',
+    );
   }
 
   /** A log cell by the start of its name, such as "S1, instance 0, decided". */

@@ -37,7 +37,7 @@ async function readRun(scope) {
   return describeRun(run);
 }
 
-const pointerLabel = (page) => page.locator('.timeline-pointer .click-label');
+const pointerLabel = (page) => page.locator(':is(.timeline-pointer, .reason-card) .click-label');
 
 const getArrows = (page) =>
   page.locator('.timeline-arrow[data-clickable] .timeline-line').evaluateAll((lines) =>

@@ -47,7 +47,7 @@ test('a Put’s tokens move and land, one is dropped in flight, and a no-op fill
   await page.clock.runFor(600);
   const toS3 = await getMiddle(tokens(page).last());
   await page.mouse.move(toS3.x, toS3.y);
-  await expect(page.locator('.timeline-reason')).toContainText('S1');
+  await expect(page.locator('.reason-card')).toContainText('S1');
   await page.mouse.click(toS3.x, toS3.y);
   await playFramesUntil(page, user.onTimeline('prepare 1.S1, S1 to S3, instance 0, dropped'));
   await expect(tokens(page)).toHaveCount(1);

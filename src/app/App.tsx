@@ -39,11 +39,11 @@ export function App() {
   const [headerTools, setHeaderTools] = useState<HTMLElement | null>(null);
   return (
     <div className="app" data-screen={screen} data-embedded={isEmbedded || undefined}>
+      <ReasonCard isEnabled={mayExplain} />
       {!isEmbedded && <AppHeader toolsRef={setHeaderTools} />}
       <HeaderToolsContext value={headerTools}>
         <Screen />
       </HeaderToolsContext>
-      {mayExplain && <ReasonCard />}
       <ErrorBoundary name="The list of scenarios">
         <ScenarioLibrary />
       </ErrorBoundary>

@@ -1,7 +1,14 @@
-import { type MouseEvent, type ReactNode, useLayoutEffect, useMemo } from 'react';
+import {
+  type MouseEvent,
+  type ReactNode,
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+} from 'react';
 import { type StoreApi, useStore } from 'zustand';
-import { clamp } from '../../../lib/geometry';
 import { isJsonEqual } from '../../../lib/json';
+import { reasonSubjects } from '../../reasonSubjects';
 import { usePressOutside } from '../../usePressOutside';
 import { getTextWidth } from '../textWidth';
 import { getTargetKey, getTargetPoint, type Pointer, type TimelineTarget } from './findTarget';
@@ -10,7 +17,6 @@ import '../../clickLabel.css';
 
 /** In em. */
 const LABEL_ROOM = { above: 2.6, beside: 1 };
-const CARD = { maxWidth: 25, padding: 1.8, height: 7 };
 
 interface PointerLabelProps {
   findTargetAt(at: Pointer): TimelineTarget | null;
@@ -33,15 +39,34 @@ export function PointerLabel(props: PointerLabelProps): ReactNode {
   const key = target && getTargetKey(target);
   // biome-ignore lint/correctness/useExhaustiveDependencies: finding a reason replays an event, so it is not repeated while the pointer moves along one target
   const reason = useMemo(() => target && props.getReason?.(target), [key, props.getReason]);
+  // A finger needs the label as a button of its own.
+  const actionInCard = reason && shown?.by !== 'tap' ? action?.label : undefined;
+  const isByKeyboard = shown?.by === 'keyboard';
+  const pointer = useRef<HTMLSpanElement>(null);
+  const cancel = useEffectEvent(props.onCancel);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new layout gives the elements to other arrows
   useLayoutEffect(() => {
     const parts =
       key === null ? [] : [...(svg.current?.querySelectorAll(`[data-target="${key}"]`) ?? [])];
     for (const part of parts) part.toggleAttribute('data-pointed', true);
+    const element = pointer.current;
+    const aimed =
+      element && reason
+        ? {
+            reason,
+            element,
+            parts: [...parts, ...element.children],
+            action: actionInCard,
+            isByKeyboard,
+            onClose: () => cancel(),
+          }
+        : null;
+    if (aimed) reasonSubjects.setState({ aimed });
     return () => {
+      if (aimed) reasonSubjects.setState({ aimed: null });
       for (const part of parts) part.removeAttribute('data-pointed');
     };
-  }, [svg, key, layout]);
+  }, [svg, key, layout, reason, actionInCard, isByKeyboard]);
   usePressOutside('.timeline > svg, .timeline-pointer', shown?.by === 'tap', props.onCancel);
   if (!shown || !target || !(action || reason)) return null;
   // A tapped message takes its label along when the picture changes.
@@ -49,7 +74,7 @@ export function PointerLabel(props: PointerLabelProps): ReactNode {
     shown.by === 'mouse' || (shown.by === 'tap' && isJsonEqual(findTargetAt(shown.at), target));
   const at = isUnderPointer ? shown.at : getTargetPoint(layout, target);
   if (!at) return null;
-  const isAnnounced = shown.by === 'keyboard' && target.kind === 'lane';
+  const isAnnounced = isByKeyboard && target.kind === 'lane';
   const halfWidth = getTextWidth(action?.label ?? '') / 2 + LABEL_ROOM.beside;
   const y = target.kind === 'lane' ? layout.lanes.yOf(target.lane) : at.y;
   const label =
@@ -69,30 +94,21 @@ export function PointerLabel(props: PointerLabelProps): ReactNode {
       </span>
     ));
   const x = at.x + nameWidth;
-  const wholeWidth = nameWidth + plotWidth;
-  const cardWidth = Math.min(CARD.maxWidth, getTextWidth(reason ?? '') + CARD.padding, wholeWidth);
-  const cardLeft = clamp(x - cardWidth / 2, 0, wholeWidth - cardWidth) - x;
-  const neededAbove = reason ? Math.min(CARD.height, layout.lanes.bottom / 2) : LABEL_ROOM.above;
   return (
     <span
+      ref={pointer}
       className="timeline-pointer"
       data-kind={target.kind}
-      data-below={y < neededAbove || undefined}
+      data-below={y < LABEL_ROOM.above || undefined}
       data-at-start={x < halfWidth || undefined}
       data-at-end={at.x > plotWidth - halfWidth || undefined}
       style={{ fontSize, translate: `${x}em ${y}em` }}
     >
-      {reason ? (
-        <span
-          key={key}
-          className="reason-card"
-          style={{ left: `${cardLeft}em`, width: `${cardWidth}em` }}
-        >
-          <span className="timeline-reason">{reason}</span>
-          {label}
+      {!actionInCard && label}
+      {reason && isByKeyboard && (
+        <span className="visually-hidden" aria-live="polite">
+          {reason}
         </span>
-      ) : (
-        label
       )}
     </span>
   );
