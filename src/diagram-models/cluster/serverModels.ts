@@ -237,7 +237,7 @@ function getProcessRows(
       rows.push(
         { ...title, parts: [strong(`${name},`), strong(scope)] },
         {
-          parts: [term(tally.phase === 1 ? 'ballot' : 'proposes'), ...details],
+          parts: [term(name === 'scout' ? 'ballot' : 'proposes'), ...details],
           priority: priority - 0.01,
           box,
         },

@@ -18,8 +18,11 @@ function listActivities({ status, leadership, activity }: ServerView): readonly 
   if (status === 'crashed') return ['has crashed'];
   const facts = leadership?.active ? [`leads with ${formatBallot(leadership.own)}`] : [];
   if (typeof activity === 'string') return facts;
-  const { count, needed, phase } = activity;
-  return [...facts, `has ${count} of the ${needed} ${phase === 1 ? 'promises' : 'votes'} it needs`];
+  const { replies, needed, phase } = activity;
+  return [
+    ...facts,
+    `has heard ${replies.length} of the ${needed} ${phase === 1 ? 'promises' : 'votes'} it needs`,
+  ];
 }
 
 function listHoldings(view: ServerView, labels: ProtocolLabels): readonly string[] {
