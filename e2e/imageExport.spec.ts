@@ -204,7 +204,10 @@ test('an image of a slide has its banner', async ({ page }) => {
   expect(texts.join(' ')).toMatch(/Safety violated\.\s+Two values: Ann and Bob\./);
 });
 
-test('the image of an opened column has the screen’s caption and text widths', async ({ page }) => {
+test('the image of an opened column has the screen’s caption and text widths', async ({
+  page,
+  context,
+}) => {
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox');
   for (const operation of ['Put', 'Get']) {
@@ -218,19 +221,20 @@ test('the image of an opened column has the screen’s caption and text widths',
     .press('Enter');
   await expect(scope.narration).toContainText('chosen in instance 0');
   const caption = await scope.narration.textContent();
-  const measureBallot = () =>
-    page
+  const measureBallot = (shown: Page) =>
+    shown
       .locator('text', { hasText: /^1\.S1$/ })
       .first()
       .evaluate(async (text: SVGTextElement) => {
         await document.fonts.ready;
         return text.getComputedTextLength();
       });
-  const width = await measureBallot();
+  const width = await measureBallot(page);
 
   await scope.button('Share').click();
   const { path } = await take(page, 'Timeline as SVG');
-  await page.goto(pathToFileURL(path).href);
-  expect((await page.locator('text').allTextContents()).join(' ')).toContain(caption);
-  expect(await measureBallot()).toBeCloseTo(width, 0);
+  const alone = await context.newPage();
+  await alone.goto(pathToFileURL(path).href);
+  expect((await alone.locator('text').allTextContents()).join(' ')).toContain(caption);
+  expect(await measureBallot(alone)).toBeCloseTo(width, 0);
 });

@@ -21,6 +21,7 @@ import { playContest } from './contests.testkit';
 
 const getPhase = ({ heading }) => heading[0]?.[0].text;
 const getFooter = ({ footer = [] }) => getText([footer]);
+const hasMajority = (column) => /^(majority|S\d is leader)$/.test(getFooter(column));
 const getEventOf = ({ message, own }, trace) =>
   own?.step ?? trace.messages[message.id - 1].endEventIndex;
 
@@ -71,11 +72,15 @@ function checkMarks({ session: { record }, state }, columns, slot) {
   }
 }
 
-function checkFooters({ state }, columns, slot) {
+function checkFooters({ state, session }, columns, slot) {
   const { snapshot } = state();
   const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
-  const getMajorityFooter = (ballotName = '') =>
-    snapshot.protocol === 'basic' ? 'majority' : `${ballotName.split('.')[1]} is leader`;
+  /** A PMMC leader may be preempted in the very step in which it gets its majority. */
+  function getMajorityFooter({ group, tally }) {
+    const server = Number(group.split('.S')[1]);
+    const { world } = session.record.snapshotAt(tally.steps[tally.majority - 1]);
+    return getLeaders(world).includes(server) ? `S${server} is leader` : 'majority';
+  }
   const stars = columns.filter((column) => getFooter(column).startsWith('★'));
   expect(stars.map(({ group }) => group).sort()).toEqual(
     chosen.map(({ ballot }) => formatBallot(ballot)).sort(),
@@ -96,8 +101,10 @@ function checkFooters({ state }, columns, slot) {
     if (footer.startsWith('needs'))
       expect(footer).toBe(`needs ${Math.floor(servers / 2) + 1 - counted.length} more`);
     if (/^\d of/.test(footer)) expect(footer).toBe(`${counted.length} of ${servers}`);
-    if (footer === getMajorityFooter(column.group))
+    if (hasMajority(column)) {
       expect(counted.length).toBe(Math.floor(servers / 2) + 1);
+      expect(footer).toBe(getMajorityFooter(column));
+    }
     const [, round, server] = /^(\d+)\.S(\d) is higher$/.exec(footer) ?? [];
     if (round) {
       const [ownRound, ownServer] = column.group.split('.S').map(Number);
@@ -111,8 +118,7 @@ function checkFooters({ state }, columns, slot) {
     const prepares = columns.filter(
       (one) => one.group === formatBallot(ballot) && getPhase(one) === 'prepare',
     );
-    if (prepares.length > 0)
-      expect(prepares.map(getFooter)).toContain(getMajorityFooter(formatBallot(ballot)));
+    if (prepares.length > 0) expect(prepares.some(hasMajority)).toBe(true);
   }
 }
 
