@@ -51,6 +51,11 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
     wasPreviewedAtPress.current = isPreviewed;
   }
 
+  /** A tap's click goes to whatever is under the finger by then, so the label has to be back. */
+  function onPointerUp(event: PointerEvent): void {
+    if (isTouch(event) && wasPreviewedAtPress.current) preview(true);
+  }
+
   function onClick({ currentTarget, detail, shiftKey }: MouseEvent<HTMLButtonElement>): void {
     if (canSelect && shiftKey) {
       session.select(target);
@@ -73,6 +78,7 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
       onPointerMove={onPointer}
       onPointerLeave={onPointer}
       onPointerDown={onPointerDown}
+      onPointerUp={onPointerUp}
       onClick={onClick}
     >
       <span className="click-label">{action.label}</span>
