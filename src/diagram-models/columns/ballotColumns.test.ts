@@ -21,6 +21,7 @@ import { playContest } from './contests.testkit';
 
 const getPhase = ({ heading }) => heading[0]?.[0].text;
 const getFooter = ({ footer = [] }) => getText([footer]);
+const hasMajority = (column) => /^(majority|S\d is leader)$/.test(getFooter(column));
 const getEventOf = ({ message, own }, trace) =>
   own?.step ?? trace.messages[message.id - 1].endEventIndex;
 
@@ -71,9 +72,15 @@ function checkMarks({ session: { record }, state }, columns, slot) {
   }
 }
 
-function checkFooters({ state }, columns, slot) {
+function checkFooters({ state, session }, columns, slot) {
   const { snapshot } = state();
   const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
+  /** A PMMC leader may be preempted in the very step in which it gets its majority. */
+  function getMajorityFooter({ group, tally }) {
+    const server = Number(group.split('.S')[1]);
+    const { world } = session.record.snapshotAt(tally.steps[tally.majority - 1]);
+    return getLeaders(world).includes(server) ? `S${server} is leader` : 'majority';
+  }
   const stars = columns.filter((column) => getFooter(column).startsWith('★'));
   expect(stars.map(({ group }) => group).sort()).toEqual(
     chosen.map(({ ballot }) => formatBallot(ballot)).sort(),
@@ -94,7 +101,10 @@ function checkFooters({ state }, columns, slot) {
     if (footer.startsWith('needs'))
       expect(footer).toBe(`needs ${Math.floor(servers / 2) + 1 - counted.length} more`);
     if (/^\d of/.test(footer)) expect(footer).toBe(`${counted.length} of ${servers}`);
-    if (footer === 'majority') expect(counted.length).toBe(Math.floor(servers / 2) + 1);
+    if (hasMajority(column)) {
+      expect(counted.length).toBe(Math.floor(servers / 2) + 1);
+      expect(footer).toBe(getMajorityFooter(column));
+    }
     const [, round, server] = /^(\d+)\.S(\d) is higher$/.exec(footer) ?? [];
     if (round) {
       const [ownRound, ownServer] = column.group.split('.S').map(Number);
@@ -108,7 +118,7 @@ function checkFooters({ state }, columns, slot) {
     const prepares = columns.filter(
       (one) => one.group === formatBallot(ballot) && getPhase(one) === 'prepare',
     );
-    if (prepares.length > 0) expect(prepares.map(getFooter)).toContain('majority');
+    if (prepares.length > 0) expect(prepares.some(hasMajority)).toBe(true);
   }
 }
 
@@ -417,4 +427,50 @@ test('a retry competes only until a majority knows the decision', () => {
   }
   expect(isThirdRival(false)).toBe(true);
   expect(isThirdRival(true)).toBe(false);
+});
+
+const listBallotColumns = (run) => buildPicture(run.source(), 'ballots').columns.columns;
+
+test('one rejection does not defeat a phase that goes on to get its majority', () => {
+  const run = openRun({ peers: 3 });
+  run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
+  run.act({ type: 'call', node: 3, request: { type: 'start', seq: 0, value: 'Y' } });
+  function deliver(from, to) {
+    const { id } = run
+      .state()
+      .snapshot.world.wires.findLast((one) => one.from === from && one.to === to);
+    run.act({ type: 'deliver', wire: id });
+    return getFooter(listBallotColumns(run)[0]);
+  }
+  expect(deliver(1, 3)).toBe('needs 1 more');
+  expect(deliver(3, 1)).toBe('needs 1 more');
+  expect(deliver(1, 2)).toBe('needs 1 more');
+  expect(deliver(2, 1)).toBe('majority');
+});
+
+test('a partition and its new leader are named, and a request to both leaders is no retry', () => {
+  const run = openRun({ protocol: 'multi', peers: 3 });
+  run.act({ type: 'partition', groups: [[2], [1, 3]] });
+  run.rest();
+  run.call();
+  run.rest();
+  expect(
+    listBallotColumns(run)
+      .slice(0, 4)
+      .map(({ name }) => name),
+  ).toEqual([
+    expect.stringMatching(/^Network: partition/),
+    'prepare 1.S3, election, S3 is leader',
+    expect.stringMatching(/^accept 1.S2, new a=x/),
+    'accept 1.S3, from client a=x, ★ chosen',
+  ]);
+});
+
+test.each(['basic', 'multi', 'pmmc'])('a single server in %s shows its decision', (protocol) => {
+  const run = openRun({ protocol, peers: 1 });
+  run.call();
+  run.rest();
+  expect(listBallotColumns(run).map(({ key }) => key)).toContainEqual(
+    expect.stringMatching(/^decided/),
+  );
 });

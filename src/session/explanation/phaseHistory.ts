@@ -62,7 +62,13 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
     first,
     countSlotEvents(trace.slotEvents, findEnd(source, contest)),
   );
-  const changes: StandingChange[] = [];
+  const { after: standing } = trace.slotEvents[first - 1] as SlotEvent;
+  const partition = findLastingPartition(trace.slotEvents, first);
+  const changes: StandingChange[] = partition
+    ? [{ position: builder.addEvent(partition, contest.slot), after: standing }]
+    : [];
+  const connected = standing.servers.map((server) => ({ ...server, isCutOff: false }));
+  const start = partition ? { ...standing, servers: connected } : standing;
   const happenings: Happening[] = [
     ...phases.flatMap((phase) => [
       { eventIndex: phase.startedAt, rank: 1, enter: () => builder.beginPhase(phase) },
@@ -81,11 +87,19 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
   ];
   happenings.sort((a, b) => a.eventIndex - b.eventIndex || a.rank - b.rank);
   for (const { enter } of happenings) enter();
-  return {
-    entries: builder.entries,
-    start: (trace.slotEvents[first - 1] as SlotEvent).after,
-    changes,
-  };
+  return { entries: builder.entries, start, changes };
+}
+
+/** Bounds the search in a long run. */
+const MAX_EVENTS_SINCE_PARTITION = 200;
+
+/** The change of the network that still cuts a server off before the event at this index. */
+function findLastingPartition(events: readonly SlotEvent[], index: number): SlotEvent | undefined {
+  const isAnyCutOff = ({ after }: SlotEvent): boolean =>
+    after.servers.some(({ isCutOff }) => isCutOff);
+  const earlier = events.slice(Math.max(0, index - MAX_EVENTS_SINCE_PARTITION), index);
+  const lastConnected = earlier.findLastIndex((event) => !isAnyCutOff(event));
+  return earlier.slice(lastConnected + 1).findLast(({ kind }) => kind === 'network');
 }
 
 /** The first leader's election is left out unless the slot had to wait for it. A rival's always matters. */
@@ -176,7 +190,7 @@ function createBuilder() {
     /** Returns the event's position. */
     addEvent(event: SlotEvent, slot: number): number {
       if (event.kind === 'decision' && event.slot === slot) addDecision(event);
-      // The majority in a prepare's footer already says that its proposer leads.
+      // A prepare's footer already says that its proposer leads.
       const isDrawnElection =
         event.kind === 'lead' &&
         (entries.length === 0 ||
