@@ -1,5 +1,6 @@
 import { bisector, greatest, groups } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
+import { getMessageCategory } from '../../cluster/messages';
 import { isLeading, isProposingInSlot } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
 import { decodeOperation, type KvOperation } from '../../paxos/kv';
@@ -58,6 +59,8 @@ export interface InstanceOptions extends HistoryOptions {
   readonly pannedBy?: number | undefined;
   /** A proposal from this event on names the client's message that started it. */
   readonly requestsFrom?: number | undefined;
+  /** The event at which the round to the right of the columns began. */
+  readonly arrowsFrom?: number | undefined;
   /** By default Min has a row once it has moved, or keeps several slots. */
   readonly showsMin?: boolean;
   /** The log stands beside the columns, and has the routine requests and Min. */
@@ -168,7 +171,7 @@ export function getColumn(
     case 'refused':
       return getRefusedColumn(source, entry);
     case 'catchUp':
-      return getCatchUpColumn(source, entry);
+      return getCatchUpColumn(source, entry, options);
     case 'status':
       return withElection(source, getStatusColumn(source, entry.event), entry.event);
   }
@@ -267,6 +270,7 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
 function getCatchUpColumn(
   source: ColumnSource,
   { server, decisions, lostValue }: CatchUpEntry,
+  { arrowsFrom = Infinity }: InstanceOptions,
 ): Column {
   const { trace, terms } = source;
   const name = formatAddress(server);
@@ -288,20 +292,35 @@ function getCatchUpColumn(
       ? `${inOrder.length} ${terms.position}s`
       : `${terms.position}${inOrder.length > 1 ? 's' : ''} ${formatList(inOrder.map(({ slot }) => String(slot)))}`;
   const from = others.length > 0 ? [`from ${origin}`] : [];
+  const title = first.eventIndex > arrowsFrom ? 'catches up later' : 'catches up';
   const column: Column = {
     key: `catch-up ${server} ${first.eventIndex}`,
     name: [`${name} catches up on ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
-    heading: ['catches up', ...from].map((text) => [{ text }]),
+    heading: [title, ...from].map((text) => [{ text }]),
     marks: [{ lane: server, kind: 'decided', label }],
     line: { kind: 'dashed', tone: 'plain' },
     slot: last.slot,
   };
+  if (decisions.every((one) => isProposedAgain(source, one)))
+    return {
+      ...column,
+      name: `${name} runs phase 2 again on ${slots}`,
+      heading: [[{ text: 'proposed again' }], [{ text: `by ${name}` }]],
+      proposer: server,
+    };
   if (lostValue === undefined) return column;
   // Naming the sender would suggest that the server has copied its log.
-  const heading = [[getChip(source, lostValue), { text: 'loses' }], [{ text: 'catches up' }]];
+  const heading = [[getChip(source, lostValue), { text: 'loses' }], [{ text: title }]];
   return { ...column, heading, proposer: server };
+}
+
+/** Whether a new leader has learned an old decision from the votes for its own proposal. */
+function isProposedAgain({ trace, snapshot }: ColumnSource, { causeId }: DecisionEvent): boolean {
+  const cause = trace.messages[(causeId ?? 0) - 1];
+  const isVote = cause !== undefined && getMessageCategory(cause.message) === 'accepted';
+  return isVote && getProtocol(snapshot.protocol).hasLeader;
 }
 
 function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {

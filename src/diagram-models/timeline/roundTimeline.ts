@@ -96,6 +96,9 @@ export function buildRoundTimeline(
         isLeftOut: (event) =>
           belongsToRound(event) || isFirstElection(event) || race?.isLosersProposal(event) === true,
         requestsFrom: requestedAt,
+        arrowsFrom: model.arrows.find(
+          ({ category }) => category === 'prepare' || category === 'accept',
+        )?.sent.step,
       });
   const columns =
     history && race ? { ...history, columns: [...history.columns, race.column] } : history;

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { describeMessage } from '../../cluster/presenters';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { getText } from '../../ui/diagrams/timeline/model';
+
+const listCatchUps = (run, picture) =>
+  buildPicture(run.source(), picture)
+    .columns.columns.filter(({ key }) => key.startsWith('catch-up'))
+    .map(({ heading }) => getText(heading));
+
+test('a catch-up that stands before the arrows of an earlier round says that it came later', () => {
+  const run = openRun({ peers: 3 });
+  run.act({ type: 'crash', node: 3 });
+  run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
+  run.rest();
+  run.act({ type: 'restart', node: 3 });
+  run.act({ type: 'call', node: 3, request: { type: 'start', seq: 1, value: 'Y' } });
+  run.rest();
+  expect(listCatchUps(run, 'messages')).toEqual(['catches up later from S1']);
+});
+
+test('a value that a new leader proposes again is no catch-up', () => {
+  const run = openRun({ protocol: 'multi', peers: 3, clerks: 2 });
+  const listAccepts = () =>
+    run
+      .state()
+      .snapshot.world.wires.filter(({ message }) => describeMessage(message).category === 'accept');
+  run.call();
+  while (listAccepts().length === 0) run.step();
+  for (const { id } of listAccepts()) run.act({ type: 'drop', wire: id });
+  run.call(1, 'put', 'y');
+  for (let i = 0; i < 50 && getSlotFacts(run.state().snapshot.facts, 2).learned.length === 0; i++)
+    run.step();
+  run.act({ type: 'crash', node: 2 });
+  run.rest();
+  expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3', 'catches up from S3']);
+});
