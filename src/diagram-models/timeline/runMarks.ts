@@ -1,4 +1,5 @@
 import { bisector, bisectRight } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import { describeMessage } from '../../cluster/presenters';
 import { clamp } from '../../lib/geometry';
 import { renderPhrase, toPhrase } from '../../paxos/phrase';
@@ -60,8 +61,7 @@ export function layoutRunMarks(
   width: number,
 ): readonly RunMark[] {
   const { requests, actions } = trace;
-  const toX = (eventIndex: number): number => (eventIndex / Math.max(1, length)) * width;
-  const toEventIndex = (x: number): number => (x / width) * Math.max(1, length);
+  const toX = scaleLinear([0, Math.max(1, length)], [0, width]);
   const countRequests = (at: number): number =>
     bisector(({ eventIndex }: TracedRequest) => eventIndex).right(requests, at);
 
@@ -109,7 +109,7 @@ export function layoutRunMarks(
     const isLast = left + own + GAP + MAX_WIDTH > width + 1;
     const last = isLast
       ? length
-      : clamp(toEventIndex(left + own - MAX_SHIFT), next.eventIndex, length);
+      : clamp(toX.invert(left + own - MAX_SHIFT), next.eventIndex, length);
     const count =
       countRequests(last) -
       countRequests(next.eventIndex - 1) +
