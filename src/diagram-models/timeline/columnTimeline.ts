@@ -1,4 +1,4 @@
-import { type Contest, findContest, listDecisions } from '../../session/explanation/contest';
+import { findContest, listDecisions } from '../../session/explanation/contest';
 import { findRoundEnd } from '../../session/explanation/openRound';
 import type { SlotEvent } from '../../session/indexes/slotTrace';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
@@ -9,6 +9,7 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { type BallotOptions, buildBallotColumns } from '../columns/ballotColumns';
 import { type ColumnSource, goBackTo } from '../columns/columnParts';
 import { buildInstanceColumns, type InstanceOptions } from '../columns/instanceColumns';
+import { addMovedColumns } from '../columns/movedColumns';
 import type { TimelineSource } from './buildTimelineModel';
 import { getLaneState } from './laneState';
 
@@ -34,11 +35,9 @@ export function buildInstancesTimeline(
   );
 }
 
-export interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
-  /** Adds columns that only one screen needs, so that the others do not download their code. */
-  readonly addColumns?:
-    | ((source: ColumnSource, contest: Contest, model: ColumnsModel) => ColumnsModel)
-    | undefined;
+interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
+  /** Adds a column for each request that lost this slot and moved to another. */
+  readonly followsLosers?: boolean;
 }
 
 /** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
@@ -60,7 +59,10 @@ export function buildBallotsTimeline(
   const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
   if (!contest) return toTimeline(source, undefined);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
-  return toTimeline(source, options.addColumns?.(seen, contest, columns) ?? columns);
+  return toTimeline(
+    source,
+    options.followsLosers ? addMovedColumns(seen, contest, columns) : columns,
+  );
 }
 
 /** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */

@@ -10,7 +10,6 @@ import {
   useState,
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
-import { addMovedColumns } from '../../diagram-models/columns/movedColumns';
 import { clamp } from '../../lib/geometry';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
@@ -261,11 +260,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     openSlot,
   ]);
   const slot = openedRound?.slot ?? filter.slot ?? column;
-  const model = useTimelineModel(
-    source,
-    { picture, slot, pannedBy, addColumns: addMovedColumns },
-    options,
-  );
+  const model = useTimelineModel(source, { picture, slot, pannedBy }, options);
   useEffect(() => {
     columnCount.current = model.columns?.columns.length ?? 0;
   });

@@ -3,7 +3,6 @@ import type { TimelineSource } from '../../diagram-models/timeline/buildTimeline
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-  type ContestOptions,
 } from '../../diagram-models/timeline/columnTimeline';
 import {
   buildFocusedTimeline,
@@ -15,7 +14,7 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { useTimelinePlan } from './useTimelinePlan';
 
 /** What the timeline draws, besides the options of *Messages*. */
-export interface PictureOptions extends Pick<ContestOptions, 'addColumns'> {
+export interface PictureOptions {
   readonly picture: PictureName;
   /** The slot that the user has picked for *Ballots*. */
   readonly slot: number | null;
@@ -28,7 +27,7 @@ export interface PictureOptions extends Pick<ContestOptions, 'addColumns'> {
  */
 export function useTimelineModel(
   source: TimelineSource,
-  { picture, slot, pannedBy, addColumns }: PictureOptions,
+  { picture, slot, pannedBy }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const model = useMemo(() => {
@@ -36,9 +35,9 @@ export function useTimelineModel(
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,
-      addColumns,
+      followsLosers: true,
     });
-  }, [source, picture, slot, pannedBy, addColumns, messageOptions]);
+  }, [source, picture, slot, pannedBy, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions);
   return useMemo(() => (plan ? { ...model, plan } : model), [model, plan]);
 }

@@ -1,5 +1,4 @@
 import { describeMessage } from '../../cluster/presenters';
-import { addMovedColumns } from '../../diagram-models/columns/movedColumns';
 import { measureRunningLog, RUNNING_LOG_OPTIONS } from '../../diagram-models/log/runningLog';
 import {
   buildBallotsTimeline,
@@ -53,7 +52,7 @@ export function buildPicture(source, picture) {
     return buildBallotsTimeline(
       source,
       choosePicture(source).contestedSlot ?? getHighestSlot(source.snapshot),
-      { addColumns: addMovedColumns },
+      { followsLosers: true },
     );
   return buildFocusedTimeline(source, { filter: FILTER, closesRounds: true });
 }
