@@ -137,7 +137,10 @@ export function getLogShape(
         getWidestValue(scenario),
         getWidestRecentValue(source),
         getChipWidth(formatValueLabel(NO_OP)),
-      ) + (source.showsRequestIds ? getTextWidth(' C1.1') : 0),
+      ) +
+      (source.showsRequestIds ? getTextWidth(' C1.1') : 0) +
+      // Compared votes may differ only in their ballots.
+      (source.slots ? getTextWidth(' 1.S1') : 0),
     footerLines: source.showsGarbageCollection ? 2 : 1,
   };
 }

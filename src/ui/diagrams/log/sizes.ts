@@ -68,7 +68,8 @@ export function getCellWidths(
   density: LogDensity,
 ): { readonly wanted: number; readonly least: number } {
   const value = Math.min(model.valueWidth, MAX_VALUE_WIDTH);
-  const least = Math.max(WORD_WIDTH, value);
+  // A change of acceptors shows only across several slots, and its long command has a brief text.
+  const least = clamp(value, WORD_WIDTH, model.membersHeading ? STATUS_WIDTH : MAX_VALUE_WIDTH);
   const isSingleLine = form === ONE_LINE_ROW;
   if (density === 'presentation')
     return {
