@@ -39,7 +39,35 @@ export default defineConfig(({ mode }) => ({
       // Radix names each of its functions with this call, which would keep the unused ones.
       treeshake: { manualPureFunctions: ['__name'] },
       output: {
-        codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] },
+        codeSplitting: {
+          groups: [
+            { name: 'start', tags: ['$initial'] },
+            // Tiny modules that several screens share are not worth a request each.
+            {
+              name: 'controls',
+              test: /(ValueChip|ValueText|messageModels|courseLength|bugLesson|formatMs|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
+              minShareCount: 2,
+            },
+            // Practice needs this, and nothing else of the next two groups.
+            { name: 'tabs', test: /[\\/]TabBar\.tsx$/ },
+            // The strip needs this, and nothing else of the statechart's group.
+            { name: 'variables', test: /[\\/]useRoleVariables\.ts$/ },
+            // Screens without a run download the link when Share is opened.
+            { name: 'link', test: /[\\/](LinkSection|useShareLink|copyText)\.tsx?$/ },
+            // Every screen with a run draws these.
+            {
+              name: 'diagrams',
+              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource)\.tsx?$/,
+            },
+            // A lesson and the sandbox both need all of these, and they compress better together.
+            {
+              name: 'commands',
+              test: /[\\/](LinkAndEmbed|RichText|presentationCommands|ClusterDiagram|useHighlightedCall|keyValue|FullPageLink|DownloadedRolesView|logPanel|imageExport)\.(tsx?|css)$/,
+            },
+            // The strip downloads a statechart and its dialog together.
+            { name: 'statechart', test: /[\\/](RoleChart|StatechartDialog)\.tsx$/ },
+          ],
+        },
       },
     },
   },
