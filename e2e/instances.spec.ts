@@ -224,7 +224,7 @@ for (const viewport of [
     await expect(page.locator('.presentation-caption')).toContainText(/dropped/);
   });
 
-test('a finished round shrinks into its column when the next begins', async ({ page }) => {
+test('a finished round shrinks towards the log when the next begins', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   const sandbox = new Sandbox(page);
   await sandbox.begin();
@@ -238,9 +238,10 @@ test('a finished round shrinks into its column when the next begins', async ({ p
       ),
   );
   await sandbox.button('Append').click();
-  await sandbox.playUntil(sandbox.onTimeline(/^Instance 0: /));
+  await sandbox.playUntil(sandbox.onTimeline(/^prepare 1.S1, S1 to S2, instance 1/));
   const x = Number.parseFloat(await closedAt);
-  await expect(page.locator('.column-line').first()).toHaveAttribute('d', new RegExp(`^M${x} `));
+  const { width } = await sandbox.panel('Timeline').boundingBox();
+  expect(x / width).toBeGreaterThan(0.85);
   await expect(page.locator('.timeline-closing')).toHaveCount(0);
 });
 

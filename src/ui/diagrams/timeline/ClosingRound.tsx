@@ -12,14 +12,14 @@ interface ClosingRoundProps {
 interface Closing {
   /** The last picture in which the round was open. */
   readonly from: TimelineLayout;
-  /** Where its column now stands, in em. */
+  /** Where its column now stands, or else the edge next to the log, in em. */
   readonly x: number;
 }
 
 /** A round that was gone sooner, as at a high speed, closes without motion. */
 const MIN_OPEN_MS = 600;
 
-/** When the next round begins, the arrows of the last one shrink into its column, to show where they went. */
+/** When the next round begins, the arrows of the last one shrink into its column or towards the log, to show where they went. */
 export function ClosingRound({ layout, px }: ClosingRoundProps): ReactElement | null {
   const previous = useRef(layout);
   const openedAt = useRef(0);
@@ -57,11 +57,11 @@ export function ClosingRound({ layout, px }: ClosingRoundProps): ReactElement | 
   );
 }
 
-/** Null unless the run has gone on to another round, and the last one's column is in view. */
+/** Null unless the run has gone on to another round. */
 function findClosing(from: TimelineLayout, to: TimelineLayout): Closing | null {
   const slot = from.model.openSlot ?? null;
   const hasGoneOn = to.model.currentStep > from.model.currentStep;
   if (slot === null || !hasGoneOn || to.model.hasOnlyColumns) return null;
   const column = to.columns?.columns.findLast((placed) => placed.column.slot === slot);
-  return column ? { from, x: column.x } : null;
+  return { from, x: column?.x ?? to.width };
 }
