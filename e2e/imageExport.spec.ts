@@ -74,7 +74,9 @@ for (const theme of ['light', 'dark'] as const) {
     const log = await take(page, 'Log as SVG');
     const grid = await inspect(alone, await readFile(log.path, 'utf8'));
     expect(grid).toMatchObject({ wellFormed: true, root: 'svg', active: 0, reaching: 0 });
-    for (const text of ['S1', 'Min', 'promised 1.S1', ...cells]) expect(grid.texts).toContain(text);
+    for (const text of ['S1', 'promised', '1.S1', ...cells]) expect(grid.texts).toContain(text);
+    // Each row has a Min for screen readers, but only the line's label is drawn.
+    expect(grid.texts.filter((text) => text.startsWith('Min'))).toEqual(['Min 0']);
 
     // Opened directly, the file must be self-contained.
     for (const { path } of [timeline, log]) {
@@ -215,6 +217,7 @@ test('the image of an opened column has the screen’s caption and text widths',
     await expect(scope.button('Pause')).toBeVisible();
     await scope.toEnd();
   }
+  await scope.pictureChoice('Instances').click();
   await scope
     .panel('Timeline')
     .getByRole('button', { name: /^Instance 0/ })

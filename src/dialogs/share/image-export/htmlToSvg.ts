@@ -35,16 +35,13 @@ export function htmlToSvg(
   if (isHidden || element.matches(context.controls ?? DEFAULT_CONTROLS)) return [];
   if (style.display === 'contents')
     return [...element.childNodes].flatMap((node) => convertNode(node, element, context, limit));
-  if (!isInView(box, context.area)) return [];
+  const isForScreenReaders = style.clipPath === 'inset(50%)';
+  if (isForScreenReaders || !isInView(box, context.area)) return [];
   const own = boxToSvg(style, toBox(box, context), context.patterns);
   const within = getClipInside(style, box, limit);
-  const isClippedAway = (node: Node): boolean =>
-    style.overflowY === 'clip' &&
-    node instanceof Element &&
-    node.getBoundingClientRect().top >= box.bottom;
-  const inside = getChildrenInPaintOrder(element)
-    .filter((node) => !isClippedAway(node))
-    .flatMap((node) => convertNode(node, element, context, within));
+  const inside = getChildrenInPaintOrder(element).flatMap((node) =>
+    convertNode(node, element, context, within),
+  );
   const all = [
     ...own,
     ...convertPseudoElement(element, '::before', box, context),
