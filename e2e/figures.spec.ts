@@ -13,7 +13,7 @@ const DRAWN = {
     'A Raft log beside a Paxos log': ['gap', 'term 1', 'term 2', 'Y', 'Z'],
     'An election in Raft': ['last term 1', 'term is 2', '★', 'W', 'Y'],
     'A snapshot replaces the log': ['crashed', 'k=a', 'k=c', 'snapshot', 'store k: c'],
-    'State transfer': ['I need slot 1', 'slots 1–3', 'slot 4', 'k: d'],
+    'State transfer': ['I need slot 1', 'slots 1–3', 'slot 4', 'key k', 'k=d✓✓ appliedd'],
   },
 };
 

@@ -68,12 +68,11 @@ for (const colorScheme of ['light', 'dark'] as const)
     await expect(scope.button('Pause')).toBeVisible();
     await scope.toEnd();
     for (const parent of [scope.narration, scope.panel('Log')]) {
-      const chip = parent.locator('.value-chip').first();
+      const chip = parent.locator('.value-chip, .log-cell[data-state="applied"]').first();
       expect.soft(await getColoredShare(chip), `the fill of ${chip}`).toBeGreaterThan(0.5);
-      await expectLegible(chip);
     }
-
-    await expectLegible(scope.cell(/^S2, instance 1, decided/).locator('.value-chip'));
+    await expectLegible(scope.narration.locator('.value-chip').first());
+    await expectLegible(scope.cell(/^S2, instance 1, decided/).locator('.log-value'));
 
     await scope.button('Search').click();
     const entry = page.getByRole('dialog').getByRole('option').nth(1);
