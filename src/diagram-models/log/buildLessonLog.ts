@@ -74,6 +74,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const hasData = snapshot.world.nodes.some((node) => getNodeKvState(node)?.database.length);
   const isDrawn = (id: LogFieldId): boolean => isIntroduced(id) || (id === 'store' && hasData);
   const explains = (part: string): boolean => !isAsking && isIntroduced(part);
+  const highlights = getSlideHighlights(targets, slot);
   const model = buildLogModel({
     snapshot,
     scenario,
@@ -85,7 +86,8 @@ export function buildLessonLog(slide: Slide): LessonLog {
     explainsMin: explains('blocking') ? 'when waiting' : undefined,
     hidesWaiting: !explains('waiting'),
     hidesForgotten: true,
-    marksStores: !isAsking && targets.some((target) => 'part' in target && target.part === 'store'),
+    reservesBoundary: hasBoundary,
+    marksStore: (server) => !isAsking && highlights.part?.(server, 'store') !== undefined,
     // The lanes above it say enough about each server, and a phone needs the width for slots.
     hasBareNames: hasTimeline && scenario.challenge === undefined,
     showsWindows: hasWindowNote,
@@ -98,7 +100,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     showsMembers: outline.reconfigures,
     showsRequestIds: options.showsRequestIds,
     showsCalls,
-    highlights: getSlideHighlights(targets, slot),
+    highlights,
   });
 
   const focusColumn = Math.max(0, slot - labels.first);
@@ -158,7 +160,7 @@ function describeMinRule({ snapshot, scenario, labels, options }: Slide): readon
   );
   const hasForgotten = rows.some(({ progress }) => progress.firstKept > 0);
   const isShown = followsHeard && hasForgotten && options.introducedParts.includes('heard');
-  return isShown ? [{ kind: 'gc', text: 'Min = lowest Done heard + 1' }] : [];
+  return isShown ? [{ kind: 'gc', text: 'Min = lowest Done + 1, once all are heard' }] : [];
 }
 
 /** Stands in for the window field, and names the frames around the cells. */

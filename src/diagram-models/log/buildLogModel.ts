@@ -83,8 +83,6 @@ export function buildLogModel(source: LogSource): LogGridModel {
     forgottenTerm: source.hidesForgotten ? undefined : labels.forgotten,
     firstHole: min(rows, (row) => findFirstHole(source, row)),
     hasBareNames: source.hasBareNames,
-    boundaryName: getLogMarkers(snapshot.protocol, labels).find(({ of }) => of === 'firstKept')
-      ?.label,
     notes: problem && source.advises ? [{ kind: 'store', text: problem }, ...notes] : notes,
   };
 }
@@ -128,7 +126,10 @@ export function getLogShape(
 ): LogShape & { readonly fields: readonly FieldReader[] } {
   const { snapshot, scenario, labels, showsMembers } = source;
   const hasMembers = showsMembers === true || getConfigurationChanges(snapshot).length > 0;
+  const boundary = getLogMarkers(snapshot.protocol, labels).find(({ of }) => of === 'firstKept');
   return {
+    boundaryName:
+      source.showsGarbageCollection || source.reservesBoundary ? boundary?.label : undefined,
     chosenHeading: source.showsChosen ? labels.chosen : null,
     membersHeading: hasMembers ? 'acceptors' : undefined,
     fields: getFieldReaders(source),

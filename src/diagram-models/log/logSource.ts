@@ -25,12 +25,14 @@ export interface LogSource {
   /** Those that the fields have to fit. Without them, their widths are fixed. */
   readonly stores?: readonly KvState[];
   readonly showsGarbageCollection: boolean;
+  /** Keeps room for the labels of a Min line that a later slide will draw. */
+  readonly reservesBoundary?: boolean;
   /** When a note says why Min is what it is. A hold-up is explained in each case. */
   readonly explainsMin?: 'always' | 'at rest' | 'when waiting' | undefined;
   /** Lessons leave forgotten cells blank, since their questions turn on what is gone. */
   readonly hidesForgotten?: boolean;
-  /** Unless false, a store shows the entry that was last used, and whether it is wrong. */
-  readonly marksStores?: boolean;
+  /** Whether this server's store shows the entry that was last used, and that it is wrong. By default all do. */
+  readonly marksStore?: (server: Address) => boolean;
   /** Adds what the user can do, and why nothing happens. */
   readonly advises?: boolean;
   /** An empty log asks for the first request, because no caption does. */

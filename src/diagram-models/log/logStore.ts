@@ -76,7 +76,7 @@ export function readStore(
 ): LogFieldValue | null {
   if (!row.store) return null;
   const { database } = row.store;
-  const isMarked = source.marksStores !== false;
+  const isMarked = source.marksStore?.(row.server) ?? true;
   const used = isMarked ? findLastAccess(source, row) : null;
   const entries = subcolumns.map(({ key }): LogFieldEntry => {
     const value = lookUpKey(database, key);

@@ -18,7 +18,7 @@ export interface HtmlToSvgContext {
 }
 
 /** The name of a state machine is a button too, but it belongs to the picture. */
-const DEFAULT_CONTROLS = 'button:not(.state-row-name)';
+const DEFAULT_CONTROLS = 'button:not(.state-row-name, .log-folds > *)';
 
 /**
  * Converts an HTML element's boxes, text and icons to SVG, using computed positions and colours.

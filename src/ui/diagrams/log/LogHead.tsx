@@ -153,16 +153,14 @@ function renderChosenRow(context: RowContext): ReactNode {
       ),
   );
   if (chosenHeading === null) return <div className="log-row">{subheadings}</div>;
-  const namesStar = !model.hasBareNames && context.layout.namesEveryState;
   return (
     <div className="log-row log-chosen" {...getRowProps(1)}>
       <div
         className="log-row-heading"
-        {...getReasonProps(STAR_REASON)}
         {...named(chosenHeading)}
         {...getCellProps(1, 0, 'rowheader')}
       >
-        <span className={namesStar ? undefined : 'visually-hidden'}>{chosenHeading}</span>
+        <span className="visually-hidden">{chosenHeading}</span>
       </div>
       {tracks.map(({ first, isFold, column }, i) => {
         const { slot, chosen } = column;

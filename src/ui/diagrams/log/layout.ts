@@ -160,7 +160,12 @@ function fitRow(
   rowHeight: number,
   density: LogDensity,
 ): Pick<LogLayout, 'cellHeight' | 'cellLines' | 'hasRowLabels' | 'namesEveryState' | 'gap'> {
-  const cellHeight = Math.min(form.maxCell, form.minCell + 0.6 * (rowHeight - getMinHeight(form)));
+  // A slide's labels have to stay clear of the rings around the next row's cells.
+  const cellShare = form === LABELLED_ROW && density === 'presentation' ? 0.35 : 0.6;
+  const cellHeight = Math.min(
+    form.maxCell,
+    form.minCell + cellShare * (rowHeight - getMinHeight(form)),
+  );
   return {
     cellHeight,
     cellLines: Math.max(1, Math.floor((cellHeight - 0.1) / CELL_LINE)),

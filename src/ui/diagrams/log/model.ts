@@ -27,7 +27,7 @@ export interface LogGridModel {
   readonly detailWidth?: number;
   /** No row ever has a detail, so the names need no room for one. */
   readonly hasBareNames?: boolean | undefined;
-  /** What the line before each row's first kept slot is called, such as "Min". */
+  /** What the line before each row's first kept slot is called, such as "Min". Absent if the run never has that line. */
   readonly boundaryName?: string | undefined;
   readonly notes: readonly LogNote[];
   /** The lines reserved for the notes, so that rows stay put when they change. */
@@ -38,7 +38,7 @@ export interface LogGridModel {
 
 export type LogShape = Pick<
   LogGridModel,
-  'chosenHeading' | 'membersHeading' | 'fields' | 'valueWidth' | 'footerLines'
+  'chosenHeading' | 'membersHeading' | 'fields' | 'valueWidth' | 'footerLines' | 'boundaryName'
 >;
 
 export type LogDensity = 'presentation' | 'compact';

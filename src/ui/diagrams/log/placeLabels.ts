@@ -38,7 +38,7 @@ export interface LabelSource {
   readonly termPlace: 'title' | 'first column' | 'above';
 }
 
-const PADDING = { boundary: 0.9, progress: 0.5, 'hold-up': 0.3, remark: 0.2, chosen: 0 };
+const PADDING = { boundary: 0.9, progress: 0.8, 'hold-up': 0.3, remark: 0.2, chosen: 0 };
 
 /** The chosen value stands above its number only while the cells do not tell it, or when it is pointed at. */
 export function getValuesToName({ chosen, cells }: LogColumn): readonly LogValue[] {
@@ -53,9 +53,10 @@ export function getValuesToName({ chosen, cells }: LogColumn): readonly LogValue
   return isEvident && !highlight ? [] : values;
 }
 
-/** The column after the forgotten ones with which a row begins; the view's start if there are none. */
-export function findGroundEnd({ tracks, scale }: LabelSource, row: number): number {
-  return tracks.find(({ column }) => column.cells[row]?.kind !== 'forgotten')?.first ?? scale.end;
+/** The column at which a row's grey ground ends. It lies behind the Min line, and only under forgotten cells. */
+export function findGroundEnd({ model, tracks, scale }: LabelSource, row: number): number {
+  const firstHeld = tracks.find(({ column }) => column.cells[row]?.kind !== 'forgotten');
+  return Math.min(firstHeld?.first ?? scale.end, model.rows[row]?.boundary?.column ?? 0);
 }
 
 /** One line of labels. */
@@ -159,7 +160,11 @@ function placeBoundaries(
       if (!isAtTop) addBelow();
     } else if (!namedInHead.has(column)) {
       namedInHead.add(column);
-      if (!head.add('boundary', text, rightFirst)) head.add('boundary', number, rightFirst);
+      // Only the first row's line reaches the head, so any other number says whose it is.
+      const owner = `${step[0]?.name}:`;
+      const full = step[0] === rows[0] ? text : `${owner} ${text}`;
+      if (!head.add('boundary', full, rightFirst))
+        head.add('boundary', `${owner} ${number}`, rightFirst);
     }
   }
 }

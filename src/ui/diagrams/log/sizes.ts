@@ -36,11 +36,12 @@ export const LABEL_OVERHANG = LABELLED_ROW.minGap / 2;
 
 const isPlaceInLog = ({ role }: LogField): boolean => role === 'progress' || role === 'boundary';
 
+const hasRowLabels = ({ fields, boundaryName }: LogShape): boolean =>
+  boundaryName !== undefined || fields.some(isPlaceInLog);
+
 /** The forms that the rows may take, the highest first. */
-export const listRowForms = ({ fields }: LogShape): readonly RowForm[] =>
-  fields.some(isPlaceInLog)
-    ? [LABELLED_ROW, TWO_LINE_ROW, ONE_LINE_ROW]
-    : [TWO_LINE_ROW, ONE_LINE_ROW];
+export const listRowForms = (model: LogShape): readonly RowForm[] =>
+  hasRowLabels(model) ? [LABELLED_ROW, TWO_LINE_ROW, ONE_LINE_ROW] : [TWO_LINE_ROW, ONE_LINE_ROW];
 
 /** In low rows, Done moves into a column. On a slide Min does too, so that each server's can be pointed at. */
 export function needsColumn(field: LogField, form: RowForm, density: LogDensity): boolean {
@@ -125,7 +126,7 @@ export function measureLog(
   const spare = isSlide ? 0 : gap + SPARE_WIDTH + SLACK;
   const minWidth = cells + spare + measureFields(LABELLED_ROW);
   // The notes are set closer than their lines, which makes up for the rest of the overhang.
-  const labelRoom = model.fields.some(isPlaceInLog) ? LABEL_OVERHANG - 0.25 : 0;
+  const labelRoom = hasRowLabels(model) ? LABEL_OVERHANG - 0.25 : 0;
   return {
     minWidth,
     width: minWidth + (isSlide ? columnCount * CELL_COMFORT : 0),
