@@ -137,10 +137,14 @@ function findAbsentBlockers(run: Run, snapshot: Snapshot): readonly Address[] {
 }
 
 /** Each server has its own Min, so a sentence says whose it means. */
-function describeMin(run: Run, snapshot: Snapshot, verb: string): string {
-  const { observer = 1, min = getLogProgress(snapshot, observer).firstKept } =
-    findMinStanding(snapshot, run.scenario.cluster) ?? {};
-  return `${formatAddress(observer)}’s Min ${verb} ${min}`;
+function describeMin(
+  run: Run,
+  snapshot: Snapshot,
+  verb: string,
+  blockers: readonly Address[],
+): string {
+  const observer = findMinStanding(snapshot, run.scenario.cluster, blockers)?.observer ?? 1;
+  return `${formatAddress(observer)}’s Min ${verb} ${getLogProgress(snapshot, observer).firstKept}`;
 }
 
 function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | null {
@@ -150,7 +154,7 @@ function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | nu
   const who = formatServers(blockers);
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection waits for ${who}`
-    : `${describeMin(run, snapshot, 'stays at')} without a new Done from ${who}`;
+    : `${describeMin(run, snapshot, 'stays at', blockers)} without a new Done from ${who}`;
 }
 
 /** Only the first move after the repair is news, and the one that completes the recovery. */
@@ -182,7 +186,7 @@ function describeMovedMin({
   const reason = `now that ${formatServers(blockers)} ${isOrAre(blockers.length)} back`;
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection goes on, ${reason}`
-    : `${describeMin(run, snapshot, 'has moved to')}, ${reason}`;
+    : `${describeMin(run, snapshot, 'has moved to', blockers)}, ${reason}`;
 }
 
 /** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */

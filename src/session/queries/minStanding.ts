@@ -27,8 +27,15 @@ export interface MinHolder {
   readonly cause: 'fault' | 'behind' | 'unheard';
 }
 
-/** Null if no running server hears of the others' progress, as during an election. */
-export function findMinStanding(snapshot: Snapshot, settings: ClusterSettings): MinStanding | null {
+/**
+ * Null if no running server hears of the others' progress, as during an election.
+ * @param latecomers the servers that the others have waited for, whose view says least about that wait
+ */
+export function findMinStanding(
+  snapshot: Snapshot,
+  settings: ClusterSettings,
+  latecomers: readonly Address[] = [],
+): MinStanding | null {
   const { world, protocol } = snapshot;
   const { first, hasLeader } = getProtocol(protocol);
   const { log } = getPresenter(protocol);
@@ -43,6 +50,7 @@ export function findMinStanding(snapshot: Snapshot, settings: ClusterSettings): 
     views,
     ({ observer }) => cutOff.includes(observer),
     ({ min }) => -min,
+    ({ observer }) => latecomers.includes(observer),
     ({ blockers }) => blockers.length || Infinity,
   );
   if (!best) return null;
