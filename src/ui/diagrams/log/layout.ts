@@ -143,9 +143,10 @@ function fitColumns(
   const leavesRoom = ({ fields, minColumns }: FieldsForm): boolean =>
     count(getRoom(fields) - narrowColumn) >= clamp(model.columnCount, 1, minColumns);
   const fitting = (forms.find(leavesRoom) ?? (forms.at(-1) as FieldsForm)).fields;
-  // What is too little for another cell goes to the store.
+  // What is too little for another cell or a fold goes to the store.
   const remainder = (getRoom(fitting) - SPARE_WIDTH - gap) % (least + gap);
-  const leftover = clamp(remainder - (FOLD_WIDTH - SPARE_WIDTH), 0, STORE_STRETCH);
+  const needsFold = keptCount > count(getRoom(fitting) - SPARE_WIDTH - gap);
+  const leftover = needsFold ? 0 : clamp(remainder, 0, STORE_STRETCH);
   const fields = fitting.map((one) =>
     one.role === 'store' ? { ...one, width: one.width + leftover } : one,
   );
