@@ -47,7 +47,7 @@ for (const [id, cells, text] of [
   ['apply-over-holes', ['S1, key/value store: k: xy', 'S2, key/value store: k: y'], /reply\s*“y”/],
   ['answers-kept-for-ever', [/^S1, duplicate table: .*\+3 more$/], 'C1: '],
   ['holes-never-filled', [], 'waiting for the hole in instance 0'],
-  ['done-not-monotone', ['S1, Done 0', 'S1, Min 1'], 'Min, as each server knows it'],
+  ['done-not-monotone', ['S1, Done 0', 'S1, Min 1'], 'Done 0Min 1'],
 ] as const)
   sharedPageTest(`${id}: the diagrams show what its last slide discusses`, async ({ page }) => {
     await openLesson(page, `bugs/${id}`);

@@ -157,7 +157,7 @@ const DRAWN: readonly Drawn[] = [
   {
     chapter: 5,
     labels: [/restarted/, /decided a=x/, /decided a=y/],
-    rows: all(/a=x ✓✓.*a=y ✓✓.* y (Done )?1 (Min )?0/),
+    rows: all(/a=x (✓✓|applied).*a=y (✓✓|applied).* y (Done )?1 (Min )?0/),
   },
   {
     chapter: 5,

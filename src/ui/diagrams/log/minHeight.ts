@@ -2,6 +2,9 @@ import { layoutLogGrid } from './layout';
 import type { LogGridModel } from './model';
 import { LINE } from './sizes';
 
+/** The log is this much narrower than its stack, in em, which can decide whether its fields go below the cells. */
+const FRAME_WIDTH = 0.5;
+
 /** The height at which a slide's log of this width has room for every server and note. */
 export function getMinLogHeight(
   model: LogGridModel,
@@ -9,7 +12,13 @@ export function getMinLogHeight(
   maxColumns: number,
   isPhone: boolean,
 ): number {
-  const options = { width, height: 0, density: 'presentation', maxColumns, isPhone } as const;
+  const options = {
+    width: width - FRAME_WIDTH,
+    height: 0,
+    density: 'presentation',
+    maxColumns,
+    isPhone,
+  } as const;
   const { padding, headHeight, rowHeight } = layoutLogGrid(model, options);
   return 2 * padding + headHeight + model.rows.length * rowHeight + model.footerLines * LINE;
 }
