@@ -102,7 +102,7 @@ test('comparing branches marks the slot that differs', async ({ page }) => {
     comparison
       .getByRole('region', { name: `Log of ${side}` })
       .getByRole('row', { name: new RegExp(`^${server}\\b`) });
-  await expect(rowOf('what if 1', 'S1')).toContainText(/banana\s*\d\.S5\s*≠ accepted/);
+  await expect(rowOf('what if 1', 'S1')).toContainText(/banana\s*≠ accepted \d\.S5/);
   await expect(rowOf('main', 'S1')).toContainText(/banana\s*≠ decided/);
   await expect(rowOf('main', 'S2')).not.toContainText('≠');
   await expect(comparison.getByRole('group', { name: / messages, / })).toHaveCount(2);
