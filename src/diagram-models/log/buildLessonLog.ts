@@ -1,15 +1,15 @@
 import { getNodeKvState } from '../../cluster/serverQueries';
 import { clamp } from '../../lib/geometry';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { getProtocol } from '../../protocols/registry';
 import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogColumn, LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
-import { getProtocol } from '../../protocols/registry';
-import { getLogRow } from './logRow';
 import { buildLogModel } from './buildLogModel';
+import { getLogRow } from './logRow';
 import type { LogFieldId, LogHighlights } from './logSource';
 
 const MIN_COLUMNS = 2;
