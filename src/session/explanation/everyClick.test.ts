@@ -25,7 +25,7 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   expect(run.rest()).toBe(true);
   const caption = run.caption();
   const { snapshot, trace } = run.state();
-  const { labels, model, columns } = run.layout();
+  const { labels, model, columns, phases } = run.layout();
   const inView = columns?.columns.map(({ column }) => column) ?? [];
   const texts = labels.map(({ request }) => getText(request.rows));
   const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${[...inView.map(({ name }) => name), ...texts].join(' | ')}]`;
@@ -82,7 +82,14 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
       starred.marks.flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
       about,
     ).toEqual(expect.arrayContaining(first.acceptors));
-  else if (!decided)
+  else if (!decided && texts.includes('★')) {
+    const majorities = phases
+      .filter(({ phase }) => phase.tally.value?.text === 'a=x')
+      .map(({ phase }) =>
+        phase.tally.dots.flatMap(({ place, isLate }) => (isLate ? [] : place + 1)).sort(),
+      );
+    expect(majorities, about).toContainEqual(first.acceptors.toSorted());
+  } else if (!decided)
     expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen by ${voters}`));
 
   const adopting = ['proposer.adoptHighest', 'leader.adopt', 'leader.respect'];
