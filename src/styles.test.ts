@@ -26,7 +26,10 @@ test('media queries name their breakpoints', () => {
 test('on screen, no rule styles any child of an element that has something', () => {
   // The browser would restyle the whole page whenever any element is added.
   const rules = findAll(/(:has\(.*\) >? ?(\*|:not\().*)\{/g);
-  expect(rules.filter(({ file }) => !file.endsWith('handout.css'))).toEqual([]);
+  const nested = findAll(
+    /^( *)\S.*:has\(.*\{\n(?:\1 .*\n|\n)*?\1 +(?:.*> )?(?:\*|:not\().*[{,]$/gm,
+  );
+  expect([...rules, ...nested].filter(({ file }) => !file.endsWith('handout.css'))).toEqual([]);
 });
 
 test('no rule styles a common element below an element that has something', () => {

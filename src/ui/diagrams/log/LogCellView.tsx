@@ -23,11 +23,17 @@ const renderPart = ({ role, text }: CellPart): ReactNode => (
   </span>
 );
 
+const isStatus = ({ role }: CellPart): boolean => role === 'status';
+
 const renderLine = (parts: readonly CellPart[]): ReactNode =>
   parts.length === 1 ? (
     renderPart(parts[0] as CellPart)
   ) : (
-    <span key={parts[0]?.role} className="log-content">
+    <span
+      key={parts[0]?.role}
+      className="log-content"
+      data-has-status={parts.some(isStatus) || undefined}
+    >
       {parts.map(renderPart)}
     </span>
   );
@@ -37,6 +43,7 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
   const { cell, row, slot, gridProps, children } = props;
   const { kind, accessibleName, value } = cell;
   const lines = fitCell(cell, props);
+  const hasStatusBelow = lines.slice(1).some((parts) => parts.every(isStatus));
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: the role is in gridProps
     <div
@@ -50,6 +57,7 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       data-state={kind}
       data-look={value ? (value.styleIndex ?? 'none') : undefined}
       data-spare-line={lines.length < props.cellLines || undefined}
+      data-status-below={hasStatusBelow || undefined}
       data-hole={cell.isHole || undefined}
       data-majority={cell.majority}
       data-boundary={props.isBoundary || undefined}
