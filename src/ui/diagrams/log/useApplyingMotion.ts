@@ -26,10 +26,17 @@ export function useApplyingMotion(
   }, [grid, rows, isMotionReduced]);
 }
 
+/** The ARIA index counts from one, and includes the names' column. */
+const getColumn = (cell: Element): number => Number(cell.getAttribute('aria-colindex')) - 2;
+
 function animateRow(row: Element, firstColumn: number): void {
-  // The ARIA index counts from one, and includes the names' column.
+  // After a seek to another part of the log, nothing in view was waiting to be applied.
+  const wasWaitingInView = [...row.querySelectorAll('.log-cell')].some(
+    (cell) => getColumn(cell) <= firstColumn,
+  );
+  if (!wasWaitingInView) return;
   const cells = [...row.querySelectorAll('[data-state="applied"]')].filter(
-    (cell) => Number(cell.getAttribute('aria-colindex')) - 2 >= firstColumn,
+    (cell) => getColumn(cell) >= firstColumn,
   );
   const duration = Math.min(FILL_MS, MAX_CELLS_MS / cells.length);
   const boxShadow = [
