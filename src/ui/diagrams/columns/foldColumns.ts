@@ -74,32 +74,41 @@ function foldUntilFitting(
   end: number,
   order: readonly (readonly number[])[],
 ): readonly ShownColumn[] {
-  let folded = new Set(range(end, model.columns.length));
-  const getWidth = ({ first, fold }: ShownColumn): number =>
-    fold ? foldWidth : (widths[first] ?? 0);
-  function showIfFitting(hidden: ReadonlySet<number>): readonly ShownColumn[] | null {
+  const folded = new Set(range(end, model.columns.length));
+  const getWidth = (shown: ShownColumn): number =>
+    shown.fold ? foldWidth : (widths[shown.first] ?? 0);
+  let unfoldedWidth = sum(widths.slice(0, end));
+  function fold(indexes: readonly number[]): void {
+    for (const index of indexes) folded.add(index);
+    unfoldedWidth -= sum(indexes, (index) => widths[index]);
+  }
+  function unfold(indexes: readonly number[]): void {
+    for (const index of indexes) folded.delete(index);
+    unfoldedWidth += sum(indexes, (index) => widths[index]);
+  }
+  function showIfFitting(): readonly ShownColumn[] | null {
     // Most columns of a long run are folded, so folds are counted only once the others fit by themselves.
-    if (sum(widths, (one, index) => (hidden.has(index) ? 0 : one)) > width) return null;
-    const shown = listShown(model, hidden, end);
+    if (unfoldedWidth > width) return null;
+    const shown = listShown(model, folded, end);
     return sum(shown, getWidth) <= width ? shown : null;
   }
   const taken: (readonly number[])[] = [];
-  let shown = showIfFitting(folded);
+  let shown = showIfFitting();
   for (const next of order) {
     if (shown) break;
-    taken.push(next.filter((index) => !folded.has(index)));
-    for (const index of next) folded.add(index);
-    shown = showIfFitting(folded);
+    const step = next.filter((index) => !folded.has(index));
+    taken.push(step);
+    fold(step);
+    shown = showIfFitting();
   }
   if (!shown) return [];
   // A fold takes room itself, so a later step may have made an earlier one unnecessary.
   for (const step of taken.toReversed()) {
-    const rest = new Set([...folded].filter((index) => !step.includes(index)));
-    const isFoldOfItsOwn = step.every((index) => !rest.has(index - 1) && !rest.has(index + 1));
-    const fuller = isFoldOfItsOwn ? showIfFitting(rest) : null;
-    if (!fuller) continue;
-    folded = rest;
-    shown = fuller;
+    unfold(step);
+    const isFoldOfItsOwn = step.every((index) => !folded.has(index - 1) && !folded.has(index + 1));
+    const fuller = isFoldOfItsOwn ? showIfFitting() : null;
+    if (fuller) shown = fuller;
+    else fold(step);
   }
   return shown;
 }
