@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import { type Ballot, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
@@ -82,6 +83,7 @@ export function getServerModel(
   const activity = getActivityRows(view, context, isGrouped).map((row) =>
     earlier.length > 0 ? { ...row, priority: PRIORITY.remark } : row,
   );
+  const processes = getProcessRows(view, context, isGrouped);
   return {
     id: address,
     name,
@@ -99,8 +101,25 @@ export function getServerModel(
     rows:
       status === 'crashed' && context.offersRestart
         ? getRestartRows(state)
-        : [...state, ...getProcessRows(view, context, isGrouped), ...activity],
+        : [...state, ...processes, ...activity],
+    summary: summarize(view, state, [...processes, ...activity]),
   };
+}
+
+/** A fault comes first, then what the server is waiting for, and then its state in the slot. */
+function summarize(
+  { status, deaf, leadership }: ServerView,
+  state: readonly CardRow[],
+  activity: readonly CardRow[],
+): ServerModel['summary'] {
+  if (status !== 'up') return { parts: [{ text: status }], tone: 'violation' };
+  if (deaf) return { parts: [{ text: 'deaf' }], tone: 'violation' };
+  const tally = activity.find(({ parts }) => parts[0]?.kind === 'dots');
+  if (tally) return tally;
+  if (leadership?.active && leadership.own)
+    return { parts: [term('leads with'), ballotPart(leadership.own)] };
+  const known = state.filter(({ parts }) => !parts.includes(NONE));
+  return greatest(known, ({ priority }) => priority);
 }
 
 /** The value that a card shows. */

@@ -17,7 +17,7 @@ import { useClusterModel, useMessageMotion } from './useClusterModel';
 import { useMessageFocusRecovery } from './useMessageFocusRecovery';
 
 /** The sandbox's cluster diagram. A click drops a message, or crashes or restarts a server. */
-export function ClusterCanvas() {
+export function ClusterCanvas({ prefersDiscs }: { readonly prefersDiscs: boolean }) {
   const session = usePageSession();
   const isBrief = !useHasDetails();
   const model = useClusterModel(isBrief);
@@ -46,6 +46,7 @@ export function ClusterCanvas() {
       <ClusterDiagram
         model={model}
         density="compact"
+        prefersDiscs={prefersDiscs}
         highlight={{
           hovered: hovered?.kind === 'message' ? hovered.id : undefined,
           servers: new Set([...hover.servers, ...selection.servers]),

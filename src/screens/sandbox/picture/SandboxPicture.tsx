@@ -10,7 +10,7 @@ import { getAskedPicture } from '../../../session/lookBack';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
-import { PANEL_COMPONENTS } from '../layout/panelComponents';
+import { ClusterBesideLog, PANEL_COMPONENTS } from '../layout/panelComponents';
 import { ExperimentButtons } from '../toolbar/experiments/ExperimentButtons';
 import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
 import { ClickInvitation } from './ClickInvitation';
@@ -69,7 +69,7 @@ function useClusterForRoles(): void {
 function ClusterAndLog(): ReactElement {
   return (
     <>
-      <PANEL_COMPONENTS.Cluster />
+      <ClusterBesideLog />
       <BarePanelsContext value={true}>
         <PANEL_COMPONENTS.Log />
       </BarePanelsContext>

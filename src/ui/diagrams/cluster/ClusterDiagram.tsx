@@ -5,6 +5,7 @@ import { VIOLATION_TITLES } from '../../../protocol-api/properties/property';
 import { useElementSize } from '../../useElementSize';
 import { toSvgPath } from './geometry';
 import { getBoxStyle, getPointStyle, Line } from './Line';
+import { layoutDiscs } from './layoutDiscs';
 import { layoutNodes } from './layoutNodes';
 import { getVisibleClients, layoutScene } from './layoutScene';
 import { MessageArrow, MessageLabel, moveMessage } from './Message';
@@ -17,12 +18,15 @@ import type {
 } from './model';
 import type { PlacedMessage } from './placeMessages';
 import { ServerCard, TimerMark } from './ServerCard';
+import { ServerDisc } from './ServerDisc';
 import { usePointedReason } from './usePointedReason';
 import './clusterDiagram.css';
 
 interface ClusterDiagramProps {
   readonly model: ClusterModel;
   readonly density: Density;
+  /** Draws each server as a disc with one line instead of a card. Groups of roles keep their cards. */
+  readonly prefersDiscs?: boolean;
   readonly highlight?: ClusterHighlight | null;
   readonly motion?: MessageMotion;
   /** If given, servers and messages are buttons with these props. */
@@ -49,15 +53,14 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const em = clamp(rulerSize.width / RULER_WIDTH, 1, 100);
   const [servers, clients] = [model.servers.length, model.clients.length];
   const { cardLines, groups } = model;
+  const hasDiscs = props.prefersDiscs === true && groups.length === 0;
   const layout = useMemo(() => {
     const measured = { width: size.width / em, height: size.height / em };
     const isMeasured = measured.width > 0 && measured.height > 0;
-    return layoutNodes(
-      isMeasured ? measured : DEFAULT_SIZE,
-      { servers, clients, cardLines, groups },
-      density,
-    );
-  }, [size, em, servers, clients, cardLines, groups, density]);
+    const area = isMeasured ? measured : DEFAULT_SIZE;
+    const counts = { servers, clients, cardLines, groups };
+    return hasDiscs ? layoutDiscs(area, counts) : layoutNodes(area, counts, density);
+  }, [size, em, servers, clients, cardLines, groups, density, hasDiscs]);
   const scene = useMemo(
     () => layoutScene(model, layout, density === 'presentation'),
     [model, layout, density],
@@ -96,6 +99,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
       ref={root}
       className="cluster-diagram"
       data-density={density}
+      data-discs={hasDiscs || undefined}
       translate="no"
       {...pointed.handlers}
     >
@@ -159,17 +163,31 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
           const server = model.servers[i];
           if (!server) return null;
           const target = { kind: 'server', server: server.id } as const;
-          return (
+          const lineBox = layout.lines?.[i];
+          const serverProps = {
+            server,
+            isHighlighted: highlight?.servers.has(server.id) ?? false,
+            buttonProps: getButtonProps?.(target),
+            reason: pointed.getReason(`server:${server.id}`),
+          };
+          return lineBox ? (
+            <ServerDisc
+              key={server.id}
+              {...serverProps}
+              box={box}
+              lineBox={lineBox}
+              isOnLeft={Math.round(box.x - bounds.width / 2) < 0}
+            >
+              {renderControls?.(target)}
+            </ServerDisc>
+          ) : (
             <ServerCard
               key={server.id}
-              server={server}
+              {...serverProps}
               slotLabel={model.slotLabel}
               showsSlot={density === 'presentation'}
               groupTitle={groups.find(({ members }) => members.includes(i))?.title}
               box={box}
-              isHighlighted={highlight?.servers.has(server.id) ?? false}
-              buttonProps={getButtonProps?.(target)}
-              reason={pointed.getReason(`server:${server.id}`)}
             >
               {renderControls?.(target)}
             </ServerCard>

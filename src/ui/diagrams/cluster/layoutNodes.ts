@@ -123,7 +123,7 @@ function arrange(size: Size, counts: NodeCounts, card: CardShape, zoom: number):
 }
 
 /** A ring stretched to touch all four sides of the area. The first server is at the top, but two stand side by side. */
-function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
+export function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
   const { width, height } = card;
   const start = count === 2 ? Math.PI : -Math.PI / 2;
   const angles = Array.from({ length: count }, (_, i) => start - (i * 2 * Math.PI) / count);
@@ -147,7 +147,7 @@ function normalize(values: readonly number[]): readonly number[] {
   return values.map((value) => (max - min < 0.01 ? 0 : (2 * (value - min)) / (max - min) - 1));
 }
 
-function placeInCorners(count: number, ring: CenteredBox): readonly ClientBox[] {
+export function placeInCorners(count: number, ring: CenteredBox): readonly ClientBox[] {
   return Array.from({ length: count }, (_, i) => ({
     ...CLIENT,
     x: ring.x + (i - 0.5) * (ring.width - CLIENT.width),

@@ -61,7 +61,10 @@ const LABEL_ROOM = { width: 9, height: 3.6 };
 export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = false): Scene {
   const { bounds } = layout;
   const boxes = getNodeBoxes(model, layout);
-  const labels: CenteredBox[] = layout.groups.map(({ titleBox }) => titleBox);
+  const labels: CenteredBox[] = [
+    ...layout.groups.map(({ titleBox }) => titleBox),
+    ...(layout.lines ?? []),
+  ];
   const paths: (readonly Point[])[] = [];
   const nodes = [...layout.servers, ...getVisibleClients(model, layout)];
   const obstacles = { bounds, nodes, labels, paths };

@@ -49,6 +49,8 @@ export interface ServerModel {
   /** Set if this server takes part in what the banner reports. */
   readonly violation: PropertyKind | null;
   readonly rows: readonly CardRow[];
+  /** What it says where it has only one line. */
+  readonly summary?: Pick<CardRow, 'parts' | 'tone'> | undefined;
 }
 
 export interface ClientModel {

@@ -31,6 +31,8 @@ export interface NodeLayout {
   readonly bounds: Size;
   /** In the order of the model. */
   readonly servers: readonly CardBox[];
+  /** Where each server has its line of text, if the servers are discs instead of cards. */
+  readonly lines?: readonly CenteredBox[];
   readonly clients: readonly ClientBox[];
   readonly groups: readonly GroupBox[];
 }

@@ -74,7 +74,7 @@ export interface CardContent {
 
 const withoutComma = (text: string): string => text.replace(/,$/, '');
 
-const isTally = ({ parts }: CardRow): boolean => parts[0]?.kind === 'dots';
+const isTally = ({ parts }: Pick<CardRow, 'parts'>): boolean => parts[0]?.kind === 'dots';
 
 /** Only values can be truncated, so a row with any other part wider than the card never fits. */
 const countRowLines = (parts: TextLine, available: number): number =>
@@ -150,4 +150,17 @@ export function fitCardContent(
   const tally = omitted && parts ? { ...omitted, parts } : null;
   const timerLabel = !tally && fitsHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
   return { tags, slotLabel: slot, hasCrown, timerLabel, tally, rows };
+}
+
+/** The fullest form of a disc's line that fits, if the server has anything to say. */
+export function fitDiscLine({ summary }: ServerModel, width: number): ServerModel['summary'] {
+  if (!summary) return undefined;
+  const required = summary.parts.filter(({ isOptional }) => !isOptional);
+  const forms = [
+    summary.parts,
+    required,
+    ...(isTally(summary) ? [required.slice(1)] : getShortForms(required)),
+  ];
+  const parts = forms.find((one) => getLineWidth(one) <= width) ?? (forms.at(-1) as TextLine);
+  return { ...summary, parts };
 }
