@@ -4,7 +4,6 @@ import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useSession } from '../../page/hooks/useSession';
-import { isClerk } from '../../protocol-api/clerkCalls';
 import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
@@ -19,11 +18,9 @@ interface PictureProps {
 
 /** The sandbox's main picture. Its two regions take turns to render while the run moves fast. */
 export function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
-  const allLanes = useSession(useShallow(getFocusedLanes));
-  // Columns have no clients' lanes. The first client's room goes to their headings.
+  // Columns have no clients' lanes, but keep their room, so that the servers stay where they are.
+  const lanes = useSession(useShallow(getFocusedLanes));
   const picture = useShownPicture(false);
-  const hasArrows = picture === 'messages';
-  const lanes = hasArrows ? allLanes : allLanes.filter((lane, i) => i === 0 || !isClerk(lane));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   return (
     <div className="timeline-and-log">
