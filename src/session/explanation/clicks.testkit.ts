@@ -39,6 +39,7 @@ export function layOut(model, source, picture = PICTURE) {
     width: measurePlot(box, model.lanes, 'compact', rows.fontSize).plotWidth,
     height: picture.height / rows.fontSize,
     laneScale: rows.scale,
+    isSwitchable: true,
     nameWidth: measurePlot(box, model.lanes, 'compact', rows.fontSize).nameWidth,
     zoom: 1,
     maxStretch: 4,

@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode, SVGProps } from 'react';
+import { type ReactElement, type ReactNode, type SVGProps, useRef } from 'react';
 import { formatList } from '../../../paxos/ruleText';
 import { formatAddress } from '../../../sim/address';
 import { memoByValue } from '../../memoByValue';
@@ -9,6 +9,7 @@ import { getLook, getText } from '../timeline/model';
 import { getCrossPoints } from '../timeline/paths';
 import { TallyDots } from '../timeline/TallyDots';
 import { DOT_SPACING, getTallyAt } from '../timeline/tally';
+import { useSlidingColumns } from '../useSlidingColumns';
 import { getColumnTarget, getMarkTarget } from './findColumnTarget';
 import {
   ARROWHEAD_WIDTH,
@@ -34,6 +35,8 @@ interface ColumnsProps {
   readonly getTargetProps: GetTargetProps;
   /** A transition holds back the columns and replies that come after this step. */
   readonly shownStep: number;
+  /** The run is playing or in a transition. */
+  readonly isMoving: boolean;
 }
 
 /** The columns of a timeline, with their folds, value row and key. The lanes draw the stretches. */
@@ -42,6 +45,13 @@ export function Columns(props: ColumnsProps): ReactElement {
   const px = createToPixels(fontSize);
   const { row } = layout;
   const key = layout.texts.find(({ kind }) => kind === 'key');
+  const group = useRef<SVGGElement>(null);
+  const keys = layout.columns.map(({ column }) => column.key);
+  useSlidingColumns(
+    new Map(layout.columns.map(({ column, x }) => [column.key, x])),
+    props.isMoving,
+    (moved) => [group.current?.children[keys.indexOf(moved)] ?? []].flat(),
+  );
   return (
     <>
       {layout.delays.map(({ lane, from, x1, x2, y, detourY, tone, to }) => {
@@ -70,23 +80,25 @@ export function Columns(props: ColumnsProps): ReactElement {
           <Texts texts={texts} fontSize={fontSize} />
         </g>
       ))}
-      {layout.columns.map((placed) => (
-        <g
-          key={placed.column.key}
-          className="column"
-          data-waiting={placed.column.firstStep > shownStep || undefined}
-        >
-          {renderTally(placed, shownStep, px)}
-          <ColumnView
-            placed={holdBackFooter(placed, shownStep)}
-            proposerY={
-              placed.column.proposer === undefined ? null : lanes.yOf(placed.column.proposer)
-            }
-            fontSize={fontSize}
-            roles={getRoles(placed, getTargetProps)}
-          />
-        </g>
-      ))}
+      <g ref={group}>
+        {layout.columns.map((placed) => (
+          <g
+            key={placed.column.key}
+            className="column"
+            data-waiting={placed.column.firstStep > shownStep || undefined}
+          >
+            {renderTally(placed, shownStep, px)}
+            <ColumnView
+              placed={holdBackFooter(placed, shownStep)}
+              proposerY={
+                placed.column.proposer === undefined ? null : lanes.yOf(placed.column.proposer)
+              }
+              fontSize={fontSize}
+              roles={getRoles(placed, getTargetProps)}
+            />
+          </g>
+        ))}
+      </g>
       <g className="column-notes">
         {row && (
           <path
@@ -116,10 +128,13 @@ const TINT_PADDING = 0.3;
 
 /** The dots of a phase, and its tint while it is in progress. */
 function renderTally(placed: PlacedColumn, shownStep: number, px: ToPixels): ReactNode {
-  const { column, x, x1, x2, texts, tallyY, bottom } = placed;
+  const { column, x1, x2, texts, dots, bottom } = placed;
   if (!column.tally) return null;
   const tally = getTallyAt(column.tally, shownStep);
   const spacing = Math.min(DOT_SPACING, (x2 - x1) / tally.size);
+  const dotsLeft = dots ? dots.x - (tally.size * spacing) / 2 : x1;
+  const left = Math.min(x1, dotsLeft);
+  const right = Math.max(x2, ...texts.map(({ box }) => box.x + box.width));
   const top = Math.max(0, Math.min(...texts.map(({ box }) => box.y)) - TINT_PADDING);
   const end = Math.max(bottom, ...texts.map(({ box }) => box.y + box.height));
   return (
@@ -128,16 +143,14 @@ function renderTally(placed: PlacedColumn, shownStep: number, px: ToPixels): Rea
         <rect
           className="timeline-tint"
           data-look={getLook(tally.value)}
-          x={px(x1 - TINT_PADDING)}
+          x={px(left - TINT_PADDING)}
           y={px(top)}
-          width={px(x2 - x1 + 2 * TINT_PADDING)}
+          width={px(right - left + 2 * TINT_PADDING)}
           height={px(end - top)}
           rx={px(0.6)}
         />
       )}
-      {tallyY !== null && spacing >= MIN_DOT_SPACING && (
-        <TallyDots {...{ tally, x, spacing, px }} y={tallyY} />
-      )}
+      {dots && spacing >= MIN_DOT_SPACING && <TallyDots {...{ tally, spacing, px }} {...dots} />}
     </>
   );
 }

@@ -12,10 +12,12 @@
  */
 
 import { max, sort, sum } from 'd3-array';
-import type { Box } from '../../../lib/geometry';
+import type { Box, Point } from '../../../lib/geometry';
 import { getTextWidth } from '../textWidth';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../timeline/geometry';
 import type { Label } from '../timeline/model';
+import { getPhaseRows, TALLY_GAP } from '../timeline/placePhases';
+import { DOT_SPACING } from '../timeline/tally';
 import { type Fold, foldColumns, type ShownColumn } from './foldColumns';
 import type { Column, ColumnMark, ColumnsModel, Delay, Stretch } from './model';
 
@@ -54,8 +56,8 @@ export interface PlacedColumn extends Extent {
   /** The ends of its line. */
   readonly top: number;
   readonly bottom: number;
-  /** The middle of the row of tallies. Null if the picture is too low for one. */
-  readonly tallyY: number | null;
+  /** The middle of its tally's dots. Null if the picture is too low for them. */
+  readonly dots: Point | null;
 }
 
 export interface PlacedMark {
@@ -78,6 +80,8 @@ export interface ColumnsRoom {
   readonly plotWidth: number;
   /** There are no arrows beside the columns. */
   readonly isWholePlot: boolean;
+  /** The columns spread over the plot, with their headings and tallies in the rows of a round's. */
+  readonly fillsPlot: boolean;
   readonly height: number;
   /** The room left of the plot, where the lanes have their names. */
   readonly nameWidth: number;
@@ -88,6 +92,8 @@ export interface ColumnsRoom {
 const GAP = 0.7;
 /** A few columns in a wide plot stand this much further apart. */
 const MAX_EXTRA_GAP = 2.8;
+/** Columns that fill the plot keep room for so many, which is a race of two with its outcome. */
+const USUAL_COLUMNS = 6;
 const MARK_HEIGHT = 1.5;
 const MARK_PADDING = 0.25;
 export const SYMBOL_SIZE = 1.1;
@@ -99,6 +105,8 @@ export const NARROW_PLOT = 30;
 const NARROW_FOLD_WIDTH = 2;
 export const NARROW_GAP = 0.4;
 const TEXT_OFFSET = 0.2;
+/** Most results are shorter than the room that is kept for them, and this centres those. */
+const TALLY_INDENT = 0.7;
 /** The row of tallies, with the distance that keeps it from being read as part of the last lane. */
 export const TALLY_ROOM = 1.4;
 /** The room that the headings need above the first lane, and a footer below the last. */
@@ -163,9 +171,29 @@ interface Rows {
   readonly lastLane: number;
   readonly headingBottom: number;
   readonly headingCount: number;
+  /** The middle of the dots, which stand before the footer if they share its line. */
   readonly tallyY: number | null;
+  readonly hasOneTallyLine?: boolean;
   readonly footerTop: number;
 }
+
+/** Moves the headings and the tallies of phases to where a round of arrows has them, as far as they fit. */
+function alignWithRound(model: ColumnsModel, rows: Rows, pitch: number): Rows {
+  const round = getPhaseRows(rows.lanes);
+  const tallied = model.columns.filter(({ tally }) => tally);
+  if (!round || tallied.length === 0) return rows;
+  const headingRows = Math.max(2, ...model.columns.map(({ heading }) => heading.length));
+  const headingBottom = Math.min(rows.headingBottom, round.headingY + headingRows * LINE_HEIGHT);
+  const fitsLine = tallied.every(
+    (column) => getDotsWidth(column) + (column.minWidth ?? Infinity) <= pitch,
+  );
+  if (!fitsLine) return { ...rows, headingBottom };
+  const tallyY = round.tallyY + LINE_HEIGHT / 2;
+  return { ...rows, headingBottom, tallyY, hasOneTallyLine: true, footerTop: round.tallyY };
+}
+
+const getDotsWidth = ({ tally }: Column): number =>
+  tally ? tally.size * DOT_SPACING + TALLY_GAP : 0;
 
 function getRows(model: ColumnsModel, lanes: LaneLayout, { servers, height }: ColumnsRoom): Rows {
   const markHeight = Math.min(MARK_HEIGHT, lanes.gap - 0.15);
@@ -197,18 +225,22 @@ export function layoutColumns(
   room: ColumnsRoom,
 ): ColumnsLayout | null {
   if (model.columns.length === 0) return null;
-  const rows = getRows(model, lanes, room);
-  const { folded, foldWidth, gap, widths } = chooseFolding(model, rows, room);
+  const ownRows = getRows(model, lanes, room);
+  const { folded, foldWidth, gap, widths } = chooseFolding(model, ownRows, room);
   if (folded.length === 0 && !room.isWholePlot) return null;
   // A picture without arrows shows its last column even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
   const shown = folded.length > 0 ? folded : [{ first: last, last, fold: null }];
   const getWidth = ({ first, fold }: ShownColumn): number =>
     fold ? foldWidth + gap : (widths[first] as number);
-  // Columns that reserve room keep their places, and so cannot be spread to fill the plot.
-  const maySpread = !model.columns.some(({ minWidth }) => minWidth);
   const spare = Math.max(0, room.width - sum(shown, getWidth));
-  const extraGap = maySpread ? Math.min(MAX_EXTRA_GAP, spare / shown.length) : 0;
+  const reserved = max(model.columns, ({ minWidth }) => minWidth);
+  const usualWidth = (reserved ?? FOLD_WIDTH) + gap;
+  // Columns that reserve room keep their places, and so cannot be spread as more come in.
+  const ownGap = reserved ? 0 : MAX_EXTRA_GAP;
+  const fillingGap = room.fillsPlot ? room.width / USUAL_COLUMNS - usualWidth : 0;
+  const extraGap = Math.min(Math.max(ownGap, fillingGap), spare / shown.length);
+  const rows = room.fillsPlot ? alignWithRound(model, ownRows, usualWidth + extraGap) : ownRows;
 
   const columns: PlacedColumn[] = [];
   const folds: PlacedFold[] = [];
@@ -331,11 +363,22 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
       const word: Label = [{ text: mark.word, ...(mark.kind === 'fault' && { tone: 'fault' }) }];
       texts.push(centreText('word', word, x, box.y - LINE_HEIGHT));
     }
-  if (column.footer) texts.push(centreText('footer', column.footer, x, rows.footerTop));
+  // On one line, the dots keep their place while the footer after them changes.
+  const hasDotsBefore = rows.hasOneTallyLine && column.tally !== undefined;
+  const dotsWidth = getDotsWidth(column);
+  const tallyLeft = x - (dotsWidth + (column.minWidth ?? 0)) / 2 + TALLY_INDENT;
+  const dotsX = hasDotsBefore ? tallyLeft + (dotsWidth - TALLY_GAP) / 2 : x;
+  if (column.footer)
+    texts.push(
+      hasDotsBefore
+        ? placeText('footer', column.footer, tallyLeft + dotsWidth, rows.footerTop)
+        : centreText('footer', column.footer, x, rows.footerTop),
+    );
+  const dots = rows.tallyY === null ? null : { x: dotsX, y: rows.tallyY };
   const ys = [...column.marks.map(({ lane }) => lane), column.proposer ?? []].flat().map(lanes.yOf);
   const isDivider = column.line?.kind === 'divider';
   const bottom = isDivider ? rows.footerTop : Math.max(rows.headingBottom, ...ys);
-  return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom, tallyY: rows.tallyY };
+  return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom, dots };
 }
 
 function placeFold(

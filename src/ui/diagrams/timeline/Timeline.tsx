@@ -108,6 +108,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     props.rows?.fontSize,
   );
   const laneScale = props.rows?.scale;
+  const isSwitchable = density === 'compact' && laneScale !== undefined;
   const target = useMemo(
     () =>
       layoutTimeline(model, {
@@ -118,9 +119,21 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         zoom,
         timeRange,
         laneScale,
+        isSwitchable,
         nameWidth,
       }),
-    [model, plotWidth, nameWidth, height, fontSize, spacing, zoom, timeRange, laneScale],
+    [
+      model,
+      plotWidth,
+      nameWidth,
+      height,
+      fontSize,
+      spacing,
+      zoom,
+      timeRange,
+      laneScale,
+      isSwitchable,
+    ],
   );
   const { motion, hidesTokens } = props;
   const layout = useSlidingLayout(target, model.plan, motion?.hops ?? null);
@@ -238,6 +251,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 fontSize={fontSize}
                 getTargetProps={getTargetProps}
                 shownStep={shownStep}
+                isMoving={hop !== null || (motion?.speed ?? 0) > 0}
               />
             )}
             <ClosingRound layout={target} px={px} />

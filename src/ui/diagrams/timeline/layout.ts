@@ -63,6 +63,8 @@ export interface LayoutOptions {
   readonly maxStretch: number;
   /** Puts the lanes where another diagram has its rows. */
   readonly laneScale?: ScaleBand<number> | undefined;
+  /** A switch leads to the other pictures, so columns fill the width and use a round's rows. */
+  readonly isSwitchable?: boolean;
   /** The room left of the plot, where the lanes have their names. */
   readonly nameWidth?: number;
   /** Fixes the axis of `time` spacing. */
@@ -234,6 +236,7 @@ function divideWidth(
           stretchEnd,
           plotWidth: width,
           isWholePlot,
+          fillsPlot: isWholePlot && options.isSwitchable === true,
           height,
           nameWidth,
           servers,

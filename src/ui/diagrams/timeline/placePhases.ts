@@ -109,6 +109,20 @@ function placeBoxes(
   return null;
 }
 
+/** The tops of the row of headings and of the row of tallies. Null if the picture is too low for them. */
+export function getPhaseRows(
+  lanes: LaneLayout,
+): { readonly headingY: number; readonly tallyY: number } | null {
+  const lastLane = lanes.ys.at(-1) ?? 0;
+  const tallyY = Math.min(
+    lanes.bottom - 0.1,
+    lastLane + Math.max(GOOD_TALLY_DISTANCE, lanes.gap / 2),
+  );
+  if (tallyY - lastLane < MIN_TALLY_DISTANCE) return null;
+  const spareHeight = (lanes.ys[0] ?? 0) - LINE_HEIGHT - HEADING_CLEARANCE;
+  return { headingY: clamp(spareHeight, 0, MAX_HEADING_TOP), tallyY };
+}
+
 type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 
 /**
@@ -124,15 +138,9 @@ export function placePhases(
   const { model, plannedArrows } = fit;
   const planned = (plannedArrows ? model.plan : model)?.phases ?? [];
   const extents = getExtents(planned, fit);
-  const lastLane = lanes.ys.at(-1) ?? 0;
-  const tallyY = Math.min(
-    lanes.bottom - 0.1,
-    lastLane + Math.max(GOOD_TALLY_DISTANCE, lanes.gap / 2),
-  );
-  if (!extents || tallyY - lastLane < MIN_TALLY_DISTANCE) return [];
-
-  const spareHeight = (lanes.ys[0] ?? 0) - LINE_HEIGHT - HEADING_CLEARANCE;
-  const headingY = clamp(spareHeight, 0, MAX_HEADING_TOP);
+  const rows = getPhaseRows(lanes);
+  if (!extents || !rows) return [];
+  const { headingY, tallyY } = rows;
 
   const headings = placeBoxes(
     (isBrief) => planned.map((phase) => getLabelWidth(getHeading(phase, isBrief))),

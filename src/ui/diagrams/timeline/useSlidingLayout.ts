@@ -4,13 +4,12 @@ import { interpolateNumber } from 'd3-interpolate';
 import { scaleLinear } from 'd3-scale';
 import { timer } from 'd3-timer';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { SLIDE_MS } from '../useSlidingColumns';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineLayout } from './layout';
 import { getText, type TimelineModel } from './model';
 import type { Hop } from './motion';
 import { movePhase } from './placePhases';
-
-const SLIDE_MS = 400;
 
 /** An arrow that is nearer than this to its old place, in em, has not moved. */
 const TOLERANCE = 0.3;
