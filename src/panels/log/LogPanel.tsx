@@ -10,6 +10,7 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PictureName } from '../../session/pictures';
+import { isClockRunning } from '../../session/playback/playerMachine';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
@@ -84,7 +85,8 @@ export function useLogMeasures(picture: PictureName): LogMeasures {
 function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogPanelProps) {
   const session = usePageSession();
   // A cell changes as the message that changes it arrives.
-  const { snapshot } = useTransitionFrame();
+  const { snapshot, phase } = useTransitionFrame();
+  const isPlaying = useSession(({ player }) => isClockRunning(player));
   const scenario = useSession((state) => state.scenario);
   const showsChosen = useSession((state) => state.preferences.observer);
   const labels = useProtocolTerms();
@@ -146,6 +148,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsTitle={!isDetailed}
       rows={rows}
       renderCellOverlay={renderCellLabel}
+      isMoving={!isDetailed && (isPlaying || phase !== null)}
       folds={!isDetailed}
       keptColumns={keptColumns}
       revealColumn={revealColumn}

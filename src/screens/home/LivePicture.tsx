@@ -138,6 +138,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
   const focus = useSession((state) => state.focus);
+  const isPlaying = useSession((state) => state.playing);
   const labels = useProtocolTerms();
   const model = useMemo(
     () => buildLogModel({ snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS }),
@@ -150,6 +151,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         density="compact"
         rows={rows}
         keptColumns={listKeptColumns(model, focus - labels.first)}
+        isMoving={isPlaying}
         folds
         showsTitle
       />

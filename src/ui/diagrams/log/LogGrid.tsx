@@ -13,6 +13,7 @@ import { useMediaQuery } from '../../useMediaQuery';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import type { SharedRows } from '../rowScale';
 import { getTextWidth } from '../textWidth';
+import { useSlidingColumns } from '../useSlidingColumns';
 import type { FieldPlace } from './LogFieldView';
 import { LogFooter } from './LogFooter';
 import { renderHead } from './LogHead';
@@ -40,6 +41,8 @@ interface LogGridProps extends LogOverlays, ColumnWindowOptions {
   /** Beside a timeline, says what this is in the room that the clients' lanes leave above it. */
   readonly showsTitle?: boolean;
   readonly maxColumns?: number;
+  /** The run is playing or in a transition, so what has to move slides. */
+  readonly isMoving?: boolean;
   /** Without these, the grid is a static table. */
   readonly actions?: LogGridActions;
 }
@@ -97,6 +100,15 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     focus.grid,
   );
   useApplyingMotion(focus.grid, model.rows);
+  // The log grows to the left, so places are measured from its right edge.
+  const places = tracks
+    .filter(({ isFold }) => !isFold)
+    .map(({ first, column }) => [column.slot, scale.getEdge(first) - layout.gridWidth] as const);
+  useSlidingColumns(
+    new Map(places),
+    props.isMoving ?? false,
+    (slot) => focus.grid.current?.querySelectorAll(`[data-seq="${slot}"]`) ?? [],
+  );
 
   const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
   const hasTitle = props.showsTitle === true && top !== undefined && top >= TITLE_HEIGHT;
@@ -126,6 +138,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-single-line={layout.cellLines === 1 || undefined}
       data-row-labels={layout.hasRowLabels || undefined}
       data-overflows={layout.overflows || undefined}
+      data-moving={props.isMoving || undefined}
       data-shared={rows ? true : undefined}
       data-row-cards={layout.hasFieldsBelow || undefined}
       style={rows && { fontSize: rows.fontSize }}
@@ -178,6 +191,7 @@ function getTermPlace(
   hasTitle: boolean,
 ): LabelSource['termPlace'] {
   if (hasTitle || model.hasWordHeadings) return 'title';
+  if (getTextWidth(model.slotTerm) <= layout.nameWidth) return 'names';
   const fitsColumn = getTextWidth(`★ ${model.slotTerm} 0`) <= layout.cellWidth + layout.gap;
   return fitsColumn || !hasSecondHeadRow(model) ? 'first column' : 'above';
 }

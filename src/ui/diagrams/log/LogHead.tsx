@@ -31,10 +31,13 @@ function renderHeadings(context: RowContext): ReactNode {
     <div className="log-row" {...getRowProps(0)}>
       <div
         className="log-row-heading"
+        data-named={termPlace === 'names' || undefined}
         {...named(model.slotTerm)}
         {...getCellProps(0, 0, 'columnheader')}
       >
-        <span className="visually-hidden">{model.slotTerm}</span>
+        <span className={termPlace === 'names' ? undefined : 'visually-hidden'}>
+          {model.slotTerm}
+        </span>
       </div>
       {tracks.map(({ first, isFold, column }, i) =>
         isFold ? (

@@ -35,7 +35,7 @@ export interface LabelSource {
   readonly tracks: readonly ShownTrack[];
   readonly scale: SlotScale;
   /** Where the log says what its numbers are. */
-  readonly termPlace: 'title' | 'first column' | 'above';
+  readonly termPlace: 'title' | 'names' | 'first column' | 'above';
 }
 
 const PADDING = { boundary: 0.9, progress: 0.8, 'hold-up': 0.3, remark: 0.2, chosen: 0 };
