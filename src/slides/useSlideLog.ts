@@ -24,13 +24,12 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   return useMemo(() => {
     const slide = { scenario, labels, options, slot: seq, targets: spotlight?.targets ?? [] };
-    const build = (at: Snapshot) => buildLessonLog({ ...slide, isAsking, isPhone, snapshot: at });
+    const build = (at: Snapshot, shape?: LogGridModel): LessonLog =>
+      buildLessonLog({ ...slide, isAsking, isPhone, snapshot: at, destination: shape });
     const final = build(destination);
-    const { columnCount, fields } = final.model;
     return {
       ...final,
-      model:
-        snapshot === destination ? final.model : { ...build(snapshot).model, columnCount, fields },
+      model: snapshot === destination ? final.model : build(snapshot, final.model).model,
       earlier: before && build(before).model,
     };
   }, [destination, snapshot, before, scenario, labels, options, seq, spotlight, isAsking, isPhone]);

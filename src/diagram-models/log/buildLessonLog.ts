@@ -7,9 +7,8 @@ import type { Snapshot } from '../../scenario/run';
 import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
-import type { LogColumn, LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
+import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
-import { getLogRow } from './logRow';
 import type { LogFieldId, LogHighlights } from './logSource';
 
 const MIN_COLUMNS = 2;
@@ -30,6 +29,8 @@ interface Slide {
   /** A question is open, which the explanations below the log could give away. */
   readonly isAsking: boolean;
   readonly isPhone?: boolean;
+  /** During a transition, the log already has the shape of the one that it leads to. */
+  readonly destination?: LogGridModel | undefined;
 }
 
 export interface LessonLog {
@@ -57,7 +58,7 @@ const FIELD_ORDER: readonly LogFieldId[] = [
  * every slide of a run. A part is drawn once it is among the `introducedParts`.
  */
 export function buildLessonLog(slide: Slide): LessonLog {
-  const { snapshot, scenario, labels, options, slot, targets, isAsking } = slide;
+  const { snapshot, scenario, labels, options, slot, targets, isAsking, destination } = slide;
   const { logParts, introducedParts, outline } = options;
   const isIntroduced = (part: string): boolean => introducedParts.some((one) => one === part);
   const hasForgotten = snapshot.world.nodes.some(
@@ -71,10 +72,18 @@ export function buildLessonLog(slide: Slide): LessonLog {
   // A phone needs the width of the window field for slots.
   const hasWindowNote = slide.isPhone === true && logParts.includes('window');
   // A store explains itself once it holds something.
-  const hasData = snapshot.world.nodes.some((node) => getNodeKvState(node)?.database.length);
+  const hasData = destination
+    ? destination.fields.some(({ id, isReserved }) => id === 'store' && !isReserved)
+    : snapshot.world.nodes.some((node) => getNodeKvState(node)?.database.length);
   const isDrawn = (id: LogFieldId): boolean => isIntroduced(id) || (id === 'store' && hasData);
   const explains = (part: string): boolean => !isAsking && isIntroduced(part);
   const highlights = getSlideHighlights(targets, slot);
+  const hasLongNotes =
+    (logParts.includes('waiting') && outline.hasHoles) || logParts.includes('blocking');
+  const hasMinRule = logParts.includes('min') && !getProtocol(snapshot.protocol).hasLeader;
+  const footerLines =
+    Number(hasMinRule || hasLongNotes || outline.reconfigures) + Number(showsCalls);
+  const focusColumn = Math.max(0, slot - labels.first);
   const model = buildLogModel({
     snapshot,
     scenario,
@@ -100,82 +109,30 @@ export function buildLessonLog(slide: Slide): LessonLog {
     showsMembers: outline.reconfigures,
     showsRequestIds: options.showsRequestIds,
     showsCalls,
+    statesMinRule: hasMinRule && explains('min'),
+    majoritiesColumn: focusColumn,
+    minColumnCount: Math.max(focusColumn + 1, destination?.columnCount ?? 0),
+    footer: { footerLines, hasLongNotes: hasLongNotes || (outline.reconfigures && !hasWindowNote) },
     highlights,
   });
 
-  const focusColumn = Math.max(0, slot - labels.first);
-  const windowEnds = model.rows.map(({ window }) => (window ? window[1] + 1 : 0));
-  const used = Math.max(model.columnCount, focusColumn + 1, ...windowEnds);
   const planned = Math.max(
     hasTimeline
       ? clamp(WINDOW_COLUMNS, outline.slotCount - outline.forgottenCount, outline.slotCount)
       : outline.slotCount,
     outline.membershipReach,
     logParts.includes('window') ? outline.windowReach : 0,
-    scenario.challenge && !hasTimeline ? UNPLANNED_COLUMNS : Math.min(used, UNPLANNED_COLUMNS),
+    scenario.challenge && !hasTimeline
+      ? UNPLANNED_COLUMNS
+      : Math.min(model.columnCount, UNPLANNED_COLUMNS),
   );
 
-  const hasLongNotes =
-    (logParts.includes('waiting') && outline.hasHoles) || logParts.includes('blocking');
   const columnCount = clamp(
     planned,
     hasTimeline && !hasBoundary && !scenario.challenge ? 1 : MIN_COLUMNS,
     MAX_COLUMNS,
   );
-  const hasMinRule = logParts.includes('min') && !getProtocol(snapshot.protocol).hasLeader;
-  const statesRule =
-    hasMinRule && explains('min') && model.notes.every(({ kind }) => kind === 'info');
-  return {
-    model: {
-      ...model,
-      columnCount: used,
-      notes: [
-        ...model.notes,
-        ...(statesRule ? describeMinRule(slide) : []),
-        ...(hasWindowNote ? describeWindows(model, labels.first) : []),
-        ...describeMajorities(model.getColumn(focusColumn)),
-      ],
-      footerLines: Number(hasMinRule || hasLongNotes || outline.reconfigures) + Number(showsCalls),
-      hasLongNotes: hasLongNotes || (outline.reconfigures && !hasWindowNote),
-    },
-    columnCount,
-    focusColumn,
-  };
-}
-
-/** States the rule for Min only where the numbers on the slide bear it out. */
-function describeMinRule({ snapshot, scenario, labels, options }: Slide): readonly LogNote[] {
-  const rows = snapshot.world.nodes.map(({ address }) =>
-    getLogRow(snapshot, address, { labels, settings: scenario.cluster }),
-  );
-  const min = Math.min(...rows.map(({ progress }) => progress.done ?? -1)) + 1;
-  const followsDone = rows.every(({ progress }) => progress.firstKept === min);
-  if (followsDone && options.introducedParts.includes('done')) {
-    const text = min === 0 ? 'Min = 0: a server has no Done yet' : `Min = lowest Done + 1 = ${min}`;
-    return [{ kind: 'gc', text }];
-  }
-  const followsHeard = rows.every(
-    ({ progress, heardProgress }) =>
-      progress.firstKept === Math.min(...heardProgress.map(({ slot }) => slot ?? -1)) + 1,
-  );
-  const hasForgotten = rows.some(({ progress }) => progress.firstKept > 0);
-  const isShown = followsHeard && hasForgotten && options.introducedParts.includes('heard');
-  return isShown ? [{ kind: 'gc', text: 'Min = lowest Done + 1, once all are heard' }] : [];
-}
-
-/** Stands in for the window field, and names the frames around the cells. */
-function describeWindows({ rows, slotTerm }: LogGridModel, first: number): readonly LogNote[] {
-  const windows = rows.flatMap(({ name, window }) =>
-    window ? `${name} ${slotTerm}s ${window.map((column) => column + first).join('–')}` : [],
-  );
-  return windows.length > 0 ? [{ kind: 'window', text: `window: ${windows.join(', ')}` }] : [];
-}
-
-function describeMajorities({ cells }: LogColumn): readonly LogNote[] {
-  const notes = cells.flatMap(({ value, majority }): LogNote[] =>
-    value && majority ? [{ kind: 'info', value, text: majority }] : [],
-  );
-  return [...new Map(notes.map((note) => [note.text, note])).values()];
+  return { model, columnCount, focusColumn };
 }
 
 function getSlideHighlights(

@@ -17,7 +17,13 @@ import { formatValueLabel, getProposedLabels } from '../../session/queries/value
 import { formatAddress, parseAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { getChipWidth } from '../../ui/diagrams/log/fitCell';
-import type { LogGridModel, LogNote, LogRow, LogShape } from '../../ui/diagrams/log/model';
+import type {
+  LogColumn,
+  LogGridModel,
+  LogNote,
+  LogRow,
+  LogShape,
+} from '../../ui/diagrams/log/model';
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 import { buildLogColumn } from './logColumns';
 import { type FieldReader, getFieldReaders, getProgressMarker } from './logFields';
@@ -32,6 +38,7 @@ import {
   getUnawaitedHoleNotes,
   getWindowNotes,
 } from './sandboxNotes';
+import { describeMajorities, describeMinRule, describeWindows } from './slideNotes';
 
 /** The log grid's model for one snapshot. Its cost does not depend on the length of the log. */
 export function buildLogModel(source: LogSource): LogGridModel {
@@ -57,25 +64,32 @@ export function buildLogModel(source: LogSource): LogGridModel {
     : source;
   const gridRows = rows.map((row) => buildRow(rowSource, shape.fields, row, standing));
   const problem = gridRows.flatMap(({ values }) => values.flatMap((one) => one?.problem ?? []))[0];
-  const notes =
-    source.advises && columnCount === 0
-      ? getEmptyLogNotes(source)
-      : getNotes(source, rows, standing);
+  function getColumn(index: number): LogColumn {
+    const slot = slots?.[index] ?? labels.first + index;
+    const change = changes.find((one) => one.slot === slot);
+    return buildLogColumn({ ...source, showsMembers }, rows, slot, change);
+  }
+  const isEmpty = source.advises && columnCount === 0;
+  const stateNotes = isEmpty ? getEmptyLogNotes(source) : getNotes(source, rows, standing);
+  const statesRule = source.statesMinRule && stateNotes.every(({ kind }) => kind === 'info');
+  const { majoritiesColumn } = source;
+  const notes: readonly LogNote[] = [
+    ...(problem && source.advises ? [{ kind: 'store', text: problem } as const] : []),
+    ...stateNotes,
+    ...(statesRule ? describeMinRule(source, rows) : []),
+    ...(source.showsWindows ? describeWindows(source, gridRows) : []),
+    ...(majoritiesColumn === undefined ? [] : describeMajorities(getColumn(majoritiesColumn))),
+  ];
+  const windowEnds = source.minColumnCount
+    ? gridRows.map(({ window }) => (window?.[1] ?? -1) + 1)
+    : [];
   return {
     slotTerm: labels.position,
     ...shape,
     rows: gridRows,
-    columnCount,
+    columnCount: Math.max(columnCount, source.minColumnCount ?? 0, ...windowEnds),
     isOpenEnded: !slots,
-    getColumn(index) {
-      const slot = slots?.[index] ?? labels.first + index;
-      return buildLogColumn(
-        { ...source, showsMembers },
-        rows,
-        slot,
-        changes.find((change) => change.slot === slot),
-      );
-    },
+    getColumn,
     forgottenCount: slots
       ? 0
       : (min(rows, (row) => getFirstHeldSlot(source, row)) ?? 0) - labels.first,
@@ -83,7 +97,8 @@ export function buildLogModel(source: LogSource): LogGridModel {
     forgottenTerm: source.hidesForgotten ? undefined : labels.forgotten,
     firstHole: min(rows, (row) => findFirstHole(source, row)),
     hasBareNames: source.hasBareNames,
-    notes: problem && source.advises ? [{ kind: 'store', text: problem }, ...notes] : notes,
+    notes,
+    ...source.footer,
   };
 }
 

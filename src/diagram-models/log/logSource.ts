@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenario/format';
 import type { LogPartName } from '../../scenario/format/types';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import type { LogHighlight } from '../../ui/diagrams/log/model';
+import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
 
 /** The parts of a row that are drawn as fields. The others are notes. */
 export type LogFieldId = Exclude<LogPartName, 'waiting' | 'blocking'> | 'window';
@@ -47,12 +47,20 @@ export interface LogSource {
   readonly slots?: readonly number[];
   /** Names each slot's acceptors even before they have changed. */
   readonly showsMembers?: boolean;
-  /** Frames each replica's window even without the window field. */
+  /** Frames each replica's window, and names it in a note, without the window field. */
   readonly showsWindows?: boolean;
   /** By default, a request shows its id if a neighbour has the same text. */
   readonly showsRequestIds?: boolean | undefined;
   /** Lists each client's latest call. */
   readonly showsCalls?: boolean;
+  /** A note gives the formula for Min, unless another note explains something. */
+  readonly statesMinRule?: boolean;
+  /** A note names the disputed majorities in this column. */
+  readonly majoritiesColumn?: number;
+  /** So many columns count as in use, and so do those in a replica's window, even if they are empty. */
+  readonly minColumnCount?: number;
+  /** The room to keep for the notes of a whole run. */
+  readonly footer?: Pick<LogGridModel, 'footerLines' | 'hasLongNotes'>;
   readonly highlights?: LogHighlights;
 }
 
