@@ -36,6 +36,15 @@ const isElection = (entry: HistoryEntry): boolean =>
 
 type Drawn = Pick<ColumnsModel, 'columns' | 'stretches'>;
 
+/** The column that left the holes which the round is about to fill. A hole's stretch is renewed whenever it shrinks. */
+function findStartOfOpenHoles(stretches: Drawn['stretches']): number | undefined {
+  const holes = stretches.filter(({ kind }) => kind === 'hole');
+  let first = holes.find(({ to }) => to === null);
+  for (const hole of holes.toReversed())
+    if (hole.lane === first?.lane && hole.to === first.from) first = hole;
+  return first?.from;
+}
+
 /** Leaves out the routine columns, unless another column or a hole would lose its cause. */
 export function omitRoutineColumns(
   { columns, stretches }: Drawn,
@@ -56,13 +65,19 @@ export function omitRoutineColumns(
     );
     return !isRoutine || isBetweenLeaders || boundsHole || caughtUp.has(slot);
   }
+  // An adopted vote says more about a hole than the decision that revealed it.
+  const hasAdoption = columns.some(({ importance }) => importance === 'cited');
+  const holeOpenedAt = hasAdoption ? undefined : findStartOfOpenHoles(stretches);
   const kept = columns.flatMap((column, index) => (isKept(column, index) ? index : []));
   function move(position: number): number {
     if (position < 0) return position;
     return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
   }
   return {
-    columns: columns.filter((_, index) => kept.includes(index)),
+    columns: kept.map((index) => {
+      const column = columns[index] as Column;
+      return index === holeOpenedAt ? { ...column, importance: 'cited' } : column;
+    }),
     stretches: stretches.map((one) => ({
       ...one,
       from: move(one.from),
