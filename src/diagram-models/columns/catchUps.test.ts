@@ -36,3 +36,20 @@ test('a value that a new leader proposes again is no catch-up', () => {
   run.rest();
   expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3', 'catches up from S3']);
 });
+
+test('a request that had to wait for a catch-up heads its column', () => {
+  const run = openRun({ peers: 3, clerks: 1 });
+  run.act({ type: 'crash', node: 3 });
+  for (const value of ['1', '2']) {
+    run.call(0, 'put', value);
+    run.rest();
+  }
+  run.act({ type: 'restart', node: 3 });
+  run.act({
+    type: 'call',
+    node: run.state().snapshot.world.clerks[0].address,
+    request: { type: 'call', call: { op: 'get', key: 'a', value: '', servers: [3] } },
+  });
+  run.rest();
+  expect(listCatchUps(run, 'messages')).toEqual(['request get a must catch up']);
+});

@@ -171,7 +171,7 @@ export function getColumn(
     case 'refused':
       return getRefusedColumn(source, entry);
     case 'catchUp':
-      return getCatchUpColumn(source, entry, options);
+      return withWaitingRequest(source, getCatchUpColumn(source, entry, options), entry, options);
     case 'status':
       return withElection(source, getStatusColumn(source, entry.event), entry.event);
   }
@@ -208,6 +208,24 @@ function withRequest(
   if (!cause || !isClerk(cause.from)) return column;
   const heading = [[{ text: isRoutine(cause) ? 'retry' : 'request' }], ...column.heading];
   return { ...column, heading, request: getColumnMessage(source, cause) };
+}
+
+/** A request at a server that is behind waits for the catch-up, which has closed the round of its arrow. */
+function withWaitingRequest(
+  source: ColumnSource,
+  column: Column,
+  { proposal, server }: CatchUpEntry,
+  options: InstanceOptions,
+): Column {
+  const { heading, request } = withRequest(source, column, proposal, options);
+  if (!proposal || !request) return column;
+  const requestRow = [...(heading[0] ?? []), getChip(source, proposal.value)];
+  return {
+    ...column,
+    heading: [requestRow, [{ text: 'must catch up' }]],
+    request,
+    proposer: server,
+  };
 }
 
 const getSquare = (source: ColumnSource, { slot, value }: DecisionEvent): LabelPart => ({
