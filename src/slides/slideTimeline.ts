@@ -171,7 +171,8 @@ export function buildSlideTimeline(
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
   } satisfies TimelineOptions;
-  const plain = buildTimelineModel(source, timeline);
+  const runStart = trace.messages.find((one) => !isClerk(one.from))?.sentEventIndex;
+  const plain = { ...buildTimelineModel(source, timeline), runStart };
   const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }

@@ -17,6 +17,7 @@ interface LanesProps {
 
 /** Without a label, a shorter bar would not be recognized. */
 const MIN_PAST_WAIT_WIDTH = 2;
+const CUT_WIDTH = 1.9;
 const WAIT_HEIGHT = 0.45;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
@@ -60,6 +61,9 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
       isWaiting: from.step > shownStep,
     })),
   ];
+  const firstDrawn = Math.min(model.currentStep, ...model.arrows.map(({ sent }) => sent.step));
+  const isCut =
+    model.runStart !== undefined && model.runStart < Math.max(firstDrawn, model.firstStep);
   const isCaptionAtEnd = hasTicks || hasOpenRound;
   const axisEnd = width - getTextWidth(caption) - 1;
   return (
@@ -135,6 +139,14 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
           )
           .join('')}
       />
+      {/* They also show that the run began before the picture. */}
+      {isCut && (
+        <path
+          className="timeline-break"
+          data-cut
+          d={model.lanes.map(({ id }) => line(id, 0.25, CUT_WIDTH)).join('')}
+        />
+      )}
       {model.lanes.map((lane) => (
         <LaneName
           key={lane.id}

@@ -30,6 +30,8 @@ export interface TimelineModel {
    * instead if there is only one in view.
    */
   readonly slotNaming?: 'once' | 'always' | undefined;
+  /** Where the run's first message was sent. If the arrows begin later, the lanes show the cut. */
+  readonly runStart?: number | undefined;
   /** If labels have to go, each phase keeps its name for as long as possible. */
   readonly namesPhases?: boolean;
   /** Several servers propose, so a label keeps its ballot when it is shortened. */

@@ -1,0 +1,54 @@
+import { range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { isLeading } from '../cluster/serverQueries';
+import { isClerk } from '../protocol-api/clerkCalls';
+import { matchesMessage } from '../scenario/stepEvents';
+import { getHighestSlot, getLogCell, getServerData } from '../session/queries/logCells';
+import { formatAddress } from '../sim/address';
+import { RUNS } from './courseTimelines.testkit';
+
+/** What a slide draws of one server: whether it leads and, beside a log, its cells. */
+function describeServer(snapshot, server, slots) {
+  const data = getServerData(snapshot, server);
+  const cells = slots.map((slot) => {
+    const { state, value } = getLogCell(snapshot, server, slot);
+    return `${state} ${value}`;
+  });
+  return [Boolean(data && isLeading(data)), ...cells].join();
+}
+
+/** The messages that changed something drawn, within the time of the slide's arrows, and have no arrow. */
+function listHiddenCauses({ source, question, options, layout, isBesideLog }) {
+  const { trace, records, eventIndex, snapshot } = source;
+  const arrows = layout.arrows.map(({ arrow }) => arrow);
+  // A slow message may come in from the picture's left edge.
+  const firstSend = Math.min(...arrows.map(({ sent }) => sent.step));
+  const start = Math.max(firstSend, layout.model.firstStep);
+  const slots = isBesideLog ? range(getHighestSlot(snapshot) + 1) : [];
+  return trace.messages.filter((message) => {
+    const { id, from, to, fate, endEventIndex: end } = message;
+    const isInTime = fate === 'received' && end > start && end <= eventIndex;
+    const isForServer = snapshot.world.nodes.some(({ address }) => address === to);
+    const isSecret = question && options.hiddenMessages.some((one) => matchesMessage(message, one));
+    const isDrawn = arrows.some((arrow) => arrow.id === id);
+    // A request changes a cell only through the server's prepare to itself, which begins a drawn round.
+    const startsDrawnRound = isClerk(from) && arrows.some(({ sent }) => sent.step === end);
+    const isOwn = from === to || startsDrawnRound;
+    if (!isInTime || !isForServer || isOwn || isSecret || isDrawn) return false;
+    const before = describeServer(records.snapshotAt(end - 1), to, slots);
+    return describeServer(records.snapshotAt(end), to, slots) !== before;
+  });
+}
+
+test.each([...RUNS.keys()])(
+  'in %s, every message that changes a cell or a leader is drawn',
+  (id) => {
+    const problems = RUNS.get(id).flatMap((frame) =>
+      listHiddenCauses(frame).map(
+        ({ message, from, to }) =>
+          `${frame.question ? 'question after ' : ''}slide ${frame.slide + 1}: ${message.kind ?? message.type} from ${formatAddress(from)} to ${formatAddress(to)}`,
+      ),
+    );
+    expect(problems).toEqual([]);
+  },
+);
