@@ -114,6 +114,10 @@ function getPiggyback(
   { done, category }: MessageView,
   { terms }: MessageLabelOptions,
 ): readonly MessageLabelLine[] {
+  // After the promises, a proposer that relays has more to tell than its own Done.
+  const followsPromises = category === 'accept' || category === 'decided';
+  const relayed = followsPromises && 'allDone' in message ? (message.allDone ?? -1) : -1;
+  if (relayed >= 0) return [[term('relays'), data(`Done ${relayed}`)]];
   if (done !== undefined) return [[term('with'), data(`Done ${done}`)]];
   const last = category === 'accept' && 'decidedUpTo' in message ? message.decidedUpTo : null;
   return typeof last === 'number' && last >= terms.first
