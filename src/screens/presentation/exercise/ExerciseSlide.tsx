@@ -6,6 +6,7 @@ import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams';
 import { SlideFigure } from '../../../slides/SlideFigure';
 import { useDiagramSwitch } from '../../../slides/useDiagramSwitch';
+import { useSlideOptions } from '../../../slides/useSlideDisplay';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import {
@@ -26,9 +27,10 @@ export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlidePro
   const { diagrams } = options;
   const snapshot = useSession((state) => state.snapshot);
   const { hasReachedGoal, exercise } = attempt;
+  const { showsPiggyback } = useSlideOptions();
   const groups = useMemo(
-    () => (hasReachedGoal ? [] : getActionGroups(snapshot, exercise.challenge)),
-    [snapshot, exercise, hasReachedGoal],
+    () => (hasReachedGoal ? [] : getActionGroups(snapshot, exercise.challenge, showsPiggyback)),
+    [snapshot, exercise, hasReachedGoal, showsPiggyback],
   );
   const { saveNow } = useSessionPart('sharing');
   // Waiting for the autosave would lose the latest actions in a quick reload.

@@ -43,14 +43,21 @@ const LISTED_VERBS: readonly ActionVerb[] = [
 export const getSandboxOnlyVerbs = (allow: readonly ActionVerb[]): readonly ActionVerb[] =>
   allow.filter((verb) => !LISTED_VERBS.includes(verb));
 
-/** Everything that is both offered and possible now. Empty rows and groups are left out. */
-export function getActionGroups(snapshot: Snapshot, challenge: Challenge): ActionGroup[] {
+/**
+ * Everything that is both offered and possible now. Empty rows and groups are left out.
+ * @param showsDone each message says which Done it carries
+ */
+export function getActionGroups(
+  snapshot: Snapshot,
+  challenge: Challenge,
+  showsDone = false,
+): ActionGroup[] {
   const { allow } = challenge;
   // Messages come last, so that the other buttons stay in place as that list changes.
   const groups = [
     { title: 'Servers', rows: getServerRows(snapshot) },
     { title: 'Timers', rows: getTimerRows(snapshot, challenge) },
-    { title: 'Messages in flight', rows: getMessageRows(snapshot, allow) },
+    { title: 'Messages in flight', rows: getMessageRows(snapshot, allow, showsDone) },
   ];
   const allowed = (row: ActionRow): ActionRow[] => {
     const actions = row.actions.filter(({ verb }) => allow.includes(verb));
@@ -67,7 +74,11 @@ export const getServerRowKey = (server: Address): string => `server ${server}`;
 const when = <T>(condition: boolean, item: T): T[] => (condition ? [item] : []);
 
 /** Leaves out messages to a server that has crashed for good. */
-function getMessageRows(snapshot: Snapshot, allow: readonly ActionVerb[]): ActionRow[] {
+function getMessageRows(
+  snapshot: Snapshot,
+  allow: readonly ActionVerb[],
+  showsDone: boolean,
+): ActionRow[] {
   const { world } = snapshot;
   return [...world.wires, ...world.held]
     .filter(({ to }) => allow.includes('restart') || getNode(world, to).status !== 'crashed')
@@ -75,6 +86,7 @@ function getMessageRows(snapshot: Snapshot, allow: readonly ActionVerb[]): Actio
     .map((envelope) => withMessageAsRead(envelope, world))
     .map(({ id, from, to, message }) => {
       const { status } = getNode(world, to);
+      const { done } = describeMessage(message);
       const action = (verb: 'deliver' | 'drop' | 'duplicate' | 'hold' | 'release', label: string) =>
         ({ verb, label, event: { type: verb, wire: id } }) as const;
       return {
@@ -82,6 +94,7 @@ function getMessageRows(snapshot: Snapshot, allow: readonly ActionVerb[]): Actio
         name: `${describeMessage(message).name} ${formatAddress(from)} → ${formatAddress(to)}`,
         detail: [
           ...describeContents(snapshot, message),
+          ...when(showsDone && done !== undefined, `Done ${done}`),
           ...when(status === 'crashed', `${formatAddress(to)} has crashed`),
         ].join(', '),
         actions: [

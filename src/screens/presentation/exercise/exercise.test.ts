@@ -175,3 +175,13 @@ test.each(getBundledExercises().filter(([, { challenge }]) => challenge?.solutio
     expect(attempt()).toMatchObject({ actions: par, hasReachedGoal: true, forbidden: null });
   },
 );
+
+test('in the exercise on garbage collection, each message says which Done it carries', async () => {
+  const { state } = await openTestPage('view=stage&scenario=course/08-garbage-collection-exercise');
+  const listDetails = (showsDone) =>
+    getActionGroups(state().snapshot, state().scenario.challenge, showsDone)
+      .flatMap(({ rows }) => rows)
+      .map(({ detail }) => detail);
+  expect(listDetails(true)).toEqual(Array(2).fill('1.S1, instance 2, Done 0'));
+  expect(listDetails(false)).toEqual(Array(2).fill('1.S1, instance 2'));
+});
