@@ -1,89 +1,10 @@
 import { pairs } from 'd3-array';
 import { expect, test } from 'vitest';
-import { buildLessonLog } from '../diagram-models/log/buildLessonLog';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
-import { COURSE_LESSONS } from '../scenario/course/course';
-import { isTourScenario, TOUR } from '../scenario/course/tour';
-import { getHeadingHeight } from '../screens/presentation/headingHeight';
-import { getQuestionsToAsk } from '../session/lesson/questions';
-import { getSlides } from '../session/lesson/slides';
-import { getProtocolLabels } from '../session/narration/protocolLabels';
-import { measureLog } from '../ui/diagrams/log/sizes';
-import { layoutSharedRows } from '../ui/diagrams/rowScale';
-import { measurePlot, segmentCrossesBox } from '../ui/diagrams/timeline/geometry';
-import { layoutTimeline } from '../ui/diagrams/timeline/layout';
+import { isTourScenario } from '../scenario/course/tour';
+import { segmentCrossesBox } from '../ui/diagrams/timeline/geometry';
 import { getText } from '../ui/diagrams/timeline/model';
-import { getRunFrames } from './runFrames';
-import { canViolate } from './slideBanner';
-import { buildSlidePlan, findLastSlideOfPlan } from './slidePlan';
-import { buildSlideTimeline } from './slideTimeline';
-import { findPage } from './timelinePages';
-
-/** What the style sheets leave for the heading and the inside of the card at 1280×720, in px. */
-const PAGE = { width: 1150, height: 581, em: 18, captionEm: 30.2, banner: 32, controls: 220 };
-
-function getCard(scenario) {
-  const isExercise = scenario.challenge !== undefined;
-  const questions = isExercise ? [] : getQuestionsToAsk(scenario, false);
-  const heading = getHeadingHeight(getSlides(scenario), questions, false, !isExercise);
-  return {
-    width: PAGE.width - (isExercise ? PAGE.controls : 0),
-    height: PAGE.height - heading * PAGE.captionEm - (canViolate(scenario) ? PAGE.banner : 0),
-    em: PAGE.em,
-  };
-}
-
-function layoutFrame(frame) {
-  const { source, focusStep, options, highlight, slide, question } = frame;
-  const { scenario, snapshot } = source;
-  if (!options.diagrams.includes('timeline')) return [];
-  const model = buildSlideTimeline(source, focusStep, options, highlight);
-  const positions = options.isGrowing
-    ? { plan: buildSlidePlan(scenario, findLastSlideOfPlan(scenario, slide), 'papers', false) }
-    : { fitToPage: findPage(frame, frame, false) };
-
-  const labels = getProtocolLabels(snapshot.protocol);
-  const log = buildLessonLog({
-    snapshot,
-    scenario,
-    labels,
-    options,
-    slot: labels.first,
-    targets: [],
-  });
-  const card = getCard(scenario);
-  const lanes = model.lanes.map(({ id }) => id);
-  const shared = options.diagrams.includes('log')
-    ? layoutSharedRows(
-        card,
-        card.em,
-        lanes,
-        log.model.rows.length,
-        measureLog(log.model, log.columnCount),
-      )
-    : null;
-  const box = { ...card, width: card.width * (1 - (shared?.logShare ?? 0)) };
-  const { fontSize, plotWidth } = measurePlot(
-    box,
-    model.lanes,
-    'presentation',
-    shared?.rows.fontSize,
-  );
-  const layout = layoutTimeline(
-    { ...model, ...positions },
-    {
-      width: plotWidth,
-      height: box.height / fontSize,
-      laneScale: shared?.rows.scale,
-      spacing: 'even',
-      zoom: 1,
-      maxStretch: 4,
-    },
-  );
-  return [{ slide, question, options, model, layout, fontSize, isBesideLog: shared !== null }];
-}
-
-const layoutRun = (scenario) => getRunFrames(scenario, 'papers').flatMap(layoutFrame);
+import { layoutRun, RUNS } from './courseTimelines.testkit';
 
 function findProblems({ slide, model, layout }) {
   const getHeading = ({ lines }) => lines[0][0].text;
@@ -111,13 +32,6 @@ function findProblems({ slide, model, layout }) {
       .map(({ request }) => `“${getText(request.rows)}” covers an arrow`),
   ].map((problem) => `slide ${slide + 1}: ${problem}`);
 }
-
-/** The timelines of each run, with those of its questions. */
-const RUNS = new Map(
-  [TOUR, ...COURSE_LESSONS]
-    .flatMap(({ scenarios }) => scenarios)
-    .map((id) => [id, layoutRun(getBundledScenarios('.').load(`${id}.json`))]),
-);
 
 const TIMELINES = new Map(
   [...RUNS]
@@ -259,13 +173,14 @@ test('a growing timeline has the phase headings that its last slide leaves out',
 
 const getPointed = ({ model }) => model.arrows.filter(({ focus }) => focus === 'pointed');
 
-test.each(['course/08-done-and-min', 'course/08-crashed-server'])(
+test.each(['course/08-how-done-travels', 'course/08-relay-and-crash'])(
   'each slide of %s labels at most one Done, and none is dropped',
   (id) => {
     for (const slide of TIMELINES.get(id)) {
       const labels = [...new Set(getPointed(slide).map(({ lines }) => getText(lines)))];
       expect(labels.length).toBeLessThanOrEqual(1);
-      for (const label of labels) expect(label).toMatch(/with Done \d$/);
+      for (const label of labels)
+        expect(/(with|relays) Done \d$/.test(label), label).toBe(slide.options.showsPiggyback);
       expect(slide.model.arrows.filter(({ status }) => status === 'dropped')).toEqual([]);
     }
   },
@@ -295,4 +210,12 @@ test('the lanes of a reconfiguration name the roles, as they change', () => {
     ...Array(3).fill('spare'),
     ...Array(3).fill('acceptor'),
   ]);
+});
+
+test('a relayed Done is labelled differently from the sender’s own', () => {
+  const [own, relayed] = TIMELINES.get('course/08-relay-and-crash').map((slide) =>
+    getPointed(slide).map(({ lines }) => getText(lines)),
+  );
+  expect(own).toEqual(Array(2).fill('promise 1.S1 with Done 0'));
+  expect(relayed).toEqual(Array(2).fill('decided k+=b relays Done 0'));
 });

@@ -81,10 +81,10 @@ const PREDICTIONS = {
       'It sends none, because S2 rejects the prepare': sent('reject', 'S2', 0),
     },
   ],
-  'course/08-done-and-min': [
-    byOption(['Min = 0', 'Min = 1', 'Min = 2'], (option) => min('S1', option)),
+  'course/08-how-done-travels': [
+    byOption(['Min = 0', 'Min = 1', 'Min = 3'], (option) => min('S1', option)),
   ],
-  'course/08-crashed-server': [
+  'course/08-relay-and-crash': [
     byOption(['It rises to 2', 'It falls to 0', 'It stays 1'], (option) => min('S1', option)),
   ],
 };

@@ -3,7 +3,7 @@ import type { CoursePart } from './types';
 export const REPLICATED_STORE: CoursePart = {
   title: 'A replicated store',
   lab: 'MIT 6.824',
-  playlist: 'replicated-store',
+  playlist: 'replicated-store-2',
   lessons: [
     {
       title: 'From one value to a log',
@@ -80,14 +80,20 @@ export const REPLICATED_STORE: CoursePart = {
       summary: 'When may a server forget an instance, and how does it find out?',
       scenarios: [
         'course/08-garbage-collection',
-        'course/08-done-and-min',
-        'course/08-crashed-server',
+        'course/08-how-done-travels',
+        'course/08-relay-and-crash',
         'course/08-garbage-collection-exercise',
       ],
       formerly: [
         [
           'course/08-garbage-collection',
           'course/08-garbage-collection-min',
+          'course/08-garbage-collection-exercise',
+        ],
+        [
+          'course/08-garbage-collection',
+          'course/08-done-and-min',
+          'course/08-crashed-server',
           'course/08-garbage-collection-exercise',
         ],
       ],
