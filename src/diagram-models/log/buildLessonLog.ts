@@ -5,6 +5,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
+import { getLogCell } from '../../session/queries/logCells';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
@@ -29,6 +30,8 @@ interface Slide {
   /** A question is open, which the explanations below the log could give away. */
   readonly isAsking: boolean;
   readonly isPhone?: boolean;
+  /** The run at the previous slide. What has been decided or applied since before it is quiet, unless it is pointed at. */
+  readonly previous?: Snapshot | undefined;
   /** During a transition, the log already has the shape of the one that it leads to. */
   readonly destination?: LogGridModel | undefined;
 }
@@ -77,7 +80,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     : snapshot.world.nodes.some((node) => getNodeKvState(node)?.database.length);
   const isDrawn = (id: LogFieldId): boolean => isIntroduced(id) || (id === 'store' && hasData);
   const explains = (part: string): boolean => !isAsking && isIntroduced(part);
-  const highlights = getSlideHighlights(targets, slot);
+  const highlights = getSlideHighlights(targets, slot, slide.previous);
   const hasLongNotes =
     (logParts.includes('waiting') && outline.hasHoles) || logParts.includes('blocking');
   const hasMinRule = logParts.includes('min') && !getProtocol(snapshot.protocol).hasLeader;
@@ -135,9 +138,13 @@ export function buildLessonLog(slide: Slide): LessonLog {
   return { model, columnCount, focusColumn };
 }
 
+/** These are the result of all of a row's cells. */
+const ROW_PARTS: readonly (string | undefined)[] = ['store', 'done', 'applied'];
+
 function getSlideHighlights(
   targets: readonly ScriptHighlightTarget[],
   focusedSlot: number,
+  previous: Snapshot | undefined,
 ): LogHighlights {
   const ofServer = (server: Address) =>
     targets.flatMap((target) =>
@@ -145,7 +152,18 @@ function getSlideHighlights(
     );
   const mark = (isPointedAt: boolean): LogHighlight | undefined =>
     isPointedAt ? 'selection' : undefined;
+  function isQuiet(server: Address, slot: number, isApplied: boolean): boolean {
+    if (!previous || targets.length === 0) return false;
+    const wasApplied = slot <= (getLogProgress(previous, server).applied ?? -1);
+    const wasDecided = getLogCell(previous, server, slot).state === 'decided';
+    const isUnchanged = isApplied ? wasApplied : wasDecided;
+    const isPointedAt =
+      ofServer(server).some(({ seq, part }) => seq === slot || ROW_PARTS.includes(part)) ||
+      targets.some((target) => 'chosen' in target && target.chosen === slot);
+    return isUnchanged && !isPointedAt;
+  }
   return {
+    isQuiet,
     focusedSlot,
     cell: (server, slot) => mark(ofServer(server).some(({ seq }) => seq === slot)),
     part: (server, name) =>

@@ -116,6 +116,7 @@ function buildCell(
   const highlight = highlights?.cell?.(server, slot);
   const differs = highlight === 'difference';
   const isHole = state.hole && kind !== 'forgotten';
+  const isSolid = kind === 'decided' || kind === 'applied';
   const members = value === null ? null : decodeReconfiguration(value);
   const name = formatLogCellLabel({ ...state, value: truncateLongValue(state.value) }, labels);
   return {
@@ -129,6 +130,7 @@ function buildCell(
     status,
     briefText: members ? abbreviateServers(members.acceptors) : undefined,
     isHole,
+    isQuiet: isSolid && !majority && highlights?.isQuiet?.(server, slot, kind === 'applied'),
     majority,
     isSelected: highlights?.isSelected?.(server, slot),
     highlight,
