@@ -322,8 +322,12 @@ function createPageLayout(
   syncLayoutWithLesson(layout, session);
   followScreenPolicy(session, layout);
   continueLessonsInSandbox(session, layout);
-  layout.subscribe(({ hidden, front, view }, before) => {
-    if (hidden !== before.hidden || front !== before.front) storage?.save({ hidden, front });
+  layout.subscribe(({ hidden, front, areChartsFolded, view }, before) => {
+    const hasChanged =
+      hidden !== before.hidden ||
+      front !== before.front ||
+      areChartsFolded !== before.areChartsFolded;
+    if (hasChanged) storage?.save({ hidden, front, areChartsFolded });
     storage?.saveView(view);
   });
   storage?.saveView(view);

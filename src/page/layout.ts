@@ -50,6 +50,8 @@ export interface PageLayout {
   readonly columns: readonly PanelColumn[] | null;
   /** Panels that the user has hidden. */
   readonly hidden: readonly PanelName[];
+  /** The user has folded the statecharts of a tall window into the strip. */
+  readonly areChartsFolded: boolean;
   /** The maximized panel. */
   readonly full: PanelName | null;
   /**
@@ -71,7 +73,7 @@ export type LibraryMode = 'all' | 'course' | 'library';
 
 export type LayoutStore = StoreApi<PageLayout>;
 
-export type SavedLayout = Pick<PageLayout, 'hidden' | 'front'>;
+export type SavedLayout = Pick<PageLayout, 'hidden' | 'front' | 'areChartsFolded'>;
 
 export const DEFAULT_LAYOUT: PageLayout = {
   view: 'bench',
@@ -79,6 +81,7 @@ export const DEFAULT_LAYOUT: PageLayout = {
   libraryMode: null,
   columns: null,
   hidden: [],
+  areChartsFolded: false,
   full: null,
   front: ['Cluster'],
   hasSideTabs: false,
@@ -97,8 +100,12 @@ export interface LayoutStorage {
 /** Accepts any version and ignores invalid parts. */
 export function parseSavedLayout(text: string | null): Partial<SavedLayout> {
   try {
-    const { hidden, front } = JSON.parse(text ?? '{}') as Record<string, unknown>;
-    return { hidden: panelsIn(hidden), front: [...panelsIn(front), ...DEFAULT_LAYOUT.front] };
+    const { hidden, front, areChartsFolded } = JSON.parse(text ?? '{}') as Record<string, unknown>;
+    return {
+      hidden: panelsIn(hidden),
+      front: [...panelsIn(front), ...DEFAULT_LAYOUT.front],
+      ...(areChartsFolded === true && { areChartsFolded }),
+    };
   } catch {
     return {};
   }
@@ -127,12 +134,12 @@ export function getShownPanels(
 
 /**
  * Whether the sandbox is one picture with controls around it. Otherwise it consists of panels: with
- * Details open, in an embed, and where a link, a slide or the user has chosen among them.
+ * Details open, and where a link, a slide or the user has chosen among them.
  */
-export function showsOnePicture({ view, columns, full, hidden, embeddedIn }: PageLayout): boolean {
+export function showsOnePicture({ view, columns, full, hidden }: PageLayout): boolean {
   const isArranged = columns !== null || full !== null;
   const hasBothDiagrams = !hidden.includes('Timeline') && !hidden.includes('Log');
-  return view === 'sandbox' && embeddedIn === null && !isArranged && hasBothDiagrams;
+  return view === 'sandbox' && !isArranged && hasBothDiagrams;
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { Edition } from './edition';
 import type { MachineSettings } from './roleMachine';
 
 interface LineOptions {
@@ -5,6 +6,8 @@ interface LineOptions {
   readonly policy?: MachineSettings['preemption'] | 'logs' | 'all';
   /** Slides leave out details, and show garbage collection only in lessons about it. */
   readonly topic?: 'detail' | 'garbageCollection';
+  /** What the line says instead in a run of edition 1. */
+  readonly inFirstEdition?: string;
   /** What the line says instead while a bug is enabled, by bug id; null if the bug skips it. */
   readonly bugs?: Readonly<Record<string, string | null>>;
 }
@@ -45,6 +48,12 @@ export function isLineInUse(
   { preemption, sync, tellDone }: Readonly<Record<'preemption' | 'sync' | 'tellDone', string>>,
 ): boolean {
   return !policy || [preemption, sync, tellDone].includes(policy);
+}
+
+/** The line as servers of this edition run it. */
+export function getLineInEdition(original: PseudocodeLine, edition: Edition): PseudocodeLine {
+  const text = edition === 1 ? original.inFirstEdition : undefined;
+  return text === undefined ? original : { ...original, text };
 }
 
 /** The lines executed by any of these rules, compared by identity. */

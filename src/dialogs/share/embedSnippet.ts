@@ -21,7 +21,7 @@ export async function getEmbedChoices(page: PageSession): Promise<readonly Embed
   const state = page.store.getState();
   const { title } = state.scenario;
   const { picture, round } = getDrawing(state);
-  // An embed opens on the cluster unless it names a picture, so the product's choice is named too.
+  // An embed has no Details, and might choose another picture, so the product's choice is named too.
   const shown = getShownPicture(state, hasDetails(page.layout.getState()));
   const drawing = { picture: picture ?? shown, round };
   const link = await page.sharing.share();

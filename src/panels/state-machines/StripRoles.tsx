@@ -13,12 +13,16 @@ interface StripRolesProps {
   readonly acceptorNote?: string | null | undefined;
   /** Says whose roles they are. */
   readonly children: ReactNode;
+  /** The role whose chart is open beside the run; undefined where charts open as a dialog. */
+  readonly openRole?: string | null | undefined;
+  /** A button at the strip's end. */
+  readonly tool?: ReactNode;
   onOpen(role: string): void;
 }
 
 /** The contents of a strip: each role's states, with the transition just taken and its reason. */
 export function StripRoles(props: StripRolesProps): ReactElement {
-  const { roles, acceptorNote, children, onOpen } = props;
+  const { roles, acceptorNote, children, openRole, tool, onOpen } = props;
   return (
     <div className="machine-strip-roles" data-crowded={roles.length > MAX_ROOMY_ROLES}>
       <p className="machine-strip-server">{children}</p>
@@ -38,11 +42,13 @@ export function StripRoles(props: StripRolesProps): ReactElement {
               view={{ ...trimToUsualPath(view), note }}
               label={formatRole(role)}
               reason={view.reason?.text ?? null}
+              isOpen={openRole === undefined ? undefined : openRole === role}
               onOpen={() => onOpen(role)}
             />
           </div>
         );
       })}
+      {tool}
     </div>
   );
 }

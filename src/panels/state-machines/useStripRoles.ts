@@ -3,10 +3,12 @@ import { getStripRoles, type StripRole } from '../../session/queries/stripRoles'
 import type { StripSubject } from '../../session/queries/stripSubject';
 import { formatMachineEvent } from '../inspector/roles/statechartLabels';
 
-export function useStripRoles(subject: StripSubject): readonly StripRole[] {
+/** There are none without a subject. */
+export function useStripRoles(subject: StripSubject | null): readonly StripRole[] {
   // Another branch may have the same subject, so this subscribes to the whole snapshot.
   const { world } = useSession((state) => state.snapshot);
-  const roles = getStripRoles(subject, useSessionPart('record'));
+  const records = useSessionPart('record');
+  const roles = subject ? getStripRoles(subject, records) : [];
   const hasBug = Boolean(world.broken?.length);
   return hasBug ? roles.map(withEventAsReason) : roles;
 }

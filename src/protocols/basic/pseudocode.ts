@@ -18,12 +18,10 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
     page: 'Paxos',
     lines: [
       line(0, 'to propose my own value:', ROUND),
-      line(
-        1,
-        'if already proposing or decided: stop',
-        ['proposer.keepDriving', 'proposer.stop'],
-        DETAIL,
-      ),
+      line(1, 'if already proposing or decided: stop', ['proposer.keepDriving', 'proposer.stop'], {
+        ...DETAIL,
+        inFirstEdition: 'if already proposing: stop',
+      }),
       line(1, 'pick a higher ballot that only I use', ROUND, {
         bugs: {
           'same-ballots': 'pick a higher ballot that others use too',
@@ -148,7 +146,10 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
     legend:
       'In the MIT lab, a message carries only its sender’s Done. In a new sandbox run, it also relays the lowest Done of all servers.',
     lines: [
-      line(0, 'on Start(instance): propose, unless decided', START, DETAIL),
+      line(0, 'on Start(instance): propose, unless decided', START, {
+        ...DETAIL,
+        inFirstEdition: 'on Start(instance): propose',
+      }),
       line(0, 'on Done(instance):', ['library.done'], GARBAGE_COLLECTION),
       line(1, 'raise my Done to that instance', ['library.done'], GARBAGE_COLLECTION),
       line(1, 'add it to every message that I send', ['library.done'], GARBAGE_COLLECTION),

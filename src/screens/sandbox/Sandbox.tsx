@@ -12,6 +12,7 @@ import { useMediaQuery } from '../../ui/useMediaQuery';
 import { LessonEditor } from '../editor/LessonEditor';
 import { ActiveDialog } from './ActiveDialog';
 import { CaptionTools } from './caption/CaptionTools';
+import { EmbedHint } from './caption/EmbedHint';
 import { LessonCaption } from './caption/LessonCaption';
 import { NarrationBar } from './caption/NarrationBar';
 import { PrintLayout } from './layout/PrintLayout';
@@ -32,6 +33,7 @@ export function Sandbox(): ReactElement {
   const isPrinted = useMediaQuery('print');
   const view = useStore(session.layout, (layout) => layout.view);
   const isEditing = view === 'write';
+  const showsOnePicture = useShowsOnePicture();
   const [panels, fit] = usePictureFit();
   useKeyboardShortcuts();
   return (
@@ -47,10 +49,13 @@ export function Sandbox(): ReactElement {
             </HeaderTools>
             <ErrorBoundary name="The caption">
               <div className="sandbox-top">
-                <div className="sandbox-caption">
-                  <NarrationBar />
+                <div className="sandbox-words">
+                  <div className="sandbox-caption">
+                    <NarrationBar />
+                  </div>
+                  {isEmbedded && showsOnePicture && <EmbedHint />}
                 </div>
-                <CaptionTools offersCluster={!fit?.hasClusterBelow} />
+                <CaptionTools />
               </div>
             </ErrorBoundary>
           </ThrottledRender>

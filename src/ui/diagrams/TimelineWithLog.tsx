@@ -41,7 +41,9 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     >
       <div
         ref={box}
-        style={{ gridTemplateColumns: `minmax(0, 1fr) ${(100 * logShare).toFixed(2)}%` }}
+        style={{
+          gridTemplateColumns: `minmax(0, 1fr) max(${(100 * logShare).toFixed(2)}%, var(--min-log-width, 0px))`,
+        }}
       >
         <span ref={probe} className="timeline-probe" style={{ width: `${PROBE_WIDTH_EM}em` }} />
         {props.renderTimeline(rows)}

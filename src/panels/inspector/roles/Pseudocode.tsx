@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import { useSession } from '../../../page/hooks/useSession';
 import {
   getExecutedLines,
+  getLineInEdition,
   getLinesWithBugs,
   isLineInUse,
   type RolePseudocode,
@@ -24,7 +25,9 @@ export function Pseudocode({ group, rules, scrolls = false }: PseudocodeProps): 
   const broken = useSession(({ snapshot }) => snapshot.world.broken);
   const ran = getExecutedLines(group.lines, rules);
   const lines = getLinesWithBugs(
-    group.lines.filter((line) => isLineInUse(line, cluster) || ran.has(line)),
+    group.lines
+      .filter((line) => isLineInUse(line, cluster) || ran.has(line))
+      .map((line) => getLineInEdition(line, cluster.edition)),
     broken ?? [],
   );
   return (

@@ -23,7 +23,10 @@ export function RoleChart({ view, variables }: RoleChartProps): ReactElement {
     <div className="role-chart">
       {view.note && <p className="role-chart-note muted">{view.note}</p>}
       {variables && <p className="role-chart-note">{`Now: ${variables}`}</p>}
-      <Statechart view={view} listed={listed} onList={(state) => setPicked({ state, at })} />
+      <Statechart
+        view={view}
+        listing={{ state: listed, onList: (state) => setPicked({ state, at }) }}
+      />
       <p className="role-chart-source muted">
         This is the XState machine that the server is running.
       </p>

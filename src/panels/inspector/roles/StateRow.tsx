@@ -18,11 +18,13 @@ interface StateRowProps {
   readonly label: string;
   /** Plain words that replace the transition's event and guard. */
   readonly reason?: string | null;
+  /** Whether its chart is open; undefined where that opens as a dialog. */
+  readonly isOpen?: boolean | undefined;
   onOpen(): void;
 }
 
 /** A role's states in one row, with the current one and the transition just taken. */
-export function StateRow({ view, label, reason, onOpen }: StateRowProps): ReactElement {
+export function StateRow({ view, label, reason, isOpen, onOpen }: StateRowProps): ReactElement {
   const { machine, state, note, main } = view;
   const { states, used } = machine;
   const text = useChartText();
@@ -37,6 +39,7 @@ export function StateRow({ view, label, reason, onOpen }: StateRowProps): ReactE
           type="button"
           className="state-row-name"
           title="Show its statechart"
+          aria-expanded={isOpen}
           onClick={onOpen}
         >
           {label}

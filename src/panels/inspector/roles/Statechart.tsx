@@ -1,26 +1,41 @@
-import { type ReactElement, useMemo } from 'react';
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  type ReactElement,
+  type SVGProps,
+  useMemo,
+} from 'react';
 import type { RoleView } from '../../../session/queries/roleViews';
+import { getChartBounds } from './chartBounds';
 import { LABEL_LINE_HEIGHT, placeEdgeLabels } from './edgeLabels';
-import { formatMove, formatState, formatTransition } from './statechartLabels';
+import { formatMachineEvent, formatMove, formatState, formatTransition } from './statechartLabels';
 import { layoutStatechart, STATE_NODE_SIZE, type StatechartEdge } from './statechartLayout';
 import { useChartText } from './useChartText';
+import './statechart.css';
 
-interface StatechartProps {
-  readonly view: RoleView;
-  /** The state whose transitions are listed. */
-  readonly listed: string;
+/** The list of one state's transitions that goes with a chart. A click on a state lists that one. */
+interface StateListing {
+  readonly state: string;
   onList(state: string): void;
 }
 
-/** A role's whole state machine, with the current state and the transitions just taken. */
-export function Statechart({ view, listed, onList }: StatechartProps): ReactElement {
+interface StatechartProps {
+  readonly view: RoleView;
+  readonly listing?: StateListing;
+}
+
+/** A role's state machine, with the current state and the transitions just taken. */
+export function Statechart({ view, listing }: StatechartProps): ReactElement {
   const { machine, state, taken } = view;
-  const { chart, used, states } = machine;
+  const { chart, used } = machine;
   const text = useChartText();
-  const layout = useMemo(() => layoutStatechart(chart), [chart]);
-  const labels = useMemo(() => placeEdgeLabels(layout, used), [layout, used]);
+  const layout = useMemo(() => layoutStatechart(machine), [machine]);
+  const labels = useMemo(() => placeEdgeLabels(layout), [layout]);
+  const bounds = useMemo(() => getChartBounds(layout, labels), [layout, labels]);
   const isTaken = ({ transitions }: StatechartEdge): boolean =>
     transitions.some((transition) => taken.includes(transition));
+  const isTakenOn = ({ transitions }: StatechartEdge, label: string): boolean =>
+    transitions.some((one) => taken.includes(one) && formatMachineEvent(one.event) === label);
   const describe = (edge: StatechartEdge): string =>
     `${formatMove(edge)}: ${edge.transitions.map((one) => formatTransition(one, used)).join('; ')}`;
   const now = state ? `, now ${formatState(state)}` : '';
@@ -28,17 +43,13 @@ export function Statechart({ view, listed, onList }: StatechartProps): ReactElem
     // biome-ignore lint/a11y/useSemanticElements: an SVG diagram with buttons in it
     <svg
       className="chart"
-      viewBox={`0 0 ${layout.width} ${layout.height}`}
+      viewBox={`${bounds.x} ${bounds.y} ${bounds.width} ${bounds.height}`}
+      style={{ '--chart-width': bounds.width } as CSSProperties}
       role="group"
       aria-label={text(`Statechart of the ${chart.role}${now}`)}
     >
       {layout.edges.map((edge) => (
-        <g
-          key={edge.id}
-          className="chart-edge"
-          data-taken={isTaken(edge) || undefined}
-          data-unused={!edge.transitions.some((one) => used.has(one)) || undefined}
-        >
+        <g key={edge.id} className="chart-edge" data-taken={isTaken(edge) || undefined}>
           <title>{text(describe(edge))}</title>
           <path className="chart-line" d={edge.path} />
           <path
@@ -49,31 +60,26 @@ export function Statechart({ view, listed, onList }: StatechartProps): ReactElem
         </g>
       ))}
       {labels.map(({ edge, lines, box }) => (
-        <text key={edge.id} className="chart-label" data-taken={isTaken(edge) || undefined}>
+        <text key={edge.id} className="chart-label">
           {lines.map((line, i) => (
-            <tspan key={line} x={box.x + box.width / 2} y={box.y + (i + 0.5) * LABEL_LINE_HEIGHT}>
+            <tspan
+              key={line}
+              data-taken={isTakenOn(edge, line) || undefined}
+              x={box.x + box.width / 2}
+              y={box.y + (i + 0.5) * LABEL_LINE_HEIGHT}
+            >
               {text(line)}
             </tspan>
           ))}
         </text>
       ))}
       {layout.nodes.map(({ state: name, x, y }) => (
-        // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
         <g
           key={name}
           className="chart-node"
-          role="button"
-          tabIndex={0}
-          aria-pressed={name === listed}
           data-present={name === state || undefined}
           data-moved={(name === state && taken.length > 0) || undefined}
-          data-unused={!states.includes(name) || undefined}
-          onClick={() => onList(name)}
-          onKeyDown={(event) => {
-            if (event.key !== 'Enter' && event.key !== ' ') return;
-            event.preventDefault();
-            onList(name);
-          }}
+          {...(listing && getButtonProps(name, listing))}
         >
           <rect
             x={x - STATE_NODE_SIZE.width / 2}
@@ -89,4 +95,20 @@ export function Statechart({ view, listed, onList }: StatechartProps): ReactElem
       ))}
     </svg>
   );
+}
+
+/** SVG has no button element. */
+function getButtonProps(name: string, { state, onList }: StateListing): SVGProps<SVGGElement> {
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    onList(name);
+  }
+  return {
+    role: 'button',
+    tabIndex: 0,
+    'aria-pressed': name === state,
+    onClick: () => onList(name),
+    onKeyDown,
+  };
 }

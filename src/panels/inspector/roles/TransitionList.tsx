@@ -11,21 +11,16 @@ interface TransitionListProps {
 
 /** The transitions from one state, in the order in which they are tried. */
 export function TransitionList({ view, state }: TransitionListProps): ReactElement {
-  const { chart, used, states } = view.machine;
+  const { chart, used } = view.machine;
   const text = useChartText();
-  const isReachable = states.includes(state);
-  const transitions = chart.transitions.filter(
-    (one) => one.from === state && (used.has(one) || !isReachable),
-  );
+  const transitions = chart.transitions.filter((one) => one.from === state && used.has(one));
   const heading = text(`From ${formatState(state)}`);
   const scroller = useScrollToCurrent<HTMLUListElement>(`${state} ${view.main?.id}`);
   return (
     <div className="transitions">
       <p>
         <b>{heading}</b>
-        <span className="muted">
-          {isReachable ? 'event [guard] / action' : 'not reached with this run’s settings'}
-        </span>
+        <span className="muted">event [guard] / action</span>
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
       <ul ref={scroller} className="code" aria-label={heading} tabIndex={0}>

@@ -1,5 +1,4 @@
 import { type Box, boxesOverlap, getBoxAround, type Point } from '../../../lib/geometry';
-import type { StatechartTransition } from '../../../session/queries/statecharts';
 import { getTextWidth } from '../../../ui/diagrams/textWidth';
 import { formatMachineEvent } from './statechartLabels';
 import { STATE_NODE_SIZE, type StatechartEdge, type StatechartLayout } from './statechartLayout';
@@ -20,15 +19,11 @@ const LABEL_GAPS = [4, 10, 18];
 
 /** As fractions of the line, best first. */
 const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-const COST = { overlap: 1000, usedLine: 60, nearLabel: 12, unusedLine: 4, position: 1 };
+const COST = { overlap: 1000, line: 60, nearLabel: 12, position: 1 };
 const PASSES = 3;
 
-/** Labels the used arrows between states, away from the states, other arrows and each other. */
-export function placeEdgeLabels(
-  layout: StatechartLayout,
-  used: ReadonlySet<StatechartTransition>,
-): readonly EdgeLabel[] {
-  const isUsed = ({ transitions }: StatechartEdge): boolean => transitions.some((t) => used.has(t));
+/** Labels the arrows between states, away from the states, other arrows and each other. */
+export function placeEdgeLabels(layout: StatechartLayout): readonly EdgeLabel[] {
   const states = layout.nodes.map((node) => getBoxAround(node, STATE_NODE_SIZE));
   const dots = new Map(layout.edges.map((edge) => [edge, sampleLine(edge.points)]));
   const placed = new Map<StatechartEdge, EdgeLabel>();
@@ -46,14 +41,14 @@ export function placeEdgeLabels(
       cost += COST.nearLabel * labels.filter((it) => boxesOverlap(it.box, box, gap)).length;
     for (const [other, points] of dots)
       if (other !== edge && points.some((point) => boxesOverlap(getBoxAround(point, DOT), box)))
-        cost += isUsed(other) ? COST.usedLine : COST.unusedLine;
+        cost += COST.line;
     return cost;
   }
 
   const unplaced = layout.edges
-    .filter((edge) => edge.from !== edge.to && isUsed(edge))
+    .filter((edge) => edge.from !== edge.to)
     .map((edge) => {
-      const events = edge.transitions.filter((t) => used.has(t)).map(({ event }) => event);
+      const events = edge.transitions.map(({ event }) => event);
       return { edge, lines: [...new Set(events)].map(formatMachineEvent) };
     })
     .sort((a, b) => getWidth(b.lines) - getWidth(a.lines));
@@ -61,7 +56,7 @@ export function placeEdgeLabels(
   for (let pass = 0; pass < PASSES; pass++) {
     for (const { edge, lines } of unplaced) {
       const hasOpposite = layout.edges.some(
-        (other) => other.from === edge.to && other.to === edge.from && isUsed(other),
+        (other) => other.from === edge.to && other.to === edge.from,
       );
       const best = getCandidates(edge, lines, hasOpposite)
         .map(({ box, rank }) => ({ box, cost: getCost(edge, box) + rank * COST.position }))

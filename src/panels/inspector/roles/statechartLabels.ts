@@ -64,11 +64,9 @@ export function formatTransition(
   transition: StatechartTransition,
   used: ReadonlySet<StatechartTransition>,
 ): string {
-  const { event, meta } = transition;
-  const policy = used.has(transition) ? undefined : (meta.preemption ?? meta.announce);
-  const conditions = [formatGuard(transition, used), policy && `policy ${policy}`].filter(Boolean);
-  const when = conditions.length > 0 ? ` [${conditions.join(', ')}]` : '';
-  return `${formatMachineEvent(event)}${when}${formatActions(transition)}`;
+  const guard = formatGuard(transition, used);
+  const when = guard === null ? '' : ` [${guard}]`;
+  return `${formatMachineEvent(transition.event)}${when}${formatActions(transition)}`;
 }
 
 /** For example, "preparing to accepting" or "stays preparing". */

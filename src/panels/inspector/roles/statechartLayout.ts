@@ -1,5 +1,6 @@
 import type { Point } from '../../../lib/geometry';
-import type { GridPosition } from '../../../protocols/roleStatecharts';
+import type { GridPosition, StatechartGrid } from '../../../protocols/roleStatecharts';
+import type { RoleChart } from '../../../session/queries/roleViews';
 import type { Statechart, StatechartTransition } from '../../../session/queries/statecharts';
 
 /** `x` and `y` are the state's centre. */
@@ -38,11 +39,11 @@ const ROW_HEIGHT = 62;
 /** Half the distance between two arrows in opposite directions. */
 const PARALLEL_OFFSET = 5;
 
-/** States without a fixed position are placed below the others. */
-export function layoutStatechart(chart: Statechart): StatechartLayout {
-  const nodes = placeStates(chart);
+/** Has only the states and transitions that the run's edition and settings can reach. */
+export function layoutStatechart({ chart, states, used }: RoleChart): StatechartLayout {
+  const nodes = placeStates(states, chart.grid);
   const pairs = new Map<string, StatechartTransition[]>();
-  for (const transition of chart.transitions) {
+  for (const transition of chart.transitions.filter((one) => used.has(one))) {
     const id = `${transition.from} ${transition.to}`;
     pairs.set(id, [...(pairs.get(id) ?? []), transition]);
   }
@@ -56,7 +57,8 @@ const toPoint = ([column, row]: GridPosition): Point => ({
   y: TOP + row * ROW_HEIGHT,
 });
 
-function placeStates({ states, grid }: Statechart): StatechartNode[] {
+/** States without a fixed position are placed below the others. */
+function placeStates(states: readonly string[], grid: StatechartGrid): StatechartNode[] {
   const places = grid.states;
   const known = states.filter((state) => places[state]);
   const below = 1 + Math.max(-1, ...known.map((state) => places[state]?.[1] ?? 0));

@@ -17,7 +17,7 @@ import { useShowsOnePicture } from '../useShowsOnePicture';
 import './captionTools.css';
 
 /** What stands beside the caption: the picture's switch or the scenario, and the state of the run. */
-export function CaptionTools({ offersCluster }: { readonly offersCluster: boolean }): ReactElement {
+export function CaptionTools(): ReactElement {
   const isEmbedded = useEmbeddedIn() !== null;
   const hasDetails = useHasDetails();
   const showsOnePicture = useShowsOnePicture();
@@ -25,7 +25,7 @@ export function CaptionTools({ offersCluster }: { readonly offersCluster: boolea
   const view = useTimelineView();
   return (
     <div className="caption-tools">
-      {showsOnePicture && <PictureSwitch offersCluster={offersCluster} />}
+      {showsOnePicture && <PictureSwitch offersCluster />}
       {hasDetails && !isEmbedded && <RunSettings />}
       {isEmbedded && (
         <div className="embed-commands">

@@ -1,58 +1,58 @@
 import { type CSSProperties, type ReactElement, useEffect } from 'react';
-import { useStore } from 'zustand';
 import { BarePanelsContext } from '../../../page/components/Panel';
-import { ThrottledRender } from '../../../page/components/ThrottledRender';
+import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { SandboxMachineStrip } from '../../../panels/state-machines/SandboxMachineStrip';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getAskedPicture } from '../../../session/lookBack';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
-import { BREAKPOINTS } from '../../../ui/breakpoints';
-import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { PANEL_COMPONENTS } from '../layout/panelComponents';
 import { ExperimentButtons } from '../toolbar/experiments/ExperimentButtons';
 import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
 import { ClickInvitation } from './ClickInvitation';
 import type { PictureFit } from './fitPicture';
+import { useMachines } from './useMachines';
 import { countRows } from './usePictureFit';
 import './sandboxPicture.css';
 
-/** The sandbox without Details: the timeline and the log, above the machines' strip. */
+/** The sandbox without Details: the timeline and the log, above the state machines. */
 export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElement {
-  const hidden = useStore(useSessionPart('layout'), (layout) => layout.hidden);
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const rowCount = useSession(countRows);
-  const isClusterChosen = useSession(getAskedPicture) === 'cluster';
+  const showsCluster = useSession(getAskedPicture) === 'cluster';
   const isNewRun = useIsNewRun();
-  // In a low window the strip follows the diagrams out of view, so a brief one would gain nothing.
-  const isLow = useMediaQuery(BREAKPOINTS.low);
+  // An embed may not replace its run.
+  const isEmbedded = useEmbeddedIn() !== null;
+  const offersExperiments = isNewRun && !isEmbedded;
+  const machines = useMachines(fit);
   useClusterForRoles();
-  const showsCluster = isClusterChosen && !fit.hasClusterBelow;
   const counts = { '--rows': rowCount, '--servers': serverCount } as CSSProperties;
   return (
     <div className="sandbox-picture">
       <div className="picture-card" data-stacked={fit.isStacked} style={counts}>
-        <div className="picture-diagrams">
+        <div className="picture-diagrams" data-has-chart={Boolean(machines.side)}>
           {showsCluster ? (
-            <ClusterAndLog />
+            <>
+              <ClusterAndLog />
+              {machines.side}
+            </>
           ) : (
             <ClickInvitation>
               <BareTimelineAndLog
                 isStacked={fit.isStacked}
-                overlay={isNewRun && <ExperimentCards />}
+                overlay={
+                  <>
+                    {offersExperiments && <ExperimentCards />}
+                    {machines.side}
+                  </>
+                }
               />
             </ClickInvitation>
           )}
         </div>
-        {showsCluster && isNewRun && <ExperimentButtons />}
-        {!hidden.includes('State machines') && (
-          <ThrottledRender pace="legible">
-            <SandboxMachineStrip isBrief={fit.hasBriefStrip && !isLow} />
-          </ThrottledRender>
-        )}
+        {showsCluster && offersExperiments && <ExperimentButtons />}
+        {machines.below}
       </div>
-      {fit.hasClusterBelow && <PANEL_COMPONENTS.Cluster />}
     </div>
   );
 }

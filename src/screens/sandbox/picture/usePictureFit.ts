@@ -1,6 +1,5 @@
 import type { RefObject } from 'react';
-import { useStore } from 'zustand';
-import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useSession } from '../../../page/hooks/useSession';
 import type { SessionState } from '../../../session/state';
 import { useElementSize } from '../../../ui/useElementSize';
 import { useTextScale } from '../layout/useScreenShape';
@@ -15,10 +14,6 @@ export function usePictureFit(): readonly [RefObject<HTMLDivElement | null>, Pic
   const [ref, { width, height }] = useElementSize<HTMLDivElement>();
   const scale = useTextScale();
   const rowCount = useSession(countRows);
-  const isClusterHidden = useStore(useSessionPart('layout'), ({ hidden }) =>
-    hidden.includes('Cluster'),
-  );
   if (width === 0) return [ref, null];
-  const fit = fitPicture({ width: width / scale, height: height / scale }, rowCount);
-  return [ref, { ...fit, hasClusterBelow: fit.hasClusterBelow && !isClusterHidden }];
+  return [ref, fitPicture({ width: width / scale, height: height / scale }, rowCount)];
 }

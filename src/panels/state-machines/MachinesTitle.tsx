@@ -1,0 +1,61 @@
+import { ChevronDown } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { useSession } from '../../page/hooks/useSession';
+import type { ServerSlot } from '../../session/queries/inspector';
+import { type Address, formatAddress } from '../../sim/address';
+import { Menu, MenuItem } from '../../ui/Menu';
+import { memoByValue } from '../../ui/memoByValue';
+import { getPickedServer, usePickServer } from './pickedServer';
+import { StripSlot } from './StripRoles';
+
+/** Says whose machines the sandbox shows, with a menu to pick another server. */
+export function MachinesTitle({ server, seq }: ServerSlot): ReactElement {
+  const isPicked = useSession(getPickedServer) !== null;
+  return (
+    <>
+      <b className="machine-strip-name">State machines</b>{' '}
+      <span className="machine-strip-subject">
+        <ServerMenu server={server} isPicked={isPicked} /> <StripSlot seq={seq} />
+      </span>
+    </>
+  );
+}
+
+interface ServerMenuProps {
+  readonly server: Address;
+  readonly isPicked: boolean;
+}
+
+const ServerMenu = memoByValue(function ServerMenu({ server, isPicked }: ServerMenuProps) {
+  const pick = usePickServer();
+  const servers = useSession(
+    useShallow(({ snapshot }) => snapshot.world.nodes.map(({ address }) => address)),
+  );
+  const name = formatAddress(server);
+  return (
+    <Menu
+      side="top"
+      trigger={
+        <button
+          type="button"
+          className="button button-link machine-strip-menu"
+          aria-label={`Machines of ${name}`}
+          title="Choose whose machines are shown"
+        >
+          {name} <ChevronDown size={14} aria-hidden="true" />
+        </button>
+      }
+    >
+      <MenuItem label="Whichever server acts" checked={!isPicked} onSelect={() => pick(null)} />
+      {servers.map((one) => (
+        <MenuItem
+          key={one}
+          label={formatAddress(one)}
+          checked={isPicked && one === server}
+          onSelect={() => pick(one)}
+        />
+      ))}
+    </Menu>
+  );
+});
