@@ -48,6 +48,27 @@ test('a card stands clear of its subject, and lasts as long as the focus', async
   }
 });
 
+test('a card stays while the mouse moves onto it, and gives way to what the mouse rests on', async ({
+  page,
+}) => {
+  await page.clock.install();
+  const user = await put(page, 'mouse');
+  await user.stopClock();
+  for (const subject of [accept(page), user.cell(/^S1, instance 0/)]) {
+    await page.mouse.move(2, 2);
+    await expect(card(page)).toBeHidden();
+    await subject.hover();
+    await expect(card(page)).toHaveCSS('opacity', '1');
+    const text = await card(page).textContent();
+    const box = await card(page).boundingBox();
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 12 });
+    await expect(card(page)).toHaveText(text);
+  }
+  await user.cell(/^S2, instance 0/).hover();
+  await page.clock.runFor(1000);
+  await expect(card(page)).toContainText(/^S2/);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 

@@ -1,9 +1,17 @@
-import { type CSSProperties, type ReactNode, useEffect, useReducer } from 'react';
+import {
+  type CSSProperties,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useReducer,
+  useRef,
+} from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { clamp } from '../lib/geometry';
 import { POPUP } from './popups';
 import { NO_SUBJECTS, type ReasonSubject, reasonSubjects, selectSubject } from './reasonSubjects';
+import { useHeldCard } from './useHeldCard';
 import { useWindowKeys } from './useWindowKeys';
 import './clickLabel.css';
 
@@ -75,20 +83,35 @@ function refreshSubjects(): void {
     setSubject(by, reasonSubjects.getState()[by]?.element ?? null);
 }
 
+/** Whether the run has removed a subject that the pointer has left, or given it another reason. */
+function isOutdated({ element, parts, reason }: ReasonSubject): boolean {
+  if (parts) return !parts.some((part) => part.isConnected);
+  return !element.isConnected || element.getAttribute('data-reason') !== reason;
+}
+
 /**
  * Explains whatever the mouse points at, the keyboard has reached or a finger has tapped.
  * It must be mounted before the screens, so that it is the first to hear Escape.
  */
 export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): ReactNode {
-  const subject = useStore(reasonSubjects, (subjects) =>
+  const current = useStore(reasonSubjects, (subjects) =>
     isEnabled ? selectSubject(subjects) : null,
   );
+  const isPointed = useStore(
+    reasonSubjects,
+    ({ pointed, aimed }) => pointed !== null || aimed?.isByKeyboard === false,
+  );
+  const position = useRef<CSSProperties>(undefined);
+  const card = useRef<HTMLParagraphElement>(null);
+  const [held, releaseCard] = useHeldCard(card, isPointed ? current : null);
+  const subject = held?.subject ?? current;
   const [, moveCard] = useReducer((count: number) => count + 1, 0);
   useEffect(followPointerAndFocus, []);
 
   function onKeyDown(event: KeyboardEvent): void {
     // After a key has changed the picture, something else may be under a pointer that rests.
     setSubject('pointed', null);
+    releaseCard();
     const closesCard = event.key === 'Escape' && subject !== null && !document.querySelector(POPUP);
     if (!closesCard) return;
     event.preventDefault();
@@ -98,10 +121,15 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   }
   useWindowKeys(onKeyDown, { capture: true });
 
+  const onPageChange = useEffectEvent(() => {
+    refreshSubjects();
+    if (held && isOutdated(held.subject)) releaseCard();
+  });
+
   useEffect(() => {
     if (!subject) return;
     refreshSubjects();
-    const observer = new MutationObserver(refreshSubjects);
+    const observer = new MutationObserver(() => onPageChange());
     observer.observe(document.body, {
       subtree: true,
       childList: true,
@@ -115,9 +143,12 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   }, [subject]);
 
   if (!subject) return null;
+  // The element of a timeline's subject is gone once the pointer has left the arrow.
+  if (!held) position.current = getPosition(subject);
+  const isLeft = subject.reason !== current?.reason;
   return createPortal(
-    <div className="reason-anchor" style={getPosition(subject)} aria-hidden="true">
-      <p className="reason-card">
+    <div className="reason-anchor" style={position.current} aria-hidden="true">
+      <p ref={card} className="reason-card" data-left={isLeft}>
         {subject.reason}
         {subject.action && (
           <span className="click-label" data-verb={subject.isByKeyboard ? 'Press Enter' : 'Click'}>
