@@ -18,6 +18,11 @@ const SIGHTS = {
     [-0.012, 0.043, 0.969],
   ],
 };
+const FULL_SIGHT = [
+  [1, 0, 0],
+  [0, 1, 0],
+  [0, 0, 1],
+];
 const RGB_TO_LMS = [
   [0.4122, 0.5363, 0.0515],
   [0.2119, 0.6807, 0.1074],
@@ -51,7 +56,9 @@ function getContrast(...colours) {
 
 function getDistance(sight, colours) {
   const [a, b] = colours.map((rgb) => {
-    const seen = multiply(SIGHTS[sight], toLinear(rgb)).map((x) => Math.min(1, Math.max(0, x)));
+    const seen = multiply(SIGHTS[sight] ?? FULL_SIGHT, toLinear(rgb)).map((x) =>
+      Math.min(1, Math.max(0, x)),
+    );
     return multiply(LMS_TO_OKLAB, multiply(RGB_TO_LMS, seen).map(Math.cbrt));
   });
   return 100 * Math.hypot(...a.map((x, i) => x - b[i]));
@@ -79,4 +86,11 @@ describe.each([':root', '[data-theme="dark"]', '[data-theme="projector"]'])('%s'
         expect(getContrast(colour, other), name).toBeGreaterThan(4.5);
     }
   });
+});
+
+test('on paper, the no-op is no shade of the ink', () => {
+  for (const ink of ['ink', 'ink-2', 'ink-3']) {
+    const colours = ['no-op', ink].map((name) => readColour(':root', name));
+    expect(getDistance('full', colours), ink).toBeGreaterThan(12);
+  }
 });
