@@ -9,7 +9,7 @@ const listCatchUps = (run, picture) =>
     .columns.columns.filter(({ key }) => key.startsWith('catch-up'))
     .map(({ heading }) => getText(heading));
 
-test('a catch-up that stands before the arrows of an earlier round says that it came later', () => {
+test('a catch-up that comes after a round began stands among its arrows, and not before them', () => {
   const run = openRun({ peers: 3 });
   run.act({ type: 'crash', node: 3 });
   run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
@@ -17,7 +17,11 @@ test('a catch-up that stands before the arrows of an earlier round says that it 
   run.act({ type: 'restart', node: 3 });
   run.act({ type: 'call', node: 3, request: { type: 'start', seq: 1, value: 'Y' } });
   run.rest();
-  expect(listCatchUps(run, 'messages')).toEqual(['catches up later from S1']);
+  expect(listCatchUps(run, 'messages')).toEqual([]);
+  const { notes, arrows } = buildPicture(run.source(), 'messages');
+  const note = notes.find(({ lines }) => getText(lines) === 'catches up on 0 from S1');
+  expect(note.lane).toBe(3);
+  expect(note.at.step).toBeGreaterThan(arrows[0].sent.step);
 });
 
 test('a value that a new leader proposes again is no catch-up', () => {

@@ -241,6 +241,18 @@ test('a phone keeps the winner’s promises and votes, which the caption cites',
   expect(listNames(layout).at(-1)).toBe('decided B');
 });
 
+test('a fold has a star if a value was chosen in it', () => {
+  const run = openRun({});
+  start(run, 1, 'A');
+  run.goByPhase();
+  const model = buildPicture(run.source(), 'ballots');
+  const hasStar = (pannedBy) =>
+    layOutAt({ ...model, columns: { ...model.columns, pannedBy } }, 23)
+      .columns.folds.flatMap(({ texts }) => texts)
+      .some(({ label }) => getText([label]) === '★');
+  expect([hasStar(1), hasStar(2)]).toEqual([false, true]);
+});
+
 /** The servers whose ballots have arrows. */
 const listProposers = (run, { arrows }) => [
   ...new Set(

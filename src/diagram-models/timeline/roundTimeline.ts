@@ -8,7 +8,8 @@ import { microsToMs } from '../../sim/time';
 import type { Stretch } from '../../ui/diagrams/columns/model';
 import type { Moment, TimelineModel, TimelineSpan } from '../../ui/diagrams/timeline/model';
 import { getStretches, goBackTo } from '../columns/columnParts';
-import { buildInstanceColumns, describeHoles } from '../columns/instanceColumns';
+import { describeHoles } from '../columns/instanceColumns';
+import { buildRoundHistory } from '../columns/laterCatchUps';
 import { ENTRIES_BESIDE_ROUND } from '../columns/routineColumns';
 import {
   buildTimelineModel,
@@ -88,9 +89,9 @@ export function buildRoundTimeline(
   const isFirstRequest = countRequests(trace, lastStep) < 2;
   const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
     isFirstRequest && kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
-  const history = hidesColumns
-    ? undefined
-    : buildInstanceColumns(seen, {
+  const { columns: history, notes } = hidesColumns
+    ? { columns: undefined, notes: [] }
+    : buildRoundHistory(seen, {
         minEntries: ENTRIES_BESIDE_ROUND,
         isBesideRound: true,
         isLeftOut: (event) =>
@@ -113,6 +114,7 @@ export function buildRoundTimeline(
   return {
     ...model,
     arrows,
+    notes: [...model.notes, ...notes].sort((a, b) => a.at.step - b.at.step),
     phases: isOpening ? [] : getRoundPhases(seen, slot, arrows),
     stubs,
     namesPhases: true,

@@ -220,7 +220,8 @@ export function layoutColumns(
     right += getWidth(one) + extraGap;
     if (one.fold) {
       const pannedBy = getPannedBy(model, one, shown);
-      folds.push({ ...one.fold, ...placeFold(one.fold, { x1, x2 }, rows), pannedBy });
+      const hidden = model.columns.slice(Math.max(0, one.first), one.last + 1);
+      folds.push({ ...one.fold, ...placeFold(one.fold, hidden, { x1, x2 }, rows), pannedBy });
       places.push({ ...one, x: x2, right });
     } else {
       const placed = placeColumn(model.columns[one.first] as Column, x1, rows);
@@ -338,8 +339,11 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
   return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom, tallyY: rows.tallyY };
 }
 
+const STAR: Label = [{ text: '★', tone: 'chosen' }];
+
 function placeFold(
   fold: Fold,
+  hidden: readonly Column[],
   { x1, x2 }: Extent,
   rows: Rows,
 ): Omit<PlacedFold, keyof Fold | 'pannedBy'> {
@@ -348,10 +352,14 @@ function placeFold(
   const isNarrow = x2 - x1 < FOLD_WIDTH - 0.01;
   const brief = [fold.count > 0 ? `+${fold.count}` : '…'];
   const labels = (isNarrow ? brief : fold.rows).map((text) => [{ text }]);
+  const texts = placeHeading(labels, x, { ...rows, headingBottom });
+  // The later ballots make no sense unless one sees that a value was chosen before them.
+  const hidesChoice = hidden.some(({ footer }) => footer?.some(({ tone }) => tone === 'chosen'));
+  if (hidesChoice) texts.push(centreText('footer', STAR, x, rows.footerTop));
   return {
     x1,
     x2,
-    texts: placeHeading(labels, x, { ...rows, headingBottom }),
+    texts,
     top: headingBottom - 2 * LINE_HEIGHT,
     bottom: rows.footerTop,
   };
