@@ -251,7 +251,7 @@ test('snippets from Share disturb neither each other, the host nor saved data', 
   for (const key of ['PageDown', 'v', 'o', 't']) await page.keyboard.press(key);
   await expectSlide(range, 2);
   await expect(range.getByRole('dialog')).toHaveCount(0);
-  await sandbox.getByRole('tab', { name: 'Timeline' }).click();
+  await sandbox.getByRole('radio', { name: 'Ballots' }).click();
   await button(sandbox, 'Put').click();
   await page.reload();
   await expectSlide(whole, 1);
@@ -410,7 +410,7 @@ test.describe('at 720x450', () => {
     ['a log and a question', `${LESSON}&slides=3-4`, 1, 'Options:'],
     ['a cluster', 'scenario=course/02-two-phases&slides=2', 0, 'Cluster'],
     ['an exercise', EXERCISE, 0, 'Exercise'],
-    ['the sandbox', 'view=sandbox', 0, 'Key/value'],
+    ['the sandbox', 'view=sandbox', 0, 'Timeline'],
   ] as const)
     test(`${name} fits, and axe finds nothing`, async ({ page }) => {
       await page.goto(`./#embed&${options}`);
@@ -424,4 +424,20 @@ test.describe('at 720x450', () => {
       await expect.poll(() => findLayoutProblems(page)).toEqual([]);
       expect((await axe(page).analyze()).violations).toEqual([]);
     });
+
+  test('a sandbox is the one picture with a hint, unless the address asks for panels', async ({
+    page,
+  }) => {
+    const hint = page.getByText('Click an arrow to drop it, or a server to crash it.');
+    await page.goto('./#embed&view=sandbox');
+    await expect(hint).toBeInViewport();
+    await expect(page.getByRole('region', { name: 'Log' })).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByRole('button', { name: 'Make a hole' })).toHaveCount(0);
+    for (const options of ['view=bench', 'view=sandbox&regions=cluster;log']) {
+      await page.goto('about:blank');
+      await page.goto(`./#embed&${options}`);
+      await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
+      await expect(hint).toHaveCount(0);
+    }
+  });
 });

@@ -165,7 +165,7 @@ test('a reload and a link keep the picture, and a new run does not', async ({ pa
   await expect(page.getByLabel('HTML to embed')).toHaveValue(/picture=instances/);
   const other = new Paxoscope(await page.context().newPage());
   await other.page.goto((await link.inputValue()).replace('#', '#embed&'));
-  await expect(other.page.getByRole('tab', { name: 'Timeline', selected: true })).toBeVisible();
+  await expect(other.pictureChoice('Instances')).toBeChecked();
   await other.page.goto('about:blank');
   await other.page.goto(await link.inputValue());
   await expect(other.pictureChoice('Instances')).toBeChecked();

@@ -158,21 +158,19 @@ test('playback lingers on “chosen”, except with Details open', async ({ page
   }
 });
 
-test('the picture fills the window, with the cluster below it where both have room', async ({
-  page,
-}) => {
+test('the picture fills the window, down to the state machines', async ({ page }) => {
   const scope = await openSandbox(page);
-  for (const [width, height, lowest] of [
-    [1280, 720, 'State machines'],
-    [1920, 1080, 'Cluster'],
+  for (const [width, height] of [
+    [1280, 720],
+    [1920, 1080],
   ] as const) {
     await page.setViewportSize({ width, height });
     for (const name of PLAIN_PANELS) await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
-    await expect(scope.panel('Cluster')).toHaveCount(lowest === 'Cluster' ? 1 : 0);
-    await expect(scope.pictureChoice('Cluster')).toHaveCount(lowest === 'Cluster' ? 0 : 1);
+    await expect(scope.panel('Cluster')).toHaveCount(0);
+    await expect(scope.pictureChoice('Cluster')).toHaveCount(1);
     for (const name of ['Network', 'More', 'Experiments'])
       await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
-    const last = await scope.panel(lowest).boundingBox();
+    const last = await scope.panel('State machines').boundingBox();
     const footer = await page.getByRole('contentinfo').boundingBox();
     if (!last || !footer) throw new Error('not drawn');
     expect(width - last.x - last.width).toBeLessThan(20);

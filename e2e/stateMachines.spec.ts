@@ -163,8 +163,53 @@ test('without Details, the strip follows the server that acts until one is chose
   await expectAxeToFindNothing(page, '.machine-strip');
   await scope.choose('Machines of S1', 'Whichever server acts');
   await expect(current).toHaveText(['idle', 'promised', 'unaware']);
+  await page.setViewportSize({ width: 1200, height: 720 });
   await strip.getByRole('button', { name: 'Acceptor' }).click();
   await expectWhollyVisible(codeDialog(page).getByRole('list', { name: /^Pseudo-code/ }));
+});
+
+const chart = (page: Page, name: string): Locator =>
+  page.getByRole('group', { name: `Statechart of the ${name}` });
+
+test('on a laptop, a role’s chart opens over the log and follows the run', async ({ page }) => {
+  const scope = await openWithPut(page, 0, 'sandbox');
+  await scope.step();
+  await scope.button('Proposer').click();
+  await expectWhollyVisible(chart(page, 'proposer, now preparing'));
+  await expect(scope.cell(/^S1, instance 0/)).toBeHidden();
+  await expectAxeToFindNothing(page, '.side-chart');
+  await scope.toEnd();
+  await expect(chart(page, 'proposer, now decided').locator('tspan[data-taken]')).toHaveText(
+    'accepted',
+  );
+  await scope.button('Pseudo-code').click();
+  await expect(codeDialog(page)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(codeDialog(page)).toBeHidden();
+  await scope.lane('S1').click();
+  await expect(scope.panel('S1’s proposer')).toContainText('crashed');
+  await page.mouse.move(2, 2);
+  await page.keyboard.press('Escape');
+  await expect(scope.panel('S1’s proposer')).toBeHidden();
+  await expect(scope.cell(/^S1, instance 0/)).toBeVisible();
+});
+
+test('a tall window has all charts below the diagrams, until they are folded', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  const scope = await openWithPut(page, 2, 'sandbox');
+  const charts = chart(page, '');
+  await expect(charts).toHaveCount(5);
+  await expectWhollyVisible(charts);
+  const places = await getBoxes(charts);
+  await scope.toEnd();
+  await expect(charts.locator('.chart-edge[data-taken]')).not.toHaveCount(0);
+  expect(await getBoxes(charts)).toEqual(places);
+  await expectAxeToFindNothing(page, '.all-charts');
+  await scope.button('Fold').click();
+  await expect(charts).toHaveCount(0);
+  await page.reload();
+  await scope.button('Statecharts').click();
+  await expect(charts).toHaveCount(5);
 });
 
 test('in PMMC the strip shows the roles that just acted', async ({ page }) => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
 import { getPseudocode } from '../../cluster/pseudocode';
 import { getRoleStatecharts } from '../../cluster/statecharts';
+import { getLineInEdition } from '../../paxos/pseudocode';
 import { getReachableTransitions, getStatecharts, type Statechart } from './statecharts';
 
 const ALL_CHARTS = (['basic', 'multi', 'pmmc'] as const)
@@ -104,6 +105,19 @@ describe('with one leader policy selected', () => {
         .flatMap(({ actions }) => actions);
     expect(actionsIn(2)).toEqual(['ignore the cleared slot']);
     expect(actionsIn(3)).toEqual(['reject the cleared slot']);
+  });
+
+  test('a decided proposer starts again only in edition 1, as its pseudo-code says', () => {
+    const [proposer] = getStatecharts('basic') as readonly [Statechart];
+    const [{ lines }] = getPseudocode('basic');
+    for (const edition of [1, 2, 3] as const) {
+      const used = [...getReachableTransitions(proposer, { edition })];
+      const restarts = used.some(({ from, to }) => from === 'decided' && to === 'preparing');
+      const stops = lines.some((one) =>
+        /or decided: stop/.test(getLineInEdition(one, edition).text),
+      );
+      expect([restarts, stops]).toEqual([edition === 1, edition > 1]);
+    }
   });
 
   test('a role without policies uses all its transitions', () => {

@@ -23,7 +23,11 @@ describe.each([
   ...known.map((chart) => [`${chart.protocol}, ${chart.role}`, chart] as const),
   ['a stranger', strange] as const,
 ])('the statechart of %s', (_name, chart) => {
-  const layout = layoutStatechart(chart);
+  const layout = layoutStatechart({
+    chart,
+    states: chart.states,
+    used: new Set(chart.transitions),
+  });
   const { nodes, edges, width, height } = layout;
 
   test('shows every state within bounds and without overlap', () => {
@@ -48,11 +52,15 @@ describe.each([
   });
 
   test.each(['wait', 'retry', 'backoff', 'pre-vote'] as const)(
-    'labels every arrow in use under the policy %s, in bounds and clear of states and labels',
+    'has and labels just the arrows in use under the policy %s, in bounds and clear of states and labels',
     (preemption) => {
       for (const edition of [1, 2, 3] as const) {
         const used = getReachableTransitions(chart, { preemption, edition });
-        const labels = placeEdgeLabels(layout, used);
+        const reached = [...new Set([chart.initial, ...[...used].map(({ to }) => to)])];
+        const layout = layoutStatechart({ chart, states: reached, used });
+        const { nodes, width, height } = layout;
+        expect(new Set(layout.edges.flatMap(({ transitions }) => transitions))).toEqual(used);
+        const labels = placeEdgeLabels(layout);
         const moves = [...used].filter(({ from, to }) => from !== to);
         expect(new Set(labels.map(({ edge }) => edge.id))).toEqual(
           new Set(moves.map(({ from, to }) => `${from} ${to}`)),
