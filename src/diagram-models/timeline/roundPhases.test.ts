@@ -229,6 +229,25 @@ test('a token is its value’s chip only if the message carries that value', () 
   expect([...categories]).toEqual(['request', 'accept', 'decided']);
 });
 
+test('dropping one copy of a broadcast leaves the other tokens where they rest', () => {
+  const run = openRun({ protocol: 'pmmc', peers: 5 });
+  const getLayout = () => layOut(buildPicture(run.source(), 'messages'), run.state(), PICTURES[0]);
+  const listRests = (layout) =>
+    placeTokens(layout, null)
+      .tokens.filter(({ journey }) => journey.category === 'decided')
+      .map(({ journey, rest, chip }) => ({ id: journey.id, rest, chip }));
+  run.call();
+  while (listRests(getLayout()).length === 0) run.step();
+  const layout = getLayout();
+  const before = listRests(layout);
+  // On the screen, the plan keeps the arrows in their places.
+  const drop = { status: 'dropped', end: { step: run.state().eventIndex + 1 } };
+  const arrows = layout.arrows.map((one) =>
+    one.arrow.id === before[1].id ? { ...one, arrow: { ...one.arrow, ...drop } } : one,
+  );
+  expect(listRests({ ...layout, arrows })).toEqual(before.toSpliced(1, 1));
+});
+
 test('the vote with which a hole is decided is not pale', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   run.call();

@@ -10,6 +10,8 @@ export interface Route extends Segment {
   readonly journey: Journey;
   readonly isPale: boolean;
   readonly isPointed: boolean;
+  /** Its token is not drawn, but keeps the others from its place. */
+  readonly isVacated?: boolean;
   /** Where its trail begins. Null for a reply in a column, whose line is solid already. */
   readonly trailY: number | null;
 }
@@ -130,6 +132,21 @@ function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayou
   return isOnLane || hidesArrow;
 }
 
+/**
+ * A message that was dropped in flight keeps its token's place free while the rest of its broadcast
+ * is on the way. Otherwise those tokens would move under the pointer that is about to drop the next.
+ */
+function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route | null {
+  const { id, status, sent, end } = route.journey;
+  const hadToken = status === 'dropped' && Number.isInteger(end.step);
+  if (!hadToken) return null;
+  const broadcast = arrows.map(({ arrow }) => arrow).filter((one) => one.sent.step === sent.step);
+  const own = broadcast.find((one) => one.id === id);
+  if (!own || !broadcast.some((one) => one.status === 'pending')) return null;
+  const journey: Journey = { ...route.journey, status: 'pending' };
+  return { ...route, journey, y2: lanes.yOf(own.to), isVacated: true };
+}
+
 export interface Tokens {
   readonly tokens: readonly PlacedToken[];
   /** The layout's labels, without the chips that tokens show. */
@@ -141,7 +158,9 @@ export interface Tokens {
  * free place to rest becomes a dot, and its label keeps the value.
  */
 export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
-  const routes = listRoutes(layout).filter((route) => hasToken(route, hop));
+  const routes = listRoutes(layout).flatMap((route) =>
+    hasToken(route, hop) ? route : (getVacatedRoute(route, layout) ?? []),
+  );
   const taken = (layout.columns?.columns ?? [])
     .flatMap(({ marks, texts }) => [...marks, ...texts])
     .map(({ box }) => box);
@@ -183,8 +202,10 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   // A labelled message goes first, because its shorter label makes room for the other copies.
   const labelled = routes.filter((route) => labels.some((label) => isLabelOf(route, label)));
   for (const route of new Set([...labelled, ...routes])) {
+    const labelsBefore = labels;
     const token = placeToken(route);
-    tokens.push(token);
+    if (route.isVacated) labels = labelsBefore;
+    else tokens.push(token);
     if (route.journey.status === 'pending') taken.push(getTokenBox(token, token.rest));
   }
   return { tokens, labels };
