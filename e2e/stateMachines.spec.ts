@@ -209,7 +209,7 @@ test('a tall window has all charts below the diagrams, until they are folded', a
   await expect(charts).toHaveCount(0);
   await page.reload();
   await scope.button('Statecharts').click();
-  await expect(charts).toHaveCount(5);
+  await expectWhollyVisible(charts);
 });
 
 test('in PMMC the strip shows the roles that just acted', async ({ page }) => {

@@ -4,7 +4,7 @@ import { formatRole } from '../inspector/roles/statechartLabels';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { LiveChart } from './LiveChart';
 import { MachinesTitle } from './MachinesTitle';
-import { keepActingRoles, MAX_ROOMY_ROLES } from './stripRow';
+import { MAX_ROOMY_ROLES } from './stripRow';
 import { useChartRoles } from './useChartRoles';
 import { useCodeDialog } from './useCodeDialog';
 import { useSandboxSubject } from './useSandboxSubject';
@@ -19,8 +19,7 @@ interface AllChartsProps {
 export function AllCharts({ hasRoomForAll, onFold }: AllChartsProps): ReactElement {
   const subject = useSandboxSubject();
   const { server, seq } = subject;
-  const allRoles = useChartRoles(subject);
-  const roles = hasRoomForAll ? allRoles : keepActingRoles(allRoles);
+  const roles = useChartRoles(subject, hasRoomForAll);
   const getVariables = useRoleVariables(subject, subject.lastEvent);
   const [dialog, openDialog] = useCodeDialog(seq);
   return (

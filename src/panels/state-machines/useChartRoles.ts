@@ -1,6 +1,7 @@
 import { useSession } from '../../page/hooks/useSession';
 import type { StripRole } from '../../session/queries/stripRoles';
 import type { StripSubject } from '../../session/queries/stripSubject';
+import { keepActingRoles } from './stripRow';
 import { useStripRoles } from './useStripRoles';
 
 export interface ChartRole extends StripRole {
@@ -8,14 +9,18 @@ export interface ChartRole extends StripRole {
   readonly isEarlier: boolean;
 }
 
-/** Like the strip's roles, but one that has not just moved keeps its last transition. */
-export function useChartRoles(subject: StripSubject): readonly ChartRole[] {
+/**
+ * Like the strip's roles, but one that has not just moved keeps its last transition.
+ * @param hasRoomForAll otherwise a server with many roles has only those that the strip would show
+ */
+export function useChartRoles(subject: StripSubject, hasRoomForAll = true): readonly ChartRole[] {
   // Looking further back repeats many events, which would slow a playing run down.
   const isPlaying = useSession((state) => state.playing);
-  const current = useStripRoles(subject);
+  const all = useStripRoles(subject);
+  const current = hasRoomForAll ? all : keepActingRoles(all);
   const earlier = useStripRoles(isPlaying ? null : { ...subject, firstEvent: 1 });
-  return current.map((role, index) => {
-    const last = role.main ? undefined : earlier[index];
+  return current.map((role) => {
+    const last = role.main ? undefined : earlier.find(({ machine }) => machine === role.machine);
     return { ...(last ?? role), isEarlier: last !== undefined };
   });
 }
