@@ -56,16 +56,17 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
   test('dropped prepares never arrive, and a higher ballot gets the Put through', async ({
     page,
   }) => {
-    // This window has room for both the timeline and the cluster.
-    await page.setViewportSize({ width: 1280, height: 1000 });
     const user = await openSandbox(page);
+    await user.pictureChoice('Cluster').click();
     await user.button('Put').click();
     for (const server of ['S2', 'S3']) {
       const prepare = `prepare 1.S1, S1 to ${server}, instance 0`;
       await stepUntil(user, user.message(prepare));
       await user.message(prepare).click();
       await expect(user.message(prepare)).toHaveCount(0);
+      await user.pictureChoice('Messages').click();
       await expect(user.onTimeline(`${prepare}, dropped`)).toBeVisible();
+      await user.pictureChoice('Cluster').click();
     }
     await stepUntil(user, user.message('prepare 2.S1, S1 to S2, instance 0'));
     for (const server of ['S2', 'S3'])

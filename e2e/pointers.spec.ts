@@ -26,8 +26,6 @@ const findPoint = (user, name) =>
 const getFaults = (page) => page.locator('.run-marks [data-kind="fault"]');
 
 test('a click that closes a menu, or has Control down, does not act', async ({ page }) => {
-  // This window has room for both the timeline and the cluster.
-  await page.setViewportSize({ width: 1280, height: 1000 });
   const user = await finishPut(page);
   const request = await findPoint(user, /^request/);
   for (const open of [
@@ -40,11 +38,14 @@ test('a click that closes a menu, or has Control down, does not act', async ({ p
     await page.mouse.click(...request);
     await expect(page.locator('.menu')).toBeHidden();
   }
+  await user.pictureChoice('Cluster').click();
   await user.server('S2, up').click({ modifiers: ['Control'] });
   await page.keyboard.press('Escape');
 
   await user.server('S3, up').click();
+  await user.pictureChoice('Messages').click();
   await user.button('S1 in the timeline: crash it').click();
+  await user.pictureChoice('Cluster').click();
   await expect(user.server('S1, crashed')).toBeVisible();
   await expect(user.server('S2, up')).toBeVisible();
   await expect(user.button(/^Branches/)).toBeHidden();
