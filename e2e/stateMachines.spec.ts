@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { axe } from './axe';
 import { Paxoscope } from './paxoscope';
@@ -182,6 +183,11 @@ test('on a laptop, a role’s chart opens over the log and follows the run', asy
   await expect(chart(page, 'proposer, now decided').locator('tspan[data-taken]')).toHaveText(
     'accepted',
   );
+  await scope.button('Share').click();
+  const download = page.waitForEvent('download');
+  await scope.button('Log as SVG').click();
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('>Store<');
+  await page.keyboard.press('Escape');
   await scope.button('Pseudo-code').click();
   await expect(codeDialog(page)).toBeVisible();
   await page.keyboard.press('Escape');
