@@ -2,6 +2,8 @@ import { useLayoutEffect, useRef } from 'react';
 import { useMediaQuery } from '../useMediaQuery';
 
 export const SLIDE_MS = 400;
+/** A slide that begins during another adds to it, so that the column does not jump. */
+const SLIDE_TIMING = { duration: SLIDE_MS, easing: 'ease-in-out', composite: 'add' } as const;
 /** A column that is nearer than this to its old place, in em, has not moved. */
 const TOLERANCE = 0.3;
 
@@ -21,13 +23,19 @@ export function useSlidingColumns<Key>(
     const before = previous.current;
     previous.current = places;
     if (!isMoving || isMotionReduced) return;
-    for (const [key, place] of places) {
-      const shift = (before.get(key) ?? place) - place;
-      if (Math.abs(shift) < TOLERANCE) continue;
+    const shifts = [...places]
+      .map(([key, place]) => ({ key, shift: (before.get(key) ?? place) - place }))
+      .filter(({ shift }) => Math.abs(shift) >= TOLERANCE);
+    if (shifts.length === 0) return;
+    for (const { key, shift } of shifts) {
       const transform = [`translateX(${shift}em)`, 'none'];
-      // A slide that begins during another adds to it, so that the column does not jump.
-      const timing = { duration: SLIDE_MS, easing: 'ease-in-out', composite: 'add' } as const;
-      for (const element of findElements(key)) element.animate?.({ transform }, timing);
+      for (const element of findElements(key)) element.animate?.({ transform }, SLIDE_TIMING);
+    }
+    // A new column would cover those that are still on their way.
+    for (const key of places.keys()) {
+      if (before.has(key)) continue;
+      for (const element of findElements(key))
+        element.animate?.({ opacity: [0, 0, 0, 1] }, SLIDE_MS);
     }
   });
 }

@@ -13,7 +13,6 @@ import { useMediaQuery } from '../../useMediaQuery';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import type { SharedRows } from '../rowScale';
 import { getTextWidth } from '../textWidth';
-import { useSlidingColumns } from '../useSlidingColumns';
 import type { FieldPlace } from './LogFieldView';
 import { LogFooter } from './LogFooter';
 import { renderHead } from './LogHead';
@@ -26,6 +25,7 @@ import { createSlotScale } from './slotScale';
 import { useApplyingMotion } from './useApplyingMotion';
 import { type ColumnWindowOptions, useColumnWindow } from './useColumnWindow';
 import { type GetCellProps, getStaticCellProps, useGridFocus } from './useGridFocus';
+import { useSlidingLog } from './useSlidingLog';
 import './logGrid.css';
 import './logCells.css';
 import './logMarks.css';
@@ -82,7 +82,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 
   const view = useColumnWindow(model, layout, props, model.isOpenEnded && actions !== undefined);
   const tracks = view.tracks.map((track) => ({ ...track, column: model.getColumn(track.last) }));
-  const scale = createSlotScale(layout, tracks);
+  const isBesideLanes = rows !== undefined && density === 'compact';
+  const scale = createSlotScale(layout, tracks, isBesideLanes);
   const slotCount = Math.max(view.total, tracks.length > 0 ? scale.end : 0);
   const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
   const focus = useGridFocus(
@@ -100,15 +101,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     focus.grid,
   );
   useApplyingMotion(focus.grid, model.rows);
-  // The log grows to the left, so places are measured from its right edge.
-  const places = tracks
-    .filter(({ isFold }) => !isFold)
-    .map(({ first, column }) => [column.slot, scale.getEdge(first) - layout.gridWidth] as const);
-  useSlidingColumns(
-    new Map(places),
-    props.isMoving ?? false,
-    (slot) => focus.grid.current?.querySelectorAll(`[data-seq="${slot}"]`) ?? [],
-  );
+  useSlidingLog(focus.grid, { tracks, scale, layout }, props.isMoving ?? false);
 
   const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
   const hasTitle = props.showsTitle === true && top !== undefined && top >= TITLE_HEIGHT;
@@ -172,7 +165,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
             {model.rows.map((row, i) => renderServerRow(context, row, i))}
           </div>
           {renderFolds(source, view.show)}
-          <LogFooter context={context} isClipped={rows !== undefined && density === 'compact'} />
+          <LogFooter context={context} isClipped={isBesideLanes} />
         </div>
         {density === 'compact' && <i style={{ flex: `0 0 ${view.scrollRange}px` }} />}
       </div>

@@ -15,9 +15,11 @@ export interface SlotScale {
   getSpan(first: number, last: number): { readonly left: string; readonly width: string };
 }
 
+/** @param hasFixedWidth no scrollbar can narrow the row, so lengths stay in em, and hold while the log widens */
 export function createSlotScale(
   { nameWidth, gap, gridWidth }: Pick<LogLayout, 'nameWidth' | 'gap' | 'gridWidth'>,
   tracks: readonly Track[],
+  hasFixedWidth = false,
 ): SlotScale {
   const start = tracks[0]?.first ?? 0;
   const end = (tracks.at(-1)?.last ?? start) + 1;
@@ -29,7 +31,8 @@ export function createSlotScale(
   }
   const scale = scaleLinear([start, ...tracks.map(({ last }) => last + 1)], edges).clamp(true);
   const getEdge = (column: number): number => (tracks.length > 0 ? scale(column) : x);
-  const toCss = (length: number): string => `${((100 * length) / (gridWidth || 1)).toFixed(3)}%`;
+  const toCss = (length: number): string =>
+    hasFixedWidth ? `${length.toFixed(3)}em` : `${((100 * length) / (gridWidth || 1)).toFixed(3)}%`;
   return {
     start,
     end,
