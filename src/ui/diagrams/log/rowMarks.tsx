@@ -57,7 +57,10 @@ export function renderRowMarks(context: RowContext, row: number): ReactNode {
     <>
       {renderBoundary(context, row)}
       {progressCount > scale.start && (
-        <i className="log-bar" style={scale.getSpan(scale.start, progressCount - 1)} />
+        <i
+          className="log-bar"
+          style={scale.getSpan(scale.start, progressCount - 1, context.layout.gap / 2)}
+        />
       )}
       {first < scale.end && last >= scale.start && (
         <i

@@ -11,8 +11,12 @@ export interface SlotScale {
   getEdge(column: number): number;
   /** A length as a share of the row, which holds when a scrollbar narrows the row. */
   toCss(length: number): string;
-  /** The box from the edge before `first` to the edge after `last`. */
-  getSpan(first: number, last: number): { readonly left: string; readonly width: string };
+  /** The box from the edge before `first` to the edge after `last`, less the inset on each side. */
+  getSpan(
+    first: number,
+    last: number,
+    inset?: number,
+  ): { readonly left: string; readonly width: string };
 }
 
 /** @param hasFixedWidth no scrollbar can narrow the row, so lengths stay in em, and hold while the log widens */
@@ -38,9 +42,9 @@ export function createSlotScale(
     end,
     getEdge,
     toCss,
-    getSpan: (first, last) => ({
-      left: toCss(getEdge(first)),
-      width: toCss(getEdge(last + 1) - getEdge(first)),
+    getSpan: (first, last, inset = 0) => ({
+      left: toCss(getEdge(first) + inset),
+      width: toCss(getEdge(last + 1) - getEdge(first) - 2 * inset),
     }),
   };
 }
