@@ -1,17 +1,12 @@
 import { greatest, min, range } from 'd3-array';
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import { NO_OP, type Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { type Address, formatAddress } from '../../sim/address';
-import {
-  type Contest,
-  type ContestBallot,
-  findLatestContest,
-  listLosers,
-} from '../explanation/contest';
+import { findHighestVote } from '../explanation/adoptionFacts';
+import { type Contest, type ContestBallot, listLosers } from '../explanation/contest';
 import {
   type BallotPhase,
   findDecidingVote,
@@ -25,6 +20,7 @@ import { hasBusyClient } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
 import type { Consequence, OutcomeSource } from './consequences';
 import { describeAnswers } from './describeAnswers';
+import { describeFact, describeHigherVote } from './factWords';
 import { getProtocolLabels } from './protocolLabels';
 
 /** Whether proposers set out with different values. Otherwise one request has merely needed several ballots. */
@@ -174,17 +170,9 @@ export function describeHighestVote(
   { eventIndex, parts }: Milestone,
   source: RunSource,
 ): string | null {
-  if (parts[0]?.kind !== 'accept') return null;
-  const told = findLatestContest(source)?.ballots.find(
-    ({ proposal }) => proposal?.eventIndex === eventIndex,
-  );
-  const { highest, beaten, basis } = told?.proposal ?? {};
-  if (!told || !highest || !beaten || basis !== 'forced') return null;
-  return `${describeHigherVote(highest, beaten)}, so ${formatAddress(told.proposer)} must propose ${formatValue(highest.value)}.`;
+  const fact = parts[0]?.kind === 'accept' ? findHighestVote(source, eventIndex) : null;
+  return fact && `${renderPhrase(describeFact(fact, source.snapshot.protocol))}.`;
 }
-
-const describeHigherVote = (highest: Vote, beaten: Vote): string =>
-  `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
 
 /** A client's request that has lost the slot gets a later one. */
 function findLaterChoice(slot: number, value: Value, { snapshot }: RunSource): number | undefined {

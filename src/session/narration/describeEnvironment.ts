@@ -5,6 +5,7 @@ import {
   isProposingInSlot,
 } from '../../cluster/serverQueries';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
 import { formatList, formatServers, formatThousands } from '../../paxos/ruleText';
 import {
   type ClusterEvent,
@@ -21,7 +22,9 @@ import { type Address, formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
 import { microsToMs } from '../../sim/time';
 import { type Envelope, findEnvelope, findServer, type NetworkConditions } from '../../sim/world';
+import { toFault } from '../explanation/faults';
 import { describeBugChange } from './bugLabels';
+import { describeFault } from './faultWords';
 import { describeLostDecision } from './lostDecision';
 import {
   formatDistinguishingSlots,
@@ -215,13 +218,13 @@ function describePartition({ groups }: EventOf<'partition'>, { after }: EventCon
   return `The network is partitioned into ${parts.length} groups: ${[one, other, ...more].join(' | ')}.`;
 }
 
-function describeLinkChange({ type, link }: EventOf<'cut'>, { after }: EventContext): string {
-  const [from, to] = [formatAddress(link.from), formatAddress(link.to)];
-  if (type === 'mend') return `The link from ${from} to ${to} works again.`;
-  const back = isLinkCut(after.cuts, link.to, link.from)
-    ? ''
-    : `; from ${to} to ${from} it still works`;
-  return `The link from ${from} to ${to} is cut${back}.`;
+function describeLinkChange(event: EventOf<'cut'>, { after }: EventContext): string {
+  const { from, to } = event.link;
+  const change = capitalize(describeFault(toFault({ event, message: undefined }), 'present'));
+  const isOneWay = event.type === 'cut' && !isLinkCut(after.cuts, to, from);
+  return isOneWay
+    ? `${change}; from ${formatAddress(to)} to ${formatAddress(from)} it still works.`
+    : `${change}.`;
 }
 
 function describeNetworkConditions(now: NetworkConditions, before: NetworkConditions): string {

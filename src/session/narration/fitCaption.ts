@@ -47,7 +47,7 @@ const formatClause = ({ text, beginsWithValue }: Clause, index: number): PhraseO
   index === 0 || beginsWithValue ? text : uncapitalize(text);
 
 /** A name such as S1 stays as it is. */
-function uncapitalize(text: PhraseOrString): PhraseOrString {
+export function uncapitalize(text: PhraseOrString): PhraseOrString {
   const lower = (words: string): string =>
     words.replace(/^[A-Z](?!\d)/, (letter) => letter.toLowerCase());
   if (typeof text === 'string') return lower(text);

@@ -1,9 +1,13 @@
+import { isDeepStrictEqual } from 'node:util';
 import { isLeading } from '../../../cluster/serverQueries';
-import { formatBallot } from '../../../paxos/ballot';
+import { formatBallot, isSameBallot } from '../../../paxos/ballot';
+import { encodeOperation } from '../../../paxos/kv';
 import { formatValue } from '../../../paxos/ruleText';
-import { getLogCell } from '../../queries/logCells';
+import { formatAddress } from '../../../sim/address';
+import { getHighestSlot, getLogCell } from '../../queries/logCells';
 import { getLogProgress } from '../../queries/logMarkers';
 import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit';
+import { listSlots } from './slots.testkit';
 
 // What must be true at a stop for each clause of a milestone's caption. `run` is what `observeRun`
 // returns, with `sent`: the messages of the milestone's own events.
@@ -16,7 +20,7 @@ const findAccept = (run, value, slot) =>
     (one) =>
       one.category === 'accept' &&
       has(one.values, value) &&
-      (!slot || one.slots[0] === Number(slot)),
+      (slot === undefined || one.slots[0] === Number(slot)),
   );
 function isAdopted(run, value, slot) {
   const accept = findAccept(run, value, slot);
@@ -28,104 +32,230 @@ const hadHole = (run, slot, server) =>
   );
 const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).firstKept;
 
+const VALUE = '((?:get )?\\S+)';
+const IN_SLOT = '(?: in \\w+ (\\d+))?';
+const pattern = (source) => new RegExp(`^${source}$`);
+const toNumbers = (names) => names.match(/\d+/g).map(Number);
+
+/** A caption leaves out the slot only if it is the log's last. */
+const getSlot = (run, slot) => run.slots[slot ?? getHighestSlot(run.snapshot)];
+const hasMark = (run, kind, server) =>
+  run.trace.marks.some(
+    (mark) =>
+      mark.kind === kind &&
+      mark.server === Number(server) &&
+      run.parts.some(({ step }) => step.eventIndex === mark.eventIndex),
+  );
+const hasLearned = (run, server, value, slot) =>
+  has(
+    getSlot(run, slot).learned.filter((one) => one.server === Number(server)),
+    value,
+  );
+const wasProposed = (run, value, slot) => run.slots[slot].proposed.map(formatValue).includes(value);
+const isElected = (run, server) =>
+  run.parts.some(({ step }) => isLeading(step.after.world.nodes[server - 1].state));
+const findRequests = (run, client) =>
+  run.sent.filter(({ from, category }) => from === 100 + Number(client) && category === 'request');
+const hasReplied = (run, server, client) =>
+  run.sent.some(
+    ({ from, to, category }) =>
+      category === 'reply' && from === Number(server) && to === 100 + Number(client),
+  );
+const hasRun = (run, server, rule, value) =>
+  run.steps.some(
+    ({ node, explanations }) =>
+      node === Number(server) &&
+      explanations.some(
+        (one) => one.rule.endsWith(rule) && formatValue(one.because.operation) === value,
+      ),
+  );
+const getEvent = (run) => run.parts[0].step.event;
+const hasDisk = (run, server) => run.world.nodes[server - 1].disk != null;
+
+/** Whether a majority, with the proposer itself, has promised the ballot of its latest accept or prepare. */
+function hasPromises(run, server) {
+  const { ballot } = run.messages.findLast(
+    (one) => one.from === Number(server) && ['prepare', 'accept'].includes(one.category),
+  );
+  const promisers = run.messages
+    .filter((one) => one.category === 'promise' && isSameBallot(one.ballot, ballot))
+    .map(({ from }) => from);
+  return 2 * new Set([Number(server), ...promisers]).size > run.world.nodes.length;
+}
+
 const CLAUSES = [
-  [/(\S+) is now chosen in \w+ (\d+)/, (run, value, slot) => has(run.slots[slot].chosen, value)],
   [
-    /chosen in \w+ (\d+): (S.+) accepted it/,
-    (run, slot, names) =>
-      String(names.match(/\d/g)) === String(run.slots[slot].chosen[0].acceptors.toSorted()),
+    pattern(
+      `C(\\d) (sends the request|has no reply, so it resends) ${VALUE} to (all servers|S.+?)`,
+    ),
+    (run, client, verb, value, names) => {
+      const copies = findRequests(run, client);
+      const receivers =
+        names === 'all servers' ? run.world.nodes.map(({ address }) => address) : toNumbers(names);
+      const { operation } = copies[0].message;
+      const isRepeat = run.messages.some(
+        ({ message, sentEventIndex }) =>
+          isDeepStrictEqual(message.operation, operation) &&
+          sentEventIndex < copies[0].sentEventIndex,
+      );
+      return (
+        String(copies.map(({ to }) => to).sort()) === String(receivers.sort()) &&
+        formatValue(encodeOperation(operation)) === value &&
+        isRepeat === verb.endsWith('resends')
+      );
+    },
   ],
   [
-    /^No server knows that yet/,
-    (run) => run.slots.some(({ chosen, learned }) => chosen.length > 0 && learned.length === 0),
-  ],
-  [/(\S+) is decided in \w+ (\d+)/, (run, value, slot) => has(run.slots[slot].learned, value)],
-  [
-    /^S(\d) catches up/,
-    (run, server) =>
-      run.trace.marks.some(
-        (mark) =>
-          mark.kind === 'decide' &&
-          mark.server === Number(server) &&
-          run.parts.some(({ step }) => step.eventIndex === mark.eventIndex),
+    pattern('C(\\d) gets a reply from S(\\d)'),
+    (run, client, server) =>
+      run.facts.calls.some(
+        ({ clerk, answeredBy }) => clerk === 100 + Number(client) && answeredBy === Number(server),
       ),
   ],
   [
-    /S(\d) .*sends prepare with ballot (\S+)/,
-    (run, server, ballot) => formatBallot(findSent(run, server, 'prepare').ballot) === ballot,
+    pattern(`(?:A majority accepted, so )?${VALUE} is now chosen${IN_SLOT}`),
+    (run, value, slot) => has(getSlot(run, slot).chosen, value),
   ],
-  [/^S(\d) (?:tries again|starts an election)/, (run, server) => findSent(run, server, 'prepare')],
+  [pattern(`S(\\d) learns that ${VALUE} is decided${IN_SLOT}`), hasLearned],
+  [pattern(`S(\\d) (?:decides|catches up on) ${VALUE}${IN_SLOT}`), hasLearned],
+  [pattern('S(\\d) catches up(?: in \\w+ \\d+)?'), (run, server) => hasMark(run, 'decide', server)],
   [
-    /proposes (\S+) (?:for the hole )?in \w+ (\d+)/,
-    (run, value, slot) => run.slots[slot].proposed.map(formatValue).includes(value),
+    pattern('S(\\d) fills its hole in \\w+ (\\d+)'),
+    (run, server, slot) =>
+      run.parts.some(({ step }) => getLogCell(step.before, Number(server), Number(slot)).hole),
   ],
   [
-    /sends accept for (?:its own value, )?(\S+?)(?:,? in \w+ (\d+))?$/,
-    (run, value, slot) => isAdopted(run, value, slot) === false,
+    pattern(`S(\\d) (?:tries again${IN_SLOT}|starts an election)(?: with ballot (\\S+))?`),
+    (run, server, _slot, ballot) => {
+      const prepare = findSent(run, server, 'prepare');
+      return prepare && (!ballot || formatBallot(prepare.ballot) === ballot);
+    },
   ],
-  [/learns that (\S+) was already accepted in \w+ (\d+)/, isAdopted],
-  [/must propose (\S+) again(?: in \w+ (\d+))?/, isAdopted],
-  [/adopts (\S+) in slot (\d+)/, isAdopted],
+  [pattern('S(\\d) sends prepare'), (run, server) => findSent(run, server, 'prepare')],
   [
-    /adopts earlier votes in (\d+) slots/,
+    pattern(`S(\\d) resends its (prepare|accept)(?: for ${VALUE})?${IN_SLOT}`),
+    (run, server, category, value, slot) =>
+      findSent(run, server, category).routine === 'retry' &&
+      (!value || findAccept(run, value, slot)),
+  ],
+  [pattern(`S\\d proposes ${VALUE} in \\w+ (\\d+)(?: without another phase 1)?`), wasProposed],
+  [
+    pattern('S(\\d) proposes a no-op for the hole in \\w+ (\\d+)'),
+    (run, server, slot) => wasProposed(run, 'no-op', slot) && hadHole(run, slot, server),
+  ],
+  [
+    pattern(`(A majority promised, so )?S(\\d) sends accept for ${VALUE}${IN_SLOT}`),
+    (run, reason, server, value, slot) =>
+      isAdopted(run, value, getSlot(run, slot).slot) === false &&
+      (!reason || hasPromises(run, server)),
+  ],
+  [pattern(`S\\d must propose ${VALUE}, which was already accepted in \\w+ (\\d+)`), isAdopted],
+  [pattern(`S\\d adopts ${VALUE} in \\w+ (\\d+)`), isAdopted],
+  [
+    pattern('S\\d adopts earlier votes in (\\d+) slots'),
     (run, count) =>
       run.slots.filter(({ slot }) =>
         getStatedOrigin(run.record, run.parts[0].step.eventIndex, slot),
       ).length === Number(count),
   ],
-  [/fills slot (\d+) with a no-op/, (run, slot) => isAdopted(run, 'no-op', slot) === false],
   [
-    /^S(\d) is elected leader/,
-    (run, server) =>
-      run.parts.some(({ step }) => isLeading(step.after.world.nodes[server - 1].state)),
+    pattern('S\\d fills slot (\\d+) with a no-op'),
+    (run, slot) => isAdopted(run, 'no-op', slot) === false,
   ],
   [
-    /^S(\d) has promises from a majority, but a higher ballot preempts it/,
-    (run, server) =>
-      ['lead', 'stepDown'].every((kind) =>
-        run.trace.marks.some(
-          (mark) =>
-            mark.kind === kind &&
-            mark.server === Number(server) &&
-            mark.eventIndex === run.parts[0].step.eventIndex,
-        ),
-      ),
+    pattern('(A majority promised, so )?S(\\d) is elected(?: leader)?'),
+    (run, reason, server) => isElected(run, server) && (!reason || hasPromises(run, server)),
   ],
-  [/^S(\d) .*replies/, (run, server) => findSent(run, server, 'reply')],
-  [/^\w+ (\d+) is a hole/, hadHole],
   [
-    /decided in \w+ (\d+), which fills (?:a|its) hole/,
-    (run, slot) =>
+    pattern('S(\\d) is elected, but a higher ballot preempts it at once'),
+    (run, server) => hasMark(run, 'lead', server) && hasMark(run, 'stepDown', server),
+  ],
+  [
+    pattern('S(\\d) is preempted by a higher ballot'),
+    (run, server) => hasMark(run, 'stepDown', server),
+  ],
+  [pattern('S(\\d) replies to C(\\d)'), hasReplied],
+  [
+    pattern(`S(\\d) has applied ${VALUE}`),
+    (run, server, value) => hasRun(run, server, '.apply', value),
+  ],
+  [
+    pattern(`S(\\d) replies to C(\\d) without applying ${VALUE} again`),
+    (run, server, client, value) =>
+      hasReplied(run, server, client) && hasRun(run, server, '.duplicate', value),
+  ],
+  [
+    pattern(
+      '(?:Instance|Slot)s? (.+) (?:is a hole|are holes), because \\w+ (\\d+) is decided first',
+    ),
+    (run, names, later) =>
+      run.slots[later].learned.length > 0 &&
+      listSlots(names).every((slot) => hadHole(run, slot) && run.slots[slot].learned.length === 0),
+  ],
+  [
+    pattern(`${VALUE} is decided in \\w+ (\\d+), which fills a hole`),
+    (run, value, slot) =>
+      has(run.slots[slot].learned, value) &&
       run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
   ],
   [
-    /decided in \w+ (\d+), after \w+ (\d+)/,
-    (run, slot, later) =>
+    pattern(`${VALUE} is decided in \\w+ (\\d+), after \\w+ (\\d+)`),
+    (run, value, slot, later) =>
+      has(run.slots[slot].learned, value) &&
       run.slots[later].learned[0].at <= run.slots[slot].learned.at(-1).at &&
       Number(later) > Number(slot),
   ],
   [
-    /^S(\d) rejects accept (\d\S+)(?: in \w+ (\d+))?$/,
-    (run, server, ballot, slot) =>
+    pattern('S(\\d) rejects (prepare|accept) (\\d\\S+?)(?:, because (\\S+) is higher)?'),
+    (run, server, category, ballot, higher) =>
       run.messages.some(
         (one) =>
-          one.category === 'accept' &&
+          one.category === category &&
           formatBallot(one.ballot) === ballot &&
-          (!slot || one.slots[0] === Number(slot)) &&
           run.sent.some(
-            ({ from, category, sentEventIndex }) =>
-              from === Number(server) &&
-              category === 'reject' &&
-              sentEventIndex === one.endEventIndex,
+            (reply) =>
+              reply.from === Number(server) &&
+              reply.category === 'reject' &&
+              reply.sentEventIndex === one.endEventIndex &&
+              (!higher || formatBallot(reply.higherBallot) === higher),
           ),
       ),
   ],
-  [/^S(\d) has a hole in \w+ (\d+)/, (run, server, slot) => hadHole(run, slot, server)],
+  [pattern('S(\\d) has a hole in \\w+ (\\d+)'), (run, server, slot) => hadHole(run, slot, server)],
   [
-    /^S(\d) garbage-collects up to slot (\d+)/,
-    (run, server, slot) => getMin(run, server) === Number(slot) + 1,
+    pattern('((?:S\\d(?:, | and )?)+) garbage-collects? up to slot (\\d+)'),
+    (run, names, slot) => toNumbers(names).every((one) => getMin(run, one) === Number(slot) + 1),
   ],
-  [/^S(\d)’s Min moves to (\d+)/, (run, server, slot) => getMin(run, server) === Number(slot)],
+  [
+    pattern('S(\\d)’s Min moves to (\\d+), so it forgets instances? (?:\\d+–)?(\\d+)'),
+    hasForgotten,
+  ],
+  [
+    pattern('S(\\d) crashes(, but keeps| and loses) its disk'),
+    (run, server, verb) =>
+      getEvent(run).type === 'crash' &&
+      getEvent(run).node === Number(server) &&
+      hasDisk(run, server) === verb.endsWith('keeps'),
+  ],
+  [
+    pattern('S(\\d) restarts from its disk'),
+    (run, server) =>
+      getEvent(run).type === 'restart' &&
+      getEvent(run).storage !== 'lost' &&
+      hasDisk(run.parts[0].step.before, server),
+  ],
+  [
+    pattern('([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))? is dropped'),
+    (run, from, name, to) => {
+      const dropped = run.messages.find(({ id }) => id === getEvent(run).wire);
+      return (
+        dropped.fate === 'dropped' &&
+        dropped.name === name &&
+        formatAddress(dropped.from) === from &&
+        (!to || formatAddress(dropped.to) === to)
+      );
+    },
+  ],
   [
     /^S(\d)’s (\w+) (brings|relays) Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
     (run, sender, name, verb, done, server, min, last) =>
@@ -153,7 +283,20 @@ function hasForgotten(run, server, min, last) {
   return areAllDone && getMin(run, server) === Number(min) && Number(last) === min - 1;
 }
 
-/** The sentences that are false, or that no claim covers. A rule's own sentence has its claim with that rule. */
+/** The clauses of a sentence that has two, or of a subject with several verbs, each as a sentence of its own. */
+function splitSentence(sentence) {
+  return sentence.split(', and ').flatMap((clause) => {
+    const [first, ...others] = clause.split(
+      /(?: and|,) (?=[a-z]\w*s |is (?:elected|pre)|to C|(?:get )?\S+ in slot)(?<!crashes and )/,
+    );
+    const [subject, verb] = first.split(' ');
+    const complete = (rest) =>
+      /^(to C|(get )?\S+ in slot)/.test(rest) ? `${subject} ${verb} ${rest}` : `${subject} ${rest}`;
+    return [first.replace(/^the /, 'The '), ...others.map(complete)];
+  });
+}
+
+/** The clauses that are false, or that no claim covers. A rule's own sentence has its claim with that rule. */
 export function findFalseMilestoneSentences(caption, { parts }, observed) {
   const events = parts.map(({ step }) => step.eventIndex);
   const run = {
@@ -161,16 +304,11 @@ export function findFalseMilestoneSentences(caption, { parts }, observed) {
     parts,
     sent: observed.messages.filter((one) => events.includes(one.sentEventIndex)),
   };
-  const ruleText = observed.record.narrationAt(events[0]).headline;
-  return caption
-    .slice(0, -1)
-    .split('. ')
-    .filter((sentence) => {
-      if (ruleText.includes(sentence)) return false;
-      const clauses = CLAUSES.filter(([pattern]) => pattern.test(sentence));
-      return (
-        clauses.length === 0 ||
-        !clauses.every(([pattern, check]) => check(run, ...pattern.exec(sentence).slice(1)))
-      );
-    });
+  if (observed.record.narrationAt(events[0]).headline.includes(caption)) return [];
+  return splitSentence(caption.slice(0, -1)).filter(
+    (clause) =>
+      !CLAUSES.some(
+        ([form, check]) => form.test(clause) && check(run, ...form.exec(clause).slice(1)),
+      ),
+  );
 }

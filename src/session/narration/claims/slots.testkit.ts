@@ -6,6 +6,12 @@ import { getLogProgress } from '../../queries/logMarkers';
 // What must be true of a run, as `observeRun` sees it, for a sentence about one slot's result.
 // These read the history variables and the servers' own explanations, never the slot events.
 
+/** The slots of a list such as "1 to 4 and 6". */
+export const listSlots = (names) =>
+  [...names.matchAll(/(\d+)(?: to (\d+))?/g)].flatMap(([, first, last = first]) =>
+    range(Number(first), Number(last) + 1),
+  );
+
 const getDecided = (run, slot) => run.slots[slot].learned[0]?.value;
 const isDecided = (run, slot, value) =>
   getDecided(run, slot) !== undefined && formatValue(getDecided(run, slot)) === value;

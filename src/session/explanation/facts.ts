@@ -1,0 +1,76 @@
+import type { Value } from '../../paxos/value';
+import type { MessageCategory } from '../../paxos/viewModels';
+import type { Vote } from '../../paxos/vote';
+import type { Address } from '../../sim/address';
+
+/**
+ * What a caption can state about Min, the log's slots and adoption. `narration/factWords.ts` has the
+ * words for each kind, and those for the faults of `faults.ts`.
+ */
+export type Fact = MinFact | SlotFact | AdoptionFact;
+
+export type MinFact = Forgetting | MinWait;
+
+/** The servers have just forgotten the slots from `from` to just below `min`. */
+export interface Forgetting {
+  readonly kind: 'forgetting';
+  readonly servers: readonly Address[];
+  readonly from: number;
+  readonly min: number;
+  /** Null if the forgetting is routine, so that its cause needs no telling. */
+  readonly cause: MovingDone | null;
+}
+
+/** The Done that has moved a Min. */
+export interface MovingDone {
+  readonly done: number;
+  /** The message that carried it; null if it is the server's own. */
+  readonly carrier: {
+    readonly from: Address;
+    readonly category: MessageCategory;
+    readonly isRelayed: boolean;
+  } | null;
+}
+
+/** The observer's Min waits for absent servers, or has moved now that they are back. */
+export interface MinWait {
+  readonly kind: 'minHeld' | 'minReleased';
+  readonly observer: Address;
+  readonly min: number;
+  readonly holders: readonly Address[];
+}
+
+export type SlotFact =
+  /** No server has decided these slots. A later one is decided if they are holes. */
+  | { readonly kind: 'holes' | 'undecided'; readonly slots: readonly number[] }
+  /** The decision of slot `later` has just left these holes. */
+  | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
+  /** Only this server has the hole, because it has missed the decision. */
+  | { readonly kind: 'ownHole'; readonly server: Address; readonly slot: number };
+
+export type AdoptionFact =
+  /** The proposer is now sending accepts for a value that an earlier ballot got accepted. */
+  | ({ readonly kind: 'adopting' } & AdoptedValue)
+  /** It has heard of votes for different values. */
+  | {
+      readonly kind: 'highestVote';
+      readonly proposer: Address;
+      readonly highest: Vote;
+      readonly beaten: Vote;
+    }
+  /** What a new leader proposes at once, in the slots that its predecessors left open. */
+  | {
+      readonly kind: 'takeover';
+      readonly leader: Address;
+      readonly adopted: readonly SlotValue[];
+      readonly filled: readonly number[];
+    };
+
+export interface SlotValue {
+  readonly slot: number;
+  readonly value: Value;
+}
+
+interface AdoptedValue extends SlotValue {
+  readonly proposer: Address;
+}

@@ -1,0 +1,109 @@
+import { formatBallot } from '../../paxos/ballot';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
+import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
+import type { Vote } from '../../paxos/vote';
+import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import { formatAddress } from '../../sim/address';
+import type { Fact, Forgetting, MovingDone } from '../explanation/facts';
+import { isOrAre } from './obstacles';
+import { getProtocolLabels } from './protocolLabels';
+
+interface Terms {
+  /** "instance" or "slot". */
+  readonly position: string;
+  /** With a leader, servers garbage-collect and have no Min. */
+  readonly hasLeader: boolean;
+}
+
+type FactWords = {
+  readonly [Kind in Fact['kind']]: (fact: Fact & { kind: Kind }, terms: Terms) => PhraseOrString;
+};
+
+/** One clause for each kind of fact, without a full stop. */
+const FACT_WORDS: FactWords = {
+  forgetting: (fact, terms) =>
+    terms.hasLeader ? describeCollection(fact, terms) : describeMovedMin(fact, terms),
+  minHeld: ({ observer, min, holders }, { hasLeader }) =>
+    hasLeader
+      ? `Garbage collection waits for ${formatServers(holders)}`
+      : `${formatAddress(observer)}’s Min stays at ${min} without a new Done from ${formatServers(holders)}`,
+  minReleased: ({ observer, min, holders }, { hasLeader }) => {
+    const reason = `now that ${formatServers(holders)} ${isOrAre(holders.length)} back`;
+    return hasLeader
+      ? `Garbage collection goes on, ${reason}`
+      : `${formatAddress(observer)}’s Min has moved to ${min}, ${reason}`;
+  },
+
+  holes: ({ slots }, terms) => describeHoles(slots, terms),
+  newHoles: ({ slots, later }, terms) =>
+    phrase`${describeHoles(slots, terms)}, because ${terms.position} ${later} is decided first`,
+  ownHole: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} has a hole in ${position} ${slot}`,
+  undecided: ({ slots }, terms) =>
+    `${capitalize(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
+
+  adopting: ({ proposer, value, slot }, { position }) =>
+    `${formatAddress(proposer)} must propose ${formatValue(value)}, which was already accepted in ${position} ${slot}`,
+  highestVote: ({ proposer, highest, beaten }) =>
+    `${describeHigherVote(highest, beaten)}, so ${formatAddress(proposer)} must propose ${formatValue(highest.value)}`,
+  takeover: ({ leader, adopted, filled }, { position }) => {
+    const count = (slots: readonly number[]): string =>
+      slots.length === 1 ? `${position} ${slots[0]}` : `${slots.length} ${position}s`;
+    const [first, second] = adopted;
+    const votes = first && !second ? formatValue(first.value) : 'earlier votes';
+    const deeds = ['is elected'];
+    if (first) deeds.push(`adopts ${votes} in ${count(adopted.map(({ slot }) => slot))}`);
+    if (filled.length > 0) deeds.push(`fills ${count(filled)} with a no-op`);
+    return `${formatAddress(leader)} ${formatList(deeds)}`;
+  },
+};
+
+export function describeFact(fact: Fact, protocol: Snapshot['protocol']): PhraseOrString {
+  const { position } = getProtocolLabels(protocol);
+  const { hasLeader } = getProtocol(protocol);
+  // TypeScript cannot tell that the entry for a fact's kind takes that fact.
+  const describe = FACT_WORDS[fact.kind] as (fact: Fact, terms: Terms) => PhraseOrString;
+  return describe(fact, { position, hasLeader });
+}
+
+export const describeHigherVote = (highest: Vote, beaten: Vote): string =>
+  `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
+
+/** "slot 1", "slots 1 and 3" or "slots 1 to 4 and 6". */
+function formatSlots(slots: readonly number[], { position }: Terms): string {
+  const runs: number[][] = [];
+  for (const slot of slots) {
+    if (runs.at(-1)?.at(-1) === slot - 1) runs.at(-1)?.push(slot);
+    else runs.push([slot]);
+  }
+  const names = runs.flatMap((run) =>
+    run.length > 2 ? `${run[0]} to ${run.at(-1)}` : run.map(String),
+  );
+  return `${position}${slots.length > 1 ? 's' : ''} ${formatList(names)}`;
+}
+
+const describeHoles = (slots: readonly number[], terms: Terms): string =>
+  `${capitalize(formatSlots(slots, terms))} ${slots.length === 1 ? 'is a hole' : 'are holes'}`;
+
+function describeCollection({ servers, min }: Forgetting, { position }: Terms): string {
+  const verb = servers.length === 1 ? 'garbage-collects' : 'garbage-collect';
+  return `${formatServers(servers)} ${verb} up to ${position} ${min - 1}`;
+}
+
+/** Without a leader, only the first server whose Min moves is news. */
+function describeMovedMin({ servers, from, min, cause }: Forgetting, { position }: Terms): string {
+  const server = formatAddress(servers[0] ?? 0);
+  const slots = from === min - 1 ? `${position} ${from}` : `${position}s ${from}–${min - 1}`;
+  if (!cause) return `${server}’s Min moves to ${min}, so it forgets ${slots}`;
+  const whose = cause.carrier ? `${server}’s` : 'its';
+  return `${describeDone(server, cause)}, so ${whose} Min moves to ${min}: it forgets ${slots}`;
+}
+
+function describeDone(server: string, { done, carrier }: MovingDone): string {
+  if (!carrier) return `${server} reaches Done ${done}`;
+  const { from, category, isRelayed } = carrier;
+  const noun = ['prepare', 'promise', 'accept'].includes(category) ? category : 'message';
+  return `${formatAddress(from)}’s ${noun} ${isRelayed ? 'relays' : 'brings'} Done ${done}`;
+}
