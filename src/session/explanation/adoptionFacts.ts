@@ -1,7 +1,9 @@
 import { describeMessage } from '../../cluster/presenters';
 import { NO_OP } from '../../paxos/value';
 import type { ClusterOutcome } from '../../protocol-api/world';
+import { choosePicture } from './choosePicture';
 import { findLatestContest } from './contest';
+import type { ExplainedRun } from './explainRun';
 import type { AdoptionFact } from './facts';
 import type { RunSource } from './recentEvents';
 import { getAdoptedBallot } from './valueRoute';
@@ -37,4 +39,15 @@ export function findHighestVote(source: RunSource, eventIndex: number): Adoption
   const { highest, beaten, basis } = ballot?.proposal ?? {};
   if (!ballot || !highest || !beaten || basis !== 'forced') return null;
   return { kind: 'highestVote', proposer: ballot.proposer, highest, beaten };
+}
+
+/** The explanation's adoption, if the picture draws it. */
+export function findPastAdoption(source: ExplainedRun): AdoptionFact | null {
+  const { adoption, choices } = source;
+  // Ballots draws the promises of one slot only.
+  const drawnSlot = choosePicture(source).contestedSlot ?? adoption?.slot;
+  if (!adoption || adoption.slot !== drawnSlot) return null;
+  const { proposer, value, promise, eventIndex, slot } = adoption;
+  const wasChosen = choices.some((one) => one.slot === slot && one.eventIndex < eventIndex);
+  return { kind: 'adopted', proposer, value, reporter: promise?.from ?? null, wasChosen };
 }

@@ -46,6 +46,9 @@ export interface RunExplanation {
   readonly evidence: ReadonlySet<number>;
 }
 
+/** A run together with its explanation. */
+export type ExplainedRun = RunSource & RunExplanation;
+
 /** A longer catch-up is shown by its end. */
 const MAX_CATCH_UP_MESSAGES = 4;
 

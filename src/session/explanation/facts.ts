@@ -46,11 +46,43 @@ export type SlotFact =
   /** The decision of slot `later` has just left these holes. */
   | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
   /** Only this server has the hole, because it has missed the decision. */
-  | { readonly kind: 'ownHole'; readonly server: Address; readonly slot: number };
+  | { readonly kind: 'ownHole'; readonly server: Address; readonly slot: number }
+  | { readonly kind: 'ownHoleFilled'; readonly server: Address; readonly slot: number }
+  /** No-ops are decided in these slots, which were holes. `lost` was proposed there, and is chosen nowhere. */
+  | { readonly kind: 'filledHoles'; readonly slots: readonly number[]; readonly lost: Value | null }
+  | { readonly kind: 'decided'; readonly entries: readonly SlotValue[] }
+  /** The value is chosen, but no server has decided it. */
+  | ({ readonly kind: 'unnoticedChoice' } & SlotValue)
+  /** The value is decided in this slot, after another has won the one before. */
+  | ({ readonly kind: 'displaced' } & SlotValue)
+  /** An operation is decided in several slots, of which these are recent. */
+  | {
+      readonly kind: 'duplicate';
+      readonly value: Value;
+      readonly slots: readonly number[];
+      readonly isApplied: boolean;
+    }
+  /** A server that was behind has proposed the value in these decided slots, and so learned theirs. */
+  | {
+      readonly kind: 'learnedByProposing';
+      readonly server: Address;
+      readonly value: Value;
+      readonly slots: readonly number[];
+    };
 
 export type AdoptionFact =
   /** The proposer is now sending accepts for a value that an earlier ballot got accepted. */
-  | ({ readonly kind: 'adopting' } & AdoptedValue)
+  | ({ readonly kind: 'adopting'; readonly proposer: Address } & SlotValue)
+  /** It has done so. Without a `reporter`, the vote was its own. */
+  | {
+      readonly kind: 'adopted';
+      readonly proposer: Address;
+      readonly value: Value;
+      readonly reporter: Address | null;
+      readonly wasChosen: boolean;
+    }
+  /** It has given up its own value for this vote's. */
+  | { readonly kind: 'adoptedInstead'; readonly proposer: Address; readonly vote: Vote }
   /** It has heard of votes for different values. */
   | {
       readonly kind: 'highestVote';
@@ -69,8 +101,4 @@ export type AdoptionFact =
 export interface SlotValue {
   readonly slot: number;
   readonly value: Value;
-}
-
-interface AdoptedValue extends SlotValue {
-  readonly proposer: Address;
 }

@@ -1,9 +1,19 @@
+import { bisectRight } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
 import { getProtocol } from '../../protocols/registry';
+import type { Run, Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
 import type { BranchStep } from '../branches/branch';
 import { getHighestMin, getLogProgress } from '../queries/logMarkers';
-import { findCarriedDone } from '../queries/minStanding';
-import type { Forgetting, MovingDone } from './facts';
+import { findCarriedDone, findMinStanding, listHolders } from '../queries/minStanding';
+import { choosePicture } from './choosePicture';
+import type { ExplainedRun } from './explainRun';
+import type { Forgetting, MinWait, MovingDone } from './facts';
+import { isRepair } from './recentEvents';
+
+type MinSource = ExplainedRun & { readonly run: Run };
+
+const MAX_EVENTS_SINCE_REPAIR = 1000;
 
 /** Whether a move of Min to this slot is the run's first, or frees the slots that a hold-up has kept. */
 export function isNotableForgetting({ before }: BranchStep, min: number): boolean {
@@ -38,4 +48,51 @@ function findMovingDone({ outcome, before, after }: BranchStep, min: number): Mo
   const { done, isRelayed } = carried;
   const category = getMessageCategory(wire.message);
   return { done, carrier: { from: wire.from, category, isRelayed } };
+}
+
+/** What the user's faults and repairs have done to Min; null if nothing. */
+export const findMinWait = (source: MinSource): MinWait | null =>
+  findReleasedMin(source) ?? findHeldMin(source);
+
+/** The servers that alone hold up garbage collection, if all of them are down or cut off. */
+function findAbsentHolders({ run }: MinSource, snapshot: Snapshot): readonly Address[] {
+  const standing = findMinStanding(snapshot, run.scenario.cluster);
+  if (!standing || standing.isObserverCutOff) return [];
+  const absent = listHolders(standing, 'fault');
+  return absent.length === standing.holders.length ? absent : [];
+}
+
+/** Each server has its own Min, so the fact says whose it means. Null without holders. */
+function toMinWait(
+  { run, snapshot }: MinSource,
+  kind: MinWait['kind'],
+  holders: readonly Address[],
+): MinWait | null {
+  if (holders.length === 0) return null;
+  const observer = findMinStanding(snapshot, run.scenario.cluster, holders)?.observer ?? 1;
+  return { kind, observer, min: getLogProgress(snapshot, observer).firstKept, holders };
+}
+
+function findHeldMin(source: MinSource): MinWait | null {
+  const { snapshot, request } = source;
+  const hasEnded = request !== undefined && Number.isFinite(request.endedAt);
+  return hasEnded ? toMinWait(source, 'minHeld', findAbsentHolders(source, snapshot)) : null;
+}
+
+/** Only the first move after the repair is news, and the one that completes the recovery. */
+function findReleasedMin(source: MinSource): MinWait | null {
+  const { records, trace, snapshot, eventIndex, firstStep } = source;
+  const repairedAt = trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
+  const event = records.eventAt(repairedAt);
+  const isRecent = eventIndex - repairedAt <= MAX_EVENTS_SINCE_REPAIR;
+  if (!event || !isRecent || !isRepair({ event, message: undefined })) return null;
+  const [broken, start] = [repairedAt, firstStep].map((at) =>
+    records.snapshotAt(Math.max(0, at - 1)),
+  );
+  if (!broken || !start) return null;
+  const [from, to] = [getHighestMin(broken), getHighestMin(snapshot)];
+  const isSummedUp = choosePicture({ trace, eventIndex, snapshot }).picture === 'instances';
+  const isNews = getHighestMin(start) === from || (isSummedUp && to > getHighestMin(start));
+  if (to <= from || !isNews) return null;
+  return toMinWait(source, 'minReleased', findAbsentHolders(source, broken));
 }

@@ -15,7 +15,7 @@ type Position = Omit<RunSource, 'records'>;
 const MAX_SLOT_EVENTS = 200;
 
 /**
- * The proposals with which a server that was behind has carried the latest request through several
+ * The proposals with which a server that was behind has carried the latest request through
  * decided slots in a row. Empty if there is no such server.
  */
 export function listCatchUpProposals({
@@ -27,13 +27,17 @@ export function listCatchUpProposals({
   if (getProtocol(snapshot.protocol).hasLeader) return [];
   const end = countSlotEvents(trace.slotEvents, eventIndex);
   const start = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
-  const all = trace.slotEvents
-    .slice(Math.max(start, end - MAX_SLOT_EVENTS), end)
+  const events = trace.slotEvents.slice(Math.max(start, end - MAX_SLOT_EVENTS), end);
+  const all = events
     .filter((event) => event.kind === 'proposal')
     .filter(({ isRedundant, value }) => isRedundant && value !== NO_OP);
   const own = all.filter(({ server }) => server === all[0]?.server);
   const isConsecutive = own.every(({ slot }, index) => slot - index === own[0]?.slot);
-  return own.length > 1 && isConsecutive ? own : [];
+  // A single slot that was decided during the request has merely been lost to a rival.
+  const isRace =
+    own.length === 1 &&
+    events.some((one) => one.kind === 'decision' && one.isFirst && one.slot === own[0]?.slot);
+  return isConsecutive && !isRace ? own : [];
 }
 
 const hasAbsentServer = ({ servers }: ClusterStanding): boolean =>

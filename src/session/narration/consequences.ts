@@ -11,14 +11,15 @@ import { formatServers, formatValue } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
-import { choosePicture } from '../explanation/choosePicture';
+import { findPastAdoption } from '../explanation/adoptionFacts';
 import type { RequestRoute } from '../explanation/explainRequest';
 import type { RunExplanation } from '../explanation/explainRun';
 import { type Action, getCause, isRepair, type RunSource } from '../explanation/recentEvents';
 import { type Phase, prefer } from '../explanation/rounds';
 import type { BranchRecords } from '../indexes/branchRecords';
 import { describeState, isBehind } from './describeState';
-import type { Clause } from './fitCaption';
+import { describeFact } from './factWords';
+import type { Clause } from './joinClauses';
 import { canCall, getCutOffServers, isUp } from './obstacles';
 import { getProtocolLabels } from './protocolLabels';
 import { getLeaders, lookAhead } from './requestOutlook';
@@ -32,6 +33,8 @@ export interface OutcomeSource extends RunSource, RunExplanation {
 export interface Consequence extends Clause {
   /** The event that it is about. */
   readonly at: number;
+  /** It comes before whatever else is told of that event. */
+  readonly isCause?: boolean;
   /** It says how the request ended. */
   readonly isFinal?: boolean;
   /** It is told however long the caption gets. */
@@ -67,21 +70,9 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
 type Change = (Consequence & { readonly isAside?: boolean }) | undefined;
 
 function describeAdoption(source: OutcomeSource): Change {
-  const { adoption, choices } = source;
-  // Ballots draws the promises of one slot only.
-  const drawnSlot = choosePicture(source).contestedSlot ?? adoption?.slot;
-  if (!adoption || adoption.slot !== drawnSlot) return undefined;
-  const { promise, eventIndex, slot } = adoption;
-  const [proposer, value] = [formatAddress(adoption.proposer), formatValue(adoption.value)];
-  const again = choices.some((one) => one.slot === slot && one.eventIndex < eventIndex)
-    ? ' again'
-    : '';
-  return {
-    at: eventIndex,
-    text: promise
-      ? phrase`${formatAddress(promise.from)}’s promise reported ${value}, so ${proposer} had to propose it${again}`
-      : phrase`${proposer} had itself accepted ${value}, so it had to propose it${again}`,
-  };
+  const fact = findPastAdoption(source);
+  if (!fact || !source.adoption) return undefined;
+  return { at: source.adoption.eventIndex, text: describeFact(fact, source.snapshot.protocol) };
 }
 
 function describeTakeover({
@@ -107,8 +98,7 @@ function describeTakeover({
   );
   const hadLed = before && getLeaders(before.world).includes(lead.server);
   const verb = hadLed || hasRestarted ? 'won a new election' : 'took over';
-  // It comes before an adoption in the same event.
-  return { at: lead.eventIndex - 0.5, text: `${formatAddress(lead.server)} ${verb}` };
+  return { at: lead.eventIndex, isCause: true, text: `${formatAddress(lead.server)} ${verb}` };
 }
 
 /** Why the first attempt got no answer, if the network is the reason. The first sentence names other faults. */
@@ -151,6 +141,7 @@ function describeRetry(source: OutcomeSource, request: RequestRoute): Change {
   return {
     at: answer.sentEventIndex,
     isFinal: true,
+    isCompound: !hasBug && (isCached === true || cause !== null),
     text: phrase`${cause ? `${cause}, so ` : ''}${client ?? ''} retried${hasBug ? '' : served}`,
   };
 }
@@ -241,7 +232,12 @@ function describeWhyUndisturbed(
     describeMajority(source, request, phase);
   if (!reason) return undefined;
   const delay = isUndelayed(source, request) ? ', so the answer was not delayed' : '';
-  return { at: only?.eventIndex ?? 0, text: phrase`${reason}${delay}`, isFinal: delay !== '' };
+  return {
+    at: only?.eventIndex ?? 0,
+    text: phrase`${reason}${delay}`,
+    isFinal: delay !== '',
+    isContrast: !source.actions.some(isRepair),
+  };
 }
 
 /** Null if the fault took one server out of a majority. */

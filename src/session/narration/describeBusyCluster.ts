@@ -12,6 +12,7 @@ import { type ClusterStanding, countSlotEvents, type SlotEvent } from '../indexe
 import { getLogProgress } from '../queries/logMarkers';
 import { getServerRoles } from '../queries/serverRoles';
 import { summarizeActions } from './describeActions';
+import { describeFact } from './factWords';
 import {
   describeDownServers,
   describeNetworkFault,
@@ -106,7 +107,7 @@ function describeSharedHole(source: RunSource): PhraseOrString | null {
     .flatMap((server) => servers[server - 1]?.holes?.[0] ?? [])
     .find((hole) => getSlotFacts(snapshot.facts, hole).chosen.length === 0);
   if (slot === undefined) return null;
-  return phrase`${capitalize(slotName)} ${slot} is a hole, so later ${slotName}s cannot be applied.`;
+  return phrase`${describeFact({ kind: 'holes', slots: [slot] }, snapshot.protocol)}, so later ${slotName}s cannot be applied.`;
 }
 
 /** A server is behind if it has not applied what was decided a whole request ago. */

@@ -50,7 +50,7 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
   return [
     // The second sentence is for the clients if there are any, and otherwise for the losers.
     { ...about, text: result, isListed: answers.length > 0 },
-    ...losses.map((text) => ({ ...about, text, isListed: true })),
+    ...losses.map((text) => ({ ...about, text, isListed: true, isCompound: true })),
     ...answers,
   ];
 }
@@ -95,7 +95,7 @@ function describeLoss(
     return describeUnproposed(
       ballots.filter(({ ownValue }) => ownValue === value),
       phases,
-      listCutOffServers(source, phases),
+      source,
     );
   const phase1 = phases.find(
     ({ kind, ballot }) =>
@@ -133,15 +133,19 @@ function listCutOffServers(
 function describeUnproposed(
   ballots: readonly ContestBallot[],
   phases: readonly BallotPhase[],
-  cutOff: readonly Address[],
+  source: RunSource,
 ): PhraseOrString {
   const last = ballots.findLast(({ proposal }) => proposal) ?? (ballots.at(-1) as ContestBallot);
   const proposer = formatAddress(last.proposer);
   const { proposal } = last;
   if (proposal?.highest && proposal.basis === 'forced')
-    return `${proposer} had to adopt ${formatValue(proposal.value)} from ${formatBallot(proposal.highest.ballot)}`;
+    return describeFact(
+      { kind: 'adoptedInstead', proposer: last.proposer, vote: proposal.highest },
+      source.snapshot.protocol,
+    );
   if (proposal) return `${proposer} proposed ${formatValue(proposal.value)} against the rule`;
-  if (cutOff.includes(last.proposer)) return `${proposer} was cut off from the majority`;
+  if (listCutOffServers(source, phases).includes(last.proposer))
+    return `${proposer} was cut off from the majority`;
   const prepare = phases.find(({ kind, ballot }) => kind === 'prepare' && ballot === last);
   const hasMajority =
     prepare !== undefined &&

@@ -5,7 +5,7 @@ import { isNotableForgetting } from '../explanation/minFacts';
 import type { MilestonePart } from '../playback/milestoneParts';
 import type { Milestone } from '../playback/milestones';
 import { summarizeEvent } from './eventSummary';
-import { countWords, uncapitalize } from './fitCaption';
+import { countWords, uncapitalize } from './joinClauses';
 import { getWording, type Wording } from './milestoneWords';
 import { describeSummaryItem } from './narrator';
 

@@ -1,4 +1,4 @@
-import { bisectRight, max } from 'd3-array';
+import { max } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
 import { getMessageCategory } from '../../cluster/messages';
 import { isProposing } from '../../cluster/serverQueries';
@@ -7,28 +7,27 @@ import { compareBallots } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { phrase } from '../../paxos/phrase';
 import { formatServers, formatValue } from '../../paxos/ruleText';
+import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterWorld } from '../../protocol-api/world';
 import { getServerState } from '../../protocol-api/world';
-import { getProtocol, getProtocolOf } from '../../protocols/registry';
-import type { Run, Snapshot } from '../../scenario/run';
+import { getProtocolOf } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
-import { choosePicture } from '../explanation/choosePicture';
 import type { RequestRoute } from '../explanation/explainRequest';
-import { isRepair } from '../explanation/recentEvents';
+import { findMinWait } from '../explanation/minFacts';
 import { hasBusyClient } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
-import { getHighestMin, getLogProgress } from '../queries/logMarkers';
-import { findMinStanding, listHolders } from '../queries/minStanding';
+import { getLogProgress } from '../queries/logMarkers';
 import type { Consequence, OutcomeSource } from './consequences';
 import { describeAnswer } from './describeAnswers';
-import { findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
+import { describeFact } from './factWords';
+import { describeClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
 import { getLeaders, lookAhead } from './requestOutlook';
 
 const MAX_RECENT_MESSAGES = 100;
-const MAX_EVENTS_SINCE_REPAIR = 1000;
 
 export function isBehind({ snapshot }: OutcomeSource, server: Address): boolean {
   const getApplied = (one: Address): number => getLogProgress(snapshot, one).applied ?? -1;
@@ -58,16 +57,17 @@ function describeRequest(snapshot: Snapshot, request: RequestRoute): PhraseOrStr
   if (request.choice) return phrase`${value} is chosen`;
   const [winner] = getSlotFacts(snapshot.facts, request.slot ?? -1).chosen;
   if (winner?.value === request.value) return phrase`${value} is chosen`;
-  return winner
-    ? phrase`${formatValue(winner.value)} is chosen instead of ${value}`
-    : phrase`${value} is not chosen`;
+  if (!winner) return phrase`${value} is not chosen`;
+  // A no-op that gives way to a vote is never sent, so it is not drawn.
+  const instead = request.value === NO_OP ? '' : ` instead of ${value}`;
+  return phrase`${formatValue(winner.value)} is chosen${instead}`;
 }
 
 function describeReadiness(source: OutcomeSource): string {
   const { snapshot, actions } = source;
   const { world } = snapshot;
-  const obstacle = findClusterObstacle(snapshot)?.text ?? describeStall(source);
-  if (obstacle) return obstacle.replace(/\.$/, '');
+  const obstacle = describeClusterObstacle(snapshot) ?? describeStall(source);
+  if (obstacle) return obstacle;
   const event = actions.at(-1)?.event;
   if (event?.type === 'restart')
     return `${formatAddress(event.node)} ${isBehind(source, event.node) ? 'is still behind the others' : 'has no decision to catch up on'}`;
@@ -112,10 +112,8 @@ function describeStall({ run, snapshot }: OutcomeSource): string | null {
 /** What the user's faults do to Min, and who has not given up. */
 export function findRemarks(source: OutcomeSource): readonly Consequence[] {
   const at = Number.POSITIVE_INFINITY;
-  const [min, trying] = [
-    describeMovedMin(source) ?? describeHeldMin(source),
-    describeStillTrying(source),
-  ];
+  const min = findMinWait(source);
+  const trying = describeStillTrying(source);
   const { snapshot } = source;
   // A server that is cut off goes on for ever, and a rival only until an election is settled.
   const isRequired = snapshot.world.nodes.some(
@@ -123,70 +121,11 @@ export function findRemarks(source: OutcomeSource): readonly Consequence[] {
       isTrying(snapshot.world, address) && getCutOffServers(snapshot, [address]).length > 0,
   );
   return [
-    ...(min ? [{ at, text: min }] : []),
-    ...(trying ? [{ at, text: trying, isRequired }] : []),
+    ...(min
+      ? [{ at, text: describeFact(min, snapshot.protocol), isContrast: min.kind === 'minHeld' }]
+      : []),
+    ...(trying ? [{ at, text: trying, isRequired, isContrast: true }] : []),
   ];
-}
-
-/** The servers that alone hold up garbage collection, if all of them are down or cut off. */
-function findAbsentBlockers(run: Run, snapshot: Snapshot): readonly Address[] {
-  const standing = findMinStanding(snapshot, run.scenario.cluster);
-  if (!standing || standing.isObserverCutOff) return [];
-  const absent = listHolders(standing, 'fault');
-  return absent.length === standing.holders.length ? absent : [];
-}
-
-/** Each server has its own Min, so a sentence says whose it means. */
-function describeMin(
-  run: Run,
-  snapshot: Snapshot,
-  verb: string,
-  blockers: readonly Address[],
-): string {
-  const observer = findMinStanding(snapshot, run.scenario.cluster, blockers)?.observer ?? 1;
-  return `${formatAddress(observer)}’s Min ${verb} ${getLogProgress(snapshot, observer).firstKept}`;
-}
-
-function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | null {
-  const blockers =
-    request && Number.isFinite(request.endedAt) ? findAbsentBlockers(run, snapshot) : [];
-  if (blockers.length === 0) return null;
-  const who = formatServers(blockers);
-  return getProtocol(snapshot.protocol).hasLeader
-    ? `Garbage collection waits for ${who}`
-    : `${describeMin(run, snapshot, 'stays at', blockers)} without a new Done from ${who}`;
-}
-
-/** Only the first move after the repair is news, and the one that completes the recovery. */
-function describeMovedMin({
-  run,
-  records,
-  trace,
-  snapshot,
-  eventIndex,
-  firstStep,
-}: OutcomeSource): string | null {
-  const repairedAt = trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
-  const event = records.eventAt(repairedAt);
-  if (
-    !event ||
-    !isRepair({ event, message: undefined }) ||
-    eventIndex - repairedAt > MAX_EVENTS_SINCE_REPAIR
-  )
-    return null;
-  const [broken, start] = [repairedAt, firstStep].map((at) =>
-    records.snapshotAt(Math.max(0, at - 1)),
-  );
-  if (!broken || !start) return null;
-  const [from, to] = [getHighestMin(broken), getHighestMin(snapshot)];
-  const isSummedUp = choosePicture({ trace, eventIndex, snapshot }).picture === 'instances';
-  const isNews = getHighestMin(start) === from || (isSummedUp && to > getHighestMin(start));
-  const blockers = to > from && isNews ? findAbsentBlockers(run, broken) : [];
-  if (blockers.length === 0) return null;
-  const reason = `now that ${formatServers(blockers)} ${isOrAre(blockers.length)} back`;
-  return getProtocol(snapshot.protocol).hasLeader
-    ? `Garbage collection goes on, ${reason}`
-    : `${describeMin(run, snapshot, 'has moved to', blockers)}, ${reason}`;
 }
 
 /** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */

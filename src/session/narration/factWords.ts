@@ -1,5 +1,5 @@
 import { formatBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
 import type { Vote } from '../../paxos/vote';
@@ -43,9 +43,46 @@ const FACT_WORDS: FactWords = {
     `${formatAddress(server)} has a hole in ${position} ${slot}`,
   undecided: ({ slots }, terms) =>
     `${capitalize(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
+  ownHoleFilled: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
+  filledHoles: ({ slots, lost }, terms) => {
+    const filling = slots.length === 1 ? 'a no-op filled the hole' : 'no-ops filled the holes';
+    const result = `${filling} in ${formatSlots(slots, terms)}`;
+    return lost === null
+      ? capitalize(result)
+      : phrase`${formatValue(lost)} was not chosen, so ${result}`;
+  },
+  decided: ({ entries }, { position }) => {
+    const [first, ...others] = entries.map(
+      ({ slot, value }, index) =>
+        phrase`${formatValue(value)}${index === 0 ? phrase` was decided` : ''} in ${position} ${slot}`,
+    );
+    const last = others.pop();
+    const start = joinPhrases([first ?? '', ...others]);
+    return last ? phrase`${start} and ${last}` : start;
+  },
+  unnoticedChoice: ({ slot, value }, { position }) =>
+    phrase`${formatValue(value)} is chosen in ${position} ${slot} although no server knows it`,
+  displaced: ({ slot, value }, { position }) =>
+    phrase`${formatValue(value)} lost ${position} ${slot - 1} but was decided in ${position} ${slot}`,
+  duplicate: ({ value, slots, isApplied }, terms) => {
+    const again = slots.length === 1 ? ' again' : '';
+    const decided = phrase`${formatValue(value)} was decided${again} in ${formatSlots(slots, terms)}`;
+    return isApplied ? phrase`${decided} but applied only once` : decided;
+  },
+  learnedByProposing: ({ server, value, slots }, terms) =>
+    `${formatAddress(server)} was behind, so it first tried ${formatValue(value)} in ${formatSlots(slots, terms)} and learned ${slots.length === 1 ? 'its value' : 'their values'}`,
 
   adopting: ({ proposer, value, slot }, { position }) =>
     `${formatAddress(proposer)} must propose ${formatValue(value)}, which was already accepted in ${position} ${slot}`,
+  adopted: ({ proposer, value, reporter, wasChosen }) => {
+    const duty = `had to propose it${wasChosen ? ' again' : ''}`;
+    return reporter === null
+      ? `${formatAddress(proposer)} had itself accepted ${formatValue(value)}, so it ${duty}`
+      : `${formatAddress(reporter)}’s promise reported ${formatValue(value)}, so ${formatAddress(proposer)} ${duty}`;
+  },
+  adoptedInstead: ({ proposer, vote }) =>
+    `${formatAddress(proposer)} had to adopt ${formatValue(vote.value)} from ${formatBallot(vote.ballot)}`,
   highestVote: ({ proposer, highest, beaten }) =>
     `${describeHigherVote(highest, beaten)}, so ${formatAddress(proposer)} must propose ${formatValue(highest.value)}`,
   takeover: ({ leader, adopted, filled }, { position }) => {
@@ -66,6 +103,12 @@ export function describeFact(fact: Fact, protocol: Snapshot['protocol']): Phrase
   // TypeScript cannot tell that the entry for a fact's kind takes that fact.
   const describe = FACT_WORDS[fact.kind] as (fact: Fact, terms: Terms) => PhraseOrString;
   return describe(fact, { position, hasLeader });
+}
+
+/** A value keeps its case in the middle of a sentence. */
+export function beginsWithValue(fact: Fact): boolean {
+  if (fact.kind === 'filledHoles') return fact.lost !== null;
+  return ['decided', 'unnoticedChoice', 'displaced', 'duplicate'].includes(fact.kind);
 }
 
 export const describeHigherVote = (highest: Vote, beaten: Vote): string =>

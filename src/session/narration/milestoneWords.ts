@@ -300,12 +300,13 @@ function describeLoss({ outcome }: Context): Wording | null {
 }
 
 /** A leader's followers forget together. */
-function describeForgetting({ parts, after, node, slot }: Context): Wording {
-  const steps = parts.flatMap((part) =>
-    part.kind === 'min' && part.slot === slot ? part.step : [],
-  );
-  const fact = findForgetting(steps, slot);
+function describeForgetting({ parts, after }: Context): Wording {
+  const moves = parts.filter(({ kind }) => kind === 'min');
+  const min = Math.max(...moves.map(({ slot = 0 }) => slot));
+  const steps = moves.flatMap(({ slot, step }) => (slot === min ? step : []));
+  const fact = findForgetting(steps, min);
   const full = describeFact(fact, after.protocol);
-  const hasRoom = getProtocol(after.protocol).hasLeader && fact.servers.length === 1;
-  return hasRoom ? { full, brief: full, subject: node } : { full };
+  const [subject = 0, other] = fact.servers;
+  const hasRoom = getProtocol(after.protocol).hasLeader && other === undefined;
+  return hasRoom ? { full, brief: full, subject } : { full };
 }

@@ -1,4 +1,4 @@
-import { group } from 'd3-array';
+import { group, sort } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
@@ -9,8 +9,16 @@ import type { Snapshot } from '../../scenario/run';
 import { choosePicture } from '../explanation/choosePicture';
 import { findContest, findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
+import type { Fact } from '../explanation/facts';
+import { groupFaults } from '../explanation/faults';
 import { findIgnoredProposal } from '../explanation/openRound';
 import type { Action } from '../explanation/recentEvents';
+import {
+  findFilledOwnHole,
+  findLearningByProposing,
+  findSlotResults,
+  listSlotActions,
+} from '../explanation/slotFacts';
 import { hasPart } from '../playback/milestones';
 import { isAtRest } from '../playback/rest';
 import {
@@ -28,13 +36,15 @@ import { describeAnswer, describeAnswers, describeGets } from './describeAnswers
 import { describeContest, hasRivalValues } from './describeContest';
 import { describeHarm } from './describeHarm';
 import { describeLateMessages } from './describeIgnored';
-import { describeCatchUpByProposing, describeFilledHole, describeSlots } from './describeSlots';
 import { findRemarks } from './describeState';
-import { fitCaption, joinClauses } from './fitCaption';
+import { beginsWithValue, describeFact } from './factWords';
+import { countWords, joinClauses } from './joinClauses';
 import { getProtocolLabels } from './protocolLabels';
 
 /** A further consequence is left out if it would make the caption longer than this. */
 const MAX_WORDS = 28;
+/** Two sentences of two clauses each can still be read at a glance. */
+const MAX_CLAUSES = 4;
 
 /** The caption is read on every change of the session's state. */
 const OUTCOMES = new WeakMap<Snapshot, { readonly text: PhraseOrString | null }>();
@@ -98,21 +108,23 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
   const hasFaults = describeActions(source, records, snapshot) !== null;
   // A contest takes many faults to set up. They are drawn, and a partial list would mislead.
   if (rivalry.length > 0) return joinConsequences(rivalry);
-  const slots = describeCatchUpByProposing(source) ?? describeSlots(source);
+  const slots = describeSlots(source);
   if (slots.length > 0) {
     const results = [
       ...slots,
       ...describeAnswers(source),
       ...remarks.filter(({ isRequired }) => isRequired),
     ];
-    const filled = describeFilledHole(source);
+    const filled = findFilledOwnHole(source);
+    const actions = listSlotActions(source);
     // The one reason comes first. It is left out if the results leave no room for it.
     const faults = describeActions(
-      { ...source, request: request && { ...request, choice: null } },
+      { ...source, actions, request: request && { ...request, choice: null } },
       records,
       snapshot,
     );
-    if (filled) return joinConsequences([...results, filled]);
+    if (filled)
+      return joinConsequences([...results, toConsequence(source, filled.fact, filled.eventIndex)]);
     return joinConsequences(results, faults === null ? [] : [{ at: -1, text: faults }]);
   }
   if (hasFaults) {
@@ -134,6 +146,20 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
       { at: 0, text: describeAnswer(snapshot, request), isRequired: true },
     ]);
   return describeRace(source);
+}
+
+function toConsequence({ snapshot }: OutcomeSource, fact: Fact, at: number): Consequence {
+  const text = describeFact(fact, snapshot.protocol);
+  return { at, text, isRequired: true, beginsWithValue: beginsWithValue(fact) };
+}
+
+function describeSlots(source: OutcomeSource): readonly Consequence[] {
+  const learning = findLearningByProposing(source);
+  if (learning) return [toConsequence(source, learning.fact, learning.eventIndex)];
+  return findSlotResults(source).map((fact) => ({
+    ...toConsequence(source, fact, source.eventIndex),
+    isListed: true,
+  }));
 }
 
 /** Who won and why, if rival values have competed for a slot and the user has not moved on since. */
@@ -160,11 +186,15 @@ function describeFaults(
   const groups = [...group(actions, countEarlier).values()];
   if (groups.length > 1)
     return groups.map((some) => ({
-      at: (some[0] as Action).eventIndex - 0.75,
+      at: (some[0] as Action).eventIndex,
+      isCause: true,
+      isCompound: groupFaults(some).length > 1,
       text: capitalize(summarizeActions(some)),
     }));
   const text = describeActions(source, records, snapshot);
-  return text === null ? [] : [{ at: firstAt - 0.75, text }];
+  return text === null
+    ? []
+    : [{ at: firstAt, text, isCause: true, isCompound: groupFaults(actions).length > 1 }];
 }
 
 /**
@@ -177,15 +207,22 @@ function selectConsequences(
   faults: readonly Consequence[] = [],
 ): readonly Consequence[] {
   const putInOrder = (told: readonly Consequence[]): readonly Consequence[] =>
-    [...faults, ...consequences]
-      .filter((one) => told.includes(one))
-      .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+    sort(
+      [...faults, ...consequences].filter((one) => told.includes(one)),
+      ({ at }) => at,
+      ({ isCause }) => !isCause,
+    );
   const required = consequences.filter(
     ({ isRequired, isFinal }, i) => i === 0 || isRequired || isFinal,
   );
   const others = consequences.filter((one) => !required.includes(one)).map((one) => [one]);
-  const join = (told: readonly Consequence[]): PhraseOrString => joinClauses(putInOrder(told));
-  return putInOrder(fitCaption(required, [faults, ...others], MAX_WORDS, join));
+  const told = [...required];
+  for (const further of [faults, ...others]) {
+    const longer = putInOrder([...told, ...further]);
+    const fits = longer.length <= MAX_CLAUSES && countWords(joinClauses(longer)) <= MAX_WORDS;
+    if (fits) told.push(...further);
+  }
+  return putInOrder(told);
 }
 
 export const joinConsequences = (
@@ -225,7 +262,7 @@ function describeRace(source: OutcomeSource): PhraseOrString | null {
       const race = texts.map((text) => ({ ...about, text }));
       return joinConsequences([...race, ...describeAnswers(source)]);
     }
-    return phrase`${won}; ${lost} lost because a majority accepted ${winner} first, at ${formatBallot(first.ballot)}.`;
+    return phrase`${won}. ${lost} lost because a majority accepted ${winner} first, at ${formatBallot(first.ballot)}.`;
   }
   return null;
 }

@@ -3,6 +3,7 @@ import { isLeading } from '../../../cluster/serverQueries';
 import { formatBallot, isSameBallot } from '../../../paxos/ballot';
 import { encodeOperation } from '../../../paxos/kv';
 import { formatValue } from '../../../paxos/ruleText';
+import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { formatAddress } from '../../../sim/address';
 import { getHighestSlot, getLogCell } from '../../queries/logCells';
 import { getLogProgress } from '../../queries/logMarkers';
@@ -202,7 +203,9 @@ const CLAUSES = [
     pattern(`${VALUE} is decided in \\w+ (\\d+), after \\w+ (\\d+)`),
     (run, value, slot, later) =>
       has(run.slots[slot].learned, value) &&
-      run.slots[later].learned[0].at <= run.slots[slot].learned.at(-1).at &&
+      run.parts.some(
+        ({ step }) => getSlotFacts(step.before.facts, Number(later)).learned.length > 0,
+      ) &&
       Number(later) > Number(slot),
   ],
   [

@@ -7,7 +7,7 @@ import { formatValue } from '../../../paxos/ruleText';
 import { getLogProgress } from '../../queries/logMarkers';
 import { getLeaders } from '../requestOutlook';
 import { CONTEST_CLAIMS } from './contest.testkit';
-import { SLOT_CLAIMS } from './slots.testkit';
+import { listSlots, SLOT_CLAIMS } from './slots.testkit';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
 // read the whole record of the run, and nothing of the explanation.
@@ -114,10 +114,13 @@ const VERB_TYPES = {
   resumed: 'resume',
   dropped: 'drop',
   cut: 'cut',
-  mended: 'mend',
   partitioned: 'partition',
   healed: 'heal',
 };
+
+/** The type of event that heals a link is not that which heals the network. */
+const getType = (verb, clause) =>
+  verb === 'healed' && /link/.test(clause) ? 'mend' : VERB_TYPES[verb];
 
 /** The releases of the messages that were held before. */
 const listEndsOfDelays = ({ actions }) =>
@@ -132,7 +135,7 @@ function keepsOrder(sentence, run) {
   const told = sentence.split(/, and |, (?=[SC]\d[’ ]\S+ (?!and)|\d|the )/).flatMap((clause) => {
     const verbs =
       clause.match(new RegExp(`\\b(${Object.keys(VERB_TYPES).join('|')})\\b`, 'g')) ?? [];
-    return verbs.map((verb) => ({ type: VERB_TYPES[verb], names: toAddresses(clause) }));
+    return verbs.map((verb) => ({ type: getType(verb, clause), names: toAddresses(clause) }));
   });
   // A delay is told once, where it began.
   const isReleaseImplied = /delayed/.test(sentence) && !/released/.test(sentence);
@@ -237,19 +240,20 @@ const ACTIONS = [
       types.every((type) => !type || run.actions.some(({ event }) => event.type === type)),
   ],
   [
-    /[Tt]he link from (S\d) to (S\d) was (cut|mend)/,
-    (run, from, to, type) =>
+    /[Tt]he link from (S\d) to (S\d) was (cut|healed)/,
+    (run, from, to, verb) =>
       run.actions.some(
         ({ event }) =>
-          event.type === type &&
+          event.type === getType(verb, 'link') &&
           event.link.from === toAddress(from) &&
           event.link.to === toAddress(to),
       ),
   ],
   [
-    /(\d+) links were (cut|mend)/,
-    (run, count, type) =>
-      run.actions.filter(({ event }) => event.type === type).length >= Number(count),
+    /(\d+) links were (cut|healed)/,
+    (run, count, verb) =>
+      run.actions.filter(({ event }) => event.type === getType(verb, 'link')).length >=
+      Number(count),
   ],
   [
     new RegExp(`${SERVERS} (?:(?:was|were) (paused)|(resumed))`),
@@ -441,7 +445,7 @@ const CONSEQUENCES = [
     (run) => run.world.nodes.every(({ address }) => isUp(run, address)),
   ],
   [
-    /^No majority: /,
+    /^No majority: [^,]+$/,
     (run) =>
       !isMajority(
         run,
@@ -482,7 +486,10 @@ const CONSEQUENCES = [
           run.messages.some(({ from, category }) => from === server && category === 'prepare'),
       ),
   ],
-  [/^No server can reach a majority: /, (run) => run.world.cuts.length > 0],
+  [
+    /^No server can reach a majority: [^:]+ (?:down|partitioned|cut|blocked)$/,
+    (run) => run.world.cuts.length > 0,
+  ],
   [/^(S\d) has no decision to catch up on$/, (run, name) => isLevel(run, toAddress(name))],
   [
     /^(S\d) is still behind the others$/,
@@ -545,9 +552,9 @@ const CONSEQUENCES = [
       ),
   ],
   [
-    /^(S\d) was behind: it proposed (.+) in instances (\d+) to (\d+), lost, and so learned their values$/,
-    (run, name, value, first, last) =>
-      range(Number(first), Number(last) + 1).every(
+    /^(S\d) was behind, so it first tried (.+) in instances? (.+) and learned (?:its value|their values)$/,
+    (run, name, value, slots) =>
+      listSlots(slots).every(
         (slot) =>
           run.slots[slot].learned.findIndex(({ server }) => server === toAddress(name)) > 0 &&
           formatValue(run.slots[slot].learned[0].value) !== value &&
@@ -561,50 +568,74 @@ const CONSEQUENCES = [
 const CAUSE = new RegExp(`^${SERVERS} could not (?:reach a majority|be reached), so `);
 const NO_DELAY = ', so the answer was not delayed';
 
-/** The words with which a clause begins, unless it begins with a name or a value. */
-const OPENING = /^(its|the|there|a|another|no|every|garbage|instances?|slots?) /;
+const CLAIMS = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS];
 
-const splitClauses = (caption) =>
-  caption
-    .slice(0, -1)
-    .split(/[.;] /)
-    .map((clause) => (OPENING.test(clause) ? capitalize(clause) : clause));
+/** The words with which a clause begins, unless it begins with a name or a value. */
+const OPENING = /^(its|the|there|a|another|no|no-ops|every|garbage|instances?|slots?) /;
+const restoreCapital = (clause) => (OPENING.test(clause) ? capitalize(clause) : clause);
+
+/** What lies between two commas in a clause about actions: a server of a list, or something with a fault's verb. */
+const ACTION_PIECE = new RegExp(
+  `^S\\d$|\\b(${Object.keys(VERB_TYPES).join('|')}|down|several faults)\\b`,
+);
+
+const holds =
+  (sentence, run) =>
+  ([pattern, check]) =>
+    check(run, ...pattern.exec(sentence).slice(1));
+
+const listClaims = (clause) =>
+  CLAIMS.filter(([pattern]) => pattern.test(clause.replace(CAUSE, '').replace(NO_DELAY, '')));
+
+function isTrueConsequence(whole, run) {
+  const [cause, names = ''] = CAUSE.exec(whole) ?? [''];
+  // A server also fails to reach a majority if the others are down.
+  const hasOutage = run.actions.some(({ event }) => ['crash', 'pause'].includes(event.type));
+  if (!toAddresses(names).every((one) => hasOutage || hasCutAt(run, one))) return false;
+  const sentence = whole.slice(cause.length).replace(NO_DELAY, '');
+  if (!listClaims(whole).some(holds(sentence, run))) return false;
+  const answeredAt = Math.max(...run.facts.calls.map(({ returnedAt }) => returnedAt));
+  return !whole.endsWith(NO_DELAY) || answeredAt === run.getUndisturbedAt();
+}
+
+/**
+ * Commas stand both between and within clauses, so this takes out the longest true consequences.
+ * Returns the stretches that are left.
+ */
+function removeTrueConsequences(text, run) {
+  const pieces = text.split(/(, (?:and |but )?)/);
+  const join = (start, end) => restoreCapital(pieces.slice(start, end + 1).join(''));
+  const left = [];
+  for (let start = 0; start < pieces.length; start += 2) {
+    const end = range(start, pieces.length, 2).findLast((last) =>
+      isTrueConsequence(join(start, last), run),
+    );
+    if (end !== undefined) start = end;
+    else if (left.at(-1)?.end === start - 2) left.at(-1).end = start;
+    else left.push({ start, end: start });
+  }
+  return left.map(({ start, end }) => join(start, end));
+}
+
+const isAboutActions = (text) =>
+  ACTIONS.some(([pattern]) => pattern.test(text)) &&
+  text
+    .split(/, (?:and |but )?/)
+    .every((piece) => ACTION_PIECE.test(piece) && listClaims(restoreCapital(piece)).length === 0);
 
 /** The clauses of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
 export function findFalseSentences(caption, run) {
   if (caption.split('. ').length > 2) return [caption];
-  const sentences = splitClauses(caption);
-  const claims = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS];
-  const holds =
-    (sentence) =>
-    ([pattern, check]) =>
-      check(run, ...pattern.exec(sentence).slice(1));
-  const isAboutActions = (sentence) =>
-    ACTIONS.some(([pattern]) => pattern.test(sentence)) &&
-    !claims.some(([pattern]) => pattern.test(sentence.replace(CAUSE, '').replace(NO_DELAY, '')));
-  const rest = sentences.filter((sentence) => !isAboutActions(sentence));
+  const left = caption
+    .slice(0, -1)
+    .split(/[.;] /)
+    .flatMap((text) => removeTrueConsequences(text, run));
   // Consequences may stand between the actions, which must still be complete and in order.
-  const actions = sentences.filter(isAboutActions).join(', and ');
+  const actions = left.filter(isAboutActions).join(', and ');
   const clauses = ACTIONS.filter(([pattern]) => pattern.test(actions));
   const isInOrder = / (is|are) |several faults/.test(actions) || keepsOrder(actions, run);
   return [
-    ...(clauses.every(holds(actions)) && isInOrder ? [] : [actions]),
-    ...rest.filter((whole) => {
-      const [cause, names] = CAUSE.exec(whole) ?? [''];
-      // A server also fails to reach a majority if the others are down.
-      if (
-        names &&
-        !toAddresses(names).every(
-          (one) =>
-            hasCutAt(run, one) ||
-            run.actions.some(({ event }) => ['crash', 'pause'].includes(event.type)),
-        )
-      )
-        return true;
-      const sentence = whole.slice(cause.length).replace(NO_DELAY, '');
-      const answeredAt = Math.max(...run.facts.calls.map(({ returnedAt }) => returnedAt));
-      if (whole.endsWith(NO_DELAY) && answeredAt !== run.getUndisturbedAt()) return true;
-      return !claims.filter(([pattern]) => pattern.test(sentence)).some(holds(sentence));
-    }),
+    ...(clauses.every(holds(actions, run)) && isInOrder ? [] : [actions]),
+    ...left.filter((text) => !isAboutActions(text)),
   ];
 }

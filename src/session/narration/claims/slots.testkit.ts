@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { formatValue } from '../../../paxos/ruleText';
+import { getProtocol } from '../../../protocols/registry';
 import { getLogCell } from '../../queries/logCells';
 import { getLogProgress } from '../../queries/logMarkers';
 
@@ -21,10 +22,14 @@ const isApplied = (run, slot) =>
   run.world.nodes.some(
     ({ address }) => (getLogProgress(run.snapshot, address).applied ?? -1) >= Number(slot),
   );
-const isDuplicate = (run, slot) =>
-  run.slots.some(
-    (one) => one.slot < Number(slot) && one.chosen[0]?.value === getDecided(run, slot),
-  );
+/** A server that restarts may apply its log again, but in the same slots. */
+function wasAppliedOnce(run, operation) {
+  const slots = run.steps
+    .flatMap(({ explanations = [] }) => explanations)
+    .filter(({ rule, because }) => rule.endsWith('.apply') && because.operation === operation)
+    .map(({ because }) => because.seq ?? because.slot);
+  return new Set(slots).size === 1;
+}
 const isHole = (run, slot) => getDecided(run, slot) === undefined && isLaterSlotDecided(run, slot);
 const isFilled = (run, slot) => getDecided(run, slot) === 'no-op' && isLaterSlotDecided(run, slot);
 const wasProposed = (run, slot, value) =>
@@ -35,44 +40,76 @@ const wasProposed = (run, slot, value) =>
   );
 const hasLost = (run, slot, value) =>
   wasProposed(run, slot, value) && ![undefined, value].includes(getDecided(run, slot));
-const holdsForAll = (check) => (run, first, last) =>
-  range(Number(first), Number(last) + 1).every((slot) => check(run, slot));
+const holdsForAll = (check) => (run, names) => listSlots(names).every((slot) => check(run, slot));
+const listSlotsOf = (run, value) =>
+  run.slots.filter(({ chosen }) => chosen.some((one) => formatValue(one.value) === value));
 
-const EFFECTS = {
-  ' again, a duplicate': isDuplicate,
-  ', not applied yet': (run, slot) => !isApplied(run, slot),
-  ', applied': (run, slot) => isApplied(run, slot) && !isDuplicate(run, slot),
-  ', applied once': (run, slot) => isApplied(run, slot) && !isDuplicate(run, slot),
-};
-
-const SLOT = '^(?:Instance|Slot) (\\d+): ';
-const SLOTS = '^(?:Instance|Slot)s (\\d+) (?:and|to) (\\d+): ';
+const VALUE = '((?:get )?\\S+)';
+const SLOTS = '(?:[Ii]nstance|[Ss]lot)s? (\\d+(?:(?:, | and | to )\\d+)*)';
+const pattern = (source) => new RegExp(`^${source}$`);
 
 export const SLOT_CLAIMS = [
-  [new RegExp(`${SLOT}a hole$`), isHole],
-  [new RegExp(`${SLOTS}holes$`), holdsForAll(isHole)],
-  [new RegExp(`${SLOT}a no-op filled the hole$`), isFilled],
-  [new RegExp(`${SLOTS}no-ops filled the holes$`), holdsForAll(isFilled)],
-  [new RegExp(`${SLOT}a no-op$`), (run, slot) => getDecided(run, slot) === 'no-op'],
-  [new RegExp(`${SLOT}unfinished$`), (run, slot) => run.slots[slot].chosen.length === 0],
   [
-    new RegExp(`${SLOT}(.+) is chosen, but no server knows$`),
-    (run, slot, value) =>
+    pattern(`${SLOTS} (?:is a hole|are holes)`),
+    (run, names) =>
+      holdsForAll(isHole)(run, names) &&
+      // No earlier hole goes unnamed.
+      range(getProtocol(run.snapshot.protocol).first, Math.max(...listSlots(names))).every(
+        (slot) => !isHole(run, slot) || listSlots(names).includes(slot),
+      ),
+  ],
+  [
+    pattern(`(?:A no-op filled the hole|No-ops filled the holes) in ${SLOTS}`),
+    holdsForAll(isFilled),
+  ],
+  [
+    pattern(`${VALUE} was not chosen, so a no-op filled the hole in \\w+ (\\d+)`),
+    (run, value, slot) =>
+      isFilled(run, slot) &&
+      run.slots[slot].proposed.map(formatValue).includes(value) &&
+      listSlotsOf(run, value).length === 0,
+  ],
+  [
+    pattern(`${SLOTS} (?:is|are) still open`),
+    holdsForAll((run, slot) => run.slots[slot].chosen.length === 0),
+  ],
+  [
+    pattern(`${VALUE} is chosen in \\w+ (\\d+) although no server knows it`),
+    (run, value, slot) =>
       getDecided(run, slot) === undefined && formatValue(run.slots[slot].chosen[0].value) === value,
   ],
   [
-    new RegExp(
-      `${SLOT}(.+?)(, not the no-op)?(${Object.keys(EFFECTS).join('|')})?(?:, having lost \\w+ (\\d+))?$`,
-    ),
-    (run, slot, value, instead, effect, lost) =>
-      isDecided(run, slot, value) &&
-      (!instead || run.slots[slot].proposed.includes('no-op')) &&
-      !(instead && isDuplicate(run, slot)) &&
-      (!lost || hasLost(run, lost, getDecided(run, slot))) &&
-      (!effect || EFFECTS[effect](run, slot)),
+    pattern(`((?:get )?\\S+ was decided in \\w+ \\d+(?:(?:, | and )(?:get )?\\S+ in \\w+ \\d+)*)`),
+    (run, list) =>
+      list
+        .replace(' was decided', '')
+        .split(/, | and /)
+        .map((entry) => pattern(`${VALUE} in \\w+ (\\d+)`).exec(entry))
+        .every(([, value, slot]) => isDecided(run, slot, value)),
   ],
   [
-    /^S(\d) caught up, which filled its hole in \w+ (\d+)$/,
+    pattern(`${VALUE} was decided( again)? in ${SLOTS}( but applied only once)?`),
+    (run, value, again, names, effect) => {
+      const slots = listSlots(names);
+      const operation = getDecided(run, slots[0]);
+      const hasEarlierSlot = run.slots
+        .slice(0, slots[0])
+        .some(({ chosen }) => chosen[0]?.value === operation);
+      return (
+        isDecided(run, slots[0], value) &&
+        slots.every((slot) => getDecided(run, slot) === operation) &&
+        (again ? hasEarlierSlot : slots.length > 1) &&
+        (!effect || (isApplied(run, slots.at(-1)) && wasAppliedOnce(run, operation)))
+      );
+    },
+  ],
+  [
+    pattern(`${VALUE} lost \\w+ (\\d+) but was decided in \\w+ (\\d+)`),
+    (run, value, lost, slot) =>
+      isDecided(run, slot, value) && hasLost(run, lost, getDecided(run, slot)),
+  ],
+  [
+    /^S(\d) caught up and filled its hole in \w+ (\d+)$/,
     (run, server, slot) =>
       run.steps.some(({ index, node }) => {
         if (node !== Number(server)) return false;

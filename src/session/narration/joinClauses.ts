@@ -5,46 +5,51 @@ export interface Clause {
   readonly text: PhraseOrString;
   /** It is one of several alike, such as the results of some slots, which share a sentence. */
   readonly isListed?: boolean;
+  /** It goes against what comes before it, so it is joined by "but". */
+  readonly isContrast?: boolean;
+  /** It has several clauses of its own. */
+  readonly isCompound?: boolean;
   /** A value keeps its case in the middle of a sentence. */
   readonly beginsWithValue?: boolean;
 }
 
 export const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;
 
-/**
- * Chooses what a caption tells: all that is required, and each further group that still fits.
- * @param optional the most important first; a group is told whole or not at all
- */
-export function fitCaption<T>(
-  required: readonly T[],
-  optional: readonly (readonly T[])[],
-  maxWords: number,
-  join: (told: readonly T[]) => PhraseOrString,
-): readonly T[] {
-  const told = [...required];
-  for (const group of optional)
-    if (countWords(join([...told, ...group])) <= maxWords) told.push(...group);
-  return told;
-}
-
 /** At most two sentences, which keep the order of the clauses. */
 export function joinClauses(clauses: readonly Clause[]): PhraseOrString {
   const boundary = findSecondSentence(clauses);
   const sentences = [clauses.slice(0, boundary), clauses.slice(boundary)]
     .filter(({ length }) => length > 0)
-    .map((sentence) => joinPhrases(sentence.map(formatClause), '; '));
+    .map(formSentence);
   return phrase`${joinPhrases(sentences, '. ')}.`;
 }
 
-/** A list stays in one sentence. Otherwise the first clause, which is the cause, stands alone. */
+/** A list stays in one sentence. Otherwise the first clause, which is the cause, stands alone if the rest allows it. */
 function findSecondSentence(clauses: readonly Clause[]): number {
+  if (clauses.length <= 2) return 1;
   const listStart = clauses.findIndex(({ isListed }) => isListed);
-  if (clauses.length <= 2 || listStart < 0) return 1;
-  return listStart > 0 ? listStart : clauses.findLastIndex(({ isListed }) => isListed) + 1;
+  if (listStart > 0) return listStart;
+  const listEnd = clauses.findLastIndex(({ isListed }) => isListed) + 1;
+  if (listStart === 0) return listEnd < clauses.length ? listEnd : 1;
+  const [first, second] = clauses;
+  const needsContrast = second?.isContrast && !first?.isCompound;
+  return clauses.length > 3 || needsContrast ? 2 : 1;
 }
 
-const formatClause = ({ text, beginsWithValue }: Clause, index: number): PhraseOrString =>
-  index === 0 || beginsWithValue ? text : uncapitalize(text);
+function formSentence(clauses: readonly Clause[]): PhraseOrString {
+  // Another "and" would hide where a compound clause ends.
+  const hasCompound = clauses.some(({ isCompound }) => isCompound);
+  const parts = clauses.map(({ text, beginsWithValue, isContrast }, index) => {
+    if (index === 0) return text;
+    const words = beginsWithValue ? text : uncapitalize(text);
+    if (hasCompound) return phrase`; ${words}`;
+    const isLast = index === clauses.length - 1;
+    if (isLast && isContrast && !clauses[index - 1]?.isContrast) return phrase`, but ${words}`;
+    const isLastOfList = isLast || (index === clauses.length - 2 && clauses.at(-1)?.isContrast);
+    return isLastOfList ? phrase`, and ${words}` : phrase`, ${words}`;
+  });
+  return joinPhrases(parts, '');
+}
 
 /** A name such as S1 stays as it is. */
 export function uncapitalize(text: PhraseOrString): PhraseOrString {
