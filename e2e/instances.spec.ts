@@ -57,7 +57,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   await sandbox.lane('S1').click();
   await sandbox.finish();
   await expect(sandbox.narration).toContainText(
-    /Instance 1: a no-op filled the hole; instance 2: .*, applied once/,
+    /A no-op filled the hole in instance 1, .* was decided in instance 2/,
   );
   await expect(sandbox.pictureChoice('Messages')).toBeChecked();
   await sandbox.lane('S1', 'restart').click();

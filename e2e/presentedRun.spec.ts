@@ -67,10 +67,10 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.nextUntil('C1 retried, and S2 answered without applying a=y again');
 
   await talk.send('Put');
-  await talk.nextUntil('a=z is now chosen in instance 2');
+  await talk.nextUntil('a=z is now chosen');
   await talk.clickName('S1', 'crash it');
   await talk.nextUntil('already accepted in instance 2');
-  await talk.nextUntil('Instance 2: a=z');
+  await talk.nextUntil('a=z was decided in instances 2 and 3');
   await expect(talk.cell(/^S2, instance 2, decided: put\("a","z"\)/)).toBeVisible();
   await talk.clickName('S1', 'restart it');
   await talk.nextUntil('S1 caught up');
@@ -80,7 +80,7 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.clickName('S1', 'crash it');
   await talk.nextUntil('Instance 4 is a hole');
   await expect(talk.cell(/^S2, instance 4, .*hole/)).toBeVisible();
-  await talk.nextUntil('Instance 4: a no-op filled the hole');
+  await talk.nextUntil('no-op filled the hole in instance 4');
   await expect(talk.cell(/^S2, instance 4, decided: no-op/)).toBeVisible();
 
   await talk.send('Put');

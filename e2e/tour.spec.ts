@@ -289,7 +289,7 @@ for (const [width, height, tag] of [
     await page.getByRole('button', { name: /^accept .*S1 to S2/ }).click();
     await expect(caption(page)).toContainText('What if the accept from S1 to S2 is lost?');
     await expectVisible(page.locator('.timeline-label'), /dropped/);
-    await expect(caption(page)).toContainText('chosen in instance 0: S1 and S3 accepted it');
+    await expect(caption(page)).toContainText('A majority accepted, so a=x is now chosen');
     await expectVisible(page.locator(TIMELINE_TEXTS), /★ chosen/);
     await expect(caption(page)).toContainText('S1 and S3 were still a majority.');
     await next(page);

@@ -193,7 +193,7 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
   expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
   expect(captions).toContainEqual(expect.stringContaining('fills a hole'));
   expect(captions.at(-1)).toBe(
-    'S1 crashed. Instance 0: a no-op filled the hole; instance 1: a=x, applied once; C1 got its answer.',
+    'S1 crashed. A no-op filled the hole in instance 0, a=x was decided in instance 1, and C1 got its answer.',
   );
 });
 
@@ -279,7 +279,7 @@ test('only overlapping requests in different slots call for Instances', () => {
   run.goByPhase();
   expect(choosePicture(run.state()).picture).toBe('instances');
   expect(run.caption()).toBe(
-    'Slot 1: a=x, applied; slot 2: a=y, applied. C1 and C2 got their answers.',
+    'a=x was decided in slot 1 and a=y in slot 2. C1 and C2 got their answers.',
   );
   run.call(0, 'put', 'z');
   expect(choosePicture(run.state()).picture).toBe('messages');

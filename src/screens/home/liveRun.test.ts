@@ -77,7 +77,7 @@ test('each chapter adds its one idea, and is played to its end', () => {
   const ideas = [/a=1 is answered/, /Min moves/, /S1 crashes/, /Instance 3 is a hole/, /no-op/];
   const firstMentions = ideas.map((idea) => sentences.find(({ text }) => idea.test(text)));
   expect(firstMentions.map(({ chapter }) => chapter)).toEqual([0, 1, 2, 3, 4]);
-  expect(sentences.at(-1).text).toContain('Instance 3: a no-op filled the hole');
+  expect(sentences.at(-1).text).toContain('A no-op filled the hole in instance 3');
   for (const chapter of CHAPTERS.keys()) {
     const told = sentences.filter((one) => one.chapter === chapter);
     expect(told.length).toBeGreaterThan(3);
@@ -240,7 +240,7 @@ test.each([true, false])(
         .join('\n')
         .split(/\n.*b=2/)[0];
       expect(beforeNext.split('\n').at(-1)).toMatch(
-        /was dropped\. .*(majority|served|answered|needed|learned|delayed)/,
+        /was dropped(\.|, but) .*(majority|served|answered|needed|learned|delayed)/,
       );
       expect(answered() > 1).toBe(isRunning);
     }

@@ -158,7 +158,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(25);
       put();
       expect(playOn().at(-1)).toMatch(
-        /^S\d is down\. .*C1 (got its answer|retried and was served once)|^C1 gets a reply from S\d: .* is answered/,
+        /^S\d is down[.,] .*C1 (got its answer|retried and was served once)|^C1 gets a reply from S\d: .* is answered/,
       );
       expect(state().snapshot.facts.calls.at(-1).returnedAt).not.toBeNull();
       expect(state().snapshot.violations).toEqual([]);

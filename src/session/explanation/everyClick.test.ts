@@ -44,7 +44,7 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const byPhase = click();
   for (const { topic } of byPhase.goByPhase())
     if (typeof topic === 'object')
-      expect(describeMilestone(topic, 'papers').split(' ').length, about).toBeLessThanOrEqual(20);
+      expect(describeMilestone(topic, 'papers').split(' ').length, about).toBeLessThanOrEqual(16);
   expect(byPhase.caption(), `by phase, ${about}`).toBe(caption);
   const stepped = click();
   while (findNextChange({ ...stepped.session.record, ...stepped.state() }, true))

@@ -45,7 +45,7 @@ describe('the subject', () => {
       run.rest();
     }
     expect(run.caption()).toBe(
-      'S3 is down. S1 and S2 were still a majority; C1 got its answer; S1’s Min stays at 0 without a new Done from S3.',
+      'S3 is down, but S1 and S2 were still a majority. C1 got its answer, but S1’s Min stays at 0 without a new Done from S3.',
     );
     run.act({ type: 'restart', node: 3 });
     run.rest();
@@ -98,7 +98,7 @@ describe('the subject', () => {
     dropNext(run, 'accept', ({ to }) => to === 3);
     run.act({ type: 'crash', node: 1 });
     run.rest();
-    expect(run.caption()).toContain('Instance 0: a=x, not the no-op, applied once;');
+    expect(run.caption()).toContain('a=x was decided in instances 0 and 1 but applied only once');
     expect(getLabels(run)).toContainEqual(expect.stringMatching(/own vote a=x/));
     expect(getColumnNames(run).slice(0, 2)).toEqual([
       expect.stringMatching(/^Instance 0, chosen: a=x, .* accepted by S1 and S2$/),
@@ -126,7 +126,7 @@ test('with uneven delays, the caption claims only that a majority remained', () 
   dropNext(run, 'prepare', ({ to }) => to === 2);
   run.rest();
   expect(run.caption()).toBe(
-    'S1’s prepare to S2 was dropped. S1 and S3 were still a majority; C1 got its answer.',
+    'S1’s prepare to S2 was dropped, but S1 and S3 were still a majority. C1 got its answer.',
   );
 });
 

@@ -77,14 +77,17 @@ describe.each(['multi', 'pmmc'] as const)('%s', (protocol) => {
     put();
     const node = getActiveLeaders(state().snapshot).at(-1) ?? 0;
     session.actions.perform({ type: 'crash', node }, '');
-    expect(caption()).toBe(`S${node} crashes; what it promised and accepted stays on its disk.`);
+    expect(caption()).toBe(`S${node} crashes, but keeps its disk.`);
+    expect(state().narration.headline).toBe(
+      `S${node} crashes; what it promised and accepted stays on its disk.`,
+    );
     expect(playUntilIdle().at(-1)).toBe(
       `The leader S${node} crashed. S${getActiveLeaders(state().snapshot).at(-1)} took over.`,
     );
   });
 
   test('a busy leader does lose one', () => {
-    const { session, state, caption, put } = openSandbox(protocol);
+    const { session, state, put } = openSandbox(protocol);
     put();
     const node = getActiveLeaders(state().snapshot).at(-1) ?? 0;
     session.actions.perform(
@@ -92,7 +95,7 @@ describe.each(['multi', 'pmmc'] as const)('%s', (protocol) => {
       '',
     );
     session.actions.perform({ type: 'crash', node }, '');
-    expect(caption()).toContain('its proposal in progress is lost');
+    expect(state().narration.headline).toContain('its proposal in progress is lost');
   });
 });
 

@@ -2,6 +2,7 @@ import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { isAdopted } from '../explanation/adoptionFacts';
 import { isNotableForgetting } from '../explanation/minFacts';
+import { isUndecided } from '../explanation/slotFacts';
 import type { MilestonePart } from '../playback/milestoneParts';
 import type { Milestone } from '../playback/milestones';
 import { summarizeEvent } from './eventSummary';
@@ -38,7 +39,9 @@ function describeParts(parts: readonly MilestonePart[]): PhraseOrString {
 function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
   const first = parts[0] as MilestonePart;
   const hole = parts.find(({ kind, step }) => kind === 'hole' && step === first.step);
-  if (first.kind === 'decided' && hole) return hole;
+  // Below an earlier decision, the hole has been told already.
+  const isNewHole = hole && isUndecided(first.step.before, (first.slot ?? 0) + 1);
+  if (first.kind === 'decided' && isNewHole) return hole;
   const isRoutine = ({ kind, step, slot = -1 }: MilestonePart): boolean =>
     kind === 'min' || kind === 'prepare' || (kind === 'accept' && !isAdopted(step.outcome, slot));
   const isNews = ({ kind, step, slot = 0 }: MilestonePart): boolean =>

@@ -274,7 +274,7 @@ describe('network faults', () => {
     expect(headlines({ cut: there }, { cut: back }, { mend: there })).toEqual([
       'The link from S1 to S3 is cut; from S3 to S1 it still works.',
       'The link from S3 to S1 is cut.',
-      'The link from S1 to S3 works again.',
+      'The link from S1 to S3 is healed.',
     ]);
   });
 

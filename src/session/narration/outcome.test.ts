@@ -114,7 +114,7 @@ test('of two PMMC leaders, the one that got the request chosen took over', () =>
   run.step(7);
   run.act({ type: 'crash', node: 3 });
   expect(close(run)).toBe(
-    '2 accepts were delayed. S1 and S2 rejected the late accepts for 0.S3; S1 took over; S3 crashed; C1 got its answer.',
+    '2 accepts were delayed, and S1 and S2 rejected the late accepts for 0.S3. S1 took over, S3 crashed, and C1 got its answer.',
   );
   expect(getLeaders(getWorld(run))).toEqual([1, 2]);
   expect(run.layout().columns.columns.at(-1).column.name).toBe('S2 became leader');
@@ -136,7 +136,7 @@ test('a Get with which its server catches up ends on the instances that it went 
   while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
   expect([...new Set(pictures)]).toEqual(['messages', 'instances']);
   expect(close(run)).toBe(
-    'S3 was behind: it proposed get a in instances 0 to 2, lost, and so learned their values. C1’s Get returned 3; S1 is still trying.',
+    'S3 was behind, so it first tried get a in instances 0 to 2 and learned their values. C1’s Get returned 3, but S1 is still trying.',
   );
   const { column } = run.layout().columns.columns.find((one) => /catches up/.test(one.column.name));
   expect([getText(column.heading), column.proposer]).toEqual(['get a loses catches up', 3]);
@@ -146,7 +146,7 @@ test('a command that lost its slot in PMMC says so', () => {
   const run = openRun({ protocol: 'pmmc' });
   run.act({ type: 'call', node: 1, request: { type: 'propose', value: 'X' } });
   run.act({ type: 'call', node: 3, request: { type: 'propose', value: 'Y' } });
-  expect(close(run)).toBe('Slot 1: Y. Slot 2: X, having lost slot 1.');
+  expect(close(run)).toBe('Y was decided in slot 1. X lost slot 1 but was decided in slot 2.');
 });
 
 test('promises that are released after the next ballot has begun are said to be ignored', () => {
@@ -157,7 +157,7 @@ test('promises that are released after the next ballot has begun are said to be 
   run.goByPhase(1);
   for (const { id } of getWorld(run).held) run.act({ type: 'release', wire: id });
   expect(close(run)).toBe(
-    '2 promises were delayed. S1 and S2 were a majority; S1 ignored the late promises for 1.S1; X is chosen.',
+    '2 promises were delayed, and S1 and S2 were a majority. S1 ignored the late promises for 1.S1, and X is chosen.',
   );
 });
 
@@ -180,7 +180,7 @@ test('a hole’s caption says that the client was answered', () => {
   run.act({ type: 'drop', wire: waitForMessages(run, 'accept').at(-1).id });
   run.act({ type: 'crash', node: 1 });
   expect(close(run)).toBe(
-    'S1’s accept to S3 was dropped, and S1 crashed. Instance 0: a=x, not the no-op, applied once; instance 1: a=x again, a duplicate; C1 got its answer.',
+    'S1’s accept to S3 was dropped, and S1 crashed. a=x was decided in instances 0 and 1 but applied only once, and C1 got its answer.',
   );
 });
 
@@ -192,7 +192,7 @@ test('many losers are counted', () => {
   );
 });
 
-test('a duplicate that displaced a no-op is only called a duplicate', () => {
+test('a duplicate that displaced a no-op is told without that no-op', () => {
   const run = openRun({});
   const weather = { ...getWorld(run).weather, delay: [10, 60], loss: 0.3, replyLoss: 0.3 };
   run.act({ type: 'weather', weather });
@@ -204,7 +204,7 @@ test('a duplicate that displaced a no-op is only called a duplicate', () => {
   expect(captions).toEqual([
     'C1 gets a reply from S3: a+=x is answered.',
     'C1 gets a reply from S1: a+=y is answered.',
-    'Instance 2: a+=z, not the no-op, applied; instance 3: a+=z again, a duplicate; instance 4: a+=z again, a duplicate. C1 got its answer.',
+    'a+=z was decided in instances 2 to 4 but applied only once. C1 got its answer.',
   ]);
   expect(getSlotFacts(run.state().snapshot.facts, 3).proposed).toContain('no-op');
 });
@@ -213,7 +213,63 @@ test('a milestone that covers two instances names both', () => {
   const captions = makeTwoHoles()
     .goByPhase()
     .map(({ caption }) => caption);
-  expect(captions.filter((caption) => caption.includes('must propose X again'))).toEqual([
-    'S4 must propose X again in instance 0. S4 sends accept for no-op in instance 1.',
+  expect(captions.filter((caption) => caption.includes('adopts X'))).toEqual([
+    'S4 adopts X in instance 0 and sends accept for no-op in instance 1.',
   ]);
+});
+
+test('every hole below a decision is named', () => {
+  const run = openRun({});
+  run.call();
+  run.goByPhase();
+  start(run, 1, 'pear', 3);
+  expect(run.goByPhase().map(({ caption }) => caption)).toContain(
+    'Instances 1 and 2 are holes, because instance 3 is decided first.',
+  );
+  expect(close(run)).toBe('Instances 1 and 2 are holes. pear was decided in instance 3.');
+});
+
+test('a Get that had to try one decided instance ends on that, and the picture keeps it', () => {
+  const run = openRun({});
+  run.act({ type: 'crash', node: 3 });
+  for (const value of 'xy') {
+    run.call(0, 'put', value);
+    run.goByPhase();
+  }
+  run.act({ type: 'restart', node: 3 });
+  const call = { op: 'get', key: 'a', value: '', servers: [3] };
+  run.act({ type: 'call', node: 101, request: { type: 'call', call } });
+  expect(close(run)).toBe(
+    'S3 was behind, so it first tried get a in instance 0 and learned its value. C1’s Get returned y.',
+  );
+  const headings = run.layout().columns.columns.map(({ column }) => getText(column.heading));
+  expect(headings).toContainEqual(expect.stringContaining('get a loses'));
+});
+
+test('a value that a no-op has replaced is told, with the drops from before the last proposal', () => {
+  const run = openRun({ protocol: 'multi' });
+  const propose = (value) =>
+    run.act({ type: 'call', node: 2, request: { type: 'propose', value } });
+  propose('A');
+  for (const { id } of waitForMessages(run, 'p2a')) run.act({ type: 'drop', wire: id });
+  propose('B');
+  run.act({ type: 'drop', wire: waitForMessages(run, 'p2a').at(-1).id });
+  run.act({ type: 'crash', node: 2 });
+  expect(close(run)).toBe(
+    '3 accepts were dropped, and S2 crashed. A was not chosen, so a no-op filled the hole in slot 1, and B was decided in slot 2.',
+  );
+});
+
+test('the claims notice a false clause beside a true one', () => {
+  const run = openRun({});
+  run.act({ type: 'crash', node: 3 });
+  run.call();
+  run.goByPhase();
+  const check = (caption) => findFalseSentences(caption, observeRun(run));
+  expect(check('S3 is down, but S1 and S2 were still a majority. C1 got its answer.')).toEqual([]);
+  expect(check('S3 is down, but S1 and S3 were still a majority. C1 got its answer.')).not.toEqual(
+    [],
+  );
+  expect(check('S3 is down. C1 got its answer, and instance 0 is a hole.')).not.toEqual([]);
+  expect(check('S3 is down, and nobody minds. C1 got its answer.')).not.toEqual([]);
 });

@@ -43,8 +43,8 @@ import { getProtocolLabels } from './protocolLabels';
 
 /** A further consequence is left out if it would make the caption longer than this. */
 const MAX_WORDS = 28;
-/** Two sentences of two clauses each can still be read at a glance. */
-const MAX_CLAUSES = 4;
+/** Beside the faults, a caption makes no more points than this. A list is one point. */
+const MAX_POINTS = 3;
 
 /** The caption is read on every change of the session's state. */
 const OUTCOMES = new WeakMap<Snapshot, { readonly text: PhraseOrString | null }>();
@@ -219,10 +219,15 @@ function selectConsequences(
   const told = [...required];
   for (const further of [faults, ...others]) {
     const longer = putInOrder([...told, ...further]);
-    const fits = longer.length <= MAX_CLAUSES && countWords(joinClauses(longer)) <= MAX_WORDS;
-    if (fits) told.push(...further);
+    const hasRoom = further === faults || countPoints(longer, faults) <= MAX_POINTS;
+    if (hasRoom && countWords(joinClauses(longer)) <= MAX_WORDS) told.push(...further);
   }
   return putInOrder(told);
+}
+
+function countPoints(told: readonly Consequence[], faults: readonly Consequence[]): number {
+  const hasList = told.some(({ isListed }) => isListed);
+  return told.filter((one) => !one.isListed && !faults.includes(one)).length + Number(hasList);
 }
 
 export const joinConsequences = (

@@ -26,7 +26,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
       expect(caption().includes('is now chosen')).toBe(chosen.length > 0 && learned.length === 0);
       expect(ANSWER.test(caption())).toBe(facts.calls[0].returnedAt !== null);
     });
-    const phase1 = hasLeader ? [] : [/has promises from/];
+    const phase1 = hasLeader ? [] : [/A majority promised/];
     const reply = hasLeader ? [] : [/replies to C1/];
     expect(captions.map(({ text }) => text)).toEqual(
       [
@@ -51,11 +51,11 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.actions.perform({ type: 'crash', node }, '');
     const captions = playOut();
     expect(captions.map(({ text }) => text).join()).toMatch(
-      /crashes.*has no reply.*S\d crashed( before a=x was chosen)?\. .*(C1 (retried|got)|applied once).*\.$/,
+      /crashes.*has no reply.*S\d crashed( before a=x was chosen)?[.,] .*(C1 (retried|got)|applied only once).*\.$/,
     );
     expect(getShortest(captions)).toBe(1500);
     session.actions.perform({ type: 'restart', node }, '');
-    expect(playOut()[0].text).toContain(`S${node} is up again`);
+    expect(playOut()[0].text).toContain(`S${node} restarts`);
   });
 
   test('a faster speed does not linger, nor does a view that has not asked for it', () => {
@@ -143,7 +143,7 @@ test('Pause keeps the milestone, and Step explains a straggler', () => {
   put();
   frames(80);
   session.playback.pause();
-  expect(caption()).toContain('S1 has promises from a majority');
+  expect(caption()).toContain('A majority promised');
   session.playback.stepBackToChange();
   expect(caption()).toContain('S1 ignores S3’s promise');
 });
@@ -154,7 +154,7 @@ test('milestones of the same instant are told together', () => {
   put(1, [3]);
   const captions = playOut();
   expect(captions.map(({ text }) => text).join()).toMatch(
-    /S1 proposes[^,]*\. S3 proposes.*rejects/,
+    /S1 proposes[^,]*, and S3 proposes.*rejects/,
   );
   expect(getShortest(captions)).toBe(1500);
 });
@@ -192,9 +192,9 @@ describe('the garbage collection that Multi-Paxos rests before', () => {
       playOut()
         .map(({ text }) => text)
         .join(),
-    ).not.toContain('garbage-collects up to slot 2');
+    ).not.toMatch(/garbage-collects? up to slot 2/);
     expect(session.playback.playOn()).toBe(true);
-    expect(playOut().at(-1).text).toContain('garbage-collects');
+    expect(playOut().at(-1).text).toContain('garbage-collect');
     expect(getCellStates(state(), 2)).toEqual(CLEARED);
     expect(session.playback.playOn()).toBe(false);
   });

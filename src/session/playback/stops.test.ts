@@ -72,7 +72,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     run.rest();
     run.call();
     expect(run.rest()).toBe(true);
-    expect(run.caption()).toMatch(/^S1 is paused\./);
+    expect(run.caption()).toMatch(/^S1 is paused[.,]/);
   });
 
   test.each([
@@ -104,7 +104,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           .layout('messages')
           .arrows.some(({ arrow }) => arrow.category === 'reply');
         expect(hasReply, run.caption()).toBe(isAnswered);
-        expect(run.caption()).toMatch(isAnswered ? /C1|a=x.*, applied/ : /C1/);
+        expect(run.caption()).toMatch(isAnswered ? /C1|a=x.* applied/ : /C1/);
         return run.caption();
       });
       expect(new Set(ends)).toEqual(new Set([ends[0]]));
@@ -127,7 +127,7 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
     /S3 catches up.*Min has moved to 1, now that S3 is back\.$/s,
   );
   expect(say(() => run.call(0, 'put', 'z'))).toMatch(
-    /S1’s Min moves to 2\..*C1 got its answer\. S1’s Min has moved to 2, now that S3 is back\.$/s,
+    /C1 got its answer\. S1’s Min has moved to 2, now that S3 is back\.$/s,
   );
   expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is answered\.$/);
   const start = { type: 'start', seq: 5, value: 'pear' };
@@ -189,7 +189,7 @@ describe('the outcome', () => {
     run.act({ type: 'drop', wire: id });
     run.rest();
     expect([run.caption(), run.state().focus]).toEqual([
-      'S3’s accept to S1 was dropped. Slot 1: a=x, applied; slot 2: get a, applied; C2’s Get returned x; C1 got its answer.',
+      'S3’s accept to S1 was dropped. a=x was decided in slot 1 and get a in slot 2, C2’s Get returned x, and C1 got its answer.',
       1,
     ]);
   });
@@ -208,7 +208,7 @@ describe('the outcome', () => {
     run.call(0, 'get');
     run.rest();
     expect(run.caption()).toMatch(
-      /get a, applied once; C1’s Get found nothing; S1 is still trying\.$/,
+      /get a was decided in instance 1\. C1’s Get found nothing, but S1 is still trying\.$/,
     );
   });
 
@@ -268,7 +268,7 @@ test('five ordinary demos take at most 65 presses in all', () => {
   begin();
   goUntil('is now chosen');
   press(() => crash(run, 1));
-  goUntil('not the no-op');
+  goUntil('applied only once');
 
   run = openRun({});
   press(start(1, 'pear'), 2);
@@ -301,7 +301,7 @@ test('a leader’s garbage collection names the slot that it forgets', () => {
   run.call();
   run.rest();
   run.session.playback.nextPhase();
-  expect(run.caption()).toContain('S2 garbage-collects up to slot 1,');
+  expect(run.caption()).toContain('S2 garbage-collects up to slot 1.');
 });
 
 test('Next phase stops at a follower’s hole and at its repair', () => {
@@ -321,9 +321,7 @@ test('Next phase goes on until the followers have garbage-collected too', () => 
   const run = openRun({ protocol: 'multi' });
   run.call();
   countPresses(run);
-  expect(run.caption()).toMatch(
-    /^S1 garbage-collects up to slot 1.* S3 garbage-collects up to slot 1/,
-  );
+  expect(run.caption()).toMatch(/^S1 and S3 garbage-collect up to slot 1/);
 });
 
 test('a crash that came after a retry is told after it', () => {
