@@ -244,7 +244,7 @@ test('a new leader fills one slot and adopts the next, and Ballots shows either'
   await board.drop('p2a .*S2', 'S3');
   await board.nextUntil(/is now chosen/);
   await board.crash('S2');
-  await board.nextUntil(/It adopts a\+=y in slot 2, and fills slot 1 with a no-op/);
+  await board.nextUntil(/adopts a\+=y in slot 2 and fills slot 1 with a no-op/);
   await page.keyboard.press('End');
   await board.pictureChoice('Slots').click();
   await board.onTimeline(/^Slot 2: a\+=y/).press('Enter');

@@ -196,7 +196,7 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       expect(await readTexts(page, '.machine-strip')).toContain('a majority promised');
 
       await accept.click();
-      await expect(scope.panel('Live cluster')).toContainText(/was dropped\. .*still a majority/);
+      await expect(scope.panel('Live cluster')).toContainText(/was dropped.* still a majority/);
       await waitForLayout(page);
       await expectPhases(page);
       await scope.onTimeline(/^reply/).click();

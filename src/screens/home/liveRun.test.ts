@@ -274,7 +274,7 @@ test.each([true, false])(
     run.setRunning(isRunning);
     run.perform({ type: 'drop', wire: state().snapshot.world.wires[0].id }, '');
     play(20);
-    expect(sentences.map(({ text }) => text).join()).toMatch(/was dropped\. .*still a majority/);
+    expect(sentences.map(({ text }) => text).join()).toMatch(/was dropped.* still a majority/);
   },
 );
 

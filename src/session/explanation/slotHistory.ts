@@ -257,7 +257,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
       if (latest?.kind !== 'catchUp') break;
       if (latest.server !== server) continue;
       latest.decisions.push(decision);
-      if (latest.lostValue !== lostValue) latest.lostValue = undefined;
+      latest.lostValue ??= lostValue;
       return at;
     }
     return push({ kind: 'catchUp', server, decisions: [decision], lostValue });
