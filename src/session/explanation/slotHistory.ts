@@ -57,7 +57,7 @@ export interface CatchUpEntry {
   readonly kind: 'catchUp';
   readonly server: Address;
   readonly decisions: DecisionEvent[];
-  /** The value that the server has proposed in vain in each of these slots, which is how it learned them. */
+  /** The value that the server has proposed in vain in some of these slots, which is how it learned those. */
   lostValue: Value | undefined;
 }
 
