@@ -49,7 +49,7 @@ const isRecovered = (standing: ClusterStanding, missedSlot: number): boolean =>
   standing.servers.every(({ holes, lastDecided }) => holes === null && lastDecided >= missedSlot);
 
 /**
- * Whether the latest request has been answered, and either made its server catch up, or went without
+ * Whether the latest request has been answered, and either made its server catch up on several slots, or went without
  * incident and is the first after which nothing is left of a fault. Its own round then shows nothing
  * of what the run was about.
  * @param events the recent slot events up to the cursor
@@ -61,7 +61,7 @@ export function completesRecovery(position: Position, events: readonly SlotEvent
   const isAnswered = request?.call && snapshot.facts.calls.at(-1)?.returnedAt !== null;
   if (!request || !isAnswered) return false;
   const hasActed = (trace.actions.findLast((at) => at <= eventIndex) ?? 0) > request.eventIndex;
-  if (!hasActed && listCatchUpProposals(position).length > 0) return true;
+  if (!hasActed && listCatchUpProposals(position).length > 1) return true;
   const end = findRecoveryEnd(position, events);
   if (!end || end.eventIndex < request.eventIndex) return false;
   const since = events.filter((event) => event.eventIndex > request.eventIndex);

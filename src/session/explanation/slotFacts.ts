@@ -204,7 +204,12 @@ interface TimedFact {
 export function findLearningByProposing(source: ExplainedRun): TimedFact | null {
   const proposals = listCatchUpProposals(source);
   const [first] = proposals;
-  if (!first || choosePicture(source).picture !== 'instances') return null;
+  if (!first) return null;
+  const { picture } = choosePicture(source);
+  // Beside an undisturbed round, Messages has a column for a single attempt.
+  const isUndisturbed = source.actions.every((one) => one.eventIndex < first.eventIndex);
+  const isBesideRound = picture === 'messages' && proposals.length === 1 && isUndisturbed;
+  if (picture !== 'instances' && !isBesideRound) return null;
   const { server, value, eventIndex } = first;
   const slots = proposals.map(({ slot }) => slot);
   const decisions = slots.map((slot) => getSlotFacts(source.snapshot.facts, slot).learned);

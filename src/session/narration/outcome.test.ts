@@ -243,7 +243,7 @@ test('a Get that had to try one decided instance ends on that, and the picture k
     'S3 was behind, so it first tried get a in instance 0 and learned its value. C1’s Get returned y.',
   );
   const headings = run.layout().columns.columns.map(({ column }) => getText(column.heading));
-  expect(headings).toContainEqual(expect.stringContaining('get a loses'));
+  expect(headings).toContainEqual('request get a must catch up');
 });
 
 test('a value that a no-op has replaced is told, with the drops from before the last proposal', () => {
