@@ -88,7 +88,7 @@ function scanSlotEvents(position: Position): PictureChoice {
     // A client that loses patience with a server that is catching up starts no contest.
     const isRetry =
       undecided.some(({ value }) => value === event.value) &&
-      listCatchUpProposals({ ...position, eventIndex: event.eventIndex }).length > 0;
+      listCatchUpProposals({ ...position, eventIndex: event.eventIndex }).length > 1;
     if (choice === MESSAGES && !isRetry) choice = judgeProposal(event, undecided, running, latest);
     undecided.push(event);
     running.push(event);
