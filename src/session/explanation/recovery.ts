@@ -15,7 +15,7 @@ type Position = Omit<RunSource, 'records'>;
 const MAX_SLOT_EVENTS = 200;
 
 /**
- * The proposals with which a server that was behind has carried the latest request through several
+ * The proposals with which a server that was behind has carried the latest request through
  * decided slots in a row. Empty if there is no such server.
  */
 export function listCatchUpProposals({
@@ -27,13 +27,17 @@ export function listCatchUpProposals({
   if (getProtocol(snapshot.protocol).hasLeader) return [];
   const end = countSlotEvents(trace.slotEvents, eventIndex);
   const start = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
-  const all = trace.slotEvents
-    .slice(Math.max(start, end - MAX_SLOT_EVENTS), end)
+  const events = trace.slotEvents.slice(Math.max(start, end - MAX_SLOT_EVENTS), end);
+  const all = events
     .filter((event) => event.kind === 'proposal')
     .filter(({ isRedundant, value }) => isRedundant && value !== NO_OP);
   const own = all.filter(({ server }) => server === all[0]?.server);
   const isConsecutive = own.every(({ slot }, index) => slot - index === own[0]?.slot);
-  return own.length > 1 && isConsecutive ? own : [];
+  // A single slot that was decided during the request has merely been lost to a rival.
+  const isRace =
+    own.length === 1 &&
+    events.some((one) => one.kind === 'decision' && one.isFirst && one.slot === own[0]?.slot);
+  return isConsecutive && !isRace ? own : [];
 }
 
 const hasAbsentServer = ({ servers }: ClusterStanding): boolean =>
@@ -45,7 +49,7 @@ const isRecovered = (standing: ClusterStanding, missedSlot: number): boolean =>
   standing.servers.every(({ holes, lastDecided }) => holes === null && lastDecided >= missedSlot);
 
 /**
- * Whether the latest request has been answered, and either made its server catch up, or went without
+ * Whether the latest request has been answered, and either made its server catch up on several slots, or went without
  * incident and is the first after which nothing is left of a fault. Its own round then shows nothing
  * of what the run was about.
  * @param events the recent slot events up to the cursor
@@ -57,7 +61,7 @@ export function completesRecovery(position: Position, events: readonly SlotEvent
   const isAnswered = request?.call && snapshot.facts.calls.at(-1)?.returnedAt !== null;
   if (!request || !isAnswered) return false;
   const hasActed = (trace.actions.findLast((at) => at <= eventIndex) ?? 0) > request.eventIndex;
-  if (!hasActed && listCatchUpProposals(position).length > 0) return true;
+  if (!hasActed && listCatchUpProposals(position).length > 1) return true;
   const end = findRecoveryEnd(position, events);
   if (!end || end.eventIndex < request.eventIndex) return false;
   const since = events.filter((event) => event.eventIndex > request.eventIndex);

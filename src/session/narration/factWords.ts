@@ -1,0 +1,152 @@
+import { formatBallot } from '../../paxos/ballot';
+import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
+import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
+import type { Vote } from '../../paxos/vote';
+import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import { formatAddress } from '../../sim/address';
+import type { Fact, Forgetting, MovingDone } from '../explanation/facts';
+import { isOrAre } from './obstacles';
+import { getProtocolLabels } from './protocolLabels';
+
+interface Terms {
+  /** "instance" or "slot". */
+  readonly position: string;
+  /** With a leader, servers garbage-collect and have no Min. */
+  readonly hasLeader: boolean;
+}
+
+type FactWords = {
+  readonly [Kind in Fact['kind']]: (fact: Fact & { kind: Kind }, terms: Terms) => PhraseOrString;
+};
+
+/** One clause for each kind of fact, without a full stop. */
+const FACT_WORDS: FactWords = {
+  forgetting: (fact, terms) =>
+    terms.hasLeader ? describeCollection(fact, terms) : describeMovedMin(fact, terms),
+  minHeld: ({ observer, min, holders }, { hasLeader }) =>
+    hasLeader
+      ? `Garbage collection waits for ${formatServers(holders)}`
+      : `${formatAddress(observer)}’s Min stays at ${min} without a new Done from ${formatServers(holders)}`,
+  minReleased: ({ observer, min, holders }, { hasLeader }) => {
+    const reason = `now that ${formatServers(holders)} ${isOrAre(holders.length)} back`;
+    return hasLeader
+      ? `Garbage collection goes on, ${reason}`
+      : `${formatAddress(observer)}’s Min has moved to ${min}, ${reason}`;
+  },
+
+  holes: ({ slots }, terms) => describeHoles(slots, terms),
+  newHoles: ({ slots, later }, terms) =>
+    phrase`${describeHoles(slots, terms)}, because ${terms.position} ${later} is decided first`,
+  ownHole: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} has a hole in ${position} ${slot}`,
+  undecided: ({ slots }, terms) =>
+    `${capitalize(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
+  ownHoleFilled: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
+  filledHoles: ({ slots, lost }, terms) => {
+    const filling = slots.length === 1 ? 'a no-op filled the hole' : 'no-ops filled the holes';
+    const result = `${filling} in ${formatSlots(slots, terms)}`;
+    return lost === null
+      ? capitalize(result)
+      : phrase`${formatValue(lost)} was not chosen, so ${result}`;
+  },
+  decided: ({ entries }, { position }) => {
+    const [first, ...others] = entries.map(
+      ({ slot, value }, index) =>
+        phrase`${formatValue(value)}${index === 0 ? phrase` was decided` : ''} in ${position} ${slot}`,
+    );
+    const last = others.pop();
+    const start = joinPhrases([first ?? '', ...others]);
+    return last ? phrase`${start} and ${last}` : start;
+  },
+  unnoticedChoice: ({ slot, value }, { position }) =>
+    phrase`${formatValue(value)} is chosen in ${position} ${slot} although no server knows it`,
+  displaced: ({ slot, value }, { position }) =>
+    phrase`${formatValue(value)} lost ${position} ${slot - 1} but was decided in ${position} ${slot}`,
+  duplicate: ({ value, slots, isApplied }, terms) => {
+    const again = slots.length === 1 ? ' again' : '';
+    const decided = phrase`${formatValue(value)} was decided${again} in ${formatSlots(slots, terms)}`;
+    return isApplied ? phrase`${decided} but applied only once` : decided;
+  },
+  learnedByProposing: ({ server, value, slots }, terms) =>
+    `${formatAddress(server)} was behind, so it first tried ${formatValue(value)} in ${formatSlots(slots, terms)} and learned ${slots.length === 1 ? 'its value' : 'their values'}`,
+
+  adopting: ({ proposer, value, slot }, { position }) =>
+    `${formatAddress(proposer)} must propose ${formatValue(value)}, which was already accepted in ${position} ${slot}`,
+  adopted: ({ proposer, value, reporter, wasChosen }) => {
+    const duty = `had to propose it${wasChosen ? ' again' : ''}`;
+    return reporter === null
+      ? `${formatAddress(proposer)} had itself accepted ${formatValue(value)}, so it ${duty}`
+      : `${formatAddress(reporter)}’s promise reported ${formatValue(value)}, so ${formatAddress(proposer)} ${duty}`;
+  },
+  adoptedInstead: ({ proposer, vote }) =>
+    `${formatAddress(proposer)} had to adopt ${formatValue(vote.value)} from ${formatBallot(vote.ballot)}`,
+  highestVote: ({ proposer, highest, beaten }) =>
+    `${describeHigherVote(highest, beaten)}, so ${formatAddress(proposer)} must propose ${formatValue(highest.value)}`,
+  takeover: ({ leader, adopted, filled }, { position }) => {
+    const count = (slots: readonly number[]): string =>
+      slots.length === 1 ? `${position} ${slots[0]}` : `${slots.length} ${position}s`;
+    const [first, second] = adopted;
+    const votes = first && !second ? formatValue(first.value) : 'earlier votes';
+    const deeds = ['is elected'];
+    if (first) deeds.push(`adopts ${votes} in ${count(adopted.map(({ slot }) => slot))}`);
+    if (filled.length > 0) deeds.push(`fills ${count(filled)} with a no-op`);
+    return `${formatAddress(leader)} ${formatList(deeds)}`;
+  },
+};
+
+export function describeFact(fact: Fact, protocol: Snapshot['protocol']): PhraseOrString {
+  const { position } = getProtocolLabels(protocol);
+  const { hasLeader } = getProtocol(protocol);
+  // TypeScript cannot tell that the entry for a fact's kind takes that fact.
+  const describe = FACT_WORDS[fact.kind] as (fact: Fact, terms: Terms) => PhraseOrString;
+  return describe(fact, { position, hasLeader });
+}
+
+/** A value keeps its case in the middle of a sentence. */
+export function beginsWithValue(fact: Fact): boolean {
+  if (fact.kind === 'filledHoles') return fact.lost !== null;
+  return ['decided', 'unnoticedChoice', 'displaced', 'duplicate'].includes(fact.kind);
+}
+
+export const describeHigherVote = (highest: Vote, beaten: Vote): string =>
+  `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
+
+/** "slot 1", "slots 1 and 3" or "slots 1 to 4 and 6". */
+function formatSlots(slots: readonly number[], { position }: Terms): string {
+  const runs: number[][] = [];
+  for (const slot of slots) {
+    if (runs.at(-1)?.at(-1) === slot - 1) runs.at(-1)?.push(slot);
+    else runs.push([slot]);
+  }
+  const names = runs.flatMap((run) =>
+    run.length > 2 ? `${run[0]} to ${run.at(-1)}` : run.map(String),
+  );
+  return `${position}${slots.length > 1 ? 's' : ''} ${formatList(names)}`;
+}
+
+const describeHoles = (slots: readonly number[], terms: Terms): string =>
+  `${capitalize(formatSlots(slots, terms))} ${slots.length === 1 ? 'is a hole' : 'are holes'}`;
+
+function describeCollection({ servers, min }: Forgetting, { position }: Terms): string {
+  const verb = servers.length === 1 ? 'garbage-collects' : 'garbage-collect';
+  return `${formatServers(servers)} ${verb} up to ${position} ${min - 1}`;
+}
+
+/** Without a leader, only the first server whose Min moves is news. */
+function describeMovedMin({ servers, from, min, cause }: Forgetting, { position }: Terms): string {
+  const server = formatAddress(servers[0] ?? 0);
+  const slots = from === min - 1 ? `${position} ${from}` : `${position}s ${from}–${min - 1}`;
+  if (!cause) return `${server}’s Min moves to ${min}, so it forgets ${slots}`;
+  const whose = cause.carrier ? `${server}’s` : 'its';
+  return `${describeDone(server, cause)}, so ${whose} Min moves to ${min}: it forgets ${slots}`;
+}
+
+function describeDone(server: string, { done, carrier }: MovingDone): string {
+  if (!carrier) return `${server} reaches Done ${done}`;
+  const { from, category, isRelayed } = carrier;
+  const noun = ['prepare', 'promise', 'accept'].includes(category) ? category : 'message';
+  return `${formatAddress(from)}’s ${noun} ${isRelayed ? 'relays' : 'brings'} Done ${done}`;
+}
