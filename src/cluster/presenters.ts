@@ -70,3 +70,9 @@ export function getPayloadFields(
     ? getPresenterOf(message).getMessageFields(message, labels, focus)
     : getKvMessageFields(message);
 }
+
+/** Acknowledgements, heartbeats and retransmissions are drawn only if something comes of them. */
+export function isRoutineMessage(message: ClusterMessage): boolean {
+  const { routine, category } = describeMessage(message);
+  return category === 'ack' || (routine !== null && category !== 'reply');
+}

@@ -79,7 +79,7 @@ export function isHole(serverData: ServerData, slot: number): boolean {
   return getLastDecidedSlot(serverData) > slot;
 }
 
-function isDecidedIn(serverData: ServerData, slot: number): boolean {
+export function isDecidedIn(serverData: ServerData, slot: number): boolean {
   return (getSlotState(serverData, slot)?.decided ?? null) !== null;
 }
 

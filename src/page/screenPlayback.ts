@@ -7,12 +7,12 @@ import type { LayoutStore, PageView } from './layout';
 import { isSandboxView } from './saving/sandboxRuns';
 
 const POLICIES: Readonly<Partial<Record<PageView, PlaybackPolicy>>> = {
-  sandbox: { afterAction: 'plays', playDrives: 'clock', readingMs: 1500 },
-  bench: { afterAction: 'plays', playDrives: 'clock', readingMs: 0 },
+  sandbox: { afterAction: 'plays', playDrives: 'clock', pacesStops: true },
+  bench: { afterAction: 'plays', playDrives: 'clock', pacesStops: false },
   // A lecturer explains an action before showing what comes of it.
-  stage: { afterAction: 'waits', playDrives: 'next', readingMs: 0 },
+  stage: { afterAction: 'waits', playDrives: 'next', pacesStops: true },
   // An author's caption belongs to one event.
-  write: { afterAction: 'waits', playDrives: 'clock', readingMs: 0 },
+  write: { afterAction: 'waits', playDrives: 'clock', pacesStops: false },
 };
 
 /** Gives the player the policy of the screen that is shown. */

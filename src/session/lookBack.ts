@@ -1,5 +1,7 @@
+import { getExperimentPicture } from './experiments/experimentPicture';
 import { choosePicture } from './explanation/choosePicture';
 import { getRequestedAt } from './explanation/openRound';
+import { isExperiment } from './lesson/slides';
 import type { Drawing, OpenedRound, PictureName } from './pictures';
 import type { SessionState } from './state';
 
@@ -58,5 +60,7 @@ export function getShownPicture(state: SessionState, hasDetails: boolean): Pictu
   const needsArrows = hasDetails || state.lesson.stepping === 'beats';
   // A cluster that is kept busy would get another picture with every few requests.
   const holdsStill = state.keepsSending || state.lookBack.round !== null;
-  return needsArrows || holdsStill ? 'messages' : choosePicture(state).picture;
+  if (needsArrows || holdsStill) return 'messages';
+  const followsExperiment = isExperiment(state.scenario) && state.lesson.leftAtEvent === null;
+  return followsExperiment ? getExperimentPicture(state.scenario) : choosePicture(state).picture;
 }

@@ -12,6 +12,7 @@ import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlay
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
 import { FOLLOWING, type LookBack } from './lookBack';
+import { getCaption } from './narration/caption';
 import type { EventNarration } from './narration/narrator';
 import type { Drawing, PictureName } from './pictures';
 import type { VirtualClock } from './playback/clock';
@@ -144,10 +145,26 @@ export function createSession(
 ): Session {
   const core = createSessionCore(scenario, id, options);
   const { store, branch } = core;
-  const playback = createPlayback(core);
+  const playback = createPlayback(core, () => getCaption(store.getState(), record));
   const loader = createRunLoader(core);
   const lesson = createLessonNavigation(core);
   const exercise = createExercisePlayer(core);
+  const record: CurrentBranchReader = {
+    eventAt: (eventIndex) => branch().eventAt(eventIndex),
+    recordAt: (eventIndex) => branch().recordAt(eventIndex),
+    summaryAt: (eventIndex) => branch().summaryAt(eventIndex),
+    narrationAt: core.narrationAt,
+    snapshotAt: (eventIndex) => branch().snapshotAt(eventIndex),
+    getSlideEventIndex: (slide) => branch().slideEventIndexes[slide],
+    isRoutineAt: (eventIndex) => branch().isRoutineAt(eventIndex),
+    externalEvents: () => branch().externalEvents(),
+    stepsAfter: (...range) => branch().stepsAfter(...range),
+    isScriptOver: (...at) => branch().isScriptOver(...at),
+    isDeparture: (eventIndex) => branch().departures.includes(eventIndex),
+    getCaptionedBranch: () => toCaptionedBranch(branch()),
+    getCurrentRun: () => ({ run: branch().run, path: loader.getPath() }),
+    getCursor: loader.getCursor,
+  };
   const { prefersReducedMotion = () => false } = options;
 
   function open(next: Scenario, nextId: string | null): void {
@@ -186,22 +203,7 @@ export function createSession(
     exercise,
     actions: createUserActions(core, playback),
     branches: createBranchActions(core),
-    record: {
-      eventAt: (eventIndex) => branch().eventAt(eventIndex),
-      recordAt: (eventIndex) => branch().recordAt(eventIndex),
-      summaryAt: (eventIndex) => branch().summaryAt(eventIndex),
-      narrationAt: core.narrationAt,
-      snapshotAt: (eventIndex) => branch().snapshotAt(eventIndex),
-      getSlideEventIndex: (slide) => branch().slideEventIndexes[slide],
-      isRoutineAt: (eventIndex) => branch().isRoutineAt(eventIndex),
-      externalEvents: () => branch().externalEvents(),
-      stepsAfter: (...range) => branch().stepsAfter(...range),
-      isScriptOver: (...at) => branch().isScriptOver(...at),
-      isDeparture: (eventIndex) => branch().departures.includes(eventIndex),
-      getCaptionedBranch: () => toCaptionedBranch(branch()),
-      getCurrentRun: () => ({ run: branch().run, path: loader.getPath() }),
-      getCursor: loader.getCursor,
-    },
+    record,
     search: createSearchActions(core),
     notices: {
       showToast: (message) => core.showToast(message),

@@ -61,7 +61,12 @@ export function getJourney(traced: TracedMessage, source: TimelineSource): Journ
   const { id, message, sentEventIndex, endEventIndex } = traced;
   const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
   const sent = { step: sentEventIndex, time: microsToMs(traced.sentAt) };
-  const due = microsToMs(Math.max(traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0));
+  // A script delivers messages when it likes, whenever they are due.
+  const future = fate === 'underWay' ? source.futureMessages?.[id - 1] : undefined;
+  const arrivesAt = future?.fate === 'received' ? future.endedAt : null;
+  const due = microsToMs(
+    Math.max(arrivesAt ?? traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0),
+  );
   // Messages in flight, and those lost as they are sent, end at no event. They get steps of their
   // own, in the order of their ids.
   const fraction = 1 - 1 / (id + 1);
@@ -73,6 +78,7 @@ export function getJourney(traced: TracedMessage, source: TimelineSource): Journ
         : { step: endEventIndex, time: microsToMs(traced.endedAt ?? 0) };
   const value = findJourneyValue(traced, source);
   const { held, delivery } = snapshot.world;
+  const waitsForDelivery = delivery === 'manual' || held.some((envelope) => envelope.id === id);
   return {
     id,
     sent,
@@ -80,7 +86,7 @@ export function getJourney(traced: TracedMessage, source: TimelineSource): Journ
     status: fate === 'underWay' ? 'pending' : FATES[fate].drop ? 'dropped' : 'delivered',
     category: getMessageCategory(message),
     value: value === undefined ? undefined : getValuePart(value, source),
-    isHeld: delivery === 'manual' || held.some((envelope) => envelope.id === id),
+    isHeld: waitsForDelivery && arrivesAt === null,
   };
 }
 

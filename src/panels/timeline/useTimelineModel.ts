@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { isRoutineMessage } from '../../cluster/presenters';
 import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
 import {
   buildBallotsTimeline,
@@ -11,6 +12,7 @@ import {
 import { findCurrentSlot } from '../../session/explanation/currentSlot';
 import type { PictureName } from '../../session/pictures';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
+import { useForecast } from './useForecast';
 import { useTimelinePlan } from './useTimelinePlan';
 
 /** What the timeline draws, besides the options of *Messages*. */
@@ -26,10 +28,15 @@ export interface PictureOptions {
  * @param messageOptions must keep its identity while nothing in it changes
  */
 export function useTimelineModel(
-  source: TimelineSource,
+  present: TimelineSource,
   { picture, slot, pannedBy }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
+  const forecast = useForecast(present);
+  const source = useMemo(
+    () => (forecast ? { ...present, futureMessages: forecast.trace.messages } : present),
+    [present, forecast],
+  );
   const model = useMemo(() => {
     if (picture === 'instances') return buildInstancesTimeline(source, { pannedBy });
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
@@ -38,6 +45,27 @@ export function useTimelineModel(
       followsLosers: true,
     });
   }, [source, picture, slot, pannedBy, messageOptions]);
-  const plan = useTimelinePlan(source, model, messageOptions);
-  return useMemo(() => (plan ? { ...model, plan } : model), [model, plan]);
+  const plan = useTimelinePlan(source, model, messageOptions, forecast);
+  return useMemo(
+    () => (plan ? { ...addPlannedArrows(source, model, plan, messageOptions), plan } : model),
+    [source, model, plan, messageOptions],
+  );
+}
+
+/** A routine message is drawn only if something comes of it. The plan tells that in time for it to travel. */
+function addPlannedArrows(
+  source: TimelineSource,
+  model: TimelineModel,
+  plan: TimelineModel,
+  options: FocusedTimelineOptions,
+): TimelineModel {
+  const { wires } = source.snapshot.world;
+  const isDrawnIn = ({ arrows }: TimelineModel, id: number): boolean =>
+    arrows.some((arrow) => arrow.id === id);
+  const missing = wires
+    .filter(({ id, message }) => isRoutineMessage(message) && isDrawnIn(plan, id))
+    .filter(({ id }) => !isDrawnIn(model, id));
+  if (missing.length === 0) return model;
+  const pinned = [...(options.pinned ?? []), ...missing.map(({ id }) => id)];
+  return buildFocusedTimeline(source, { ...options, pinned });
 }

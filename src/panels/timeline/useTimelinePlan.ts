@@ -5,14 +5,10 @@ import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSession } from '../../page/hooks/useSession';
 import { findRoundEnd } from '../../session/explanation/openRound';
-import { getForecast } from '../../session/playback/forecast';
-import { SANDBOX_SPEED } from '../../session/sandbox/newRun';
+import type { Forecast } from '../../session/playback/forecast';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
-
-/** At a higher speed, a request is over before anyone could follow it. */
-const MAX_FORECAST_SPEED = 5 * SANDBOX_SPEED;
 
 /** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */
 const MIN_SHARE_AFTER_FAULT = 0.65;
@@ -25,27 +21,11 @@ export function useTimelinePlan(
   source: TimelineSource,
   model: TimelineModel,
   options: FocusedTimelineOptions,
+  runForecast: Forecast | null,
 ): TimelineModel | null {
-  const record = useSessionPart('record');
-  const mayBegin = useSession(({ player, speed, captionTopic, trace, eventIndex }) =>
-    player === 'autoplaying'
-      ? speed <= MAX_FORECAST_SPEED
-      : // Stepping by phase needs the room as well, from the request on.
-        typeof captionTopic === 'object' || trace.requests.at(-1)?.eventIndex === eventIndex,
-  );
-  // A script's captions decide for themselves what is in view.
-  const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);
   const { filter, zoom, minMessages, isBare, lastStep, closesRounds, hidesColumns } = options;
   const { scenario, vocabulary } = source;
-  const isLive =
-    !model.hasOnlyColumns &&
-    !isScripted &&
-    lastStep === undefined &&
-    source.snapshot === record.snapshotAt(source.eventIndex);
-  const forecast = useMemo(
-    () => (isLive ? getForecast(record, source, mayBegin) : null),
-    [isLive, record, source, mayBegin],
-  );
+  const forecast = !model.hasOnlyColumns && lastStep === undefined ? runForecast : null;
   const roundEnd =
     forecast && closesRounds
       ? findRoundEnd(forecast, model.openSlot ?? null, source.eventIndex)

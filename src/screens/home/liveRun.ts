@@ -4,6 +4,7 @@ import type { Snapshot } from '../../scenario/run';
 import { getCaption } from '../../session/narration/caption';
 import { findClusterObstacle } from '../../session/narration/obstacles';
 import type { FrameScheduler } from '../../session/playback/clock';
+import { getReadingMs } from '../../session/playback/readingTime';
 import { isAtRest } from '../../session/playback/rest';
 import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
 import { createSandboxScenario, SANDBOX_SPEED } from '../../session/sandbox/newRun';
@@ -17,8 +18,6 @@ const FIRST_PROPOSER: Address = 1;
 const OPENING_SENTENCE = 'S1 has promises from a majority, so it asks everyone to accept a=1.';
 /** After this many events the run starts over, which bounds its memory. */
 export const MAX_LIVE_EVENTS = 2000;
-/** In real time: how long a milestone's caption stays at least, and an outcome. */
-const READING_MS = { milestone: 2000, outcome: 3500 };
 
 /**
  * Home's cluster. Left alone, it plays the film's chapters again and again. Once the visitor has
@@ -160,10 +159,11 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
 
   /** Leaves time to read the outcome, unless the run is paused or goes on meanwhile. */
   function continueAfterReading(): void {
-    const [resting, since] = [getSnapshot(), frames.now()];
+    const resting = getSnapshot();
+    const readAt = frames.now() + getReadingMs(getSentence(store.getState()));
     frames.request(function wait() {
       if (store.getState().player !== 'resting' || getSnapshot() !== resting) return;
-      if (frames.now() - since < READING_MS.outcome) frames.request(wait);
+      if (frames.now() < readAt) frames.request(wait);
       else act(continueWhenIdle);
     });
   }
@@ -206,7 +206,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   playback.setPolicy({
     afterAction: 'plays',
     playDrives: 'clock',
-    readingMs: READING_MS.milestone,
+    pacesStops: true,
   });
   showOpening();
   store.subscribe(({ player, length }, before) => {

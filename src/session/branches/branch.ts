@@ -7,7 +7,14 @@ import { createRunTraceBuilder, type RunTrace } from '../indexes/runTrace';
 import type { EventSequence } from '../lesson/lessonCalls';
 import { continueWithoutScript } from '../lesson/lessonCalls';
 import { getQuestions, type QuizQuestion } from '../lesson/questions';
-import { createSlideTracker, endsWithAction, getSlides, type Slide } from '../lesson/slides';
+import {
+  createSlideTracker,
+  type ExperimentTopic,
+  endsWithAction,
+  findExperimentTopic,
+  getSlides,
+  type Slide,
+} from '../lesson/slides';
 import { type EventSummary, summarizeEvent } from '../narration/eventSummary';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 import { isExternalEvent } from './externalEvents';
@@ -88,6 +95,8 @@ export interface BranchStep {
   readonly after: Snapshot;
   /** The user's action has ended a lesson's script before this event. */
   readonly hasLeftLesson: boolean;
+  /** Null unless the event is part of an experiment in which the user has not acted. */
+  readonly experiment: ExperimentTopic | null;
 }
 
 /** Read-only access to any branch. */
@@ -129,6 +138,7 @@ export function createBranch(run: Run): Branch {
   };
 
   const idAt = (at: number) => path[at] as SnapshotId;
+  const topic = findExperimentTopic(run.scenario);
   let stopsWithAction = endsWithAction(run.scenario);
   const hasLeftLesson = (at: number): boolean =>
     stopsWithAction && (departures[0] ?? Infinity) <= at;
@@ -235,14 +245,16 @@ export function createBranch(run: Run): Branch {
         before,
         after,
         hasLeftLesson: hasLeftLesson(at - 1),
+        experiment: hasLeftLesson(at) ? null : topic,
       };
       before = after;
     }
     const getNext = getEventsAfter(at);
     const hasLeft = hasLeftLesson(at);
+    const experiment = hasLeft ? null : topic;
     for (let event = getNext(before); event; event = getNext(before)) {
       const { state: after, record: outcome } = stepAhead(before, event);
-      yield { eventIndex: ++at, event, outcome, before, after, hasLeftLesson: hasLeft };
+      yield { eventIndex: ++at, event, outcome, before, after, hasLeftLesson: hasLeft, experiment };
       before = after;
     }
   }

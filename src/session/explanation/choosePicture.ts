@@ -1,9 +1,15 @@
 import { NO_OP } from '../../paxos/value';
-import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../indexes/slotTrace';
+import { getProtocol } from '../../protocols/registry';
+import {
+  countSlotEvents,
+  type ProposalEvent,
+  type ServerStanding,
+  type SlotEvent,
+} from '../indexes/slotTrace';
 import type { TimelinePicture } from '../pictures';
 import { countRequests, findIgnoredProposal } from './openRound';
 import type { RunSource } from './recentEvents';
-import { completesRecovery, listCatchUpProposals } from './recovery';
+import { completesRecovery, listCatchUpProposals, MAX_SHORT_CATCH_UP } from './recovery';
 
 /** The picture that suits a run at its cursor. */
 export interface PictureChoice {
@@ -27,7 +33,7 @@ const MAX_SLOT_EVENTS = 200;
 
 /**
  * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
- * requests overlap in different slots. Whichever happens first decides, until a request begins with
+ * requests overlap in different slots or a server catches up on many. Whichever happens first decides, until a request begins with
  * nothing else running, so the picture changes at most once per request. A request that would stay on
  * *Messages* ends on *Instances* if it completes a recovery, if it is ignored and so has no messages,
  * or if it is the user's own proposal and is decided out of order.
@@ -44,6 +50,8 @@ function scanSlotEvents(position: Position): PictureChoice {
   const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
   let choice = MESSAGES;
   let since = 0;
+  /** The latest request has replaced another picture, which is all the change that it may cause. */
+  let hasChanged = false;
   /** The proposals in slots that no server has decided yet. */
   let undecided: ProposalEvent[] = [];
   /** Those of them whose proposer has not crashed since. */
@@ -55,6 +63,7 @@ function scanSlotEvents(position: Position): PictureChoice {
   function passRequestsUpTo(at: number): void {
     const count = countRequests(trace, at);
     if (count > requestCount && running.length === 0) {
+      hasChanged = choice !== MESSAGES;
       choice = MESSAGES;
       since = trace.requests[requestCount]?.eventIndex ?? since;
     }
@@ -70,6 +79,7 @@ function scanSlotEvents(position: Position): PictureChoice {
     // A server that comes back afterwards is a new subject, which arrows show best.
     if (isReturn(event) && undecided.length === 0 && choice.picture === 'ballots')
       choice = MESSAGES;
+    if (choice === MESSAGES && isInLongCatchUp(event, position)) choice = INSTANCES;
     if (event.kind === 'decision') {
       const own = running.find(({ slot, value }) => slot === event.slot && value === event.value);
       const isOutOfOrder = own && own.value !== NO_OP && isUsers(own) && isInHole(own);
@@ -96,12 +106,26 @@ function scanSlotEvents(position: Position): PictureChoice {
   }
   passRequestsUpTo(eventIndex);
   const isSummedUp =
-    completesRecovery(position, events) ||
+    (!hasChanged && completesRecovery(position, events)) ||
     (running.length === 0 && findIgnoredProposal(position) !== undefined);
   return { ...(choice === MESSAGES && isSummedUp ? INSTANCES : choice), since };
 }
 
 const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind === 'resume';
+
+/** The rounds of a long catch-up pass too quickly for arrows, and together they are one column. */
+function isInLongCatchUp(event: SlotEvent, { snapshot }: Position): boolean {
+  const isLearned = event.kind === 'decision' && !event.isFirst;
+  // A new leader proposes in decided slots too, although it may have missed nothing.
+  const isAskedFor =
+    event.kind === 'proposal' && event.isRedundant && !getProtocol(snapshot.protocol).hasLeader;
+  if (!isLearned && !isAskedFor) return false;
+  const { servers } = event.after;
+  const { lastDecided, holes } = servers[event.server - 1] as ServerStanding;
+  const holeCount = holes ? holes[1] - holes[0] + 1 : 0;
+  const lag = Math.max(...servers.map((one) => one.lastDecided)) - lastDecided;
+  return holeCount + lag + (isLearned ? 1 : 0) > MAX_SHORT_CATCH_UP;
+}
 
 const isInHole = ({ slot, after }: ProposalEvent): boolean =>
   after.servers.some(({ lastDecided }) => lastDecided > slot);

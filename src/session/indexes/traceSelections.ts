@@ -1,5 +1,5 @@
 import { isMessageAboutSlot } from '../../cluster/messages';
-import { describeMessage } from '../../cluster/presenters';
+import { describeMessage, isRoutineMessage } from '../../cluster/presenters';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import { isRoutineMark } from '../../paxos/presenter';
 import type { EventLookup } from '../queries/highlight';
@@ -14,10 +14,7 @@ export interface TimelineFilter {
   readonly showsPolls: boolean;
 }
 
-export function isRoutine({ message }: TracedMessage): boolean {
-  const { routine, category } = describeMessage(message);
-  return category === 'ack' || (routine !== null && category !== 'reply');
-}
+export const isRoutine = ({ message }: TracedMessage): boolean => isRoutineMessage(message);
 
 export const concernsSlot = ({ message }: TracedMessage, slot: number | null): boolean =>
   slot === null || describeMessage(message).coversAllSlots || isMessageAboutSlot(message, slot);

@@ -232,6 +232,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       const { player, playing, keepsSending } = store.getState();
       if (player === 'slideshow' || playing) return core.pause();
       if (keepsSending) return options.playback.autoplay();
+      if (showsOwnRun()) return void options.playback.playOn();
       const attempt = getSituation().exercise;
       // The slideshow would otherwise continue the attempt.
       if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();

@@ -65,6 +65,20 @@ export function isOwnRun(scenario: Scenario): boolean {
 export const isExperiment = ({ challenge, playback }: Scenario): boolean =>
   !challenge && playback?.slideButtons === false;
 
+/** What an experiment is about. Its rounds in other slots are routine. */
+export interface ExperimentTopic {
+  /** The slot whose chosen value the last caption points at, if it does. */
+  readonly slot: number | undefined;
+}
+
+/** Null if the scenario is no experiment. */
+export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null {
+  if (!isExperiment(scenario)) return null;
+  const targets = getSlides(scenario).at(-1)?.point ?? [];
+  const slots = targets.flatMap((target) => ('chosen' in target ? target.chosen : []));
+  return { slot: slots.length === 1 ? slots[0] : undefined };
+}
+
 /** Whether the user's first action ends the script, after which the run goes on by itself. */
 export const endsWithAction = (scenario: Scenario): boolean =>
   isLesson(scenario) || isExperiment(scenario);

@@ -2,6 +2,8 @@ import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
+import { isExperiment } from '../lesson/slides';
+import { isScriptMilestone } from '../playback/milestones';
 import { isAutoplayOn } from '../playback/playerMachine';
 import { findLastChange } from '../playback/visibleChanges';
 import { getFollowedProposer } from '../queries/followedProposer';
@@ -10,6 +12,7 @@ import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { describeBusyCluster } from './describeBusyCluster';
 import { describeHighestVote } from './describeContest';
+import { describeFold } from './describeFold';
 import { describeMilestone } from './describeMilestone';
 import { describeOpenedRound } from './describeOpenedRound';
 import { findOutcome } from './outcome';
@@ -17,14 +20,19 @@ import { getLeaders } from './requestOutlook';
 
 /**
  * Whether the caption is the script's. It describes the script's own run, so it ends with the user's
- * first action. While paused, it gives way to the events that follow it, except in a lesson.
+ * first action. It gives way to an experiment's next stop and, except in a lesson, to single steps.
  */
 export function isScriptCaption(state: SessionState, record: CurrentBranchReader): boolean {
-  const { lesson, playing, player, eventIndex } = state;
+  const { lesson, playing, player, eventIndex, captionTopic, scenario } = state;
   if (lesson.text === null || lesson.leftAtSlide !== null || state.lookBack.round) return false;
-  if (lesson.stepping === 'beats' || lesson.isAtSlideStart || playing || player === 'resting')
-    return true;
-  return findLastChange(record, eventIndex) <= (record.getSlideEventIndex(lesson.slide) ?? 0);
+  if (lesson.stepping === 'beats' || lesson.isAtSlideStart || player === 'resting') return true;
+  const saidAt = record.getSlideEventIndex(lesson.slide) ?? 0;
+  if (isExperiment(scenario)) {
+    const hasConcluded = lesson.slide === lesson.slides - 1;
+    if (hasConcluded && (playing || captionTopic === 'outcome')) return true;
+    if (typeof captionTopic === 'object') return isScriptMilestone(captionTopic, saidAt);
+  }
+  return playing || findLastChange(record, eventIndex) <= saidAt;
 }
 
 /**
@@ -74,6 +82,8 @@ function describeTopic(
   if (captionTopic === 'newRun') return undefined;
   const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
+  const fold = typeof captionTopic === 'object' ? describeFold(captionTopic) : undefined;
+  if (fold) return fold;
   const outcome = findOutcome(state, record);
   if (outcome) return renderPhrase(outcome, preferences.words);
   if (typeof captionTopic === 'object')

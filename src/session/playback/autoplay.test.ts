@@ -62,7 +62,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     function play(speed, lingers) {
       const { session, put, playOut } = openTestSandbox({ protocol });
       session.playback.setSpeed(speed);
-      session.playback.setPolicy({ ...DEFAULT_POLICY, readingMs: lingers ? 1500 : 0 });
+      session.playback.setPolicy({ ...DEFAULT_POLICY, pacesStops: lingers });
       put();
       return playOut();
     }

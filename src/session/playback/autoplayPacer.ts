@@ -1,11 +1,13 @@
 import { getProtocol } from '../../protocols/registry';
 import { type Micros, msToMicros } from '../../sim/time';
 import type { Branch } from '../branches/branch';
+import { isExperiment } from '../lesson/slides';
 import { SANDBOX_SPEED } from '../sandbox/newRun';
 import type { SessionState } from '../state';
+import { MAX_WAIT_MS } from './leg';
 import { createMilestonePacer } from './milestonePacer';
 import type { Milestone } from './milestones';
-import { hasPart } from './milestones';
+import { hasPart, isMilestone, isScriptMilestone } from './milestones';
 import { findIdleClient } from './requestSender';
 import { findStopToPlay } from './rest';
 import {
@@ -16,14 +18,10 @@ import {
   type UpcomingChange,
 } from './visibleChanges';
 
-/** The longest real time that a wait for a timer takes. */
-const IDLE_STRETCH_MS = 600;
 /** Slows down a message under the pointer, so that it can be clicked. */
 const HOVER_SPEED_FACTOR = 0.15;
 /** Slows down all messages while the pointer moves among them, and for this long afterwards. */
 const AIMING = { speedFactor: 0.3, ms: 500 };
-/** How long a script's caption is shown before the run goes on. */
-const READING_MS_PER_CHARACTER = 28;
 /** Without a leader a request takes this much longer. Keep sending makes up for that, so that it takes four seconds in every protocol. */
 const LEADERLESS_SPEED_FACTOR = 2.25;
 
@@ -54,17 +52,17 @@ export function createAutoplayPacer(
   getBranch: () => Branch,
   getState: () => Pick<
     SessionState,
-    'speed' | 'hover' | 'lesson' | 'captionTopic' | 'keepsSending'
+    'speed' | 'hover' | 'lesson' | 'captionTopic' | 'keepsSending' | 'scenario'
   >,
-  getReadingMs: () => number,
+  pacesStops: () => boolean,
+  getCaption: () => string,
 ): AutoplayPacer {
   let plan: { branch: Branch; from: Micros; change: UpcomingChange | null } | null = null;
-  let reading: { slide: number; leftMs: number } | null = null;
   let isGoingOn = false;
   /** The event of the next stop, as last looked up. Null once the run is known to rest. */
   let nextStopAt: number | null = 0;
   let aimingMs = 0;
-  const milestones = createMilestonePacer(getBranch, getReadingMs);
+  const milestones = createMilestonePacer(getBranch, getCaption);
 
   function isNarrating(): boolean {
     const { slides, leftAtSlide } = getState().lesson;
@@ -82,17 +80,23 @@ export function createAutoplayPacer(
     return plan;
   }
 
-  const lingers = (): boolean =>
-    getReadingMs() > 0 && getState().speed <= SANDBOX_SPEED && !isNarrating();
+  /** Whether each stop gets its time. At a speed that the user has raised, none waits for its reader. */
+  function isPaced(): boolean {
+    const { speed, scenario, lesson } = getState();
+    if (!isNarrating()) return pacesStops() && speed <= SANDBOX_SPEED;
+    // A script's own captions are what it is played for, at any speed and on any screen.
+    const hasOwnSpeed = speed <= (scenario.playback?.speed ?? SANDBOX_SPEED);
+    const isAtScriptCaption = isScriptMilestone(
+      milestones.getLatest(),
+      getBranch().slideEventIndexes[lesson.slide],
+    );
+    return isAtScriptCaption || (pacesStops() && hasOwnSpeed && isExperiment(scenario));
+  }
 
-  /** True until a script's caption that has just appeared, other than the last, has had time to be read. */
-  function waitForReader(elapsedMs: number): boolean {
-    const { slide, slides, text, isAtSlideStart } = getState().lesson;
-    if (!isNarrating() || !isAtSlideStart || slide === slides - 1) return false;
-    if (reading?.slide !== slide)
-      reading = { slide, leftMs: (text?.length ?? 0) * READING_MS_PER_CHARACTER };
-    reading.leftMs -= elapsedMs;
-    return reading.leftMs > 0;
+  function isPointedAt(): boolean {
+    const { hover } = getState();
+    const { wires } = getBranch().snapshot.world;
+    return hover?.kind === 'message' && wires.some(({ id }) => id === hover.id);
   }
 
   const hasRequestToCome = (): boolean =>
@@ -101,17 +105,17 @@ export function createAutoplayPacer(
   function getFullSpeedTarget(now: Micros, elapsedMs: number): Micros {
     const { branch, from, change } = getPlan();
     const { world, protocol } = branch.snapshot;
-    const { speed, hover, keepsSending } = getState();
+    const { speed, keepsSending } = getState();
     // Only heartbeats are left of the recorded run, and the next request comes after them.
     if (!change && hasRequestToCome()) return branch.eventAt(branch.length)?.at ?? now;
     const isHurried = keepsSending && !getProtocol(protocol).hasLeader;
     const usualFactor = isHurried ? LEADERLESS_SPEED_FACTOR : 1;
-    const isHovered = hover?.kind === 'message' && world.wires.some(({ id }) => id === hover.id);
+    const isHovered = isPointedAt();
     const target =
       now + msToMicros(elapsedMs * speed * (isHovered ? HOVER_SPEED_FACTOR : usualFactor));
     if (!change || isHovered || hasMessageInFlight(world, (to) => isRunning(world, to)))
       return target;
-    const skipped = now + ((change.startsAt - from) * elapsedMs) / IDLE_STRETCH_MS;
+    const skipped = now + ((change.startsAt - from) * elapsedMs) / MAX_WAIT_MS;
     return Math.max(target, Math.min(skipped, change.startsAt));
   }
 
@@ -139,7 +143,6 @@ export function createAutoplayPacer(
   return {
     reset(goesOn = false) {
       plan = null;
-      reading = null;
       isGoingOn = goesOn;
       aimingMs = 0;
       nextStopAt = 0;
@@ -159,27 +162,28 @@ export function createAutoplayPacer(
     getTarget(now, frameMs) {
       const elapsedMs = aimingMs > 0 ? frameMs * AIMING.speedFactor : frameMs;
       aimingMs -= frameMs;
-      if (waitForReader(elapsedMs)) return null;
       // A client's retries are no change if they reach nobody.
       if (nextStopAt !== null && !getPlan().change) lookForRest();
-      const limit = lingers() ? milestones.spendFrame(now, elapsedMs) : Number.POSITIVE_INFINITY;
-      return limit === null || isIdle()
-        ? null
-        : Math.min(limit, getFullSpeedTarget(now, elapsedMs));
+      if (!isPaced()) return isIdle() ? null : getFullSpeedTarget(now, elapsedMs);
+      const travelMs = isPointedAt() ? elapsedMs * HOVER_SPEED_FACTOR : elapsedMs;
+      const target = isIdle() ? null : milestones.travel(now, travelMs, getState().speed);
+      milestones.read(frameMs);
+      return target === undefined ? getFullSpeedTarget(now, elapsedMs) : target;
     },
     noteEvent() {
       const found = milestones.noteEvent();
       const isAtKnownStop = getBranch().eventIndex === nextStopAt;
       const mayRest = found === 'repeat' || !hasWorkLeft() || (isAtKnownStop && found === null);
       if (mayRest) lookForRest();
-      if (found && found !== 'repeat' && lingers()) return true;
+      if (isMilestone(found) && isPaced()) return true;
       return mayRest && isIdle();
     },
     getMilestone: milestones.getLatest,
-    // An answer's caption is the outcome already.
-    isOver: () =>
-      isIdle() &&
-      (!lingers() || milestones.isRead() || hasPart(milestones.getLatest(), 'answered')),
+    isOver() {
+      // An answer's caption is the outcome already, and a script's last caption stays at rest.
+      const captionStays = hasPart(milestones.getLatest(), 'answered') || isNarrating();
+      return isIdle() && (captionStays || !isPaced() || milestones.isRead());
+    },
     isIdle,
   };
 }

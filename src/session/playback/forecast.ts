@@ -1,3 +1,4 @@
+import { isJsonEqual } from '../../lib/json';
 import type { BranchStep } from '../branches/branch';
 import { isAction } from '../branches/externalEvents';
 import type { RunSource } from '../explanation/recentEvents';
@@ -56,7 +57,7 @@ function isOnCourse(
       (index) =>
         index > start.eventIndex &&
         index <= eventIndex &&
-        steps[index - start.eventIndex - 1]?.event !== records.eventAt(index),
+        !isJsonEqual(steps[index - start.eventIndex - 1]?.event, records.eventAt(index)),
     )
   );
 }
@@ -68,7 +69,8 @@ function readAhead(record: CurrentBranchReader, start: RunSource): BranchStep[] 
     // The next request gets a picture of its own, but a fault that a what-if has kept is part of this one.
     const beginsRequest = step.after.facts.calls.length > step.before.facts.calls.length;
     const isUnknownAction = isAction(step) && !start.trace.actions.includes(step.eventIndex);
-    if (beginsRequest || isUnknownAction || steps.length === MAX_STEPS) break;
+    const isUsers = (beginsRequest || isUnknownAction) && !step.experiment;
+    if (isUsers || steps.length === MAX_STEPS) break;
     steps.push(step);
   }
   return steps;

@@ -1,49 +1,81 @@
+import type { Run } from '../../scenario/run';
 import type { Micros } from '../../sim/time';
 import type { Branch, BranchStep } from '../branches/branch';
 import type { CaptionTopic } from '../state';
+import { type Leg, planLeg } from './leg';
 import type { Milestone, MilestoneFinder } from './milestones';
-import { createMilestoneFinder, fallTogether, hasPart, resumeMilestones } from './milestones';
+import {
+  createMilestoneFinder,
+  fallTogether,
+  hasPart,
+  isMilestone,
+  resumeMilestones,
+} from './milestones';
+import { createReader } from './readingTime';
 import { findStopToPlay } from './rest';
 import { getStep } from './visibleChanges';
 
-/** Follows the milestones that autoplay passes, and keeps each from coming too soon after the last. */
+/** Follows the milestones that autoplay passes, and spreads the way to the next over the time that the caption needs. */
 export interface MilestonePacer {
   getLatest(): Milestone | null;
   /** @param shown what the caption describes so far. The latest milestone keeps the time it has left. */
   reset(shown: CaptionTopic): void;
   /** Must be called after each event. Returns whether it completes a milestone, or repeats one. */
   noteEvent(): ReturnType<MilestoneFinder>;
-  /** Whether the latest milestone has had its time. */
+  /** Whether the caption has had its time. */
   isRead(): boolean;
-  /**
-   * Counts a frame as reading time, and returns the virtual time that it may reach. Null if the run
-   * must stand still, because the next milestone is due at this very instant.
-   */
-  spendFrame(now: Micros, elapsedMs: number): Micros | null;
+  /** Counts a frame as reading time. */
+  read(elapsedMs: number): void;
+  /** The virtual time that a frame reaches: null to stand still, and undefined if no stop is ahead. */
+  travel(now: Micros, elapsedMs: number, speed: number): Micros | null | undefined;
 }
 
-/** @param getLingerMs how long a milestone's caption stays at least, in real time */
+/** The leg that is being played. */
+interface CurrentLeg extends Leg {
+  readonly last: BranchStep;
+  readonly speed: number;
+  elapsedMs: number;
+}
+
+/** A familiar caption stays as long as one hop takes, even if the next stop is at the same instant. */
+const MIN_STOP_MS = 1000;
+
 export function createMilestonePacer(
   getBranch: () => Branch,
-  getLingerMs: () => number,
+  getCaption: () => string,
 ): MilestonePacer {
   let find = createMilestoneFinder();
   let steps: BranchStep[] = [];
   let latest: Milestone | null = null;
-  let readMs = 0;
-  /** When the next milestone is due. It is simulated when first needed. */
-  let nextAt: Micros | null = null;
-  const getLeftMs = (): number => (latest ? getLingerMs() - readMs : 0);
+  let reader: { readonly run: Run; readonly getMs: (caption: string) => number } | null = null;
+  /** The reading time that is left. Null until the caption has been published, after its frame's events. */
+  let leftMs: number | null = null;
+  /** It is simulated when first needed. Null if no stop is ahead. */
+  let leg: CurrentLeg | null | undefined;
 
-  function findNextTime(): Micros {
+  function getLeftMs(): number {
+    const { run } = getBranch();
+    if (reader?.run !== run) reader = { run, getMs: createReader() };
+    leftMs ??= Math.max(MIN_STOP_MS, reader.getMs(getCaption()));
+    return leftMs;
+  }
+
+  function findLeg(from: Micros, speed: number): CurrentLeg | null {
     const branch = getBranch();
     const stop = findStopToPlay(branch);
-    if (!stop || (!stop.milestone && hasPart(latest, 'answered'))) return Number.POSITIVE_INFINITY;
-    // An answer has no stop of its own before the run rests.
-    const answeredAt = stop.step.after.facts.calls.at(-1)?.returnedAt ?? 0;
-    return !stop.milestone && answeredAt > branch.snapshot.world.now
-      ? answeredAt
-      : stop.step.event.at;
+    if (!stop) return null;
+    const way: BranchStep[] = [];
+    for (const step of branch.stepsAfter(branch.eventIndex)) {
+      way.push(step);
+      // An answer has no stop of its own before the run rests.
+      const isLastAnswer = !stop.milestone && isAnswer(step);
+      if (step.eventIndex === stop.step.eventIndex || isLastAnswer || isScriptedFault(step)) break;
+    }
+    // An answer's caption is the outcome already, so it can be read at rest.
+    const showsOutcome = !stop.milestone && hasPart(latest, 'answered');
+    const minMs = showsOutcome ? 0 : Math.max(0, getLeftMs());
+    const last = way.at(-1) as BranchStep;
+    return { ...planLeg(way, { from, speed, minMs }), last, speed, elapsedMs: 0 };
   }
 
   return {
@@ -52,34 +84,50 @@ export function createMilestonePacer(
       const resumed = resumeMilestones(getBranch());
       find = resumed.find;
       steps = [];
-      nextAt = null;
+      leg = undefined;
       if (shown === latest) return;
       if (typeof shown === 'object') latest = shown;
       else latest = shown === 'event' ? resumed.current : null;
       // A milestone that the user has stepped to has been read.
-      readMs =
-        typeof shown === 'object' && !hasPart(shown, 'action') ? Number.POSITIVE_INFINITY : 0;
+      const isStepped = typeof shown === 'object' && !hasPart(shown, 'action');
+      const isUnread = latest ? !isStepped : getBranch().slideEventIndexes[0] === 0;
+      leftMs = isUnread ? null : 0;
     },
     noteEvent() {
       const step = getStep(getBranch());
       const next = getBranch().upcoming();
+      if (leg && getBranch().eventIndex >= leg.last.eventIndex) leg = undefined;
       if (step) steps.push(step);
       if (step && next && fallTogether(step, next)) return null;
       const found = find(steps.splice(0));
-      if (found && found !== 'repeat') {
+      if (isMilestone(found)) {
         latest = found;
-        readMs = 0;
-        nextAt = null;
+        leftMs = null;
+        leg = undefined;
       }
       return found;
     },
-    isRead: () => getLeftMs() <= 0,
-    spendFrame(now, elapsedMs) {
-      const share = elapsedMs / getLeftMs();
-      readMs += elapsedMs;
-      if (getLeftMs() <= 0) return Number.POSITIVE_INFINITY;
-      nextAt ??= findNextTime();
-      return nextAt <= now || share === 0 ? null : now + (nextAt - now) * share;
+    isRead: () => leftMs !== null && leftMs <= 0,
+    read(elapsedMs) {
+      leftMs = getLeftMs() - elapsedMs;
+    },
+    travel(now, elapsedMs, speed) {
+      if (leg === undefined || (leg && leg.speed !== speed)) leg = findLeg(now, speed);
+      if (!leg) return undefined;
+      leg.elapsedMs += elapsedMs;
+      const { at } = leg.last.event;
+      if (leg.elapsedMs >= leg.durationMs) return Math.max(now, at);
+      const time = leg.getTime(leg.elapsedMs);
+      return time < at ? time : null;
     },
   };
 }
+
+const isAnswer = ({ outcome }: BranchStep): boolean =>
+  outcome.explanations.some(({ rule }) => rule === 'clerk.return');
+
+const FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut'];
+
+/** An experiment's fault has no stop of its own, and would make the caption before it untrue. */
+const isScriptedFault = ({ experiment, event }: BranchStep): boolean =>
+  experiment !== null && FAULTS.includes(event.type);

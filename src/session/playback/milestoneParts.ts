@@ -48,6 +48,8 @@ export interface MilestonePart {
   readonly slot?: number | undefined;
   /** The message that was sent, for the kinds that are about one. */
   readonly sent?: Envelope<ClusterMessage> | undefined;
+  /** Set if the part also stands for the milestones that follow it (`foldRounds.ts`). */
+  readonly fold?: { readonly kind: 'round' } | { readonly kind: 'catchUp'; readonly count: number };
 }
 
 /** What one step achieves, whether or not that has been shown before. */
@@ -57,10 +59,13 @@ export function findParts(
 ): readonly MilestonePart[] {
   const { event, outcome, after } = step;
   if (causesViolation(step)) return [{ kind: 'violation', step }];
-  if (isAction(step)) return [{ kind: 'action', step }];
+  // An experiment's captions say what its script does, so only what comes of that is news.
+  if (isAction(step) && !step.experiment) return [{ kind: 'action', step }];
   const parts: Omit<MilestonePart, 'step'>[] = [];
   if (showsNewCaption(step)) parts.push({ kind: 'caption' });
-  if (outcome.node !== null && isVisibleChange(event, outcome, after.world))
+  const sender = event.type === 'call' ? event.node : outcome.ended?.wire.from;
+  const isScriptedRequest = isAction(step) && sender !== undefined && isClerk(sender);
+  if (outcome.node !== null && !isScriptedRequest && isVisibleChange(event, outcome, after.world))
     parts.push(...findSends(step), ...findLogChanges(step, outcome.node, actions));
   return parts.map((part) => ({ ...part, step }));
 }

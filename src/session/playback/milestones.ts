@@ -4,6 +4,7 @@ import { findEnvelope } from '../../sim/world';
 import type { BranchStep } from '../branches/branch';
 import { isAction } from '../branches/externalEvents';
 import type { PastAction } from '../explanation/recentEvents';
+import { createCatchUpFolder, createRoutineRoundFolder } from './foldRounds';
 import {
   findParts,
   isRejectedAccept,
@@ -29,6 +30,13 @@ export interface Milestone {
 
 export const hasPart = (milestone: Milestone | null, kind: MilestoneKind): boolean =>
   milestone?.parts.some((part) => part.kind === kind) ?? false;
+
+/**
+ * Whether the script has a caption of its own at this milestone, or at the start of the run for null.
+ * @param saidAt the event of the script's latest caption
+ */
+export const isScriptMilestone = (milestone: Milestone | null, saidAt = -1): boolean =>
+  saidAt >= (milestone?.eventIndex ?? 0);
 
 /** Whether the next event happens at the same instant as this step, and not because of it. */
 export function fallTogether(step: BranchStep, next: ClusterEvent): boolean {
@@ -57,9 +65,15 @@ export function* groupSteps(steps: Iterable<BranchStep>): Generator<readonly Bra
 
 /**
  * Must be given the groups of a run in order. Returns the group's milestone, or `repeat` if the group
- * only tries again what has been shown since the last action, or null if it does neither.
+ * only tries again what has been shown since the last action, or `progress` if it advances a long
+ * catch-up, or else null.
  */
-export type MilestoneFinder = (group: readonly BranchStep[]) => Milestone | 'repeat' | null;
+export type MilestoneFinder = (
+  group: readonly BranchStep[],
+) => Milestone | 'repeat' | 'progress' | null;
+
+export const isMilestone = (found: ReturnType<MilestoneFinder>): found is Milestone =>
+  typeof found === 'object' && found !== null;
 
 /** The kinds that can recur for ever without any progress. */
 const RETRIES: readonly MilestoneKind[] = [
@@ -90,12 +104,14 @@ const MAX_EARLIER_EVENTS = 250;
 
 export function createMilestoneFinder(): MilestoneFinder {
   const shown = new Set<string>();
+  const foldRoutineRound = createRoutineRoundFolder();
+  const foldCatchUp = createCatchUpFolder();
   let actions: readonly PastAction[] = [];
 
   function isNew(part: MilestonePart): boolean {
     // After an action, the same attempt may end differently, so it is worth seeing again.
     if (part.kind === 'action' || shown.size > MAX_REMEMBERED) shown.clear();
-    if (!SHOWN_ONCE.includes(part.kind)) return true;
+    if (part.fold || !SHOWN_ONCE.includes(part.kind)) return true;
     const key = getRepeatKey(part);
     const wasShown = shown.has(key);
     shown.add(key);
@@ -120,9 +136,12 @@ export function createMilestoneFinder(): MilestoneFinder {
         ];
       return findParts(step, actions);
     });
-    const parts = all.filter(isNew).sort((a, b) => getRank(a) - getRank(b));
+    const folded = foldCatchUp(group, foldRoutineRound(all));
+    const parts = folded.parts.filter(isNew).sort((a, b) => getRank(a) - getRank(b));
     if (parts[0]) return { eventIndex: parts[0].step.eventIndex, parts };
-    const isRepeat = repeatsResend(group) || all.some(({ kind }) => RETRIES.includes(kind));
+    if (folded.hasAdvanced) return 'progress';
+    const isRepeat =
+      repeatsResend(group) || folded.parts.some(({ kind }) => RETRIES.includes(kind));
     return isRepeat ? 'repeat' : null;
   };
 }
@@ -172,5 +191,5 @@ export function resumeMilestones(cursor: RunCursor): {
       if (step.eventIndex === cursor.eventIndex) break;
     }
   const current = [...groupSteps(steps)].map(find).at(-1) ?? null;
-  return { find, current: current === 'repeat' ? null : current };
+  return { find, current: isMilestone(current) ? current : null };
 }

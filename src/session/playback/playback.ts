@@ -81,11 +81,17 @@ export interface PlaybackControls {
 const MAX_EVENTS_UNTIL = 20_000;
 export const NOTHING_WILL_CHANGE = 'Nothing else will change until you do something.';
 
-export function createPlayback(core: SessionCore): PlaybackControls {
+/** @param getCaption the text that is shown, which decides how long a stop lasts */
+export function createPlayback(core: SessionCore, getCaption: () => string): PlaybackControls {
   const { store, branch, moveCursor, pause, violated, player } = core;
   const getMode = (): PlayerState => store.getState().player;
 
-  const pacer = createAutoplayPacer(branch, store.getState, () => player.getPolicy().readingMs);
+  const pacer = createAutoplayPacer(
+    branch,
+    store.getState,
+    () => player.getPolicy().pacesStops,
+    getCaption,
+  );
   const isAutoplaying = (): boolean => getMode() === 'autoplaying';
   const sender = createRequestSender(core);
 
@@ -246,16 +252,16 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     else if (player.send({ type: 'PLAY' }) === 'playing') loop.start();
   }
 
-  function startAutoplay(): void {
+  function startAutoplay(type: 'AUTOPLAY' | 'PLAY_STOPS'): void {
     const captionTopic = pacer.getMilestone() ?? store.getState().captionTopic;
-    if (player.send({ type: 'AUTOPLAY' }, { captionTopic }) !== 'autoplaying') return;
+    if (player.send({ type }, { captionTopic }) !== 'autoplaying') return;
     loop.start();
     sendDueRequests();
   }
 
   function autoplay(): void {
     pacer.reset();
-    startAutoplay();
+    startAutoplay('AUTOPLAY');
   }
 
   function showPhaseCaption(): void {
@@ -292,7 +298,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     playOn() {
       pacer.reset(findStopToPlay(branch()) === null);
       const canPlay = !pacer.isIdle();
-      if (canPlay) startAutoplay();
+      if (canPlay) startAutoplay('PLAY_STOPS');
       else player.send({ type: 'REST' });
       return canPlay;
     },

@@ -6,14 +6,14 @@ export interface PlaybackPolicy {
   readonly afterAction: 'plays' | 'waits';
   /** What Play drives: the simulation's clock, or the Next button of a presentation. */
   readonly playDrives: 'clock' | 'next';
-  /** How long autoplay leaves to read each milestone's caption, in real time. */
-  readonly readingMs: number;
+  /** Whether autoplay gives each stop the time that its caption needs (`leg.ts`). */
+  readonly pacesStops: boolean;
 }
 
 export const DEFAULT_POLICY: PlaybackPolicy = {
   afterAction: 'plays',
   playDrives: 'clock',
-  readingMs: 0,
+  pacesStops: false,
 };
 
 type Event =
@@ -33,6 +33,8 @@ type Event =
   | { type: 'REST' }
   /** The user has clicked on a diagram, and expects to see the result. */
   | { type: 'EXPECT_ACTION' }
+  /** The user has pressed Play, which starts autoplay even on a screen where an action does not. */
+  | { type: 'PLAY_STOPS' }
   /** The user gives up on whatever is running. Unlike PAUSE, this also ends a replay. */
   | { type: 'CANCEL' }
   | { type: 'PAUSE' | 'PLAY' | 'AUTOPLAY' | 'START_SLIDESHOW' | 'RUN_TO_GOAL' }
@@ -64,6 +66,7 @@ export const playerMachine = setup({
     REST: [{ guard: 'actionsPlay', target: '.resting' }, { target: '.paused' }],
     PLAY: { guard: 'playDrivesClock', target: '.playing' },
     AUTOPLAY: { guard: 'actionsPlay', target: '.autoplaying' },
+    PLAY_STOPS: '.autoplaying',
     START_SLIDESHOW: { guard: 'playDrivesNext', target: '.slideshow' },
     RUN_TO_GOAL: '.runningToGoal',
   },
@@ -77,6 +80,7 @@ export const playerMachine = setup({
         REST: {},
         PLAY: {},
         AUTOPLAY: {},
+        PLAY_STOPS: {},
         START_SLIDESHOW: {},
         RUN_TO_GOAL: {},
       },

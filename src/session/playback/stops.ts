@@ -6,7 +6,8 @@
  * 1. `groupSteps` (milestones.ts) joins events that happen at one instant, such as the arrivals of a
  *    broadcast. A milestone's stop comes after the whole group.
  * 2. A `MilestoneFinder` (milestones.ts) says whether a group achieves something new, only repeats a
- *    retry that has been shown, or neither.
+ *    retry that has been shown, or neither. It folds an experiment's routine round, and a long
+ *    catch-up, into one milestone (foldRounds.ts).
  * 3. `findCandidates` makes a stop of each milestone. It adds a stop without a milestone where the
  *    run comes to rest, if anything has changed since the last milestone.
  * 4. `trimAfterAnswers` leaves out the stops that would distract from a client's answer.
@@ -34,6 +35,7 @@ import {
   findScanStart,
   groupSteps,
   hasPart,
+  isMilestone,
   isUnaskedRetry,
   type Milestone,
 } from './milestones';
@@ -99,7 +101,7 @@ function* findCandidates(cursor: RunCursor): Generator<Candidate> {
   for (const group of groupSteps(cursor.stepsAfter(stretch.start, cursor.length))) {
     const last = group.at(-1) as BranchStep;
     const found = findMilestone(group);
-    if (found !== null && found !== 'repeat') {
+    if (isMilestone(found)) {
       const rest = findRestBefore(found, group, stretch);
       if (rest) yield { step: rest, milestone: null };
       yield { step: last, milestone: found };
@@ -107,6 +109,7 @@ function* findCandidates(cursor: RunCursor): Generator<Candidate> {
       continue;
     }
 
+    if (found === 'progress') stretch = beginStretch(last.eventIndex);
     extendStretch(stretch, group, found === 'repeat');
     // The user may have acted later on, so recorded events are always read to their end.
     if (last.eventIndex < cursor.length) continue;

@@ -14,6 +14,11 @@ const MARKS = new Map(ALL_PRESENTERS.flatMap(({ events }) => Object.entries(even
 
 export const getMark = (rule: string): TraceMarkKind | undefined => MARKS.get(rule);
 
+export const leavesNotableMark = ({ explanations }: ClusterOutcome): boolean =>
+  explanations
+    .map(({ rule }) => getMark(rule))
+    .some((mark) => mark && mark !== 'poll' && mark !== 'retry' && !isRoutineMark(mark));
+
 /**
  * False for routine heartbeats, polls that find nothing, and retransmissions that cannot arrive.
  * @param world the state after the event
@@ -29,10 +34,9 @@ export function isVisibleChange(
   if (ended?.how === 'crashed') return false;
   if (ended && !isHeartbeat(ended.wire.message)) return true;
   // What is left is a timer or a heartbeat.
-  const marks = explanations.map(({ rule }) => getMark(rule));
-  if (marks.some((mark) => mark && mark !== 'poll' && mark !== 'retry' && !isRoutineMark(mark)))
-    return true;
-  if (!ended && posted.length === 0) return marks.some((mark) => mark !== 'poll');
+  if (leavesNotableMark(outcome)) return true;
+  if (!ended && posted.length === 0)
+    return explanations.some(({ rule }) => getMark(rule) !== 'poll');
   return posted.some(
     ({ wire, fate }) => !isHeartbeat(wire.message) && fate !== 'cut' && isRunning(world, wire.to),
   );

@@ -30,7 +30,8 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const seq = describedSlot ?? focus;
   const actor = describedEvent === null ? null : findActor(describedEvent, records);
   const leader = mainPart?.kind === 'elected' ? findAnsweringLeader(state, records) : null;
-  const isAboutServer = actor !== null && !isClerk(actor);
+  // A value is chosen by a majority, and not by the acceptor that happens to complete it.
+  const isAboutServer = actor !== null && !isClerk(actor) && mainPart?.kind !== 'chosen';
   // These captions stay while one server after another acts.
   const hasLastingCaption =
     state.playing && (state.keepsSending || isScriptCaption(state, records));

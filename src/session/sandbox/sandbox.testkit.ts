@@ -10,7 +10,7 @@ const MAX_FRAMES = 3000;
 export function openTestSandbox(options: Partial<NewRunOptions>) {
   const { session, state, frames } = createTestSession(createSandboxScenario());
   openNewRun(session, options);
-  session.playback.setPolicy({ ...DEFAULT_POLICY, readingMs: 1500 });
+  session.playback.setPolicy({ ...DEFAULT_POLICY, pacesStops: true });
   const caption = (): string => getCaption(state(), session.record);
 
   function put(client = 0, called?: readonly number[]): void {

@@ -51,6 +51,8 @@ interface Position {
 
 /** A flight that takes less real time than this would only flicker. */
 const MIN_FLIGHT_MS = 90;
+/** In real time: how long a message that will not arrive by itself takes to where it waits. */
+const SET_OUT_MS = 200;
 const DROP_MS = 450;
 /** In em. */
 const DOT_RADIUS = { strong: 0.33, pale: 0.2 };
@@ -97,8 +99,11 @@ export function Tokens(props: TokensProps): ReactElement {
         const share = advanceShare(start, leg, old?.driver === hop ? old.at : 0, at);
         return { share, driver: hop, at, time, step };
       }
-      if (speed > 0 && moving && !journey.isHeld) {
-        const leg = { start: journey.sent.time, end: journey.end.time, target: 1 };
+      if (speed > 0 && moving) {
+        const start = journey.sent.time;
+        const leg = journey.isHeld
+          ? { start, end: start + SET_OUT_MS * speed, target: rest }
+          : { start, end: journey.end.time, target: 1 };
         const share = advanceShare(old?.share ?? 0, leg, old?.time ?? leg.start, time);
         return { share, driver: 'clock', at: time, time, step };
       }

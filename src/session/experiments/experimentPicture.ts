@@ -1,0 +1,28 @@
+import type { Scenario } from '../../scenario/format';
+import { createRun } from '../../scenario/run';
+import { createBranch } from '../branches/branch';
+import { choosePicture } from '../explanation/choosePicture';
+import type { TimelinePicture } from '../pictures';
+
+/** The picture is read on every change of the session's state. */
+const PICTURES = new WeakMap<Scenario, TimelinePicture>();
+/** A file may call any script an experiment, however long it is. */
+const MAX_EVENTS = 500;
+
+/** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else that of its first caption. */
+export function getExperimentPicture(scenario: Scenario): TimelinePicture {
+  const picture = PICTURES.get(scenario) ?? simulatePicture(scenario);
+  PICTURES.set(scenario, picture);
+  return picture;
+}
+
+function simulatePicture(scenario: Scenario): TimelinePicture {
+  const branch = createBranch(createRun(scenario, { lenient: true }));
+  function playUntil(isReached: () => boolean): TimelinePicture {
+    while (!isReached() && branch.eventIndex < MAX_EVENTS) if (!branch.forward()) break;
+    return choosePicture(branch).picture;
+  }
+  const first = playUntil(() => branch.slideEventIndexes.length > 0);
+  const last = playUntil(() => branch.run.isFinished(branch.snapshot));
+  return last === 'ballots' ? last : first;
+}

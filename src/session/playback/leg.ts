@@ -1,0 +1,91 @@
+/*
+ * The one rule that paces a request, an experiment, a presented run and Home's film. The way from a
+ * stop to the next takes a second for each drawn hop, or its caption's reading time if that is
+ * longer. The extra time goes to the messages, so that they travel throughout, and not to the waits.
+ */
+
+import { cumsum, sum } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import { getMessageCategory } from '../../cluster/messages';
+import { isRoutineMessage } from '../../cluster/presenters';
+import type { ClusterWorld } from '../../protocol-api/world';
+import { type Micros, microsToMs } from '../../sim/time';
+import { findServer } from '../../sim/world';
+import type { BranchStep } from '../branches/branch';
+import { SANDBOX_SPEED } from '../sandbox/newRun';
+import { leavesNotableMark } from './visibleChanges';
+
+/** How virtual time passes on the way to the next stop. */
+export interface Leg {
+  /** In real time. */
+  readonly durationMs: number;
+  getTime(elapsedMs: number): Micros;
+}
+
+interface LegOptions {
+  readonly from: Micros;
+  readonly speed: number;
+  readonly minMs: number;
+}
+
+/** A period in which drawn messages travel, or in which none does. */
+interface Period {
+  readonly isWait: boolean;
+  readonly start: Micros;
+  end: Micros;
+}
+
+/** The longest real time that a wait for a timer takes. */
+export const MAX_WAIT_MS = 600;
+/** A short wait, as for an acknowledgement or a poll, passes in this share of its time. */
+const WAIT_SHARE = 0.15;
+/** At the default speed. Many hops under one caption, as in a routine round or a catch-up, are hurried. */
+const MAX_TRAVEL_MS = 3500;
+
+/** @param steps from the cursor to the stop */
+export function planLeg(steps: readonly BranchStep[], { from, speed, minMs }: LegOptions): Leg {
+  const periods = findPeriods(steps, from);
+  if (periods.length === 0) return { durationMs: minMs, getTime: () => from };
+
+  function getUsualMs({ isWait, start, end }: Period): number {
+    const ms = microsToMs(end - start) / speed;
+    return isWait ? Math.min(MAX_WAIT_MS, WAIT_SHARE * ms) : ms;
+  }
+  const usualMs = sum(periods, getUsualMs);
+  const maxMs = MAX_TRAVEL_MS * Math.max(1, SANDBOX_SPEED / speed);
+  const durationMs = Math.max(minMs, Math.min(usualMs, maxMs));
+  const flights = periods.filter(({ isWait }) => !isWait);
+  const slowsOnlyFlights = durationMs > usualMs && flights.length > 0;
+  const scaled = new Set(slowsOnlyFlights ? flights : periods);
+  const factor = 1 + (durationMs - usualMs) / sum(scaled, getUsualMs);
+  const ends = cumsum(periods, (one) => getUsualMs(one) * (scaled.has(one) ? factor : 1));
+  const getTime = scaleLinear([0, ...ends], [from, ...periods.map(({ end }) => end)]).clamp(true);
+  return { durationMs, getTime };
+}
+
+function findPeriods(steps: readonly BranchStep[], from: Micros): readonly Period[] {
+  const effective = new Set(steps.flatMap(findEffectiveMessage));
+  const hasDrawnMessage = (world: ClusterWorld): boolean =>
+    world.wires.some(
+      ({ id, to, message }) =>
+        findServer(world, to)?.status !== 'paused' && (effective.has(id) || !isRoutineMessage(message)),
+    );
+  const periods: Period[] = [];
+  for (const { before, event } of steps) {
+    const last = periods.at(-1);
+    const start = last?.end ?? from;
+    if (event.at <= start) continue;
+    const isWait = !hasDrawnMessage(before.world);
+    if (last?.isWait === isWait) last.end = event.at;
+    else periods.push({ isWait, start, end: event.at });
+  }
+  return periods;
+}
+
+/** A routine message is drawn if something comes of it, as when a client's retry starts a round. */
+function findEffectiveMessage({ outcome }: BranchStep): number[] {
+  const { ended, posted } = outcome;
+  if (!ended || getMessageCategory(ended.wire.message) === 'ack') return [];
+  const sendsDrawnMessage = posted.some(({ wire }) => !isRoutineMessage(wire.message));
+  return sendsDrawnMessage || leavesNotableMark(outcome) ? [ended.wire.id] : [];
+}
