@@ -97,8 +97,27 @@ test('what lies beyond the length of the run has no mark, in any width', () => {
     for (let length = 0; length <= source.length; length++) {
       const marks = layoutRunMarks({ ...source, length }, width);
       const counts = marks.map(({ name }) => Number(/first of (\d+)/.exec(name)?.[1] ?? 1));
-      expect(counts.reduce((a, b) => a + b, 0)).toBe(moments.filter((at) => at <= length).length);
+      const count = counts.reduce((a, b) => a + b, 0);
+      const expected = moments.filter((at) => at <= length).length;
+      // A narrow slider leaves out requests for the sake of faults.
+      if (width === 55) expect(count).toBe(expected);
+      else expect(count).toBeLessThanOrEqual(expected);
+      expect(marks.filter(({ eventIndex }) => eventIndex > length)).toEqual([]);
     }
+});
+
+test.each([0.1, 0.4, 0.7, 0.9])('faults keep their marks among many requests, from %f on', (at) => {
+  const requests = Array.from({ length: 100 }, (_, i) => ({ eventIndex: 10 * i + 1, value: 'x' }));
+  const actions = [1000 * at, 1000 * at + 55];
+  const eventAt = (index) => ({ type: index === actions[0] ? 'crash' : 'restart', node: 3 });
+  const marks = layoutRunMarks(
+    { trace: { requests, actions }, records: { eventAt }, length: 1000 },
+    17,
+  );
+  expect(marks.filter(({ request }) => !request).map(({ text }) => text)).toEqual(['✕ S3', '↻ S3']);
+  expect(marks.some(({ request }) => request)).toBe(true);
+  for (const [i, { left, width }] of marks.entries())
+    expect(left + width).toBeLessThanOrEqual((marks[i + 1]?.left ?? 17) + 1e-6);
 });
 
 test('a restart is marked as a repair, and a drop or a crash as a fault', () => {

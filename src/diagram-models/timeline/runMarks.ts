@@ -25,8 +25,10 @@ export interface RunMark {
   readonly width: number;
 }
 
+type Unplaced = Omit<RunMark, 'left' | 'width'>;
+
 interface MarkSource {
-  readonly trace: RunTrace;
+  readonly trace: Pick<RunTrace, 'requests' | 'actions' | 'messages'>;
   readonly records: Pick<BranchRecords, 'eventAt'>;
   readonly length: number;
 }
@@ -55,31 +57,74 @@ function getActionText({ event, message }: Action): string {
   return NETWORK_TEXTS[event.type] ?? event.type;
 }
 
-/** The work depends on the width, in em, and not on the length of the run. */
-export function layoutRunMarks(
-  { trace, records, length }: MarkSource,
+const REQUEST_BISECTOR = bisector(({ eventIndex }: TracedRequest) => eventIndex);
+
+const getMarkWidth = (text: string): number =>
+  clamp(getTextWidth(text) + PADDING, MIN_WIDTH, MAX_WIDTH);
+
+function describeRequest(request: TracedRequest): Unplaced {
+  const { text } = getLogEntryLabel(request.value);
+  const { eventIndex } = request;
+  return { kind: 'request', text, name: `Go to the outcome of ${text}`, eventIndex, request };
+}
+
+/** Several faults stay red. */
+const merge = (first: Unplaced, count: number): Unplaced => ({
+  ...first,
+  kind: first.kind === 'fault' ? 'fault' : 'several',
+  text: `+${Math.min(count, 999)}`,
+  name: `${first.name}, the first of ${count} requests and faults`,
+});
+
+/**
+ * Where there is no room for all, the faults and repairs keep their marks, and the requests share
+ * what is left between them. The work depends on the width, in em, and not on the length of the run.
+ */
+export function layoutRunMarks(source: MarkSource, width: number): readonly RunMark[] {
+  const { requests, actions } = source.trace;
+  const all = placeInOrder(source, width);
+  const actionCount = bisectRight(actions, source.length);
+  const ownMarks = all.filter(({ request, text }) => !request && !text.startsWith('+'));
+  if (ownMarks.length === actionCount || requests.length === 0) return all;
+
+  const faults = placeInOrder({ ...source, trace: { ...source.trace, requests: [] } }, width);
+  return [...faults, undefined].flatMap((next, index) => [
+    ...placeRequestsBetween(source, width, faults[index - 1], next),
+    ...(next ? [next] : []),
+  ]);
+}
+
+/** One mark for the requests between two faults' marks, or none if there is no room. */
+function placeRequestsBetween(
+  { trace: { requests }, length }: MarkSource,
   width: number,
+  previous: RunMark | undefined,
+  next: RunMark | undefined,
 ): readonly RunMark[] {
+  const start = REQUEST_BISECTOR.right(requests, previous?.eventIndex ?? 0);
+  const count = REQUEST_BISECTOR.right(requests, next?.eventIndex ?? length) - start;
+  const first = requests[start];
+  if (!first || count === 0) return [];
+  const mark = count > 1 ? merge(describeRequest(first), count) : describeRequest(first);
+  const own = getMarkWidth(mark.text);
+  const minLeft = previous ? previous.left + previous.width + GAP : 0;
+  const maxLeft = (next ? next.left - GAP : width) - own;
+  if (maxLeft < minLeft) return [];
+  const left = clamp((width * first.eventIndex) / length - own / 2, minLeft, maxLeft);
+  return [{ ...mark, left, width: own }];
+}
+
+function placeInOrder({ trace, records, length }: MarkSource, width: number): readonly RunMark[] {
   const { requests, actions } = trace;
   const toX = scaleLinear([0, Math.max(1, length)], [0, width]);
-  const countRequests = (at: number): number =>
-    bisector(({ eventIndex }: TracedRequest) => eventIndex).right(requests, at);
+  const countRequests = (at: number): number => REQUEST_BISECTOR.right(requests, at);
 
-  function describeNext(after: number): Omit<RunMark, 'left' | 'width'> | null {
+  function describeNext(after: number): Unplaced | null {
     const request = requests[countRequests(after)];
     const eventIndex = actions[bisectRight(actions, after)] ?? Infinity;
     // The records of a run that is being replayed are ahead of its published length.
     if (Math.min(request?.eventIndex ?? Infinity, eventIndex) > length) return null;
-    if (request && request.eventIndex < eventIndex) {
-      const { text } = getLogEntryLabel(request.value);
-      return {
-        kind: 'request',
-        text,
-        name: `Go to the outcome of ${text}`,
-        eventIndex: request.eventIndex,
-        request,
-      };
-    }
+    if (request && request.eventIndex < eventIndex) return describeRequest(request);
     const event = records.eventAt(eventIndex);
     if (!event) return null;
     const action = {
@@ -98,15 +143,17 @@ export function layoutRunMarks(
   const marks: RunMark[] = [];
   let right = -GAP;
   for (let next = describeNext(0); next; ) {
-    const own = clamp(getTextWidth(next.text) + PADDING, MIN_WIDTH, MAX_WIDTH);
+    const own = getMarkWidth(next.text);
     // The last mark needs no room after it, so its word stays above its dot.
-    const roomForLater = describeNext(next.eventIndex) ? MERGED_WIDTH + 2 : 0;
+    const following = describeNext(next.eventIndex);
+    const roomForLater = following ? MERGED_WIDTH + 2 : 0;
+    const followingWidth = Math.max(MERGED_WIDTH, getMarkWidth(following?.text ?? ''));
     const left = Math.max(
       right + GAP,
       Math.min(toX(next.eventIndex) - own / 2, width - own - roomForLater),
     );
     // What would be pushed too far, or off the end, is merged with it.
-    const isLast = left + own + GAP + MAX_WIDTH > width + 1;
+    const isLast = left + own + GAP + followingWidth > width;
     const last = isLast
       ? length
       : clamp(toX.invert(left + own - MAX_SHIFT), next.eventIndex, length);
@@ -117,14 +164,7 @@ export function layoutRunMarks(
       bisectRight(actions, next.eventIndex - 1);
     const mark: RunMark =
       count > 1
-        ? {
-            ...next,
-            kind: 'several',
-            text: `+${Math.min(count, 999)}`,
-            name: `${next.name}, the first of ${count} requests and faults`,
-            left,
-            width: Math.max(MERGED_WIDTH, own),
-          }
+        ? { ...merge(next, count), left, width: Math.max(MERGED_WIDTH, own) }
         : { ...next, left, width: own };
     marks.push(mark);
     right = left + mark.width;

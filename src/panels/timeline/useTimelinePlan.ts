@@ -7,6 +7,7 @@ import {
 } from '../../diagram-models/timeline/focusedTimeline';
 import { useSession } from '../../page/hooks/useSession';
 import { findRoundEnd } from '../../session/explanation/openRound';
+import { getSlides } from '../../session/lesson/slides';
 import type { Forecast } from '../../session/playback/forecast';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 
@@ -26,6 +27,8 @@ export function useTimelinePlan(
   const { filter, zoom, minMessages, isBare, lastStep, closesRounds, hidesColumns } = options;
   const { scenario, vocabulary } = source;
   const forecast = !model.hasOnlyColumns && lastStep === undefined ? runForecast : null;
+  // What a script's caption will point at needs room for its labels.
+  const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
   const roundEnd =
     forecast && closesRounds
       ? findRoundEnd(forecast, model.openSlot ?? null, source.eventIndex)
@@ -33,9 +36,12 @@ export function useTimelinePlan(
   const plan = useMemo(() => {
     if (!forecast || roundEnd === undefined) return null;
     const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
+    const point =
+      followsScript && getSlides(scenario).find(({ step }) => step === snapshot.cue.saying)?.point;
+    const slide = point ? { point, at: roundEnd } : null;
     return buildFocusedTimeline(
       { ...forecast, eventIndex: roundEnd, snapshot, scenario, vocabulary },
-      { filter, zoom, minMessages, isBare, closesRounds, hidesColumns },
+      { filter, zoom, minMessages, isBare, closesRounds, hidesColumns, slide },
     );
   }, [
     forecast,
@@ -48,6 +54,7 @@ export function useTimelinePlan(
     isBare,
     closesRounds,
     hidesColumns,
+    followsScript,
   ]);
   const isSteppingAfterFault = useSession(
     ({ playing, trace }) =>

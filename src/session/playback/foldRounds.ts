@@ -35,7 +35,8 @@ export function createRoutineRoundFolder(): (parts: Parts) => Parts {
   return (parts) => {
     const routine = parts.filter(isRoutinePhase);
     const isSideEffect = ({ kind, step }: MilestonePart): boolean =>
-      step.experiment !== null && (ANSWERS.includes(kind) || (kind === 'min' && routine.length > 0));
+      step.experiment !== null &&
+      (ANSWERS.includes(kind) || (kind === 'min' && routine.length > 0));
     const others = parts.filter((part) => !routine.includes(part));
     const kept = others.every(isSideEffect) ? [] : others;
     const opening = routine.find(({ sent, slot = 0 }) => sent && !announced.has(slot));

@@ -68,7 +68,8 @@ function findPeriods(steps: readonly BranchStep[], from: Micros): readonly Perio
   const hasDrawnMessage = (world: ClusterWorld): boolean =>
     world.wires.some(
       ({ id, to, message }) =>
-        findServer(world, to)?.status !== 'paused' && (effective.has(id) || !isRoutineMessage(message)),
+        findServer(world, to)?.status !== 'paused' &&
+        (effective.has(id) || !isRoutineMessage(message)),
     );
   const periods: Period[] = [];
   for (const { before, event } of steps) {
