@@ -149,7 +149,7 @@ test('playback lingers on “chosen”, except with Details open', async ({ page
   for (const lingers of [true, false]) {
     await user.button('Put').click();
     await user.playUntil(chosen);
-    // The replies take a second, and a milestone stays for one and a half.
+    // The replies take a second, and a new caption stays for longer.
     for (let frame = 0; frame < 12; frame++) await page.clock.fastForward(100);
     await expect(chosen).toBeVisible({ visible: lingers });
     await user.button('Go to end').click();

@@ -145,7 +145,9 @@ export function createSession(
 ): Session {
   const core = createSessionCore(scenario, id, options);
   const { store, branch } = core;
-  const playback = createPlayback(core, () => getCaption(store.getState(), record));
+  const playback = createPlayback(core, (captionTopic = store.getState().captionTopic) =>
+    (options.getCaption ?? getCaption)({ ...store.getState(), captionTopic }, record),
+  );
   const loader = createRunLoader(core);
   const lesson = createLessonNavigation(core);
   const exercise = createExercisePlayer(core);

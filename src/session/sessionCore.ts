@@ -36,6 +36,8 @@ export interface SessionOptions {
   readonly frames: FrameScheduler;
   readonly storage: PreferenceStorage;
   prefersReducedMotion?(): boolean;
+  /** For a screen that words some captions itself, so that playback can leave time to read them. */
+  getCaption?(state: SessionState): string;
   readonly isMemoryTight?: MemoryCheck;
 }
 

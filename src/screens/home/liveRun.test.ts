@@ -5,14 +5,13 @@ import { buildLogModel } from '../../diagram-models/log/buildLogModel';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { keyedHash } from '../../lib/random';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { createReader, getReadingMs } from '../../session/playback/readingTime';
 import { getLogCell } from '../../session/queries/logCells';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { CHAPTERS, findFilmPosition } from './chapters';
 import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun';
 
 const FRAME_MS = 50;
-/** The last caption is on the screen by then, and the film has not started over. */
-const FILM_SECONDS = 75;
 
 function start() {
   let now = 0;
@@ -41,6 +40,11 @@ function start() {
   function playFirstRound() {
     while (state().player !== 'resting') play(FRAME_MS / 1000);
   }
+  /** Plays until the last caption is on the screen. */
+  function playFilm(onChange) {
+    const isOver = () => state().player === 'resting' && findFilmPosition(state()).chapter === 4;
+    while (!isOver() && now < 200_000) play(FRAME_MS / 1000, onChange);
+  }
   function toggleServer(node) {
     const isCrashed = state().snapshot.world.nodes[node - 1].status === 'crashed';
     run.perform({ type: isCrashed ? 'restart' : 'crash', node }, '');
@@ -53,6 +57,7 @@ function start() {
     answered,
     play,
     playFirstRound,
+    playFilm,
     isResting: () => requested.length === 0,
   };
 }
@@ -71,8 +76,8 @@ test('the first frame is the first request, with its accepts halfway', () => {
 });
 
 test('each chapter adds its one idea, and is played to its end', () => {
-  const { sentences, state, play } = start();
-  play(FILM_SECONDS);
+  const { sentences, state, playFilm } = start();
+  playFilm();
   expect(getSlotFacts(state().snapshot.facts, 3).chosen[0].value).toBe('no-op');
   const ideas = [/a=1 is answered/, /Min moves/, /S1 crashes/, /Instance 3 is a hole/, /no-op/];
   const firstMentions = ideas.map((idea) => sentences.find(({ text }) => idea.test(text)));
@@ -88,7 +93,7 @@ test('each chapter adds its one idea, and is played to its end', () => {
 
 test('a chapter that is chosen plays as in the film, whatever the visitor has done', () => {
   const film = start();
-  film.play(FILM_SECONDS);
+  film.playFilm();
   const { run, sentences, play } = start();
   for (const chapter of [4, 2, 3, 1]) {
     run.toggleServer(3);
@@ -98,16 +103,19 @@ test('a chapter that is chosen plays as in the film, whatever the visitor has do
     const told = film.sentences.filter((one) => one.chapter >= chapter).slice(0, sentences.length);
     expect(sentences.map(({ text }) => text)).toEqual(told.map(({ text }) => text));
     expect(sentences[0].chapter).toBe(chapter);
-    expect(sentences[1].at - sentences[0].at).toBeGreaterThanOrEqual(1950);
+    expect(sentences[1].at - sentences[0].at).toBeGreaterThanOrEqual(
+      getReadingMs(sentences[0].text) - FRAME_MS,
+    );
   }
   run.goToChapter(0);
   expect(run.getSentence(run.session.store.getState())).toMatch(/^C1 sends the request a=1/);
 });
 
 test('the film starts over, unless that would take away what the visitor did', () => {
-  const { run, state, answered, play } = start();
+  const { run, state, answered, play, playFilm, sentence } = start();
   run.goToChapter(4);
-  play(20);
+  playFilm();
+  play(getReadingMs(sentence()) / 1000 + 0.5);
   expect([findFilmPosition(state()).chapter, answered()]).toEqual([0, 0]);
 
   run.goToChapter(4);
@@ -118,9 +126,9 @@ test('the film starts over, unless that would take away what the visitor did', (
 });
 
 test('in the film, each caption’s slots and values are drawn below it', () => {
-  const { run, sentence, state, play } = start();
+  const { run, sentence, state, playFilm } = start();
   const checked = new Set();
-  play(FILM_SECONDS, () => {
+  playFilm(() => {
     const { snapshot, scenario } = state();
     const text = sentence();
     const filter = { slot: null, showsRoutine: false, showsPolls: false };
@@ -159,11 +167,13 @@ test('in the film, each caption’s slots and values are drawn below it', () => 
 });
 
 test('the run waits for the reader', () => {
-  const { sentences, play } = start();
-  play(FILM_SECONDS);
-  const durations = sentences.slice(1).map(({ at }, i) => at - sentences[i].at);
-  // The run's own crash interrupts one caption.
-  expect(durations.filter((ms) => ms < 1950).length).toBeLessThanOrEqual(1);
+  const { sentences, playFilm } = start();
+  playFilm();
+  const getNeededMs = createReader();
+  const cutShort = sentences
+    .slice(0, -1)
+    .filter(({ text, at }, i) => sentences[i + 1].at - at < getNeededMs(text) - FRAME_MS);
+  expect(cutShort).toEqual([]);
 });
 
 test.each([1, 2, 3])(
@@ -193,7 +203,7 @@ test('without a majority it says so, and answers nothing until a server is resta
   expect(sentence()).toBe('No majority: only 1 of 3 servers is up. Restart S2.');
   expect(answered()).toBe(before);
   run.toggleServer(3);
-  play(30);
+  play(60);
   expect(answered()).toBeGreaterThan(before);
 });
 

@@ -45,6 +45,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   const session = createSession(scenario, null, {
     frames,
     storage: { load: () => ({}), save: () => {} },
+    getCaption: getSentence,
   });
   const { store, playback, actions } = session;
   const getSnapshot = (): Snapshot => store.getState().snapshot;

@@ -8,8 +8,11 @@ import { decodeScenario, type Scenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
 import { runToVerdict } from '../../scenario/verdict';
 import { getSlides } from '../lesson/slides';
+import { getShownPicture } from '../lookBack';
 import { getCaption } from '../narration/caption';
 import { getMessageSlot } from '../narration/messageTitles';
+import { DEFAULT_POLICY } from '../playback/playerMachine';
+import { createReader } from '../playback/readingTime';
 import { getLogCell } from '../queries/logCells';
 import { resolveSlideHighlight } from '../queries/slideHighlight';
 import { createSandboxScenario } from '../sandbox/newRun';
@@ -21,12 +24,13 @@ const FRAMES_PER_SECOND = 20;
 
 function start(scenario: Scenario) {
   const { session, frames, state } = createTestSession(createSandboxScenario());
+  session.playback.setPolicy({ ...DEFAULT_POLICY, pacesStops: true });
   playExperiment(session, scenario);
   const caption = (): string => getCaption(state(), session.record);
   /** Returns the caption of each frame. */
   function playOn(onFrame = (): void => {}): string[] {
     const captions = [caption()];
-    while (state().playing && captions.length < 60 * FRAMES_PER_SECOND) {
+    while (state().playing && captions.length < 90 * FRAMES_PER_SECOND) {
       frames(1);
       onFrame();
       captions.push(caption());
@@ -73,6 +77,16 @@ test.each(getExperiments('multi'))('$title keeps the setting to exchange logs', 
   });
   expect(scenario.cluster.sync).toBe('logs');
   expect(runToVerdict(scenario)).toMatchObject({ verdict: 'pass' });
+});
+
+test('the race begins in Ballots, and its second instance is one stop', () => {
+  const race = getExperiments('basic').find(({ title }) => title === 'Race two proposers');
+  const { state, playOn } = start(createExperimentScenario(race, { protocol: 'basic', peers: 3 }));
+  expect(getShownPicture(state(), false)).toBe('ballots');
+  const captions = [...new Set(playOn())].slice(0, -1);
+  expect(captions.filter((text) => text.includes('instance 1'))).toEqual([
+    'S1 runs an ordinary round in instance 1.',
+  ]);
 });
 
 test.each([3, 5])('the race of %i servers ends by pointing only at the contested slot', (peers) => {
@@ -146,16 +160,35 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       },
     );
 
-    test('it shows every caption for over a second, ends on the last, and Put still works', () => {
+    test('Play and Next phase show the same captions, in one picture', () => {
+      const { session, state, playOn } = start(create(title));
+      const { eventIndex } = state();
+      const pictures = new Set([getShownPicture(state(), false)]);
+      const played = playOn(() => pictures.add(getShownPicture(state(), false)));
+      const end = state().eventIndex;
+      session.playback.seek(eventIndex);
+      const stepped = [getCaption(state(), session.record)];
+      while (state().eventIndex < end && session.playback.nextPhase())
+        if (!state().captionTopic.parts?.every(({ kind }) => kind === 'min'))
+          stepped.push(getCaption(state(), session.record));
+      expect([...new Set(stepped)]).toEqual([...new Set(played)]);
+      expect(pictures.size).toBe(1);
+    });
+
+    test('it shows every caption for its reading time, ends on the last, and Put still works', () => {
       const scenario = create(title);
       const { state, playOn, put } = start(scenario);
       const captions = playOn();
       const texts = getSlides(scenario).map(({ text }) => text);
-      expect([...new Set(captions)]).toEqual(texts);
-      for (const text of texts.slice(0, -1))
-        expect(captions.filter((one) => one === text).length).toBeGreaterThan(FRAMES_PER_SECOND);
+      expect([...new Set(captions)].filter((text) => texts.includes(text))).toEqual(texts);
+      expect(captions.at(-1)).toBe(texts.at(-1));
+      const getNeededMs = createReader();
+      for (const text of [...new Set(captions)].slice(0, -1)) {
+        const shownMs = (1000 * captions.filter((one) => one === text).length) / FRAMES_PER_SECOND;
+        expect(shownMs, text).toBeGreaterThanOrEqual(getNeededMs(text));
+      }
       expect(captions.length / FRAMES_PER_SECOND).toBeGreaterThan(10);
-      expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(25);
+      expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(45);
       put();
       expect(playOn().at(-1)).toMatch(
         /^S\d is down\. .*C1 (got its answer|retried and was served once)|^C1 gets a reply from S\d: .* is answered/,

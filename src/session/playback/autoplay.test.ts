@@ -1,23 +1,30 @@
 import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
+import { isRoutineMessage } from '../../cluster/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getFollowedProposer } from '../queries/followedProposer';
 import { getLogCell } from '../queries/logCells';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { DEFAULT_POLICY } from './playerMachine';
+import { createReader, getReadingMs } from './readingTime';
 
 const ANSWER = /^C1 gets a reply from S\d: a=x is answered\.$/;
 
 const getCellStates = ({ snapshot }, slot = getProtocol(snapshot.protocol).first) =>
   snapshot.world.nodes.map(({ address }) => getLogCell(snapshot, address, slot).state);
 const getShortest = (captions) => Math.min(...captions.slice(0, -1).map(({ ms }) => ms));
+/** The new captions that were replaced before they could be read. */
+function listUnread(captions) {
+  const getNeededMs = createReader();
+  return captions.slice(0, -1).filter(({ text, ms }) => ms < getNeededMs(text));
+}
 const getTotal = (captions) => sum(captions, ({ ms }) => ms);
 
 describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
   const { first, hasLeader } = getProtocol(protocol);
 
-  test.each([3, 5])('a Put with %i servers tells each milestone for 1.5 s or more', (peers) => {
+  test.each([3, 5])('a Put with %i servers tells each milestone for its reading time', (peers) => {
     const { state, caption, put, playOut } = openTestSandbox({ protocol, peers });
     put();
     const captions = playOut(() => {
@@ -39,11 +46,44 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
         ANSWER,
       ].map((pattern) => expect.stringMatching(pattern)),
     );
-    expect(getShortest(captions)).toBe(1500);
-    expect(getTotal(captions)).toBeLessThan(12_000);
+    expect(listUnread(captions)).toEqual([]);
   });
 
-  test('a crash, the retry and a restart are told, each for 1.5 s or more', () => {
+  test('a Put whose captions are familiar takes about a second for each drawn hop', () => {
+    const { put, playOut } = openTestSandbox({ protocol });
+    const totals = [1, 2, 3, 4, 5].map(() => {
+      put();
+      return getTotal(playOut());
+    });
+    expect(totals[4]).toBeGreaterThanOrEqual(4000);
+    expect(totals[4]).toBeLessThanOrEqual(9000);
+  });
+
+  test('a catch-up on 20 slots is one stop, whose caption has the count and takes under 5 s', () => {
+    const { session, state, caption, put, playOut } = openTestSandbox({ protocol });
+    session.actions.perform({ type: 'crash', node: 1 }, '');
+    for (let i = 0; i < 20; i++) {
+      put(0, [2, 3]);
+      session.playback.finish();
+      playOut();
+    }
+    session.actions.perform({ type: 'restart', node: 1 }, '');
+    const { eventIndex } = state();
+    const played = playOut();
+    const catchUps = played.filter(({ text }) => /catches up/.test(text));
+    expect(catchUps.map(({ text }) => text)).toEqual([expect.stringMatching(/^S1 .* 20 /)]);
+    expect(catchUps[0].ms).toBeLessThan(5000);
+    expect(played.length).toBeLessThan(7);
+    expect(getCellStates(state(), first + 10)[0]).toMatch(/decided|forgotten/);
+
+    session.playback.seek(eventIndex);
+    const stepped = [];
+    while (session.playback.nextPhase()) stepped.push(caption());
+    expect(stepped.filter((text) => /catches up/.test(text))).toEqual([catchUps[0].text]);
+    expect(stepped.length).toBeLessThan(8);
+  });
+
+  test('a crash, the retry and a restart are told, each for its reading time', () => {
     const { session, state, frames, put, playOut } = openTestSandbox({ protocol });
     put();
     frames(40);
@@ -53,7 +93,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(captions.map(({ text }) => text).join()).toMatch(
       /crashes.*has no reply.*S\d crashed( before a=x was chosen)?\. .*(C1 (retried|got)|applied once).*\.$/,
     );
-    expect(getShortest(captions)).toBe(1500);
+    expect(listUnread(captions)).toEqual([]);
     session.actions.perform({ type: 'restart', node }, '');
     expect(playOut()[0].text).toContain(`S${node} is up again`);
   });
@@ -128,6 +168,23 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
   });
 });
 
+test('a caption needs half a second and a second for every four words, unless only its names differ from an earlier one', () => {
+  expect(getReadingMs('A majority has accepted, so a=x is chosen.')).toBe(2500);
+  const captions = ['S1 proposes a=x.', 'S3 proposes no-op.', 'S1 rejects a=x.'];
+  expect(captions.map(createReader())).toEqual([1250, 0, 1250]);
+});
+
+test('messages travel throughout a Put, apart from one short wait', () => {
+  const { state, put, playOut } = openTestSandbox({});
+  put();
+  let idleFrames = 0;
+  playOut(() => {
+    if (state().snapshot.world.wires.every(({ message }) => isRoutineMessage(message)))
+      idleFrames++;
+  });
+  expect(idleFrames).toBeLessThan(10);
+});
+
 test('the caption and the diagrams show a milestone in the frame in which it happens', () => {
   const { session, state, put, playOut } = openTestSandbox({});
   const views = ['close', 'close', 'legible'].map(session.renderScheduler.createThrottledSession);
@@ -139,9 +196,10 @@ test('the caption and the diagrams show a milestone in the frame in which it hap
 });
 
 test('Pause keeps the milestone, and Step explains a straggler', () => {
-  const { session, frames, caption, put } = openTestSandbox({});
+  const { session, state, frames, caption, put } = openTestSandbox({});
   put();
-  frames(80);
+  while (state().playing && state().captionTopic.parts[0].kind !== 'accept') frames(1);
+  frames(5);
   session.playback.pause();
   expect(caption()).toContain('S1 has promises from a majority');
   session.playback.stepBackToChange();
@@ -156,7 +214,7 @@ test('milestones of the same instant are told together', () => {
   expect(captions.map(({ text }) => text).join()).toMatch(
     /S1 proposes[^,]*\. S3 proposes.*rejects/,
   );
-  expect(getShortest(captions)).toBe(1500);
+  expect(listUnread(captions)).toEqual([]);
 });
 
 test('a message that the network loses is told with its cause', () => {

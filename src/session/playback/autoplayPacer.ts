@@ -3,11 +3,11 @@ import { type Micros, msToMicros } from '../../sim/time';
 import type { Branch } from '../branches/branch';
 import { isExperiment } from '../lesson/slides';
 import { SANDBOX_SPEED } from '../sandbox/newRun';
-import type { SessionState } from '../state';
+import type { CaptionTopic, SessionState } from '../state';
 import { MAX_WAIT_MS } from './leg';
 import { createMilestonePacer } from './milestonePacer';
 import type { Milestone } from './milestones';
-import { hasPart, isMilestone, isScriptMilestone } from './milestones';
+import { isMilestone, isScriptMilestone } from './milestones';
 import { findIdleClient } from './requestSender';
 import { findStopToPlay } from './rest';
 import {
@@ -55,7 +55,7 @@ export function createAutoplayPacer(
     'speed' | 'hover' | 'lesson' | 'captionTopic' | 'keepsSending' | 'scenario'
   >,
   pacesStops: () => boolean,
-  getCaption: () => string,
+  getCaption: (topic?: CaptionTopic) => string,
 ): AutoplayPacer {
   let plan: { branch: Branch; from: Micros; change: UpcomingChange | null } | null = null;
   let isGoingOn = false;
@@ -179,11 +179,9 @@ export function createAutoplayPacer(
       return mayRest && isIdle();
     },
     getMilestone: milestones.getLatest,
-    isOver() {
-      // An answer's caption is the outcome already, and a script's last caption stays at rest.
-      const captionStays = hasPart(milestones.getLatest(), 'answered') || isNarrating();
-      return isIdle() && (captionStays || !isPaced() || milestones.isRead());
-    },
+    // A caption that is the outcome already can be read at rest.
+    isOver: () =>
+      isIdle() && (!isPaced() || milestones.isRead() || getCaption() === getCaption('outcome')),
     isIdle,
   };
 }

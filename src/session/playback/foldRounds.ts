@@ -37,8 +37,10 @@ export function createRoutineRoundFolder(): (parts: Parts) => Parts {
     const isSideEffect = ({ kind, step }: MilestonePart): boolean =>
       step.experiment !== null &&
       (ANSWERS.includes(kind) || (kind === 'min' && routine.length > 0));
-    const others = parts.filter((part) => !routine.includes(part));
-    const kept = others.every(isSideEffect) ? [] : others;
+    const hasCaption = parts.some(({ kind }) => kind === 'caption');
+    const kept = hasCaption
+      ? parts
+      : parts.filter((part) => !routine.includes(part) && !isSideEffect(part));
     const opening = routine.find(({ sent, slot = 0 }) => sent && !announced.has(slot));
     for (const { slot = 0 } of routine) announced.add(slot);
     return opening && kept.length === 0 ? [{ ...opening, fold: { kind: 'round' } }] : kept;

@@ -109,8 +109,7 @@ export function createMilestoneFinder(): MilestoneFinder {
   let actions: readonly PastAction[] = [];
 
   function isNew(part: MilestonePart): boolean {
-    // After an action, the same attempt may end differently, so it is worth seeing again.
-    if (part.kind === 'action' || shown.size > MAX_REMEMBERED) shown.clear();
+    if (shown.size > MAX_REMEMBERED) shown.clear();
     if (part.fold || !SHOWN_ONCE.includes(part.kind)) return true;
     const key = getRepeatKey(part);
     const wasShown = shown.has(key);
@@ -136,6 +135,8 @@ export function createMilestoneFinder(): MilestoneFinder {
         ];
       return findParts(step, actions);
     });
+    // After an action, the same attempt may end differently, so it is worth seeing again.
+    if (group.some(isAction)) shown.clear();
     const folded = foldCatchUp(group, foldRoutineRound(all));
     const parts = folded.parts.filter(isNew).sort((a, b) => getRank(a) - getRank(b));
     if (parts[0]) return { eventIndex: parts[0].step.eventIndex, parts };

@@ -4,6 +4,7 @@ import { msToMicros } from '../../sim/time';
 import type { TracedRequest } from '../indexes/runTrace';
 import { simulateFirstElection } from '../sandbox/firstElection';
 import type { SessionCore } from '../sessionCore';
+import type { CaptionTopic } from '../state';
 import { createAutoplayPacer } from './autoplayPacer';
 import { type Breakpoint, isSameBreakpoint } from './breakpoints';
 import { runInFrameChunks, startTimeBudget } from './chunkedWork';
@@ -81,8 +82,11 @@ export interface PlaybackControls {
 const MAX_EVENTS_UNTIL = 20_000;
 export const NOTHING_WILL_CHANGE = 'Nothing else will change until you do something.';
 
-/** @param getCaption the text that is shown, which decides how long a stop lasts */
-export function createPlayback(core: SessionCore, getCaption: () => string): PlaybackControls {
+/** @param getCaption the text that is shown, or would be for another topic. It decides how long a stop lasts. */
+export function createPlayback(
+  core: SessionCore,
+  getCaption: (topic?: CaptionTopic) => string,
+): PlaybackControls {
   const { store, branch, moveCursor, pause, violated, player } = core;
   const getMode = (): PlayerState => store.getState().player;
 

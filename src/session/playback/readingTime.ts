@@ -11,7 +11,10 @@ export function getReadingMs(caption: string): number {
 
 /** A caption without its servers, numbers and values, which a reader takes in at a glance. */
 const getWording = (caption: string): string =>
-  caption.replace(/\S*[\d=]\S*|no-op|get \w\b/g, '#').replace(/[^\w#]+/g, ' ');
+  caption
+    .replace(/\S*[\d=]\S*|no-op|get \w\b/g, '#')
+    .replace(/[^\w#]+/g, ' ')
+    .trim();
 
 /** Returns a function that gives a caption's reading time, or 0 if it has been given that wording before. */
 export function createReader(): (caption: string) => number {

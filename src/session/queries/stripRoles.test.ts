@@ -16,14 +16,12 @@ const MOVES = {
   basic: {
     prepare: /proposer, \w+ to preparing: (it has a value|no decision came)/,
     accept: /proposer, preparing to accepting: a majority promised/,
-    chosen: /acceptor, \w+ to accepted: it promised nothing higher/,
     decided: /proposer, accepting to decided: a majority accepted.*learner, unaware to decided/,
   },
   multi: {
     prepare: /leader, following to electing: it hears from no leader/,
     elected: /leader, electing to leading: a majority promised/,
     accept: /leader, leading to leading: it has a value to propose/,
-    chosen: /acceptor, bound to bound: it promised this ballot/,
     decided: /leader, leading to leading: a majority accepted.*learner, .*told of a decision/,
   },
   pmmc: {
@@ -33,7 +31,6 @@ const MOVES = {
     elected:
       /leader, (scouting to active|active to waiting).*scout, waiting to adopted: a majority promised/,
     accept: /commander, waiting to waiting: its leader needs votes/,
-    chosen: /acceptor, bound to bound: it promised this ballot/,
     decided: /commander, waiting to decided: a majority accepted/,
   },
 };
@@ -83,8 +80,16 @@ describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
       if (kind === 'answered') expect(formatMoves(roles)).toBe('');
       if (!moves[kind]) continue;
       expect(formatMoves(roles), caption).toMatch(moves[kind]);
-      if (kind !== 'chosen') expect(caption).toContain(formatAddress(subject.server));
+      expect(caption).toContain(formatAddress(subject.server));
     }
+  });
+
+  test('the strip stays with the proposer through an undisturbed request', () => {
+    const { stops } = stepThroughRequests(protocol, 3);
+    const [proposing, chosen] = ['accept', 'chosen'].map(
+      (wanted) => stops.find(({ kind }) => kind === wanted).subject.server,
+    );
+    expect(chosen).toBe(proposing);
   });
 
   test.each([1, 2, 3])('when S%i crashes, the strip shows that server', (node) => {
