@@ -9,7 +9,7 @@ const PICTURES = new WeakMap<Scenario, TimelinePicture>();
 /** A file may call any script an experiment, however long it is. */
 const MAX_EVENTS = 500;
 
-/** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else that of its first caption. */
+/** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else *Messages*, in which its rounds can be seen to travel. */
 export function getExperimentPicture(scenario: Scenario): TimelinePicture {
   const picture = PICTURES.get(scenario) ?? simulatePicture(scenario);
   PICTURES.set(scenario, picture);
@@ -18,11 +18,7 @@ export function getExperimentPicture(scenario: Scenario): TimelinePicture {
 
 function simulatePicture(scenario: Scenario): TimelinePicture {
   const branch = createBranch(createRun(scenario, { lenient: true }));
-  function playUntil(isReached: () => boolean): TimelinePicture {
-    while (!isReached() && branch.eventIndex < MAX_EVENTS) if (!branch.forward()) break;
-    return choosePicture(branch).picture;
-  }
-  const first = playUntil(() => branch.slideEventIndexes.length > 0);
-  const last = playUntil(() => branch.run.isFinished(branch.snapshot));
-  return last === 'ballots' ? last : first;
+  while (!branch.run.isFinished(branch.snapshot) && branch.eventIndex < MAX_EVENTS)
+    if (!branch.forward()) break;
+  return choosePicture(branch).picture === 'ballots' ? 'ballots' : 'messages';
 }

@@ -84,6 +84,8 @@ export function createAutoplayPacer(
   function isPaced(): boolean {
     const { speed, scenario, lesson } = getState();
     if (!isNarrating()) return pacesStops() && speed <= SANDBOX_SPEED;
+    // The last caption stays at rest, so nothing waits for it.
+    if (lesson.slide === lesson.slides - 1) return false;
     // A script's own captions are what it is played for, at any speed and on any screen.
     const hasOwnSpeed = speed <= (scenario.playback?.speed ?? SANDBOX_SPEED);
     const isAtScriptCaption = isScriptMilestone(
