@@ -1,8 +1,10 @@
+import { getProtocol } from '../protocols/registry';
 import { getExperimentPicture } from './experiments/experimentPicture';
 import { choosePicture } from './explanation/choosePicture';
 import { getRequestedAt } from './explanation/openRound';
 import { isExperiment } from './lesson/slides';
 import type { Drawing, OpenedRound, PictureName } from './pictures';
+import { getHighestSlot } from './queries/logCells';
 import type { SessionState } from './state';
 
 /** Where the user has taken the timeline without moving the run. */
@@ -62,5 +64,9 @@ export function getShownPicture(state: SessionState, hasDetails: boolean): Pictu
   const holdsStill = state.keepsSending || state.lookBack.round !== null;
   if (needsArrows || holdsStill) return 'messages';
   const followsExperiment = isExperiment(state.scenario) && state.lesson.leftAtEvent === null;
-  return followsExperiment ? getExperimentPicture(state.scenario) : choosePicture(state).picture;
+  if (!followsExperiment) return choosePicture(state).picture;
+  // Before anything is proposed, as during an election, Ballots would be empty.
+  const { snapshot } = state;
+  const hasProposal = getHighestSlot(snapshot) >= getProtocol(snapshot.protocol).first;
+  return hasProposal ? getExperimentPicture(state.scenario) : 'messages';
 }

@@ -6,6 +6,7 @@ import {
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
 import { useSession } from '../../page/hooks/useSession';
+import type { Scenario } from '../../scenario/format';
 import { findRoundEnd } from '../../session/explanation/openRound';
 import { getSlides } from '../../session/lesson/slides';
 import type { Forecast } from '../../session/playback/forecast';
@@ -36,9 +37,7 @@ export function useTimelinePlan(
   const plan = useMemo(() => {
     if (!forecast || roundEnd === undefined) return null;
     const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
-    const point =
-      followsScript && getSlides(scenario).find(({ step }) => step === snapshot.cue.saying)?.point;
-    const slide = point ? { point, at: roundEnd } : null;
+    const slide = followsScript ? findFutureSlide(scenario, forecast, roundEnd) : null;
     return buildFocusedTimeline(
       { ...forecast, eventIndex: roundEnd, snapshot, scenario, vocabulary },
       { filter, zoom, minMessages, isBare, closesRounds, hidesColumns, slide },
@@ -63,6 +62,21 @@ export function useTimelinePlan(
   const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
   const current = plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
   return usePlanBeforeFaults(source, model, current) ?? current;
+}
+
+/** What the script's caption will point at when a round ends, unless that leads back to an earlier round. */
+function findFutureSlide(
+  scenario: Scenario,
+  { trace, records }: Forecast,
+  at: number,
+): NonNullable<FocusedTimelineOptions['slide']> | null {
+  const saying = records.snapshotAt(at)?.cue.saying;
+  const point = getSlides(scenario).find(({ step }) => step === saying)?.point;
+  const proposal = trace.slotEvents
+    .filter((event) => event.kind === 'proposal')
+    .findLast(({ eventIndex }) => eventIndex <= at);
+  const isAboutRound = point?.some((one) => 'chosen' in one && one.chosen === proposal?.slot);
+  return point && isAboutRound ? { point, at } : null;
 }
 
 /**
