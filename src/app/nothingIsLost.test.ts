@@ -92,6 +92,9 @@ async function useAtRandom(protocol, seed) {
     });
   }
 
+  /** In Present, nothing but Play may set the run going. */
+  let isPlayedInPresent = false;
+
   /** These must leave the user's actions as they are. */
   const moves = {
     phase: () => press('next-phase'),
@@ -99,7 +102,11 @@ async function useAtRandom(protocol, seed) {
     step: () => press('step'),
     seek: () => tab.session.playback.seek(pickEvent(tab.state().length)),
     end: () => (isPresenting() ? tab.session.lessonPlayer.goToSlide(Infinity) : press('end')),
-    play: () => (isPresenting() ? tab.session.lessonPlayer.toggleSlideshow() : press('play')),
+    play() {
+      isPlayedInPresent = isPresenting();
+      if (isPlayedInPresent) tab.session.lessonPlayer.toggleSlideshow();
+      else press('play');
+    },
     present: () => tab.session.layout.setState({ view: isPresenting() ? 'sandbox' : 'stage' }),
     async browserBack() {
       if (!isPresenting()) return;
@@ -164,8 +171,10 @@ async function useAtRandom(protocol, seed) {
     tab.frames(60);
     expect(getActions(tab)).toEqual(actions);
     expect(undoable).toBe(undos.length);
-    const movingStates = isPresenting() ? ['slideshow'] : ['playing', 'autoplaying'];
-    if (!movingStates.includes(player)) expect(tab.state().eventIndex, player).toBe(eventIndex);
+    const isPlaying = ['playing', 'autoplaying'].includes(player);
+    isPlayedInPresent &&= isPlaying;
+    const mayMove = isPresenting() ? isPlayedInPresent : isPlaying;
+    if (!mayMove) expect(tab.state().eventIndex, player).toBe(eventIndex);
   }
 }
 

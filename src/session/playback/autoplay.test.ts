@@ -185,6 +185,18 @@ test('messages travel throughout a Put, apart from one short wait', () => {
   expect(idleFrames).toBeLessThan(10);
 });
 
+test('a presented Put waits for Play, and then has the sandbox’s captions and pace', () => {
+  const sandbox = openTestSandbox({});
+  sandbox.put();
+  const { session, state, put, playOut } = openTestSandbox({});
+  session.playback.setPolicy({ afterAction: 'waits', playDrives: 'next', pacesStops: true });
+  put();
+  expect(state().playing).toBe(false);
+  session.lessonPlayer.toggleSlideshow();
+  expect(playOut()).toEqual(sandbox.playOut());
+  expect(state().player).toBe('paused');
+});
+
 test('the caption and the diagrams show a milestone in the frame in which it happens', () => {
   const { session, state, put, playOut } = openTestSandbox({});
   const views = ['close', 'close', 'legible'].map(session.renderScheduler.createThrottledSession);
