@@ -185,6 +185,21 @@ test('messages travel throughout a Put, apart from one short wait', () => {
   expect(idleFrames).toBeLessThan(10);
 });
 
+test('a catch-up on 100 instances takes under 5 s as well', { tags: ['slow'] }, () => {
+  const { session, put, playOut } = openTestSandbox({});
+  session.actions.perform({ type: 'crash', node: 1 }, '');
+  for (let i = 0; i < 100; i++) {
+    put(0, [2, 3]);
+    session.playback.finish();
+    playOut();
+  }
+  session.actions.perform({ type: 'restart', node: 1 }, '');
+  const [, catchUp, ...later] = playOut();
+  expect(catchUp.text).toBe('S1 catches up on the 100 instances that it missed.');
+  expect(catchUp.ms).toBeLessThan(5000);
+  expect(later.length).toBeLessThan(3);
+});
+
 test('a presented Put waits for Play, and then has the sandbox’s captions and pace', () => {
   const sandbox = openTestSandbox({});
   sandbox.put();

@@ -57,8 +57,8 @@ interface CatchUp {
 
 interface FoldedCatchUp {
   readonly parts: Parts;
-  /** The server has learned another slot, so its retries are not futile. */
-  readonly hasAdvanced: boolean;
+  /** Its retries are not futile, however many they are. */
+  readonly isCatchingUp: boolean;
 }
 
 /** A catch-up that stalls for longer is over, so that it cannot hide what happens afterwards. */
@@ -76,14 +76,12 @@ export function createCatchUpFolder(): (
   /** A scan that begins in the middle of a catch-up must not take that for its start. */
   let hasSeenStart = false;
 
-  function advance(catchUp: CatchUp, group: readonly BranchStep[]): boolean {
+  function advance(catchUp: CatchUp, group: readonly BranchStep[]): void {
     const { after } = group.at(-1) as BranchStep;
     const { server, missing } = catchUp;
-    if (!group.some((step) => hasDecided(step, server))) return false;
+    if (!group.some((step) => hasDecided(step, server))) return;
     catchUp.missing = missing.filter((slot) => isMissing(after, server, slot));
-    if (catchUp.missing.length === missing.length) return false;
-    catchUp.advancedAt = after.world.now;
-    return true;
+    if (catchUp.missing.length < missing.length) catchUp.advancedAt = after.world.now;
   }
 
   return (group, parts) => {
@@ -91,8 +89,11 @@ export function createCatchUpFolder(): (
     const isInterrupted = parts.some(({ kind }) => INTERRUPTIONS.includes(kind));
     hasSeenStart ||= isInterrupted || first.eventIndex === 1;
     if (isInterrupted || (current && isOver(current, first))) current = null;
-    if (isInterrupted) return { parts, hasAdvanced: false };
-    if (current) return { parts: [], hasAdvanced: advance(current, group) };
+    if (isInterrupted) return { parts, isCatchingUp: false };
+    if (current) {
+      advance(current, group);
+      return { parts: [], isCatchingUp: true };
+    }
 
     for (const part of parts.filter(mayBeginCatchUp)) {
       const server = part.step.outcome.node as Address;
@@ -101,9 +102,10 @@ export function createCatchUpFolder(): (
       current = { server, missing, firstEvent: first.eventIndex, advancedAt: first.event.at };
       const fold = { kind: 'catchUp', count: missing.length } as const;
       const opening: Parts = hasSeenStart ? [{ ...part, kind: 'catchUp', fold }] : [];
-      return { parts: opening, hasAdvanced: advance(current, group) };
+      advance(current, group);
+      return { parts: opening, isCatchingUp: true };
     }
-    return { parts, hasAdvanced: false };
+    return { parts, isCatchingUp: false };
   };
 }
 

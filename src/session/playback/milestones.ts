@@ -65,7 +65,7 @@ export function* groupSteps(steps: Iterable<BranchStep>): Generator<readonly Bra
 
 /**
  * Must be given the groups of a run in order. Returns the group's milestone, or `repeat` if the group
- * only tries again what has been shown since the last action, or `progress` if it advances a long
+ * only tries again what has been shown since the last action, or `progress` if it is part of a long
  * catch-up, or else null.
  */
 export type MilestoneFinder = (
@@ -140,7 +140,7 @@ export function createMilestoneFinder(): MilestoneFinder {
     const folded = foldCatchUp(group, foldRoutineRound(all));
     const parts = folded.parts.filter(isNew).sort((a, b) => getRank(a) - getRank(b));
     if (parts[0]) return { eventIndex: parts[0].step.eventIndex, parts };
-    if (folded.hasAdvanced) return 'progress';
+    if (folded.isCatchingUp) return 'progress';
     const isRepeat =
       repeatsResend(group) || folded.parts.some(({ kind }) => RETRIES.includes(kind));
     return isRepeat ? 'repeat' : null;

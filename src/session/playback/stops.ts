@@ -109,7 +109,7 @@ function* findCandidates(cursor: RunCursor): Generator<Candidate> {
       continue;
     }
 
-    if (found === 'progress') stretch = beginStretch(last.eventIndex);
+    if (found === 'progress') stretch = { ...stretch, start: last.eventIndex };
     extendStretch(stretch, group, found === 'repeat');
     // The user may have acted later on, so recorded events are always read to their end.
     if (last.eventIndex < cursor.length) continue;
