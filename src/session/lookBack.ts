@@ -1,6 +1,10 @@
+import { getProtocol } from '../protocols/registry';
+import { getExperimentPicture } from './experiments/experimentPicture';
 import { choosePicture } from './explanation/choosePicture';
 import { getRequestedAt } from './explanation/openRound';
+import { isExperiment } from './lesson/slides';
 import type { Drawing, OpenedRound, PictureName } from './pictures';
+import { getHighestSlot } from './queries/logCells';
 import type { SessionState } from './state';
 
 /** Where the user has taken the timeline without moving the run. */
@@ -58,5 +62,11 @@ export function getShownPicture(state: SessionState, hasDetails: boolean): Pictu
   const needsArrows = hasDetails || state.lesson.stepping === 'beats';
   // A cluster that is kept busy would get another picture with every few requests.
   const holdsStill = state.keepsSending || state.lookBack.round !== null;
-  return needsArrows || holdsStill ? 'messages' : choosePicture(state).picture;
+  if (needsArrows || holdsStill) return 'messages';
+  const followsExperiment = isExperiment(state.scenario) && state.lesson.leftAtEvent === null;
+  if (!followsExperiment) return choosePicture(state).picture;
+  // Before anything is proposed, as during an election, Ballots would be empty.
+  const { snapshot } = state;
+  const hasProposal = getHighestSlot(snapshot) >= getProtocol(snapshot.protocol).first;
+  return hasProposal ? getExperimentPicture(state.scenario) : 'messages';
 }

@@ -5,14 +5,12 @@ import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSession } from '../../page/hooks/useSession';
+import type { Scenario } from '../../scenario/format';
 import { findRoundEnd } from '../../session/explanation/openRound';
-import { getForecast } from '../../session/playback/forecast';
-import { SANDBOX_SPEED } from '../../session/sandbox/newRun';
+import { getSlides } from '../../session/lesson/slides';
+import type { Forecast } from '../../session/playback/forecast';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
-
-/** At a higher speed, a request is over before anyone could follow it. */
-const MAX_FORECAST_SPEED = 5 * SANDBOX_SPEED;
 
 /** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */
 const MIN_SHARE_AFTER_FAULT = 0.65;
@@ -25,27 +23,13 @@ export function useTimelinePlan(
   source: TimelineSource,
   model: TimelineModel,
   options: FocusedTimelineOptions,
+  runForecast: Forecast | null,
 ): TimelineModel | null {
-  const record = useSessionPart('record');
-  const mayBegin = useSession(({ player, speed, captionTopic, trace, eventIndex }) =>
-    player === 'autoplaying'
-      ? speed <= MAX_FORECAST_SPEED
-      : // Stepping by phase needs the room as well, from the request on.
-        typeof captionTopic === 'object' || trace.requests.at(-1)?.eventIndex === eventIndex,
-  );
-  // A script's captions decide for themselves what is in view.
-  const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);
   const { filter, zoom, minMessages, isBare, lastStep, closesRounds, hidesColumns } = options;
   const { scenario, vocabulary } = source;
-  const isLive =
-    !model.hasOnlyColumns &&
-    !isScripted &&
-    lastStep === undefined &&
-    source.snapshot === record.snapshotAt(source.eventIndex);
-  const forecast = useMemo(
-    () => (isLive ? getForecast(record, source, mayBegin) : null),
-    [isLive, record, source, mayBegin],
-  );
+  const forecast = !model.hasOnlyColumns && lastStep === undefined ? runForecast : null;
+  // What a script's caption will point at needs room for its labels.
+  const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
   const roundEnd =
     forecast && closesRounds
       ? findRoundEnd(forecast, model.openSlot ?? null, source.eventIndex)
@@ -53,9 +37,10 @@ export function useTimelinePlan(
   const plan = useMemo(() => {
     if (!forecast || roundEnd === undefined) return null;
     const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
+    const slide = followsScript ? findFutureSlide(scenario, forecast, roundEnd) : null;
     return buildFocusedTimeline(
       { ...forecast, eventIndex: roundEnd, snapshot, scenario, vocabulary },
-      { filter, zoom, minMessages, isBare, closesRounds, hidesColumns },
+      { filter, zoom, minMessages, isBare, closesRounds, hidesColumns, slide },
     );
   }, [
     forecast,
@@ -68,6 +53,7 @@ export function useTimelinePlan(
     isBare,
     closesRounds,
     hidesColumns,
+    followsScript,
   ]);
   const isSteppingAfterFault = useSession(
     ({ playing, trace }) =>
@@ -76,6 +62,21 @@ export function useTimelinePlan(
   const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
   const current = plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
   return usePlanBeforeFaults(source, model, current) ?? current;
+}
+
+/** What the script's caption will point at when a round ends, unless that leads back to an earlier round. */
+function findFutureSlide(
+  scenario: Scenario,
+  { trace, records }: Forecast,
+  at: number,
+): NonNullable<FocusedTimelineOptions['slide']> | null {
+  const saying = records.snapshotAt(at)?.cue.saying;
+  const point = getSlides(scenario).find(({ step }) => step === saying)?.point;
+  const proposal = trace.slotEvents
+    .filter((event) => event.kind === 'proposal')
+    .findLast(({ eventIndex }) => eventIndex <= at);
+  const isAboutRound = point?.some((one) => 'chosen' in one && one.chosen === proposal?.slot);
+  return point && isAboutRound ? { point, at } : null;
 }
 
 /**
