@@ -165,8 +165,8 @@ test('with two clients, the servers’ rows stay in place in the timeline’s th
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  const user = new Visitor(page, 'mouse');
-  await user.enterSandbox();
+  const user = new Paxoscope(page);
+  await page.goto('#view=sandbox');
   await user.button('Race two proposers').click();
   await user.button('Go to end').click();
   const places = [];

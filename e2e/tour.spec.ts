@@ -146,7 +146,7 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 5, rows: all(/a=x ✓✓.* x (Done )?0/) },
   {
     chapter: 5,
-    labels: [/promise.*with Done 0/, /decided.*with Done 0/],
+    labels: [/promise.*with Done 0/, /decided.*relays Done 0/],
     rows: all(/forgotten.* x (Done )?0 (Min )?1/),
   },
   {
@@ -161,7 +161,7 @@ const DRAWN: readonly Drawn[] = [
   },
   {
     chapter: 5,
-    labels: [/promise.*with Done 1/, /decided.*with Done 1/],
+    labels: [/promise.*with Done 1/, /decided.*relays Done 1/],
     rows: all(/forgotten forgotten.* y (Done )?1 (Min )?2/),
   },
 ];
