@@ -17,6 +17,7 @@ import { isSameTarget, type SelectionTarget } from '../../session/queries/select
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { LogMeasures } from '../../ui/diagrams/log/sizes';
+import { getPace } from '../../ui/diagrams/pace';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
@@ -86,7 +87,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const session = usePageSession();
   // A cell changes as the message that changes it arrives.
   const { snapshot, phase } = useTransitionFrame();
-  const isPlaying = useSession(({ player }) => isClockRunning(player));
+  const speed = useSession((state) => (isClockRunning(state.player) ? state.speed : 0));
   const scenario = useSession((state) => state.scenario);
   const showsChosen = useSession((state) => state.preferences.observer);
   const labels = useProtocolTerms();
@@ -148,7 +149,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsTitle={!isDetailed}
       rows={rows}
       renderCellOverlay={renderCellLabel}
-      isMoving={!isDetailed && (isPlaying || phase !== null)}
+      pace={getPace(speed, phase !== null)}
       folds={!isDetailed}
       keptColumns={keptColumns}
       revealColumn={revealColumn}

@@ -151,7 +151,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         density="compact"
         rows={rows}
         keptColumns={listKeptColumns(model, focus - labels.first)}
-        isMoving={isPlaying}
+        pace={isPlaying ? 'watched' : 'still'}
         folds
         showsTitle
       />

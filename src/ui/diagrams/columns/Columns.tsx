@@ -35,7 +35,7 @@ interface ColumnsProps {
   readonly getTargetProps: GetTargetProps;
   /** A transition holds back the columns and replies that come after this step. */
   readonly shownStep: number;
-  /** The run is playing or in a transition. */
+  /** The run moves slowly enough for columns to slide. */
   readonly isMoving: boolean;
 }
 

@@ -11,6 +11,7 @@ import { BREAKPOINTS } from '../../breakpoints';
 import { useElementSize } from '../../useElementSize';
 import { useMediaQuery } from '../../useMediaQuery';
 import { useRecycledKeys } from '../../useRecycledKeys';
+import type { Pace } from '../pace';
 import type { SharedRows } from '../rowScale';
 import { getTextWidth } from '../textWidth';
 import type { FieldPlace } from './LogFieldView';
@@ -41,8 +42,8 @@ interface LogGridProps extends LogOverlays, ColumnWindowOptions {
   /** Beside a timeline, says what this is in the room that the clients' lanes leave above it. */
   readonly showsTitle?: boolean;
   readonly maxColumns?: number;
-  /** The run is playing or in a transition, so what has to move slides. */
-  readonly isMoving?: boolean;
+  /** While a run is watched, what has to move slides. While it is fast, nothing is animated. */
+  readonly pace?: Pace;
   /** Without these, the grid is a static table. */
   readonly actions?: LogGridActions;
 }
@@ -100,8 +101,9 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     tracks.map(({ first }) => first),
     focus.grid,
   );
-  useApplyingMotion(focus.grid, model.rows);
-  useSlidingLog(focus.grid, { tracks, scale, layout }, props.isMoving ?? false);
+  useApplyingMotion(focus.grid, model.rows, props.pace === 'fast');
+  const slides = props.pace === 'watched' && props.folds === true;
+  useSlidingLog(focus.grid, { tracks, scale, layout }, slides);
 
   const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
   const hasTitle = props.showsTitle === true && top !== undefined && top >= TITLE_HEIGHT;
@@ -131,7 +133,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-single-line={layout.cellLines === 1 || undefined}
       data-row-labels={layout.hasRowLabels || undefined}
       data-overflows={layout.overflows || undefined}
-      data-moving={props.isMoving || undefined}
+      data-moving={slides || undefined}
       data-shared={rows ? true : undefined}
       data-row-cards={layout.hasFieldsBelow || undefined}
       style={rows && { fontSize: rows.fontSize }}

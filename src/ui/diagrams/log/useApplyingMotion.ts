@@ -10,20 +10,21 @@ const FILL_MS = 250;
 export function useApplyingMotion(
   grid: RefObject<HTMLElement | null>,
   rows: readonly LogRow[],
+  isFast: boolean,
 ): void {
   const isMotionReduced = useMediaQuery('(prefers-reduced-motion: reduce)');
   const previous = useRef(rows);
   useLayoutEffect(() => {
     const before = previous.current;
     previous.current = rows;
-    if (isMotionReduced) return;
+    if (isMotionReduced || isFast) return;
     for (const [i, { appliedCount = 0 }] of rows.entries()) {
       const appliedBefore = before[i]?.appliedCount ?? appliedCount;
       if (appliedCount <= appliedBefore) continue;
       const row = grid.current?.querySelectorAll('.log-server')[i];
       if (row) animateRow(row, appliedBefore);
     }
-  }, [grid, rows, isMotionReduced]);
+  }, [grid, rows, isMotionReduced, isFast]);
 }
 
 /** The ARIA index counts from one, and includes the names' column. */

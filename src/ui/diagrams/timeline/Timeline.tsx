@@ -4,6 +4,7 @@ import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import { Columns, type GetTargetProps } from '../columns/Columns';
 import { holdBackColumns } from '../columns/holdBackColumns';
+import { getPace } from '../pace';
 import type { SharedRows } from '../rowScale';
 import { ArrowView } from './ArrowView';
 import { ClosingRound } from './ClosingRound';
@@ -251,7 +252,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 fontSize={fontSize}
                 getTargetProps={getTargetProps}
                 shownStep={shownStep}
-                isMoving={hop !== null || (motion?.speed ?? 0) > 0}
+                isMoving={getPace(motion?.speed ?? 0, hop !== null) === 'watched'}
               />
             )}
             <ClosingRound layout={target} px={px} />
