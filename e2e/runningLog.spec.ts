@@ -64,7 +64,7 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   for (const server of [1, 2, 3])
     await expectRow(server, { ...afterSix, forgotten: SIX_REQUESTS.slice(0, 5) });
   await expect(footer).toHaveText(
-    'S1’s Min is 4 + 1: the lowest Done that it has heard is 4, from S2 and S3.',
+    'S1’s Min is 4 + 1: it last heard Done 4 from S2 and S3, whose Done 5 has not reached it yet.',
   );
 
   await user.lane('S3').click();

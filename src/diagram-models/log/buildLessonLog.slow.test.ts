@@ -97,7 +97,7 @@ describe('garbage collection', () => {
     expect(field('heard')[0]).toBe('3 2 2');
     expect(model.rows.map(({ boundary }) => boundary.slot)).toEqual([3, 3, 3]);
     expect(notes).toContain(
-      'S1’s Min is 2 + 1: the lowest Done that it has heard is 2, from S2 and S3.',
+      'S1’s Min is 2 + 1: it last heard Done 2 from S2 and S3, whose Done 3 has not reached it yet.',
     );
   });
 

@@ -89,6 +89,11 @@ function describeRoutine(
   if (getProgressMarker(source).of === 'done') {
     if (min === first)
       return `${name}’s Min is ${min}: it has heard no Done from ${areLevel ? 'any server' : who} yet.`;
+    // The bars of those servers would seem to contradict a sentence on the lowest Done.
+    const ownDones = new Set(servers.map((one) => getLogProgress(source.snapshot, one).done ?? -1));
+    const [ownDone = -1] = ownDones;
+    if (ownDones.size === 1 && ownDone > lowestHeard)
+      return `${name}’s Min is ${lowestHeard} + 1: it last heard Done ${lowestHeard} from ${who}, whose Done ${ownDone} has not reached it yet.`;
     return `${name}’s Min is ${lowestHeard} + 1: the lowest Done that it has heard is ${lowestHeard}, from ${areLevel ? 'every server' : who}.`;
   }
   if (!areLevel)

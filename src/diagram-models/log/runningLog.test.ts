@@ -10,6 +10,8 @@ import {
 import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { explainRun } from '../../session/explanation/explainRun';
+import { findRemarks } from '../../session/narration/describeState';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { formatValueLabel } from '../../session/queries/valueBadges';
 import { createTestSession } from '../../session/session.testkit';
@@ -134,7 +136,12 @@ test('the log, the timeline and the caption name the same server as holding Min'
   send(run, 'put', 'a', '2');
   send(run, 'put', 'a', '3');
   crash(run, 2);
-  expect(send(run, 'put', 'a', '4').at(-1)).toContain('without a new Done from S3');
+  send(run, 'put', 'a', '4');
+  // This remark ends the caption wherever the faults leave room for it.
+  const remarks = findRemarks({ ...run.source(), ...explainRun(run.source()) });
+  expect(remarks.map(({ text }) => text)).toEqual([
+    'S1’s Min stays at 0 without a new Done from S3',
+  ]);
   expect(getNotes(run)).toEqual([
     'S3 is holding up garbage collection: S1 has not heard Done 0 from it.',
   ]);
@@ -159,7 +166,7 @@ test('the first forgetting gets a caption, and a later one a label and a note', 
   );
   expect(send(run, 'put', 'a', '3').join()).not.toContain('brings');
   expect(getNotes(run)).toEqual([
-    'S1’s Min is 1 + 1: the lowest Done that it has heard is 1, from S2 and S3.',
+    'S1’s Min is 1 + 1: it last heard Done 1 from S2 and S3, whose Done 2 has not reached it yet.',
   ]);
   const { arrows, columns } = buildPicture(run.source(), 'messages');
   expect(arrows.filter(({ lines }) => getText(lines).includes('with Done 1'))).toMatchObject([
