@@ -1,10 +1,11 @@
 import { getMessageCategory } from '../../cluster/messages';
 import { formatBallot } from '../../paxos/ballot';
+import { NO_OP } from '../../paxos/value';
 import { type Contest, findContest, findElection } from '../../session/explanation/contest';
 import { type BallotPhase, listPhases } from '../../session/explanation/phases';
 import type { TracedMessage } from '../../session/indexes/runTrace';
 import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../ui/diagrams/timeline/model';
-import type { ColumnSource } from '../columns/columnParts';
+import { type ColumnSource, getChip } from '../columns/columnParts';
 import { explainBallotName, findHigherBallot, getPhaseTally } from '../columns/phaseTally';
 
 const REPLIES = { prepare: 'promise', accept: 'accepted' } as const;
@@ -64,12 +65,15 @@ function describePhase(
   const name = broadcast.lines[0]?.find((part) => part.kind === 'name') ?? { text: kind };
   const ballotName = formatBallot(ballot.ballot);
   const value = tally.value ? [tally.value] : [];
+  // No request names a no-op, and the accept may carry another value.
+  const isForNoOp = kind === 'prepare' && ballot.ownValue === NO_OP;
+  const purpose: Label = isForNoOp ? [{ text: 'wants', kind: 'term' }, getChip(source, NO_OP)] : [];
   return {
     key: `${kind} ${ballotName}`,
     firstStep: startedAt,
     broadcastIds,
     messageIds: [...own, ...rejections].map(({ id }) => id),
-    heading: [name, { text: ballotName }, ...value],
+    heading: [name, { text: ballotName }, ...value, ...purpose],
     reason: explainBallotName(ballot.ballot),
     briefHeading: [name, ...value],
     tally,

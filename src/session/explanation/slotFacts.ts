@@ -1,4 +1,4 @@
-import { max, range, sort, sum } from 'd3-array';
+import { max, min, range, sort, sum } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
 import { isMessageAboutSlot } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
@@ -94,9 +94,23 @@ function listToldSlots(source: ExplainedRun): readonly number[] {
   const slots = new Set(involved.map(({ slot }) => slot));
   // A hole is told together with the decision that waits, or has waited, for it.
   for (const { slot, before } of involved) if (hasHoleIn(before, slot)) slots.add(slot + 1);
+  const lowest = min(slots);
+  if (lowest !== undefined)
+    for (const slot of listHolesFilledBefore(snapshot, lowest)) slots.add(slot);
   const lastDecided = max([...slots].filter((slot) => !isUndecided(snapshot, slot)));
   const holes = lastDecided === undefined ? [] : listHolesBelow(snapshot, lastDecided);
   return sort(new Set([...slots, ...holes]));
+}
+
+/** The no-ops just below one that has filled a hole. They stood in the way of the same decision. */
+function listHolesFilledBefore({ facts }: Snapshot, slot: number): readonly number[] {
+  const isNoOp = (one: number): boolean => getSlotFacts(facts, one).learned[0]?.value === NO_OP;
+  const getChosenAt = (one: number): number => getSlotFacts(facts, one).chosen[0]?.at ?? Infinity;
+  const waitingSince = getChosenAt(slot + 1);
+  if (!isNoOp(slot)) return [];
+  const below = range(slot - 1, Math.max(-1, slot - MAX_SLOTS_BACK), -1);
+  const end = below.findIndex((one) => !isNoOp(one) || getChosenAt(one) < waitingSince);
+  return end < 0 ? below : below.slice(0, end);
 }
 
 /** The actions that bear on the told slots. Overlapping requests may have met some before the latest one began. */

@@ -1,10 +1,11 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { makeTwoHoles } from '../../diagram-models/columns/contests.testkit';
+import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { choosePicture } from '../explanation/choosePicture';
-import { openRun } from '../explanation/clicks.testkit';
+import { buildPicture, openRun } from '../explanation/clicks.testkit';
 import { getCaptionSubject } from '../queries/stripSubject';
 import { findFalseSentences, observeRun } from './claims/outcome.testkit';
 import { getLeaders } from './requestOutlook';
@@ -227,6 +228,23 @@ test('every hole below a decision is named', () => {
     'Instances 1 and 2 are holes, because instance 3 is decided first.',
   );
   expect(close(run)).toBe('Instances 1 and 2 are holes. pear was decided in instance 3.');
+});
+
+test('holes that are filled one after the other are told together, and each round names its no-op', () => {
+  const run = openRun({});
+  run.call();
+  run.goByPhase();
+  start(run, 1, 'pear', 3);
+  run.goByPhase();
+  for (const slot of [1, 2]) {
+    start(run, 1, NO_OP, slot);
+    run.goByPhase();
+  }
+  expect(close(run)).toBe(
+    'No-ops filled the holes in instances 1 and 2. pear was decided in instance 3.',
+  );
+  const [prepare] = buildPicture(run.source(), 'messages').phases;
+  expect(prepare.heading.map(({ text }) => text)).toEqual(['prepare', '1.S1', 'wants', 'no-op']);
 });
 
 test('a Get that had to try one decided instance ends on that, and the picture keeps it', () => {
