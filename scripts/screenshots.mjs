@@ -46,7 +46,7 @@ async function open(hash) {
   return page;
 }
 
-/** A Put in the sandbox. A prepare is dropped, the proposer crashes, and a no-op fills the hole. */
+/** The log grows. Then the proposer crashes, a no-op fills its hole, and Min stands still. */
 async function animateSandbox() {
   const page = await open('view=sandbox');
   /** @type {PNG[]} */
@@ -79,15 +79,12 @@ async function animateSandbox() {
     await page.mouse.move(0, 0);
   }
 
-  await page.getByRole('button', { name: 'Put', exact: true }).click();
-  await page.mouse.move(0, 0);
-  await recordUntil(page.getByRole('img', { name: /^Phase prepare 1\.S1: 1 of 3/ }));
-  await record(500);
-  await click(page.locator('.timeline-token[data-token]').last());
-  await record(1000);
+  await click(page.getByRole('switch', { name: 'Keep sending' }));
+  const log = page.getByRole('region', { name: 'Log' });
+  await recordUntil(log.locator('[data-server="3"][data-seq="2"][data-state="promised"]'));
   await click(page.getByRole('button', { name: /^S1 in the timeline/ }));
-  await recordUntil(page.getByRole('button', { name: 'Play', exact: true }));
-  await record(3000);
+  await recordUntil(log.locator('[data-server="3"][data-seq="4"][data-state="applied"]'));
+  await record(2000);
 
   const { width = 0, height = 0 } = pictures[0] ?? {};
   const frames = pictures.map(({ data }) => ({
