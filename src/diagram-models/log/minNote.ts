@@ -55,7 +55,11 @@ export function getMinNotes(source: LogSource, standing: MinStanding | null): re
   const stuck = listHolders(standing, ...causes);
   const waitsForOthers = holders.length > 0 && holders.every(({ server }) => server !== observer);
   if (explainsMin === 'when waiting' && !waitsForOthers) return [];
-  if (explainsMin === 'at rest' && stuck.length === 0 && hasBusyClient(snapshot.world)) return [];
+  const isAheadOfOthers = snapshot.world.nodes.some(
+    ({ address }) => getLogProgress(snapshot, address).firstKept < standing.min,
+  );
+  const isInPassing = hasBusyClient(snapshot.world) && !(source.isHalted && isAheadOfOthers);
+  if (explainsMin === 'at rest' && stuck.length === 0 && isInPassing) return [];
 
   const text =
     stuck.length > 0 ? describeStuck(source, standing, stuck) : describeRoutine(source, standing);

@@ -138,7 +138,11 @@ test('the log, the timeline and the caption name the same server as holding Min'
   crash(run, 2);
   send(run, 'put', 'a', '4');
   // This remark ends the caption wherever the faults leave room for it.
-  const remarks = findRemarks({ ...run.source(), ...explainRun(run.source()) });
+  const remarks = findRemarks({
+    ...run.source(),
+    ...explainRun(run.source()),
+    run: run.session.record.getCurrentRun().run,
+  });
   expect(remarks.map(({ text }) => text)).toEqual([
     'S1’s Min stays at 0 without a new Done from S3',
   ]);
@@ -222,4 +226,19 @@ test('a store is marked if it has applied a request twice, but not if it lags', 
     );
   });
   expect(new Set(marks)).toEqual(new Set(['0 false', '1 false', '2 true']));
+});
+
+test('a halted request explains a step in the Min line, and a playing one does not', () => {
+  const run = openRun({ protocol: 'basic' });
+  send(run, 'put', 'a', '1');
+  run.call(0, 'put', '2');
+  const getMins = () => build(run.state()).rows.map(({ boundary }) => boundary.slot);
+  while (getMins()[0] === 0) run.step();
+  expect(getMins()).toEqual([1, 0, 0]);
+  const { snapshot, scenario } = run.state();
+  const source = { snapshot, scenario, labels: getProtocolLabels('basic'), ...RUNNING_LOG_OPTIONS };
+  expect(buildLogModel(source).notes).toEqual([]);
+  expect(buildLogModel({ ...source, isHalted: true }).notes).toMatchObject([
+    { text: 'S1’s Min is 0 + 1: the lowest Done that it has heard is 0, from every server.' },
+  ]);
 });

@@ -88,6 +88,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   // A cell changes as the message that changes it arrives.
   const { snapshot, phase } = useTransitionFrame();
   const speed = useSession((state) => (isClockRunning(state.player) ? state.speed : 0));
+  const isHalted = speed === 0;
   const scenario = useSession((state) => state.scenario);
   const showsChosen = useSession((state) => state.preferences.observer);
   const labels = useProtocolTerms();
@@ -104,9 +105,10 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
         labels,
         highlights,
         showsChosen,
+        isHalted,
         ...getOptions({ fields, toggled, isDetailed }),
       }),
-    [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed],
+    [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed, isHalted],
   );
   const focusedSlot = useSession((state) => state.focus);
   const keptColumns = useMemo(() => {
