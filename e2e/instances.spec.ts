@@ -57,7 +57,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   await sandbox.lane('S1').click();
   await sandbox.finish();
   await expect(sandbox.narration).toContainText(
-    /A no-op filled the hole in instance 1, .* was decided in instance 2/,
+    /A no-op filled the hole in instance 1, .* could then be applied in instance 2/,
   );
   await expect(sandbox.pictureChoice('Messages')).toBeChecked();
   await sandbox.lane('S1', 'restart').click();

@@ -193,7 +193,7 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
   expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
   expect(captions).toContainEqual(expect.stringContaining('fills a hole'));
   expect(captions.at(-1)).toBe(
-    'S1 crashed. A no-op filled the hole in instance 0, a=x was decided in instance 1, and C1 got its answer.',
+    'S1 crashed. A no-op filled the hole in instance 0, a=x could then be applied in instance 1, and C1 got its answer.',
   );
 });
 

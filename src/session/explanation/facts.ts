@@ -51,6 +51,8 @@ export type SlotFact =
   /** No-ops are decided in these slots, which were holes. `lost` was proposed there, and is chosen nowhere. */
   | { readonly kind: 'filledHoles'; readonly slots: readonly number[]; readonly lost: Value | null }
   | { readonly kind: 'decided'; readonly entries: readonly SlotValue[] }
+  /** The value has waited for the hole below it, and is applied now. */
+  | ({ readonly kind: 'unblocked' } & SlotValue)
   /** The value is chosen, but no server has decided it. */
   | ({ readonly kind: 'unnoticedChoice' } & SlotValue)
   /** The value is decided in this slot, after another has won the one before. */

@@ -74,8 +74,28 @@ export function findSlotResults(source: ExplainedRun): readonly SlotFact[] {
   }
   const regrouped = results.flatMap((result) => moveOriginals(result, results) ?? []);
   const size = sum(regrouped, (one) => (one.kind === 'decided' ? one.entries.length : 1));
-  return size > MAX_RESULTS ? [] : regrouped;
+  if (size > MAX_RESULTS) return [];
+  return regrouped.map((one, i) => findUnblocked(source.snapshot, regrouped[i - 1], one) ?? one);
 }
+
+/** Null unless the result is one value that was chosen before the no-op just below it, and is applied now. */
+function findUnblocked(
+  snapshot: Snapshot,
+  previous: SlotFact | undefined,
+  result: SlotFact,
+): SlotFact | null {
+  if (previous?.kind !== 'filledHoles' || result.kind !== 'decided') return null;
+  // A value that the no-op has replaced says more, and takes the caption's room.
+  if (previous.lost !== null) return null;
+  const [entry, other] = result.entries;
+  if (!entry || other || previous.slots.at(-1) !== entry.slot - 1) return null;
+  const hasWaited = getChosenAt(snapshot, entry.slot) < getChosenAt(snapshot, entry.slot - 1);
+  const isNowApplied = entry.value !== NO_OP && isAppliedOnce(snapshot, entry.slot);
+  return hasWaited && isNowApplied ? { kind: 'unblocked', ...entry } : null;
+}
+
+const getChosenAt = ({ facts }: Snapshot, slot: number): number =>
+  getSlotFacts(facts, slot).chosen[0]?.at ?? Infinity;
 
 /** In ascending order. */
 function listToldSlots(source: ExplainedRun): readonly number[] {
@@ -103,13 +123,13 @@ function listToldSlots(source: ExplainedRun): readonly number[] {
 }
 
 /** The no-ops just below one that has filled a hole. They stood in the way of the same decision. */
-function listHolesFilledBefore({ facts }: Snapshot, slot: number): readonly number[] {
-  const isNoOp = (one: number): boolean => getSlotFacts(facts, one).learned[0]?.value === NO_OP;
-  const getChosenAt = (one: number): number => getSlotFacts(facts, one).chosen[0]?.at ?? Infinity;
-  const waitingSince = getChosenAt(slot + 1);
+function listHolesFilledBefore(snapshot: Snapshot, slot: number): readonly number[] {
+  const isNoOp = (one: number): boolean =>
+    getSlotFacts(snapshot.facts, one).learned[0]?.value === NO_OP;
+  const waitingSince = getChosenAt(snapshot, slot + 1);
   if (!isNoOp(slot)) return [];
   const below = range(slot - 1, Math.max(-1, slot - MAX_SLOTS_BACK), -1);
-  const end = below.findIndex((one) => !isNoOp(one) || getChosenAt(one) < waitingSince);
+  const end = below.findIndex((one) => !isNoOp(one) || getChosenAt(snapshot, one) < waitingSince);
   return end < 0 ? below : below.slice(0, end);
 }
 

@@ -61,6 +61,8 @@ const FACT_WORDS: FactWords = {
     const start = joinPhrases([first ?? '', ...others]);
     return last ? phrase`${start} and ${last}` : start;
   },
+  unblocked: ({ slot, value }, { position }) =>
+    phrase`${formatValue(value)} could then be applied in ${position} ${slot}`,
   unnoticedChoice: ({ slot, value }, { position }) =>
     phrase`${formatValue(value)} is chosen in ${position} ${slot} although no server knows it`,
   displaced: ({ slot, value }, { position }) =>
@@ -108,7 +110,7 @@ export function describeFact(fact: Fact, protocol: Snapshot['protocol']): Phrase
 /** A value keeps its case in the middle of a sentence. */
 export function beginsWithValue(fact: Fact): boolean {
   if (fact.kind === 'filledHoles') return fact.lost !== null;
-  return ['decided', 'unnoticedChoice', 'displaced', 'duplicate'].includes(fact.kind);
+  return ['decided', 'unblocked', 'unnoticedChoice', 'displaced', 'duplicate'].includes(fact.kind);
 }
 
 export const describeHigherVote = (highest: Vote, beaten: Vote): string =>

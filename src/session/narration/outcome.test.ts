@@ -241,7 +241,7 @@ test('holes that are filled one after the other are told together, and each roun
     run.goByPhase();
   }
   expect(close(run)).toBe(
-    'No-ops filled the holes in instances 1 and 2. pear was decided in instance 3.',
+    'No-ops filled the holes in instances 1 and 2. pear could then be applied in instance 3.',
   );
   const [prepare] = buildPicture(run.source(), 'messages').phases;
   expect(prepare.heading.map(({ text }) => text)).toEqual(['prepare', '1.S1', 'wants', 'no-op']);

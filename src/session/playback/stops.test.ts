@@ -208,7 +208,7 @@ describe('the outcome', () => {
     run.call(0, 'get');
     run.rest();
     expect(run.caption()).toMatch(
-      /get a was decided in instance 1\. C1’s Get found nothing, but S1 is still trying\.$/,
+      /get a could then be applied in instance 1\. C1’s Get found nothing, but S1 is still trying\.$/,
     );
   });
 

@@ -70,6 +70,14 @@ export const SLOT_CLAIMS = [
       listSlotsOf(run, value).length === 0,
   ],
   [
+    pattern(`${VALUE} could then be applied in \\w+ (\\d+)`),
+    (run, value, slot) =>
+      isDecided(run, slot, value) &&
+      isApplied(run, slot) &&
+      isFilled(run, slot - 1) &&
+      run.slots[slot].chosen[0].at < run.slots[slot - 1].chosen[0].at,
+  ],
+  [
     pattern(`${SLOTS} (?:is|are) still open`),
     holdsForAll((run, slot) => run.slots[slot].chosen.length === 0),
   ],
