@@ -182,7 +182,7 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.drop('accept .*S1', 'S4', 'S5');
   await board.propose('S5', 'Y');
   await board.drop('prepare .*S5', 'S1', 'S2');
-  await board.nextUntil(/own value, Y/);
+  await board.nextUntil(/sends accept for Y/);
   await board.onArrow('accept .*S1 to S3', /^Release/);
   await board.nextUntil(
     /Y was chosen in ballot 1\.S5\. X lost: S5’s majority reported no vote for it/,
@@ -202,7 +202,7 @@ test('two proposers duel', async ({ page }) => {
   await board.drop('accept .*S1', 'S3');
   await board.propose('S3', 'Y');
   await board.drop('prepare .*S3', 'S1');
-  await board.nextUntil(/own value, Y/);
+  await board.nextUntil(/sends accept for Y/);
   await board.onArrow('accept .*S3 to S2', /^Hold/);
   await board.drop('accept .*S3', 'S1');
   await board.onArrow('accept .*S1 to S2', /^Release/);

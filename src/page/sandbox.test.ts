@@ -166,10 +166,11 @@ test('a message under the pointer slows down', async () => {
   const { session, state, frames, send } = await openSandbox();
   send('put');
   session.hover({ kind: 'message', id: 1 });
-  frames(60);
+  // Otherwise the request would have arrived by now, after its caption's reading time.
+  frames(180);
   expect(state().eventIndex).toBe(1);
   session.hover(null);
-  frames(30);
+  frames(120);
   expect(state().eventIndex).toBeGreaterThan(1);
 });
 
@@ -218,7 +219,8 @@ test('killing a proposer leaves a hole, which a round fills with a no-op', async
   run('step');
   act('crash', 1);
   run('play');
-  expect(playOut()).toBeLessThan(25);
+  // Each new caption gets its reading time, as in the experiment that makes this hole.
+  expect(playOut()).toBeLessThan(35);
   const headlines = Array.from(
     { length: state().length },
     (_, i) => session.record.narrationAt(i + 1)?.headline,

@@ -190,7 +190,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
         expect(shownMs, text).toBeGreaterThanOrEqual(getNeededMs(text));
       }
       expect(captions.length / FRAMES_PER_SECOND).toBeGreaterThan(10);
-      expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(45);
+      expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(35);
       put();
       expect(playOn().at(-1)).toMatch(
         /^S\d is down[.,] .*C1 (got its answer|retried and was served once)|^C1 gets a reply from S\d: .* is answered/,
