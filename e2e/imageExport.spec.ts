@@ -157,8 +157,8 @@ test('presentation and cluster export at slide size, with or without the caption
   const found = await inspect(alone, await readFile(presentation.path, 'utf8'));
   expect(found).toMatchObject({ wellFormed: true, root: 'svg', active: 0, reaching: 0 });
   expect(found.texts.join(' ')).toContain('have promised');
-  // The heading of the log's first column.
-  expect(found.texts).toContain('slot ');
+  // The heading of the log's numbers.
+  expect(found.texts).toContain('slot');
   expect(found.texts).not.toContain('…');
 
   const bytes = await readFile((await take(page, 'Presentation as PNG')).path);
@@ -171,7 +171,7 @@ test('presentation and cluster export at slide size, with or without the caption
   );
   expect(cluster.texts).toContain('S3');
   expect(cluster.texts.join(' ')).not.toContain('have promised');
-  expect(cluster.texts).not.toContain('slot ');
+  expect(cluster.texts).not.toContain('slot');
 });
 
 /** The corner's colour and the number of distinct colours. */
