@@ -3,7 +3,7 @@ import { formatList } from '../../../paxos/ruleText';
 import { formatAddress } from '../../../sim/address';
 import { memoByValue } from '../../memoByValue';
 import type { TimelineTarget } from '../timeline/findTarget';
-import { getLabelWidth, type LaneLayout } from '../timeline/geometry';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../timeline/geometry';
 import { BASELINE, createToPixels, LabelText, type ToPixels } from '../timeline/LabelText';
 import { getLook, getText } from '../timeline/model';
 import { getCrossPoints } from '../timeline/paths';
@@ -100,6 +100,16 @@ export function Columns(props: ColumnsProps): ReactElement {
         ))}
       </g>
       <g className="column-notes">
+        {row && (
+          <rect
+            className="column-row"
+            x={px(row.x1)}
+            y={px(row.y - LINE_HEIGHT / 2)}
+            width={px(row.x2 - row.x1)}
+            height={px(LINE_HEIGHT)}
+            rx={px(0.3)}
+          />
+        )}
         {row && (
           <path
             className="column-hold"

@@ -12,7 +12,7 @@
  */
 
 import { max, sort, sum } from 'd3-array';
-import type { Box, Point } from '../../../lib/geometry';
+import { type Box, clamp, type Point } from '../../../lib/geometry';
 import { getTextWidth } from '../textWidth';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../timeline/geometry';
 import type { Label } from '../timeline/model';
@@ -27,7 +27,7 @@ export interface ColumnsLayout {
   readonly stretches: readonly Placed<Stretch>[];
   readonly delays: readonly (Placed<Delay> & { readonly y: number; readonly detourY: number })[];
   /** The line of the value row, and the parts of it in which the value is held. */
-  readonly row: { readonly y: number; readonly holds: readonly Extent[] } | null;
+  readonly row: (Extent & { readonly y: number; readonly holds: readonly Extent[] }) | null;
   /** The stretches' labels, the value row and the key. */
   readonly texts: readonly PlacedText[];
   /** Where the last column ends. */
@@ -105,6 +105,7 @@ export const NARROW_PLOT = 30;
 const NARROW_FOLD_WIDTH = 2;
 export const NARROW_GAP = 0.4;
 const TEXT_OFFSET = 0.2;
+const ROW_GAP = 0.5;
 /** Most results are shorter than the room that is kept for them, and this centres those. */
 const TALLY_INDENT = 0.7;
 /** The row of tallies, with the distance that keeps it from being read as part of the last lane. */
@@ -461,9 +462,10 @@ function placeRow(
   { height, nameWidth, plotWidth }: ColumnsRoom,
   right: number,
 ): (NonNullable<ColumnsLayout['row']> & { readonly texts: readonly PlacedText[] }) | null {
-  const top = footerTop + LINE_HEIGHT;
-  const hasRoom = top + LINE_HEIGHT <= height + 0.01;
-  if (!row || !hasRoom) return null;
+  const spareHeight = height - footerTop - 2 * LINE_HEIGHT;
+  if (!row || spareHeight < -0.01) return null;
+  // The key's line comes first, and then a gap that sets the row apart from the footers.
+  const top = footerTop + LINE_HEIGHT + clamp(spareHeight - LINE_HEIGHT, 0, ROW_GAP);
   const name = placeText('row', [{ text: row.name, tone: 'strong' }], -nameWidth, top);
   const texts = [name];
   const getEnd = (): number => max(texts, ({ box }) => box.x + box.width + TEXT_OFFSET) ?? 0;
@@ -490,7 +492,7 @@ function placeRow(
       if (barStart < Math.min(x2, right)) bars.push({ x1: barStart, x2: Math.min(x2, right) });
     }
   });
-  return { y: top + LINE_HEIGHT / 2, holds: bars, texts };
+  return { x1: -nameWidth, x2: plotWidth, y: top + LINE_HEIGHT / 2, holds: bars, texts };
 }
 
 /** The key takes the last row if that is free, or else the first. */
