@@ -209,7 +209,10 @@ test('a label that stays is never hidden, and slides from its old place', async 
 
 test('messages set out at once, even if undrawn events follow their send', async ({ page }) => {
   const advance = (ms: number) => page.evaluate(`advanceFrame(${ms})`);
-  const trails = page.locator('.slide-diagrams .timeline-trail[data-tone="phase-2"]');
+  // The old leader's slow accept is pale, and stays where it is.
+  const trails = page.locator(
+    '.slide-diagrams .timeline-trail[data-tone="phase-2"]:not([data-pale])',
+  );
   const getLength = () =>
     trails.evaluateAll((all: SVGPolylineElement[]) =>
       Math.max(...all.map((trail) => trail.getTotalLength())),
