@@ -133,10 +133,12 @@ const INTERFERENCES: Record<string, (scope: Paxoscope) => Promise<void>> = {
   async 'with a drop'(scope) {
     // The switch may have gone to a picture without arrows.
     await scope.pictureChoice('Messages').click();
-    await scope
-      .onTimeline(/S\d to S\d/)
-      .first()
-      .press('Enter');
+    const arrows = scope.onTimeline(/S\d to S\d/);
+    // A stop may only wait for a timer, and have no message yet.
+    await expect(async () => {
+      if ((await arrows.count()) === 0) await scope.button('Next phase').click();
+      await arrows.first().press('Enter', { timeout: 5000 });
+    }).toPass({ timeout: 60_000 });
   },
 };
 

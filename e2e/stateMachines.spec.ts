@@ -230,5 +230,6 @@ test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
     const names = await strip.locator('[data-moved] .state-row-name').allTextContents();
     for (const name of names) acted.add(name);
   }
-  expect([...acted]).toEqual(expect.arrayContaining(['Replica', 'Commander', 'Acceptor']));
+  // The strip stays with the leader's server.
+  expect([...acted]).toEqual(expect.arrayContaining(['Replica', 'Leader', 'Commander']));
 });
