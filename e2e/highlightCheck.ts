@@ -87,6 +87,7 @@ function drawnIn(panel: Locator): Promise<string> {
         const highlight = one.getAttribute('data-light') ?? one.getAttribute('data-lit');
         return [highlight, ...[x, y, width, height].map(Math.round)].join();
       });
+    // biome-ignore lint/performance/useDomNodeTextContent: Only rendered text counts here.
     return [root.innerText, ...parts].join('\n');
   });
 }

@@ -53,6 +53,7 @@ test('a lesson shows the same slides forwards, backwards, after a jump and after
 const seen = (page: Page): Promise<string> =>
   page.evaluate(() =>
     [...document.querySelectorAll<HTMLElement>('.slide-heading, main')]
+      // biome-ignore lint/performance/useDomNodeTextContent: Only rendered text counts here.
       .map(({ innerText }) => innerText)
       .join('\n'),
   );

@@ -134,6 +134,7 @@ for (const seed of SEEDS) {
       done.push(await actAtRandom(page, draw));
       for (let frame = 0; frame < 2; frame++) await page.clock.fastForward(100);
       const { text, position } = await page.evaluate(() => ({
+        // biome-ignore lint/performance/useDomNodeTextContent: Only rendered text counts here.
         text: document.body.innerText,
         position: Number(
           document.querySelector<HTMLInputElement>('[aria-label=Position]')?.value ?? 0,

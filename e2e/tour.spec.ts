@@ -55,6 +55,7 @@ const readVisible = (elements: Locator): Promise<string[]> =>
       const token = `.timeline-token[data-token="${element.getAttribute('data-arrow')}"] text`;
       const parts = [...element.querySelectorAll('text'), ...document.querySelectorAll(token)];
       const words = parts.map(({ textContent }) => textContent);
+      // biome-ignore lint/performance/useDomNodeTextContent: Only rendered text counts here.
       const text = element instanceof HTMLElement ? element.innerText : words.join(' ');
       return text.replace(/\s+/g, ' ').trim();
     }),

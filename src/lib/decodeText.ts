@@ -1,6 +1,5 @@
 export type DecodedText =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly reason: string };
+  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: string };
 
 /**
  * Decodes UTF-8, or UTF-16 as saved by Windows. Other encodings are rejected, because a wrong guess

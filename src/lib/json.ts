@@ -1,11 +1,6 @@
 /** Plain data, as allowed in worlds, events, messages and files. */
 export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [key: string]: Json | undefined };
+  null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
 /** Serializes with sorted keys, so values that are {@link isJsonEqual} give the same text. */
 export function canonicalJson(value: unknown): string {

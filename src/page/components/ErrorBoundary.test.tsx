@@ -8,6 +8,7 @@ test('a rendering error keeps the run, which can be rendered again or saved', as
   const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:saved');
   const download = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
   let broken = true;
+  // biome-ignore lint/correctness/noComponentHookFactories: It is created once for a test, never during a render.
   function Fragile() {
     if (broken) throw new Error('a bad day');
     return <p>All is well.</p>;

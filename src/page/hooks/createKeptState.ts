@@ -9,6 +9,7 @@ export function createKeptState<State extends object>(
   initial: State,
 ): (owner: object) => readonly [State, StoreApi<State>['setState']] {
   const stores = new WeakMap<object, StoreApi<State>>();
+  // biome-ignore lint/correctness/noComponentHookFactories: Modules create their hook once, never during a render.
   return function useKeptState(owner) {
     const store = stores.get(owner) ?? createStore(() => initial);
     stores.set(owner, store);

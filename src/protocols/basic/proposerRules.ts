@@ -93,11 +93,7 @@ export interface AnsweredEvent {
 
 export type AcceptorReplyEvent = PromiseEvent | AcceptedEvent | RejectEvent;
 export type ProposerEvent =
-  | ProposeEvent
-  | RetryEvent
-  | AcceptorReplyEvent
-  | LearnedEvent
-  | AnsweredEvent;
+  ProposeEvent | RetryEvent | AcceptorReplyEvent | LearnedEvent | AnsweredEvent;
 
 /** When the retry timer may be set: on sending requests, or after losing a round. */
 export type RetryTimerTrigger = 'asks' | 'has lost';

@@ -11,15 +11,7 @@ import type { Vote } from '../../paxos/vote';
  * `attempt` and `beat` give each resend its own random delay and loss.
  */
 export type MultiMessage =
-  | P1A
-  | P1B
-  | P2A
-  | P2B
-  | Heartbeat
-  | HeartbeatReply
-  | DecisionMessage
-  | PreVote
-  | PreVoteReply;
+  P1A | P1B | P2A | P2B | Heartbeat | HeartbeatReply | DecisionMessage | PreVote | PreVoteReply;
 
 /** Phase 1 request, for all slots at once. */
 export interface P1A {

@@ -32,9 +32,7 @@ export interface ScenarioEntry {
 export type TextEntry = v.InferOutput<typeof textEntrySchema>;
 
 export type PlaylistEntry =
-  | ScenarioEntry
-  | TextEntry
-  | v.InferOutput<typeof lessonEntrySchema | typeof titleEntrySchema>;
+  ScenarioEntry | TextEntry | v.InferOutput<typeof lessonEntrySchema | typeof titleEntrySchema>;
 
 /** Slides from several scenarios, arranged for a lecture. */
 export interface Playlist {

@@ -16,6 +16,7 @@ const start = (seq: number): object => ({ start: { peer: 'S1', seq, value: 'x' }
 
 async function openEditor(cluster: object, script: readonly unknown[]) {
   const now = {} as { draft: ReturnType<typeof useLessonDraft>; preview: DraftDisplay };
+  // biome-ignore lint/correctness/noComponentHookFactories: It is created once for a test, never during a render.
   function Probe(): null {
     now.draft = useLessonDraft();
     now.preview = useDraftDisplay(now.draft);

@@ -35,11 +35,7 @@ import type { RunSource } from './recentEvents';
 export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
 
 export type HistoryEntry =
-  | DecidedEntry
-  | CatchUpEntry
-  | UnfinishedEntry
-  | RefusedEntry
-  | StatusEntry;
+  DecidedEntry | CatchUpEntry | UnfinishedEntry | RefusedEntry | StatusEntry;
 
 /** The first decision of a value in a slot, with those that followed it in the ordinary way. */
 export interface DecidedEntry {

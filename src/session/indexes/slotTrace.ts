@@ -27,12 +27,7 @@ import { findMinStanding } from '../queries/minStanding';
  * how the cluster stood after it, so that any part of a long run can be drawn without a replay.
  */
 export type SlotEvent =
-  | ProposalEvent
-  | IgnoredEvent
-  | DecisionEvent
-  | StatusEvent
-  | NetworkEvent
-  | QuietEvent;
+  ProposalEvent | IgnoredEvent | DecisionEvent | StatusEvent | NetworkEvent | QuietEvent;
 
 interface BaseEvent {
   readonly eventIndex: number;

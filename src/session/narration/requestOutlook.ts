@@ -13,8 +13,7 @@ import { findClusterObstacle } from './obstacles';
 
 /** A client's call without a reply, or a slot that is proposed in but decided nowhere. */
 export type WaitingRequest =
-  | { readonly client: Address; readonly id: number }
-  | { readonly slot: number };
+  { readonly client: Address; readonly id: number } | { readonly slot: number };
 
 /** What becomes of a request if the user does nothing more. */
 export interface RequestOutlook {

@@ -18,13 +18,7 @@ export interface StopCheckContext {
 }
 
 export type StopConditionId =
-  | 'chosen'
-  | 'decided'
-  | 'hole'
-  | 'leader'
-  | 'conflict'
-  | 'answer'
-  | 'violation';
+  'chosen' | 'decided' | 'hole' | 'leader' | 'conflict' | 'answer' | 'violation';
 
 /**
  * A condition for "Run until". It is evaluated on a single event, so it does not hold again at the

@@ -44,6 +44,7 @@ function operationOf(fields: Fields, since: bigint): HistoryOperation | string {
 function originOf(entries: readonly LogEntry[]): bigint {
   const times = entries.flatMap(({ fields }) => wholeOf(fields.get('call')) ?? []);
   const isLong = times.some((time) => !Number.isSafeInteger(Number(time)));
+  // biome-ignore lint/complexity/useMathMinMax: Math.min does not take bigints.
   return isLong ? times.reduce((a, b) => (b < a ? b : a)) : 0n;
 }
 

@@ -35,7 +35,7 @@ function facesOf(sheets: Iterable<CSSStyleSheet> | StyleSheetList): FontFaceInfo
   );
 }
 
-function faceOf(style: CSSStyleDeclaration, base: string): FontFaceInfo[] {
+function faceOf(style: CSSFontFaceRule['style'], base: string): FontFaceInfo[] {
   const read = (name: string) => style.getPropertyValue(name);
   const address = /url\("?([^")]+)"?\)/.exec(read('src'))?.[1];
   if (address === undefined) return [];

@@ -13,8 +13,7 @@ import { clusterEventCodec } from './eventCodec';
 
 /** Either a bundled scenario, with its digest when the link was made, or an inline scenario. */
 export type LinkScenarioSource =
-  | { readonly id: string; readonly digest: string }
-  | { readonly scenario: Scenario };
+  { readonly id: string; readonly digest: string } | { readonly scenario: Scenario };
 
 /** The contents of a link. `S` is the selection type. */
 export interface RunLink<S> {

@@ -5,8 +5,7 @@ import type { ClusterTarget } from './model';
  * "link:1-3".
  */
 export type ClusterMenuTarget =
-  | ClusterTarget
-  | { readonly kind: 'link'; readonly ends: readonly [number, number] };
+  ClusterTarget | { readonly kind: 'link'; readonly ends: readonly [number, number] };
 
 /** The `data-menu` of what an event happened on, or an empty string. */
 export function findMenuKey(element: EventTarget | null): string {
