@@ -1,11 +1,13 @@
 import { type ReactElement, type ReactNode, type SVGProps, useRef } from 'react';
+import type { Box } from '../../../lib/geometry';
 import { formatList } from '../../../paxos/ruleText';
 import { formatAddress } from '../../../sim/address';
 import { memoByValue } from '../../memoByValue';
+import { useRecycledKeys } from '../../useRecycledKeys';
 import type { TimelineTarget } from '../timeline/findTarget';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../timeline/geometry';
 import { BASELINE, createToPixels, LabelText, type ToPixels } from '../timeline/LabelText';
-import { getLook, getText } from '../timeline/model';
+import { getLook, getText, type Tally } from '../timeline/model';
 import { getCrossPoints } from '../timeline/paths';
 import { TallyDots } from '../timeline/TallyDots';
 import { DOT_SPACING, getTallyAt } from '../timeline/tally';
@@ -47,6 +49,7 @@ export function Columns(props: ColumnsProps): ReactElement {
   const key = layout.texts.find(({ kind }) => kind === 'key');
   const group = useRef<SVGGElement>(null);
   const keys = layout.columns.map(({ column }) => column.key);
+  const recycledKeys = useRecycledKeys(keys, group);
   useSlidingColumns(
     new Map(layout.columns.map(({ column, x }) => [column.key, x])),
     props.isMoving,
@@ -81,21 +84,23 @@ export function Columns(props: ColumnsProps): ReactElement {
         </g>
       ))}
       <g ref={group}>
-        {layout.columns.map((placed) => (
+        {layout.columns.map((placed, i) => (
           <g
-            key={placed.column.key}
+            key={recycledKeys[i]}
             className="column"
             data-waiting={placed.column.firstStep > shownStep || undefined}
           >
-            {renderTally(placed, shownStep, px)}
-            <ColumnView
-              placed={holdBackFooter(placed, shownStep)}
-              proposerY={
-                placed.column.proposer === undefined ? null : lanes.yOf(placed.column.proposer)
-              }
-              fontSize={fontSize}
-              roles={getRoles(placed, getTargetProps)}
-            />
+            <g transform={`translate(${px(placed.x)})`}>
+              <ColumnView
+                placed={centreOnAxis(holdBackFooter(placed, shownStep))}
+                tally={placed.column.tally && getTallyAt(placed.column.tally, shownStep)}
+                proposerY={
+                  placed.column.proposer === undefined ? null : lanes.yOf(placed.column.proposer)
+                }
+                fontSize={fontSize}
+                roles={getRoles(placed, getTargetProps)}
+              />
+            </g>
           </g>
         ))}
       </g>
@@ -127,6 +132,23 @@ export function Columns(props: ColumnsProps): ReactElement {
   );
 }
 
+/** A column is drawn around its own axis, so that moving it changes one attribute and renders none of its parts. */
+function centreOnAxis(placed: PlacedColumn): PlacedColumn {
+  const { x, x1, x2, marks, texts, dots } = placed;
+  // Without rounding, equal distances would differ in their last digits.
+  const move = (position: number): number => Math.round(1000 * (position - x)) / 1000;
+  const moveBox = (box: Box): Box => ({ ...box, x: move(box.x) });
+  return {
+    ...placed,
+    x: 0,
+    x1: move(x1),
+    x2: move(x2),
+    marks: marks.map((mark) => ({ ...mark, box: moveBox(mark.box) })),
+    texts: texts.map((text) => ({ ...text, box: moveBox(text.box) })),
+    dots: dots && { ...dots, x: move(dots.x) },
+  };
+}
+
 function getLineLook(column: Column | undefined): number | 'none' | undefined {
   const styleIndex = column?.line?.styleIndex;
   return styleIndex === null ? 'none' : styleIndex;
@@ -137,10 +159,8 @@ const MIN_DOT_SPACING = 0.5;
 const TINT_PADDING = 0.3;
 
 /** The dots of a phase, and its tint while it is in progress. */
-function renderTally(placed: PlacedColumn, shownStep: number, px: ToPixels): ReactNode {
-  const { column, x1, x2, texts, dots, bottom } = placed;
-  if (!column.tally) return null;
-  const tally = getTallyAt(column.tally, shownStep);
+function renderTally(placed: PlacedColumn, tally: Tally, px: ToPixels): ReactNode {
+  const { x1, x2, texts, dots, bottom } = placed;
   const spacing = Math.min(DOT_SPACING, (x2 - x1) / tally.size);
   const dotsLeft = dots ? dots.x - (tally.size * spacing) / 2 : x1;
   const left = Math.min(x1, dotsLeft);
@@ -197,6 +217,7 @@ function getRoles({ column, marks }: PlacedColumn, getTargetProps: GetTargetProp
 
 interface ColumnViewProps {
   readonly placed: PlacedColumn;
+  readonly tally: Tally | undefined;
   readonly proposerY: number | null;
   readonly fontSize: number;
   readonly roles: Roles;
@@ -204,7 +225,7 @@ interface ColumnViewProps {
 
 /** Most columns stay as they are from one step to the next, and are then not rendered again. */
 const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): ReactElement {
-  const { placed, proposerY, fontSize, roles } = props;
+  const { placed, tally, proposerY, fontSize, roles } = props;
   const { column, x, top, bottom, marks, texts } = placed;
   const { line } = column;
   const px = createToPixels(fontSize);
@@ -236,6 +257,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   const isNamed = (_: PlacedMark, i: number): boolean => roles.marks[i]?.role !== undefined;
   return (
     <>
+      {tally && renderTally(placed, tally, px)}
       {renderQuorum(placed, px)}
       <g className="column-body" {...roles.column}>
         {line && (

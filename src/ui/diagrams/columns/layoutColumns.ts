@@ -298,8 +298,9 @@ interface Folding {
 function chooseFolding(model: ColumnsModel, { headingCount }: Rows, room: ColumnsRoom): Folding {
   const { columns } = model;
   const isNarrow = room.plotWidth < NARROW_PLOT;
+  const bareWidths = getWidths(model, headingCount, 0);
   function foldAt(foldWidth: number, gap: number, mayFoldLast = false): Folding {
-    const widths = getWidths(model, headingCount, gap);
+    const widths = bareWidths.map((bare) => bare + gap);
     const width = room.width + 0.01;
     const space = { widths, foldWidth: foldWidth + gap, width, isNarrow, mayFoldLast };
     return { foldWidth, gap, widths, folded: foldColumns(model, space) };
