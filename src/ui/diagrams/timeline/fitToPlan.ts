@@ -18,7 +18,8 @@ import { cutBefore, getMoments } from './window';
 /** The width in em of a message or timer that has no place in the plan. */
 const UNPLANNED_WIDTH = 3;
 
-const FITS = new WeakMap<TimelineModel, { readonly key: string; readonly fit: Fit }>();
+/** Each frame tries its plan in several widths, to see what that leaves for the columns. */
+const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
 
 /** Puts each step where it will be in the model's plan, or fits the model itself if it is not in that view yet. */
 export function fitToPlan(
@@ -85,8 +86,9 @@ function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
     lanes.gap,
     lanes.bottom,
   ].join();
-  const known = FITS.get(plan);
-  const fit = known?.key === key ? known.fit : fitToLabels(plan, lanes, room);
-  FITS.set(plan, { key, fit });
+  const known = FITS.get(plan) ?? new Map<string, Fit>();
+  const fit = known.get(key) ?? fitToLabels(plan, lanes, room);
+  known.set(key, fit);
+  FITS.set(plan, known);
   return fit;
 }
