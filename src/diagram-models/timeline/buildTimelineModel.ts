@@ -176,7 +176,7 @@ function buildArrow(
   if (carried)
     rest.push([
       { text: carried.isRelayed ? 'relays' : 'with', kind: 'term' },
-      { text: `Done ${carried.done}`, kind: 'data' },
+      { text: `Done ${carried.done}`, kind: 'data', tone: 'strong' },
     ]);
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
   const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
