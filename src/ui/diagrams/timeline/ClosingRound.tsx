@@ -7,6 +7,8 @@ import { getArrowPoints } from './paths';
 interface ClosingRoundProps {
   readonly layout: TimelineLayout;
   readonly px: ToPixels;
+  /** The run is playing or in a transition. A seek does neither, and shows its destination at once. */
+  readonly isMoving: boolean;
 }
 
 interface Closing {
@@ -20,7 +22,7 @@ interface Closing {
 const MIN_OPEN_MS = 600;
 
 /** When the next round begins, the arrows of the last one shrink into its column or towards the log, to show where they went. */
-export function ClosingRound({ layout, px }: ClosingRoundProps): ReactElement | null {
+export function ClosingRound({ layout, px, isMoving }: ClosingRoundProps): ReactElement | null {
   const previous = useRef(layout);
   const openedAt = useRef(0);
   const [closing, setClosing] = useState<Closing | null>(null);
@@ -30,10 +32,12 @@ export function ClosingRound({ layout, px }: ClosingRoundProps): ReactElement | 
     if (before.model.openSlot === layout.model.openSlot) return;
     const wasSeen = performance.now() - openedAt.current >= MIN_OPEN_MS;
     openedAt.current = performance.now();
-    const hasMotion = wasSeen && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const isNextEvent = layout.model.currentStep === before.model.currentStep + 1;
+    const isFollowed = wasSeen && (isMoving || isNextEvent);
+    const hasMotion = isFollowed && !matchMedia('(prefers-reduced-motion: reduce)').matches;
     const next = hasMotion ? findClosing(before, layout) : null;
     if (next) setClosing(next);
-  }, [layout]);
+  }, [layout, isMoving]);
   if (!closing) return null;
   const { from, x } = closing;
   return (

@@ -255,7 +255,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 isMoving={getPace(motion?.speed ?? 0, hop !== null) === 'watched'}
               />
             )}
-            <ClosingRound layout={target} px={px} />
+            <ClosingRound
+              layout={target}
+              px={px}
+              isMoving={hop !== null || Boolean(motion?.speed)}
+            />
             {layout.arrows.map((placed, i) => {
               const travel = getTravelState(placed.arrow, hop);
               // A message that a transition has yet to deliver is drawn as it was in flight.

@@ -134,7 +134,8 @@ export function Tokens(props: TokensProps): ReactElement {
       if (moving && endings.current) endAtCross(id, position, layout, endings.current, px);
     }
     draw();
-    return moving?.subscribe(draw);
+    const isTravelling = speed > 0 || Boolean(hop);
+    return isTravelling ? moving?.subscribe(draw) : undefined;
   });
 
   return (
