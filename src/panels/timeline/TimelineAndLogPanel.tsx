@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useContext } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
@@ -22,8 +22,9 @@ export function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
   const lanes = useSession(useShallow(getFocusedLanes));
   const picture = useShownPicture(false);
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const isBare = useContext(BarePanelsContext);
   return (
-    <div className="timeline-and-log">
+    <div className="timeline-and-log" data-bare={isBare}>
       <TimelineWithLog
         lanes={lanes}
         serverCount={serverCount}

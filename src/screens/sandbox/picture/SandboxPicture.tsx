@@ -30,7 +30,11 @@ export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElem
   return (
     <div className="sandbox-picture">
       <div className="picture-card" data-stacked={fit.isStacked} style={counts}>
-        <div className="picture-diagrams" data-has-chart={Boolean(machines.side)}>
+        <div
+          className="picture-diagrams"
+          data-cluster={showsCluster || undefined}
+          data-has-chart={Boolean(machines.side)}
+        >
           {showsCluster ? (
             <>
               <ClusterAndLog />
