@@ -50,22 +50,16 @@ export default defineConfig(({ mode }) => ({
             },
             // Practice needs this, and nothing else of the next two groups.
             { name: 'tabs', test: /[\\/]TabBar\.tsx$/ },
-            // The strip needs this, and nothing else of the statechart's group.
-            { name: 'variables', test: /[\\/]useRoleVariables\.ts$/ },
-            // Screens without a run download the link when Share is opened.
-            { name: 'link', test: /[\\/](LinkSection|useShareLink|copyText)\.tsx?$/ },
             // Every screen with a run draws these.
             {
               name: 'diagrams',
               test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource)\.tsx?$/,
             },
-            // A lesson and the sandbox both need all of these, and they compress better together.
+            // A lesson and the sandbox both need all of these, which would otherwise be a request each.
             {
               name: 'commands',
               test: /[\\/](LinkAndEmbed|RichText|presentationCommands|ClusterDiagram|useHighlightedCall|keyValue|FullPageLink|DownloadedRolesView|logPanel|imageExport)\.(tsx?|css)$/,
             },
-            // The strip downloads a statechart and its dialog together.
-            { name: 'statechart', test: /[\\/](RoleChart|StatechartDialog)\.tsx$/ },
           ],
         },
       },
