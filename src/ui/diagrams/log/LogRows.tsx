@@ -104,13 +104,14 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
               ···
             </i>
           );
+        const namesGround = cell.kind === 'forgotten' && context.labels.lacksForgottenTerm;
         return (
           <LogCellView
             key={columnKeys[i]}
             cell={cell}
             cellWidth={layout.cellWidth}
             cellLines={layout.cellLines}
-            namesEveryState={layout.namesEveryState}
+            namesEveryState={layout.namesEveryState || namesGround}
             isBoundary={first === row.boundary?.column}
             row={row.id}
             slot={slot}

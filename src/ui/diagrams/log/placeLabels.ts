@@ -1,6 +1,6 @@
 /* Places the labels that belong to positions in the log, above its numbers and under its rows, so that none overlaps another. */
 
-import { sum } from 'd3-array';
+import { sort, sum } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
 import { getTextWidth } from '../textWidth';
 import { getChipWidth } from './fitCell';
@@ -27,6 +27,8 @@ export interface LogLabels {
   readonly head: readonly PlacedLabel[];
   /** Those under each row. */
   readonly rows: readonly (readonly PlacedLabel[])[];
+  /** No label says what the grey ground means, so its cells have to. */
+  readonly lacksForgottenTerm: boolean;
 }
 
 export interface LabelSource {
@@ -38,6 +40,7 @@ export interface LabelSource {
   readonly termPlace: 'title' | 'names' | 'first column' | 'above';
 }
 
+const LABEL_GAP = 0.15;
 const PADDING = { boundary: 0.9, progress: 0.8, 'hold-up': 0.3, remark: 0.2, chosen: 0 };
 
 /** The chosen value stands above its number only while the cells do not tell it, or when it is pointed at. */
@@ -79,6 +82,8 @@ function createLine(from: number, to: number) {
       if (left !== undefined) labels.push({ kind, text, left, width });
       return left !== undefined;
     },
+    listPlacesBeside: (width: number): number[] =>
+      labels.flatMap((one) => [one.left - width - LABEL_GAP, one.left + one.width + LABEL_GAP]),
     getEnd: (): number => Math.max(from, ...labels.map(({ left, width }) => left + width)),
   };
 }
@@ -106,7 +111,7 @@ export function placeLabels(source: LabelSource): LogLabels {
 
   placeBoundaries(source, head, rows);
   for (const [i, row] of model.rows.entries()) placeProgress(source, row, rows[i] as Line);
-  placeForgottenTerm(source, head, rows);
+  const hasForgottenTerm = placeForgottenTerm(source, head, rows);
 
   const earlier = scale.start - (model.forgottenCount ?? 0);
   const later = model.columnCount - scale.end;
@@ -121,6 +126,7 @@ export function placeLabels(source: LabelSource): LogLabels {
   return {
     head: head.labels.filter(({ kind }) => kind !== 'chosen'),
     rows: rows.map(({ labels }) => labels),
+    lacksForgottenTerm: !hasForgottenTerm,
   };
 }
 
@@ -160,11 +166,19 @@ function placeBoundaries(
       if (!isAtTop) addBelow();
     } else if (!namedInHead.has(column)) {
       namedInHead.add(column);
-      // Only the first row's line reaches the head, so any other number says whose it is.
+      // Only the first row's line reaches the head. Any other number says whose it is, and so may stand aside.
       const owner = `${step[0]?.name}:`;
       const full = step[0] === rows[0] ? text : `${owner} ${text}`;
-      if (!head.add('boundary', full, rightFirst))
-        head.add('boundary', `${owner} ${number}`, rightFirst);
+      const brief = `${owner} ${number}`;
+      const aside = (width: number): number[] =>
+        sort(head.listPlacesBeside(width), (left) => Math.abs(left - x));
+      const forms = [
+        [full, rightFirst],
+        [brief, rightFirst],
+        [`${owner} ${text}`, aside],
+        [brief, aside],
+      ] as const;
+      forms.some(([wording, getPlaces]) => head.add('boundary', wording, getPlaces));
     }
   }
 }
@@ -187,11 +201,11 @@ function placeProgress({ model, layout, scale }: LabelSource, row: LogRow, line:
   if (holdUp) line.add('hold-up', holdUp, () => [line.getEnd() + layout.gap]);
 }
 
-/** The word stands on the grey ground: above the first row, or else under a row that has some. */
-function placeForgottenTerm(source: LabelSource, head: Line, lines: readonly Line[]): void {
+/** The word stands on the grey ground: above the first row, or else under a row that has some. Returns whether it found room. */
+function placeForgottenTerm(source: LabelSource, head: Line, lines: readonly Line[]): boolean {
   const { model, scale } = source;
   const { forgottenTerm } = model;
-  if (!forgottenTerm) return;
+  if (!forgottenTerm) return false;
   const from = scale.getEdge(scale.start);
   for (const [row, line] of [[0, head] as const, ...lines.entries()]) {
     const to = scale.getEdge(findGroundEnd(source, row));
@@ -200,6 +214,7 @@ function placeForgottenTerm(source: LabelSource, head: Line, lines: readonly Lin
       edges
         .filter((edge) => edge - width >= from)
         .map((edge) => Math.max(from, edge - width - 0.2));
-    if (line.add('remark', forgottenTerm, getPlaces)) return;
+    if (line.add('remark', forgottenTerm, getPlaces)) return true;
   }
+  return false;
 }
