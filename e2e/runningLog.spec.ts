@@ -133,6 +133,31 @@ test.describe('at rest', () => {
       }
     });
 
+  test('a cell says that it is forgotten where its ground has no room for the word', async ({
+    page,
+  }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, ['a=1', 'b=2']);
+    const forgotten = page.locator('.log-cell[data-state="forgotten"]');
+    await expect(forgotten).toHaveCount(3);
+    while ((await forgotten.count()) > 1) await scope.button('Step back').click();
+    await expect(forgotten).toHaveText(['a=1']);
+    await scope.button('Details').click();
+    await expect(forgotten).toHaveText(['a=1forgotten']);
+  });
+
+  test('with Details open, a long log leaves the round its labels', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, SIX_REQUESTS);
+    await scope.button('Details').click();
+    await expect(scope.panel('Inspector')).toBeVisible();
+    await waitForLayout(page);
+    const words = await page.locator('.timeline-label text').allTextContents();
+    expect(words).toEqual(expect.arrayContaining(['prepare', 'promise', 'accept', 'accepted']));
+  });
+
   test('words are whole in the cells and in the store', async ({ page }) => {
     const scope = new Paxoscope(page);
     const requests = ['name=alice', 'city=paris', 'lang=go'];

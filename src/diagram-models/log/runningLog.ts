@@ -1,6 +1,7 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
 import { clamp } from '../../lib/geometry';
+import { getProtocol } from '../../protocols/registry';
 import { getRequestedAt } from '../../session/explanation/openRound';
 import type { HistorySource } from '../../session/explanation/slotHistory';
 import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
@@ -29,7 +30,7 @@ export function listKeptColumns(model: LogGridModel, focusColumn: number): reado
 }
 
 /** The widths in em that the timeline keeps before the log gets more than it needs. */
-const TIMELINE_WIDTHS = { round: 43, wideRound: 64, columns: 56 };
+const TIMELINE_WIDTHS = { round: 43, roundWithElection: 47, wideRound: 64, columns: 56 };
 /** The slots that the log needs beside a round, and beside columns. */
 const NEEDED_COLUMNS = { round: 6, columns: 4 };
 /** The slots that it keeps in a narrow window. */
@@ -43,6 +44,7 @@ export function measureRunningLog(
   source: LogSource,
   run: HistorySource,
   picture: PictureName,
+  isDetailed = false,
 ): LogMeasures {
   const whole = getLogShape(source);
   const shape = { ...whole, fields: whole.fields.map((field) => limitKeys(field, USUAL_KEYS)) };
@@ -56,13 +58,19 @@ export function measureRunningLog(
   const isDisturbed = run.trace.actions.some((at) => at > requestedAt && at <= run.eventIndex);
   const takesSpareRoom = notable === 0 && !isDisturbed && used > 1;
   const wantedColumns = clamp(used, FIRST_COLUMNS, NEEDED_COLUMNS.round);
-  const roundWidth = takesSpareRoom ? TIMELINE_WIDTHS.round : TIMELINE_WIDTHS.wideRound;
+  const { hasLeader } = getProtocol(source.snapshot.protocol);
+  const routineWidth = TIMELINE_WIDTHS[hasLeader ? 'roundWithElection' : 'round'];
+  const roundWidth = takesSpareRoom ? routineWidth : TIMELINE_WIDTHS.wideRound;
+  // A log of one slot gives up its empty columns before any of the timeline's is folded.
+  const columnsWidth = used > 1 ? TIMELINE_WIDTHS.columns : TIMELINE_WIDTHS.wideRound;
+  // The low lanes of Details need width for the round's labels, and its log scrolls.
+  const leastColumns = LEAST_COLUMNS[isDetailed ? 'columns' : neighbour];
   const foldRoom = kept > LEAST_COLUMNS[neighbour] ? FOLD_WIDTH + GAP.compact : 0;
   return {
     ...needed,
-    compactWidth: measure(LEAST_COLUMNS[neighbour]).minWidth + foldRoom,
+    compactWidth: measure(leastColumns).minWidth + foldRoom,
     width: takesSpareRoom ? Infinity : measureLog(shape, wantedColumns, 'compact').minWidth,
-    timelineWidth: picture === 'messages' ? roundWidth : TIMELINE_WIDTHS.columns,
+    timelineWidth: picture === 'messages' ? roundWidth : columnsWidth,
   };
 }
 

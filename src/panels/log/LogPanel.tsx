@@ -78,6 +78,7 @@ export function useLogMeasures(picture: PictureName): LogMeasures {
         { snapshot, scenario, labels, showsChosen: preferences.observer, ...options },
         state,
         picture,
+        choice.isDetailed,
       );
     }),
   );
