@@ -9,7 +9,7 @@ import {
 } from '../../cluster/serverQueries';
 import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
-import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { buildPicture, FILTER, layOut, openRun } from '../../session/explanation/clicks.testkit';
 import { explainRun } from '../../session/explanation/explainRun';
 import { findRemarks } from '../../session/narration/describeState';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
@@ -21,6 +21,7 @@ import { foldLog } from '../../ui/diagrams/log/selectColumns';
 import { createSlotScale } from '../../ui/diagrams/log/slotScale';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { playUnsafeRun } from '../columns/unsafeRuns.testkit';
+import { buildFocusedTimeline } from '../timeline/focusedTimeline';
 import { buildLogModel } from './buildLogModel';
 import { listKeptColumns, RUNNING_LOG_OPTIONS } from './runningLog';
 
@@ -68,8 +69,8 @@ function checkRows(model, snapshot, lastHeld) {
   }
 }
 
-function checkLabels(model, width) {
-  const layout = layoutSharedLog(model, { width, density: 'compact' }, 5);
+function checkLabels(model, width, rowHeight) {
+  const layout = layoutSharedLog(model, { width, density: 'compact' }, rowHeight);
   const tracks = foldLog(model, listKeptColumns(model, model.columnCount - 1), layout).map(
     (track) => ({ ...track, column: model.getColumn(track.last) }),
   );
@@ -86,12 +87,14 @@ function checkLabels(model, width) {
   const numbers = [head, ...rows]
     .flat()
     .filter(({ kind }) => kind === 'boundary')
-    .map(({ text }) => Number(text.match(/\d+/)));
+    .map(({ text }) => Number(text.match(/ \d+/)));
   expect(new Set(numbers)).toEqual(
     new Set(model.rows.flatMap(({ boundary }) => boundary?.slot ?? [])),
   );
   const labelled = rows.map((line) => line.some(({ kind }) => kind === 'progress'));
-  expect(labelled).toEqual(model.rows.map(({ progressCount }) => progressCount > 0));
+  expect(labelled).toEqual(
+    model.rows.map(({ progressCount }) => layout.hasRowLabels && progressCount > 0),
+  );
 }
 
 describe.each(PROTOCOL_NAMES)(
@@ -108,7 +111,8 @@ describe.each(PROTOCOL_NAMES)(
             const snapshot = records.snapshotAt(next);
             const model = build({ snapshot, scenario });
             checkRows(model, snapshot, lastHeld);
-            checkLabels(model, next % 2 === 0 ? 24 : 46);
+            checkLabels(model, next % 2 === 0 ? 24 : 46, 5);
+            checkLabels(model, next % 2 === 0 ? 32 : 46, 3);
           }
         }
         playUnsafeRun(protocol, seed, checkUpTo, peers);
@@ -177,6 +181,33 @@ test('the first forgetting gets a caption, and a later one a label and a note', 
     { from: 3, to: 1 },
   ]);
   expect(columns.columns).toEqual([]);
+});
+
+test('the message that moved Min is emphasized only at the stop whose caption names it', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  const emphasized = [];
+  for (const value of '1234') {
+    run.call(0, 'put', value);
+    for (let [stop] = run.goByPhase(1); stop; [stop] = run.goByPhase(1)) {
+      const options = { filter: FILTER, closesRounds: true, milestone: stop.topic };
+      const { arrows } = buildFocusedTimeline(run.source(), options);
+      const pointed = arrows.filter(({ focus }) => focus === 'pointed');
+      emphasized.push(...pointed.map(({ lines }) => [getText(lines), stop.caption]));
+    }
+  }
+  expect(emphasized).toEqual([['promise with Done 0', expect.stringContaining('brings Done 0')]]);
+});
+
+test('beside the columns of several faults, the message that moved Min stays pale but is labelled', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  crash(run, 3);
+  run.act({ type: 'restart', node: 3 });
+  for (const value of '123') send(run, 'put', 'a', value);
+  const model = buildPicture(run.source(), 'messages');
+  const { labels, columns } = layOut(model, run.state(), { width: 1318, height: 400, em: 14 });
+  expect(columns.columns).toHaveLength(2);
+  const label = labels.find(({ request }) => getText(request.rows) === 'promise with Done 1');
+  expect(label.request.arrow.focus).toBe('past');
 });
 
 test('keys keep their places, and the key in use is shown, named and marked', () => {

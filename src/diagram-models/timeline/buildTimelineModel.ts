@@ -168,11 +168,12 @@ function buildArrow(
   const isVerbose = style.labels === 'full if pinned' && pinned.has(message.id);
   const arrow = createArrow(withMessageAsRead(message, snapshot.world), timeline, isVerbose);
   const focus = FOCUS[timeline.getEmphasis(message)];
-  const isShort =
-    style.labels === 'by round' && focus !== 'past' && message.id !== style.unabridged;
+  const carried = style.doneCarriers.get(message.id);
+  const movedMin = carried !== undefined;
+  const isLabelled = focus !== 'past' || movedMin;
+  const isShort = style.labels === 'by round' && isLabelled && message.id !== style.unabridged;
   const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
   const [heading = [], ...rest] = label;
-  const carried = style.doneCarriers.get(message.id);
   if (carried)
     rest.push([
       { text: carried.isRelayed ? 'relays' : 'with', kind: 'term' },
@@ -191,6 +192,7 @@ function buildArrow(
     lines,
     focus,
     isDeciding,
+    movedMin,
     from: getLane(message.from),
     to: getLane(message.to),
   };

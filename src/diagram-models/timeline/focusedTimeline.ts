@@ -1,6 +1,7 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
+import { isNotableForgetting } from '../../session/explanation/minFacts';
 import { findLaterSlot } from '../../session/explanation/openRound';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
@@ -100,10 +101,14 @@ export function buildFocusedTimeline(
   const { actions, choices, evidence } = explanation;
   const parts = (filter.slot === null && !scripted && options.milestone?.parts) || [];
   const told = parts.flatMap((part) => findToldMessages(seen, part)).map(({ id }) => id);
-  // Several rounds, or the columns of several faults, leave no room for a label that no caption asks for.
+  // Several rounds, or the columns of several faults, can spare no width for a label that no caption asks for.
   const isRoomy = options.closesRounds && countNotableEntries(seen) <= 1;
-  const doneCarriers = findDoneCarriers(seen, parts, isRoomy ? focus.messages : new Set());
-  const strong = [...new Set([...focus.messages, ...told, ...doneCarriers.keys()])].flatMap(
+  const doneCarriers = findDoneCarriers(seen, parts, focus.messages);
+  const isAboutMin = parts.some(
+    ({ kind, step, slot = 0 }) => kind === 'min' && isNotableForgetting(step, slot),
+  );
+  const strongCarriers = isRoomy || isAboutMin ? [...doneCarriers.keys()] : [];
+  const strong = [...new Set([...focus.messages, ...told, ...strongCarriers])].flatMap(
     (id) => trace.messages[id - 1] ?? [],
   );
   const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
@@ -137,8 +142,9 @@ export function buildFocusedTimeline(
           ),
     getEmphasis({ id }) {
       if (id === stepped?.id) return 'pointed';
+      if (isAboutMin && doneCarriers.has(id)) return 'pointed';
       if (landmarks.has(id) || told.includes(id)) return 'evidence';
-      if (!focus.messages.has(id) && !doneCarriers.has(id)) return 'pale';
+      if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
       return options.slide && snapshot.violations.length > 0 ? 'pointed' : 'strong';

@@ -75,6 +75,7 @@ function describePhase(
     messageIds: [...own, ...rejections].map(({ id }) => id),
     heading: [name, { text: ballotName }, ...value, ...purpose],
     reason: explainBallotName(ballot.ballot),
+    plainHeading: [name, { text: ballotName }, ...value],
     briefHeading: [name, ...value],
     tally,
     ...describeResult(source, phase, tally),

@@ -14,7 +14,6 @@ import {
 } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
-import { getHeading } from '../../ui/diagrams/timeline/placePhases';
 
 /** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */
 const LAPTOP = { width: 1318, height: 330, em: 15 };
@@ -55,8 +54,8 @@ function formatLayout({ arrows, labels, phases }) {
       return `arrow ${formatPoint(x1, y1)} to ${formatPoint(x2, y2)}  ${arrow.name}${pale}`;
     }),
     ...phases.map(
-      ({ phase, heading, isBrief }) =>
-        `heading ${formatPoint(heading.x, heading.y)}  ${getText([getHeading(phase, isBrief)])}`,
+      ({ phase, heading, headingForm }) =>
+        `heading ${formatPoint(heading.x, heading.y)}  ${getText([phase[headingForm]])}`,
     ),
     ...labels
       .toSorted((a, b) => a.box.x - b.box.x || a.box.y - b.box.y)

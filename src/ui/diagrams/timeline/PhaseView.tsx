@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { LINE_HEIGHT } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
 import { getLook, getText } from './model';
-import { getHeading, type PlacedPhase, TALLY_GAP } from './placePhases';
+import { type PlacedPhase, TALLY_GAP } from './placePhases';
 import { TallyDots } from './TallyDots';
 import {
   countMissing,
@@ -24,7 +24,7 @@ const TINT_PADDING = 0.35;
 
 /** One phase of a round: its heading, its tally, and a tint while it is in progress. */
 export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): ReactElement {
-  const { phase, isBrief, hasBriefTally, heading, tally: row } = placed;
+  const { phase, headingForm, hasBriefTally, heading, tally: row } = placed;
   const px = createToPixels(fontSize);
   const tally = getTallyAt(phase.tally, shownStep);
   const missing = countMissing(tally);
@@ -57,7 +57,7 @@ export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): Reac
         data-tone="strong"
         transform={`translate(${px(heading.x)} ${px(heading.y)})`}
       >
-        <LabelText rows={[getHeading(phase, isBrief)]} align={0.5} fontSize={fontSize} />
+        <LabelText rows={[phase[headingForm]]} align={0.5} fontSize={fontSize} />
       </g>
       <TallyDots
         tally={tally}

@@ -112,10 +112,15 @@ export function getLabelRequests(
     const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
     return { ...request, shorter };
   }
+  const paleCarriers = model.arrows.filter(({ focus, movedMin }) => focus === 'past' && movedMin);
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
     ...(model.waits ?? []).flatMap((wait) => (wait.isPast ? [] : getWaitRequest(wait, lanes))),
     ...arrows.map(labelArrow),
+    ...paleCarriers.map((arrow) => ({
+      ...getArrowRequest(arrow, omitParts(shorten(arrow), 'tag'), lanes, 'stacked'),
+      isOptional: true,
+    })),
     ...notes.map(labelNote),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
   ].filter(({ key }) => !omitted.has(key));

@@ -67,6 +67,8 @@ export interface TimelinePhase {
   readonly heading: Label;
   /** Explains the ballot's name. */
   readonly reason: string;
+  /** Without what the proposer wants, and then also without its ballot. */
+  readonly plainHeading: Label;
   readonly briefHeading: Label;
   readonly tally: Tally;
   /** What the tally comes to, such as "majority". */
@@ -157,6 +159,8 @@ export interface LabelPart extends Partial<MessageLabelPart> {
 export type Label = readonly LabelPart[];
 
 export interface TimelineArrow extends Journey {
+  /** The Done that it carried has moved Min, so even a pale arrow is labelled where there is room. */
+  readonly movedMin?: boolean;
   readonly from: number;
   readonly to: number;
   /** Its lines, which share a row if there is room. */

@@ -13,14 +13,14 @@ import { type Box, clamp } from '../../../lib/geometry';
 import type { Fit } from './fitToLabels';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
 import { getBareStarRequest, type LabelRequest } from './labelRequests';
-import { getParts, type Label, type TimelineNote, type TimelinePhase } from './model';
+import { getParts, type TimelineNote, type TimelinePhase } from './model';
 import { DOT_SPACING, describeBriefShortfall, describeShortfall } from './tally';
 
 export interface PlacedPhase {
   readonly phase: TimelinePhase;
   readonly x1: number;
   readonly x2: number;
-  readonly isBrief: boolean;
+  readonly headingForm: HeadingForm;
   readonly hasBriefTally: boolean;
   readonly heading: Box;
   /** Has room for the longest result, so that the dots stay in place as they fill. */
@@ -42,8 +42,9 @@ const GOOD_TALLY_DISTANCE = 2.3;
 const MAX_HEADING_TOP = 0.45;
 const HEADING_CLEARANCE = 0.6;
 
-export const getHeading = (phase: TimelinePhase, isBrief: boolean): Label =>
-  isBrief ? phase.briefHeading : phase.heading;
+/** From the widest to the narrowest. */
+const HEADING_FORMS = ['heading', 'plainHeading', 'briefHeading'] as const;
+type HeadingForm = (typeof HEADING_FORMS)[number];
 
 function getTallyWidth({ tally, result, briefResult }: TimelinePhase, isBrief: boolean): number {
   const results = isBrief
@@ -93,18 +94,19 @@ function placeRow(
   return lefts;
 }
 
-/** A row of texts in their full form if that fits, or else in their brief one. */
-function placeBoxes(
-  getWidths: (isBrief: boolean) => readonly number[],
+/** A row of texts in the first form that fits. */
+function placeBoxes<Form>(
+  forms: readonly Form[],
+  getWidths: (form: Form) => readonly number[],
   extents: readonly Extent[],
   room: Extent,
   y: number,
-): { readonly isBrief: boolean; readonly boxes: readonly Box[] } | null {
-  for (const isBrief of [false, true]) {
-    const widths = getWidths(isBrief);
+): { readonly form: Form; readonly boxes: readonly Box[] } | null {
+  for (const form of forms) {
+    const widths = getWidths(form);
     const lefts = placeRow(widths, extents, room);
     const boxes = lefts?.map((x, i) => ({ x, y, width: widths[i] as number, height: LINE_HEIGHT }));
-    if (boxes) return { isBrief, boxes };
+    if (boxes) return { form, boxes };
   }
   return null;
 }
@@ -143,13 +145,15 @@ export function placePhases(
   const { headingY, tallyY } = rows;
 
   const headings = placeBoxes(
-    (isBrief) => planned.map((phase) => getLabelWidth(getHeading(phase, isBrief))),
+    HEADING_FORMS,
+    (form) => planned.map((phase) => getLabelWidth(phase[form])),
     extents,
     room,
     headingY,
   );
   const tallies = placeBoxes(
-    (isBrief) => planned.map((phase) => getTallyWidth(phase, isBrief)),
+    ['full', 'brief'],
+    (form) => planned.map((phase) => getTallyWidth(phase, form === 'brief')),
     extents,
     { x1: 0, x2: room.x2 },
     tallyY,
@@ -161,8 +165,8 @@ export function placePhases(
     return {
       phase,
       ...(extents[i] as Extent),
-      isBrief: headings.isBrief,
-      hasBriefTally: tallies.isBrief,
+      headingForm: headings.form,
+      hasBriefTally: tallies.form === 'brief',
       heading: headings.boxes[i] as Box,
       tally: tallies.boxes[i] as Box,
     };
