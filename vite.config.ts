@@ -33,7 +33,7 @@ export default defineConfig(({ mode }) => ({
     license: { fileName: LICENSES },
     modulePreload: { polyfill: false },
     // e2e/bundleSize.spec.ts guards the compressed size of each screen.
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: 1100,
     // Startup code goes into one chunk, which compresses better and avoids a second round trip.
     rolldownOptions: {
       // Radix names each of its functions with this call, which would keep the unused ones.
@@ -48,8 +48,8 @@ export default defineConfig(({ mode }) => ({
               test: /(ValueChip|ValueText|messageModels|courseLength|bugLesson|formatMs|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
-            // Practice needs this, and nothing else of the next two groups.
-            { name: 'tabs', test: /[\\/]TabBar\.tsx$/ },
+            // Practice needs these, and would otherwise download the next two groups for them.
+            { name: 'practice', test: /[\\/](TabBar|copyText)\.tsx?$/ },
             // Every screen with a run draws these.
             {
               name: 'diagrams',
