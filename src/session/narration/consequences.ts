@@ -8,6 +8,7 @@ import {
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatServers, formatValue } from '../../paxos/ruleText';
+import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -35,6 +36,8 @@ export interface Consequence extends Clause {
   readonly at: number;
   /** It comes before whatever else is told of that event. */
   readonly isCause?: boolean;
+  /** The client's call whose result it gives. */
+  readonly call?: ClerkCall | undefined;
   /** It says how the request ended. */
   readonly isFinal?: boolean;
   /** It is told however long the caption gets. */
@@ -248,18 +251,18 @@ function describeHarmlessFault(
   if (!choice) return null;
   const proposer = choice.ballot.server;
   if (event.type === 'crash') {
-    if (event.node === answer?.from) return 'Its reply was already on its way';
-    if (event.node === proposer) return 'Its decision was already on its way';
-    return choice.acceptors.includes(event.node) ? 'Its vote still counted' : null;
+    if (event.node === answer?.from) return phrase`its reply was already on its way`;
+    if (event.node === proposer) return phrase`its decision was already on its way`;
+    return choice.acceptors.includes(event.node) ? phrase`its vote still counted` : null;
   }
   if (event.type !== 'drop' || !message) return null;
   const category = getMessageCategory(message.message);
   if (['prepare', 'promise', 'accept', 'accepted'].includes(category)) return null;
   if (category === 'request')
-    return phrase`Another copy of ${formatValue(value)} reached the leader ${formatAddress(proposer)}`;
+    return phrase`another copy of ${formatValue(value)} reached the leader ${formatAddress(proposer)}`;
   if (category === 'reply' && answer) return `${formatAddress(answer.from)} replied too`;
   return choice.eventIndex < eventIndex
-    ? phrase`A majority had already accepted ${formatValue(value)}`
+    ? phrase`a majority had already accepted ${formatValue(value)}`
     : null;
 }
 
@@ -268,14 +271,14 @@ function describeCrashedVoter(
   { snapshot }: OutcomeSource,
   faults: readonly Action[],
   { choice }: RequestRoute,
-): string | null {
+): PhraseOrString | null {
   const crashed = faults.flatMap(({ event }) => (event.type === 'crash' ? event.node : []));
   const voters = (choice?.acceptors ?? []).filter(
     (one) => crashed.includes(one) && !isUp(snapshot.world, one),
   );
   if (voters.length === 0) return null;
   const names = formatServers(voters.toSorted());
-  return `${voters.length === 1 ? `${names}’s vote` : `The votes of ${names}`} still counted`;
+  return phrase`${voters.length === 1 ? `${names}’s vote` : phrase`the votes of ${names}`} still counted`;
 }
 
 function describeMajority(

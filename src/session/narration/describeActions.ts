@@ -1,6 +1,5 @@
 import { sum } from 'd3-array';
-import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { capitalize } from '../../paxos/protocolLabels';
+import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
 import { formatList, formatServers, formatValue, pluralize } from '../../paxos/ruleText';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -25,10 +24,10 @@ export function describeActions(
   const [first, second] = actions;
   if (!first) return request ? describeEarlierFaults(snapshot) : null;
   const { event, eventIndex } = first;
-  if (second || event.type !== 'crash') return capitalize(summarizeActions(actions));
+  if (second || event.type !== 'crash') return summarizeActions(actions);
   const before = records.snapshotAt(eventIndex - 1);
-  const role = before && getLeaders(before.world).includes(event.node) ? 'The leader ' : '';
-  const crashed = `${role}${formatAddress(event.node)} crashed`;
+  const role = before && getLeaders(before.world).includes(event.node) ? phrase`the leader ` : '';
+  const crashed = phrase`${role}${formatAddress(event.node)} crashed`;
   if (!request?.choice || eventIndex > request.endedAt) return crashed;
   const when = eventIndex > request.choice.eventIndex ? 'after' : 'before';
   return phrase`${crashed} ${when} ${formatValue(request.value)} was chosen`;
@@ -56,7 +55,7 @@ function describeLater(actions: readonly Action[]): string {
   return `${formatList(counts)} stay on the old branch.`;
 }
 
-function describeEarlierFaults({ world }: Snapshot): string | null {
+function describeEarlierFaults({ world }: Snapshot): PhraseOrString | null {
   const describe = (status: string, word: string): readonly string[] => {
     const servers = world.nodes.flatMap((node) => (node.status === status ? node.address : []));
     return servers.length > 0
@@ -68,14 +67,14 @@ function describeEarlierFaults({ world }: Snapshot): string | null {
     ...describe('paused', 'paused'),
     ...[describeNetworkFault(world) ?? []].flat(),
   ];
-  return faults.length > 0 ? capitalize(formatList(faults)) : null;
+  return faults.length > 0 ? toPhrase(formatList(faults)) : null;
 }
 
-export function summarizeActions(actions: readonly Action[]): string {
+export function summarizeActions(actions: readonly Action[]): PhraseOrString {
   const faults = groupFaults(actions);
   if (sum(faults, ({ kinds }) => kinds.length) > MAX_CLAUSES)
-    return `there were several faults${actions.some(isRepair) ? ' and repairs' : ''}`;
-  const clauses = faults.map((fault) => describeFault(fault, 'past'));
+    return phrase`there were several faults${actions.some(isRepair) ? ' and repairs' : ''}`;
+  const clauses = faults.map((fault) => toPhrase(describeFault(fault, 'past')));
   const last = clauses.pop() ?? '';
-  return clauses.length > 0 ? `${clauses.join(', ')}, and ${last}` : last;
+  return clauses.length > 0 ? phrase`${joinPhrases(clauses)}, and ${last}` : last;
 }

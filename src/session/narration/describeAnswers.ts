@@ -11,7 +11,7 @@ const isAnswered = ({ returnedAt }: ClerkCall): boolean => returnedAt !== null;
 const isAnsweredGet = (call: ClerkCall): boolean => call.op === 'get' && isAnswered(call);
 
 /** Undefined for a value that was proposed directly at a server. */
-function findCall({ facts }: Snapshot, { first }: RequestRoute): ClerkCall | undefined {
+export function findCall({ facts }: Snapshot, { first }: RequestRoute): ClerkCall | undefined {
   if (first.message.kind !== 'request') return undefined;
   const { clerk, id } = first.message.operation;
   return facts.calls.findLast((call) => call.clerk === clerk && call.id === id);
@@ -48,7 +48,7 @@ export function describeAnswer(snapshot: Snapshot, request: RequestRoute): strin
 export const describeGets = (source: OutcomeSource): readonly Consequence[] =>
   listLatestCalls(source)
     .filter(isAnsweredGet)
-    .map((call) => ({ at: Infinity, text: describeGet(call), isRequired: true }));
+    .map((call) => ({ at: Infinity, text: describeGet(call), call, isRequired: true }));
 
 /** What came of the latest calls. That a Put or an Append was answered is told only if there is room. */
 export function describeAnswers(source: OutcomeSource): readonly Consequence[] {

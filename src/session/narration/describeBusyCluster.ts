@@ -13,6 +13,7 @@ import { getLogProgress } from '../queries/logMarkers';
 import { getServerRoles } from '../queries/serverRoles';
 import { summarizeActions } from './describeActions';
 import { describeFact } from './factWords';
+import { toSentence } from './joinClauses';
 import {
   describeDownServers,
   describeNetworkFault,
@@ -85,12 +86,12 @@ function describeHealth({ world }: Snapshot): string {
   return losesMessages ? `${servers}, but the network loses messages.` : `${servers}.`;
 }
 
-function describeRecentDrop(source: RunSource): string | null {
+function describeRecentDrop(source: RunSource): PhraseOrString | null {
   const eventIndex = findLastAction(source);
   const event = source.records.eventAt(eventIndex);
   if (event?.type !== 'drop' || eventIndex < findRecentPast(source)) return null;
   const message = source.trace.messages[event.wire - 1];
-  return `${capitalize(summarizeActions([{ eventIndex, event, message }]))}.`;
+  return toSentence(summarizeActions([{ eventIndex, event, message }]));
 }
 
 function describeElection(snapshot: Snapshot): string | null {
@@ -107,7 +108,8 @@ function describeSharedHole(source: RunSource): PhraseOrString | null {
     .flatMap((server) => servers[server - 1]?.holes?.[0] ?? [])
     .find((hole) => getSlotFacts(snapshot.facts, hole).chosen.length === 0);
   if (slot === undefined) return null;
-  return phrase`${describeFact({ kind: 'holes', slots: [slot] }, snapshot.protocol)}, so later ${slotName}s cannot be applied.`;
+  const hole = describeFact({ kind: 'holes', slots: [slot] }, snapshot.protocol);
+  return toSentence(phrase`${hole}, so later ${slotName}s cannot be applied`);
 }
 
 /** A server is behind if it has not applied what was decided a whole request ago. */

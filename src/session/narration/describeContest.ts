@@ -41,7 +41,7 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
   const { position, first } = getProtocolLabels(source.snapshot.protocol);
   const place = getHighestSlot(source.snapshot) > first ? ` in ${position} ${contest.slot},` : '';
   const result = phrase`${formatValue(choice.value)} was chosen${place} in ballot ${formatBallot(choice.ballot)}`;
-  const about = { at: contest.lastEvent, isRequired: true, beginsWithValue: true };
+  const about = { at: contest.lastEvent, isRequired: true };
   const losses = describeLosers(contest, choice, source);
   const allAnswers = describeAnswers(source);
   // The line that says why a client is still waiting takes the room of the other clients' answers.

@@ -6,7 +6,7 @@ import { isUndecided } from '../explanation/slotFacts';
 import type { MilestonePart } from '../playback/milestoneParts';
 import type { Milestone } from '../playback/milestones';
 import { summarizeEvent } from './eventSummary';
-import { countWords, uncapitalize } from './joinClauses';
+import { countWords, toSentence } from './joinClauses';
 import { getWording, type Wording } from './milestoneWords';
 import { describeSummaryItem } from './narrator';
 
@@ -32,7 +32,7 @@ function describeParts(parts: readonly MilestonePart[]): PhraseOrString {
   const pair = others
     .flatMap((part) => join(first, getWording(part, parts), part.kind === main.kind) ?? [])
     .find((text) => countWords(text) <= MAX_WORDS);
-  return phrase`${pair ?? first.full}.`;
+  return toSentence(pair ?? first.full);
 }
 
 /** A hole is bigger news than the decision that leaves it, and a notable forgetting than a routine phase. */
@@ -55,8 +55,7 @@ function join(first: Wording, second: Wording | null, areAlike: boolean): Phrase
   const hasSameSubject = first.subject !== undefined && first.subject === second.subject;
   const rest = (areAlike && first.object && second.object) || second.predicate;
   if (hasSameSubject && rest) return phrase`${first.brief} and ${rest}`;
-  const sequel = second.beginsWithValue ? second.brief : uncapitalize(second.brief);
-  return phrase`${first.brief}, and ${sequel}`;
+  return phrase`${first.brief}, and ${second.brief}`;
 }
 
 /** The event's own sentence, for what is not a step of a round. */

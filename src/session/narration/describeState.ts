@@ -5,7 +5,7 @@ import { isProposing } from '../../cluster/serverQueries';
 import type { Ballot } from '../../paxos/ballot';
 import { compareBallots } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
-import { phrase } from '../../paxos/phrase';
+import { phrase, toPhrase } from '../../paxos/phrase';
 import { formatServers, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -22,9 +22,9 @@ import { hasBusyClient } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
 import { getLogProgress } from '../queries/logMarkers';
 import type { Consequence, OutcomeSource } from './consequences';
-import { describeAnswer } from './describeAnswers';
+import { describeAnswer, findCall } from './describeAnswers';
 import { describeFact } from './factWords';
-import { describeClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
+import { findObstacleClause, getCutOffServers, isOrAre, isUp } from './obstacles';
 import { getLeaders, lookAhead } from './requestOutlook';
 
 const MAX_RECENT_MESSAGES = 100;
@@ -46,7 +46,7 @@ export function describeState(
   return {
     at: Number.POSITIVE_INFINITY,
     isFinal: true,
-    beginsWithValue: request?.attempts.length === 0,
+    call: request && findCall(source.snapshot, request),
     text: request ? describeRequest(source.snapshot, request) : describeReadiness(source),
   };
 }
@@ -63,18 +63,20 @@ function describeRequest(snapshot: Snapshot, request: RequestRoute): PhraseOrStr
   return phrase`${formatValue(winner.value)} is chosen${instead}`;
 }
 
-function describeReadiness(source: OutcomeSource): string {
+function describeReadiness(source: OutcomeSource): PhraseOrString {
   const { snapshot, actions } = source;
   const { world } = snapshot;
-  const obstacle = describeClusterObstacle(snapshot) ?? describeStall(source);
-  if (obstacle) return obstacle;
+  const obstacle = findObstacleClause(snapshot);
+  if (obstacle) return toPhrase(obstacle.text);
+  const stall = describeStall(source);
+  if (stall) return stall;
   const event = actions.at(-1)?.event;
   if (event?.type === 'restart')
     return `${formatAddress(event.node)} ${isBehind(source, event.node) ? 'is still behind the others' : 'has no decision to catch up on'}`;
   const up = getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((one) => isUp(world, one));
   const cutOff = getCutOffServers(snapshot, up);
   const connected = up.filter((one) => !cutOff.includes(one));
-  if (connected.length === world.nodes.length) return 'Every server can reach a majority';
+  if (connected.length === world.nodes.length) return phrase`every server can reach a majority`;
   const promise = listIdleClients(world).length > 0 ? ', which is enough to go on' : '';
   return `${formatServers(connected)} can still reach a majority${promise}`;
 }
@@ -85,7 +87,7 @@ const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[]
     : [];
 
 /** Tries a request at each idle client, without recording it. Null if one would be answered, or if none is idle. */
-function describeStall({ run, snapshot }: OutcomeSource): string | null {
+function describeStall({ run, snapshot }: OutcomeSource): PhraseOrString | null {
   const { world } = snapshot;
   const servers = world.nodes.map(({ address }) => address);
   function wouldBeAnswered(node: Address): boolean {
@@ -106,7 +108,7 @@ function describeStall({ run, snapshot }: OutcomeSource): string | null {
   const cause = disruptor
     ? `: ${formatAddress(disruptor)} can send its prepares, but cannot hear a majority`
     : '';
-  return `No request would be answered${cause}`;
+  return phrase`no request would be answered${cause}`;
 }
 
 /** What the user's faults do to Min, and who has not given up. */

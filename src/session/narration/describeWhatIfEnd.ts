@@ -43,7 +43,7 @@ export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): P
   if (consequences.length === 0) consequences.push(describeState(source, hit));
   const standstill = hit && describeStandstill(snapshot, hit);
   if (standstill) consequences.push({ at: Infinity, text: standstill, isRequired: true });
-  if (!hit) consequences.push({ at: 0, text: 'No request was hit', isRequired: true });
+  if (!hit) consequences.push({ at: 0, text: phrase`no request was hit`, isRequired: true });
   return joinConsequences(consequences);
 }
 
@@ -51,14 +51,14 @@ export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): P
 function describeStandstill(
   { facts, world }: Snapshot,
   { slot, first, attempts }: RequestRoute,
-): string | null {
+): PhraseOrString | null {
   const { chosen, learned } = getSlotFacts(facts, slot ?? -1);
   const hasClient = attempts.length > 0;
   if (hasClient || learned.length > 0 || isUp(world, first.from)) return null;
   const isDown = `${formatAddress(first.from)} is down`;
   return chosen.length > 0
-    ? `No server knows that, because the proposer ${isDown}`
-    : `The proposer ${isDown}`;
+    ? phrase`no server knows that, because the proposer ${isDown}`
+    : phrase`the proposer ${isDown}`;
 }
 
 function describeLostDecision({ facts }: Snapshot, { to, message }: TracedMessage): string {

@@ -1,6 +1,5 @@
 import { formatBallot } from '../../paxos/ballot';
-import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
-import { capitalize } from '../../paxos/protocolLabels';
+import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
 import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
 import type { Vote } from '../../paxos/vote';
 import { getProtocol } from '../../protocols/registry';
@@ -27,12 +26,12 @@ const FACT_WORDS: FactWords = {
     terms.hasLeader ? describeCollection(fact, terms) : describeMovedMin(fact, terms),
   minHeld: ({ observer, min, holders }, { hasLeader }) =>
     hasLeader
-      ? `Garbage collection waits for ${formatServers(holders)}`
+      ? phrase`garbage collection waits for ${formatServers(holders)}`
       : `${formatAddress(observer)}’s Min stays at ${min} without a new Done from ${formatServers(holders)}`,
   minReleased: ({ observer, min, holders }, { hasLeader }) => {
     const reason = `now that ${formatServers(holders)} ${isOrAre(holders.length)} back`;
     return hasLeader
-      ? `Garbage collection goes on, ${reason}`
+      ? phrase`garbage collection goes on, ${reason}`
       : `${formatAddress(observer)}’s Min has moved to ${min}, ${reason}`;
   },
 
@@ -42,14 +41,14 @@ const FACT_WORDS: FactWords = {
   ownHole: ({ server, slot }, { position }) =>
     `${formatAddress(server)} has a hole in ${position} ${slot}`,
   undecided: ({ slots }, terms) =>
-    `${capitalize(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
+    phrase`${toPhrase(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
   ownHoleFilled: ({ server, slot }, { position }) =>
     `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
   filledHoles: ({ slots, lost }, terms) => {
     const filling = slots.length === 1 ? 'a no-op filled the hole' : 'no-ops filled the holes';
     const result = `${filling} in ${formatSlots(slots, terms)}`;
     return lost === null
-      ? capitalize(result)
+      ? toPhrase(result)
       : phrase`${formatValue(lost)} was not chosen, so ${result}`;
   },
   decided: ({ entries }, { position }) => {
@@ -107,12 +106,6 @@ export function describeFact(fact: Fact, protocol: Snapshot['protocol']): Phrase
   return describe(fact, { position, hasLeader });
 }
 
-/** A value keeps its case in the middle of a sentence. */
-export function beginsWithValue(fact: Fact): boolean {
-  if (fact.kind === 'filledHoles') return fact.lost !== null;
-  return ['decided', 'unblocked', 'unnoticedChoice', 'displaced', 'duplicate'].includes(fact.kind);
-}
-
 export const describeHigherVote = (highest: Vote, beaten: Vote): string =>
   `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
 
@@ -129,8 +122,8 @@ function formatSlots(slots: readonly number[], { position }: Terms): string {
   return `${position}${slots.length > 1 ? 's' : ''} ${formatList(names)}`;
 }
 
-const describeHoles = (slots: readonly number[], terms: Terms): string =>
-  `${capitalize(formatSlots(slots, terms))} ${slots.length === 1 ? 'is a hole' : 'are holes'}`;
+const describeHoles = (slots: readonly number[], terms: Terms): PhraseOrString =>
+  phrase`${toPhrase(formatSlots(slots, terms))} ${slots.length === 1 ? 'is a hole' : 'are holes'}`;
 
 function describeCollection({ servers, min }: Forgetting, { position }: Terms): string {
   const verb = servers.length === 1 ? 'garbage-collects' : 'garbage-collect';

@@ -1,6 +1,7 @@
 import { joinPhrases, type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
 
-/** One statement of a closing caption, with a capital letter and without a full stop. */
+/** One statement of a closing caption, as it would stand in the middle of a sentence. */
 export interface Clause {
   readonly text: PhraseOrString;
   /** It is one of several alike, such as the results of some slots, which share a sentence. */
@@ -9,8 +10,6 @@ export interface Clause {
   readonly isContrast?: boolean;
   /** It has several clauses of its own. */
   readonly isCompound?: boolean;
-  /** A value keeps its case in the middle of a sentence. */
-  readonly beginsWithValue?: boolean;
 }
 
 export const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;
@@ -21,7 +20,7 @@ export function joinClauses(clauses: readonly Clause[]): PhraseOrString {
   const sentences = [clauses.slice(0, boundary), clauses.slice(boundary)]
     .filter(({ length }) => length > 0)
     .map(formSentence);
-  return phrase`${joinPhrases(sentences, '. ')}.`;
+  return joinPhrases(sentences, ' ');
 }
 
 /** A list stays in one sentence. Otherwise the first clause, which is the cause, stands alone if the rest allows it. */
@@ -39,28 +38,28 @@ function findSecondSentence(clauses: readonly Clause[]): number {
 function formSentence(clauses: readonly Clause[]): PhraseOrString {
   // Another "and" would hide where a compound clause ends.
   const hasCompound = clauses.some(({ isCompound }) => isCompound);
-  const parts = clauses.map(({ text, beginsWithValue, isContrast }, index) => {
+  const parts = clauses.map(({ text, isContrast }, index) => {
     if (index === 0) return text;
-    const words = beginsWithValue ? text : uncapitalize(text);
-    if (hasCompound) return phrase`; ${words}`;
+    if (hasCompound) return phrase`; ${text}`;
     const isLast = index === clauses.length - 1;
-    if (isLast && isContrast && !clauses[index - 1]?.isContrast) return phrase`, but ${words}`;
+    if (isLast && isContrast && !clauses[index - 1]?.isContrast) return phrase`, but ${text}`;
     const isLastOfList = isLast || (index === clauses.length - 2 && clauses.at(-1)?.isContrast);
-    return isLastOfList ? phrase`, and ${words}` : phrase`, ${words}`;
+    return isLastOfList ? phrase`, and ${text}` : phrase`, ${text}`;
   });
-  return joinPhrases(parts, '');
+  return toSentence(joinPhrases(parts, ''));
 }
 
-/** A name such as S1 stays as it is. */
-export function uncapitalize(text: PhraseOrString): PhraseOrString {
-  const lower = (words: string): string =>
-    words.replace(/^[A-Z](?!\d)/, (letter) => letter.toLowerCase());
-  if (typeof text === 'string') return lower(text);
+/**
+ * A value must keep its case, so only a phrase's fixed text gets a capital letter. A clause that
+ * begins with an ordinary word therefore has to be a phrase.
+ */
+export const toSentence = (clause: PhraseOrString): PhraseOrString =>
+  phrase`${capitalizeFixedText(clause)}.`;
+
+function capitalizeFixedText(text: PhraseOrString): PhraseOrString {
+  if (typeof text === 'string') return text;
   const { strings, values } = text;
-  const [opening = ''] = strings;
-  if (opening !== '') return { strings: strings.with(0, lower(opening)), values };
-  const [first = ''] = values;
-  return typeof first === 'number'
-    ? text
-    : { strings, values: values.with(0, uncapitalize(first)) };
+  if (strings[0]) return { strings: strings.with(0, capitalize(strings[0])), values };
+  if (typeof values[0] !== 'object') return text;
+  return { strings, values: values.with(0, capitalizeFixedText(values[0])) };
 }

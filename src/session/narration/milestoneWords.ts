@@ -24,7 +24,7 @@ import { describeFault, nameMessage } from './faultWords';
 import { getProtocolLabels } from './protocolLabels';
 import { getLeaders } from './requestOutlook';
 
-/** The ways to tell one part of a milestone, each with a capital letter and without a full stop. */
+/** The ways to tell one part of a milestone, each as a clause for `toSentence`. */
 export interface Wording {
   /** For a sentence of its own. */
   readonly full: PhraseOrString;
@@ -35,7 +35,6 @@ export interface Wording {
   readonly predicate?: PhraseOrString;
   /** The predicate without its verb, for the second of two such deeds. */
   readonly object?: string;
-  readonly beginsWithValue?: boolean;
 }
 
 interface Context extends BranchStep {
@@ -173,7 +172,7 @@ function describeElection(context: Context): Wording {
   const elected = describeDeed(
     context,
     'is elected leader',
-    `A majority promised, so ${name} is elected leader`,
+    phrase`a majority promised, so ${name} is elected leader`,
   );
   if (hasBug) return elected;
   // In PMMC, a leader's own acceptor may have promised a rival meanwhile.
@@ -201,7 +200,8 @@ function describeAccept(context: Context): Wording | null {
     return describeDeed(context, `adopts ${value} in ${place}`, adopting);
   }
   if (hasLeader && !isUndecided(after, proposed.slot)) return describeDeed(context, sends);
-  if (!hasLeader) return describeDeed(context, sends, `A majority promised, so ${name} ${sends}`);
+  if (!hasLeader)
+    return describeDeed(context, sends, phrase`a majority promised, so ${name} ${sends}`);
   const object = `${value} in ${place}`;
   const full = `${name} proposes ${object} without another phase 1`;
   return { ...describeDeed(context, `proposes ${object}`, full), object };
@@ -227,8 +227,8 @@ function describeChoice({ after, slot, place, where, hasBug }: Context): Wording
   if (!choice) return null;
   const isChosen = phrase`${formatValue(choice.value)} is now chosen`;
   const brief = phrase`${isChosen} in ${place}`;
-  const full = hasBug ? brief : phrase`A majority accepted, so ${isChosen}${where}`;
-  return { full, brief, beginsWithValue: true };
+  const full = hasBug ? brief : phrase`a majority accepted, so ${isChosen}${where}`;
+  return { full, brief };
 }
 
 function describeDecision(context: Context): Wording | null {
@@ -295,7 +295,7 @@ function describeCatchUp(context: Context): Wording | null {
 function describeLoss({ outcome }: Context): Wording | null {
   const lost = outcome.posted.find(({ fate }) => fate === 'lost')?.wire;
   if (!lost) return null;
-  const text = `The network loses ${nameMessage(lost)}`;
+  const text = phrase`the network loses ${nameMessage(lost)}`;
   return { full: text, brief: text };
 }
 

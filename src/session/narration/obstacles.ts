@@ -1,4 +1,5 @@
 import { isProposing } from '../../cluster/serverQueries';
+import { capitalize } from '../../paxos/protocolLabels';
 import { formatServers } from '../../paxos/ruleText';
 import type { ServerRole } from '../../paxos/viewModels';
 import type { ClusterWorld } from '../../protocol-api/world';
@@ -34,18 +35,15 @@ export function describeProgressObstacle(snapshot: Snapshot): string | null {
 /** What keeps anything more from being chosen, whoever asks. */
 export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
   const obstacle = findObstacleClause(snapshot);
-  return obstacle && { ...obstacle, text: `${obstacle.text}.` };
+  return obstacle && { ...obstacle, text: `${capitalize(obstacle.text)}.` };
 }
 
 /** The same, as a clause of a longer caption. */
-export const describeClusterObstacle = (snapshot: Snapshot): string | null =>
-  findObstacleClause(snapshot)?.text ?? null;
-
-function findObstacleClause(snapshot: Snapshot): Obstacle | null {
+export function findObstacleClause(snapshot: Snapshot): Obstacle | null {
   return (
     findMissingMajority(snapshot) ??
-    findMissingRole(snapshot, 'leader', 'Every server that can lead is down') ??
-    findMissingRole(snapshot, 'replica', 'Every replica is down') ??
+    findMissingRole(snapshot, 'leader', 'every server that can lead is down') ??
+    findMissingRole(snapshot, 'replica', 'every replica is down') ??
     findSplitNetwork(snapshot)
   );
 }
@@ -79,7 +77,7 @@ function findMissingMajority(snapshot: Snapshot): Obstacle | null {
     up === 0
       ? `all ${kind} are down`
       : `only ${up} of ${acceptors.length} ${kind} ${isOrAre(up)} up`;
-  return { text: `No majority: ${count}`, remedy: createRestartRemedy(world, acceptors) };
+  return { text: `no majority: ${count}`, remedy: createRestartRemedy(world, acceptors) };
 }
 
 function findMissingRole(snapshot: Snapshot, role: ServerRole, text: string): Obstacle | null {
@@ -107,7 +105,7 @@ function findSplitNetwork(snapshot: Snapshot): Obstacle | null {
   const up = world.nodes.map(getAddress).filter((server) => isUp(world, server));
   if (getCutOffServers(snapshot, up).length < up.length) return null;
   const faults = [describeDownServers(world), describeNetworkFault(world)].filter(Boolean);
-  return { text: `No server can reach a majority: ${faults.join(', and ')}`, remedy: HEAL_REMEDY };
+  return { text: `no server can reach a majority: ${faults.join(', and ')}`, remedy: HEAL_REMEDY };
 }
 
 /** Names those of the proposers that cannot reach a majority. */

@@ -2,7 +2,6 @@ import { group, sort } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { capitalize } from '../../paxos/protocolLabels';
 import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import type { Snapshot } from '../../scenario/run';
@@ -37,7 +36,7 @@ import { describeContest, hasRivalValues } from './describeContest';
 import { describeHarm } from './describeHarm';
 import { describeLateMessages } from './describeIgnored';
 import { findRemarks } from './describeState';
-import { beginsWithValue, describeFact } from './factWords';
+import { describeFact } from './factWords';
 import { countWords, joinClauses } from './joinClauses';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -150,7 +149,7 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
 
 function toConsequence({ snapshot }: OutcomeSource, fact: Fact, at: number): Consequence {
   const text = describeFact(fact, snapshot.protocol);
-  return { at, text, isRequired: true, beginsWithValue: beginsWithValue(fact) };
+  return { at, text, isRequired: true };
 }
 
 function describeSlots(source: OutcomeSource): readonly Consequence[] {
@@ -189,7 +188,7 @@ function describeFaults(
       at: (some[0] as Action).eventIndex,
       isCause: true,
       isCompound: groupFaults(some).length > 1,
-      text: capitalize(summarizeActions(some)),
+      text: summarizeActions(some),
     }));
   const text = describeActions(source, records, snapshot);
   return text === null
@@ -240,9 +239,8 @@ function addResults(
   source: OutcomeSource,
   consequences: readonly Consequence[],
 ): readonly Consequence[] {
-  const results = [...describeLateMessages(source), ...describeGets(source)];
-  const isNew = ({ text }: Consequence): boolean => consequences.every((one) => one.text !== text);
-  return [...consequences, ...results.filter(isNew)];
+  const isNew = ({ call }: Consequence): boolean => consequences.every((one) => one.call !== call);
+  return [...consequences, ...describeLateMessages(source), ...describeGets(source).filter(isNew)];
 }
 
 /** Says who won a slot in which several values were proposed, but only one ballot was active. */
@@ -263,7 +261,7 @@ function describeRace(source: OutcomeSource): PhraseOrString | null {
         `${won}, where ${loser} was proposed too`,
         phrase`${loser} was then chosen in ${position} ${later.choice.slot}`,
       ];
-      const about = { at: 0, isRequired: true, isListed: true, beginsWithValue: true };
+      const about = { at: 0, isRequired: true, isListed: true };
       const race = texts.map((text) => ({ ...about, text }));
       return joinConsequences([...race, ...describeAnswers(source)]);
     }

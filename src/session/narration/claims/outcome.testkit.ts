@@ -625,7 +625,9 @@ const isAboutActions = (text) =>
 
 /** The clauses of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
 export function findFalseSentences(caption, run) {
-  if (caption.split('. ').length > 2) return [caption];
+  const sentences = caption.split('. ');
+  const lacksCapital = sentences.some((one) => OPENING.test(one));
+  if (sentences.length > 2 || lacksCapital) return [caption];
   const left = caption
     .slice(0, -1)
     .split(/[.;] /)
