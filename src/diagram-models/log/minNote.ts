@@ -1,11 +1,13 @@
-import { formatServers } from '../../paxos/ruleText';
+import { renderPhrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
-import { isOrAre } from '../../session/narration/obstacles';
+import { findMinReason } from '../../session/explanation/minFacts';
+import { describeFact } from '../../session/narration/factWords';
+import { toSentence } from '../../session/narration/joinClauses';
 import { hasBusyClient } from '../../session/playback/visibleChanges';
 import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { findMinStanding, listHolders, type MinStanding } from '../../session/queries/minStanding';
-import { type Address, formatAddress } from '../../sim/address';
+import type { Address } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import { getProgressMarker } from './logFields';
 import type { LogSource } from './logSource';
@@ -61,48 +63,9 @@ export function getMinNotes(source: LogSource, standing: MinStanding | null): re
   const isInPassing = hasBusyClient(snapshot.world) && !(source.isHalted && isAheadOfOthers);
   if (explainsMin === 'at rest' && stuck.length === 0 && isInPassing) return [];
 
-  const text =
-    stuck.length > 0 ? describeStuck(source, standing, stuck) : describeRoutine(source, standing);
+  const reason = findMinReason(snapshot, standing, stuck);
+  if (!reason) return [];
+  const text = renderPhrase(toSentence(describeFact(reason, snapshot.protocol, source.labels)));
   const isEmphasized = holders.some(({ server }) => highlights?.part?.(server, 'blocking'));
-  return text ? [{ kind: 'gc', text, isEmphasized }] : [];
-}
-
-function describeStuck(
-  source: LogSource,
-  { observer, min }: MinStanding,
-  stuck: readonly Address[],
-): string {
-  const { of, name } = getProgressMarker(source);
-  const awaited = of === 'done' ? `${name} ${min}` : `“${name} ${min}”`;
-  const subject = `${formatServers(stuck)} ${isOrAre(stuck.length)}`;
-  return `${subject} holding up garbage collection: ${formatAddress(observer)} has not heard ${awaited} from ${stuck.length === 1 ? 'it' : 'them'}.`;
-}
-
-const MAX_NAMED_SERVERS = 3;
-
-function describeRoutine(
-  source: LogSource,
-  { observer, min, lowestHeard, holders }: MinStanding,
-): string | null {
-  const { first, position, applied, forgotten } = source.labels;
-  const name = formatAddress(observer);
-  const servers = holders.map(({ server }) => server);
-  const who =
-    servers.length > MAX_NAMED_SERVERS ? `${servers.length} servers` : formatServers(servers);
-  const areLevel = servers.length === 0;
-  if (getProgressMarker(source).of === 'done') {
-    if (min === first)
-      return `${name}’s Min is ${min}: it has heard no Done from ${areLevel ? 'any server' : who} yet.`;
-    // The bars of those servers would seem to contradict a sentence on the lowest Done.
-    const ownDones = new Set(servers.map((one) => getLogProgress(source.snapshot, one).done ?? -1));
-    const [ownDone = -1] = ownDones;
-    if (ownDones.size === 1 && ownDone > lowestHeard)
-      return `${name}’s Min is ${lowestHeard} + 1: it last heard Done ${lowestHeard} from ${who}, whose Done ${ownDone} has not reached it yet.`;
-    return `${name}’s Min is ${lowestHeard} + 1: the lowest Done that it has heard is ${lowestHeard}, from ${areLevel ? 'every server' : who}.`;
-  }
-  if (!areLevel)
-    return `${name} keeps ${position} ${min}: it has not heard “${applied} ${min}” from ${who}.`;
-  return min > first && min === lowestHeard + 1
-    ? `${name} has ${forgotten} up to ${position} ${lowestHeard}, which every replica has ${applied}.`
-    : null;
+  return [{ kind: 'gc', text, isEmphasized }];
 }

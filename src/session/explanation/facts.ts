@@ -9,7 +9,20 @@ import type { Address } from '../../sim/address';
  */
 export type Fact = MinFact | SlotFact | AdoptionFact;
 
-export type MinFact = Forgetting | MinWait;
+export type MinFact = Forgetting | MinWait | MinReason | CollectionHeld;
+
+/** Nothing more can be forgotten without these servers. */
+interface CollectionHeld {
+  readonly kind: 'collectionHeld';
+  readonly holders: readonly Address[];
+}
+
+/** Why the observer's Min is no higher. Without holders, it has heard the same from every server. */
+export type MinReason = Omit<MinWait, 'kind'> &
+  (
+    | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
+    | { readonly kind: 'newerDoneUnheard'; readonly done: number }
+  );
 
 /** The servers have just forgotten the slots from `from` to just below `min`. */
 export interface Forgetting {

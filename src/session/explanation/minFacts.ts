@@ -5,10 +5,15 @@ import type { Run, Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { BranchStep } from '../branches/branch';
 import { getHighestMin, getLogProgress } from '../queries/logMarkers';
-import { findCarriedDone, findMinStanding, listHolders } from '../queries/minStanding';
+import {
+  findCarriedDone,
+  findMinStanding,
+  listHolders,
+  type MinStanding,
+} from '../queries/minStanding';
 import { choosePicture } from './choosePicture';
 import type { ExplainedRun } from './explainRun';
-import type { Forgetting, MinWait, MovingDone } from './facts';
+import type { Forgetting, MinReason, MinWait, MovingDone } from './facts';
 import { isRepair } from './recentEvents';
 
 type MinSource = ExplainedRun & { readonly run: Run };
@@ -48,6 +53,35 @@ function findMovingDone({ outcome, before, after }: BranchStep, min: number): Mo
   const { done, isRelayed } = carried;
   const category = getMessageCategory(wire.message);
   return { done, carrier: { from: wire.from, category, isRelayed } };
+}
+
+/**
+ * Null if a leader has cleared nothing yet, or has done so on its predecessor's word.
+ * @param stuck the holders that are more than a moment behind
+ */
+export function findMinReason(
+  snapshot: Snapshot,
+  standing: MinStanding,
+  stuck: readonly Address[],
+): MinReason | null {
+  const { observer, min, lowestHeard } = standing;
+  if (stuck.length > 0) return { kind: 'holdersStuck', observer, min, holders: stuck };
+  const { first, hasLeader } = getProtocol(snapshot.protocol);
+  const holders = standing.holders.map(({ server }) => server);
+  const view = { observer, min, holders };
+  if (hasLeader) {
+    if (holders.length > 0) return { kind: 'slotKept', ...view };
+    return min > first && min === lowestHeard + 1 ? { kind: 'allCleared', ...view } : null;
+  }
+  if (min === first) return { kind: 'noDoneHeard', ...view };
+  // The bars of servers that have gone further would seem to contradict a sentence on the lowest Done.
+  const [done = -1, other] = new Set(
+    holders.map((one) => getLogProgress(snapshot, one).done ?? -1),
+  );
+  const areAllFurther = other === undefined && done > lowestHeard;
+  return areAllFurther
+    ? { kind: 'newerDoneUnheard', done, ...view }
+    : { kind: 'lowestDone', ...view };
 }
 
 /** What the user's faults and repairs have done to Min; null if nothing. */

@@ -132,7 +132,7 @@ function describeLag(source: RunSource): string | null {
   return `${formatServers(behind)} must ${task}.`;
 }
 
-function describeProgress(source: RunSource): string {
+function describeProgress(source: RunSource): PhraseOrString {
   const { snapshot, eventIndex } = source;
   const connected = listConnected(snapshot);
   const [leader, rival] = listConnectedLeaders(snapshot).map(formatAddress);
@@ -147,8 +147,8 @@ function describeProgress(source: RunSource): string {
   const majority = hasOneLeader
     ? `${leader} leads and reaches a majority`
     : 'A majority is still connected';
-  const { slotName } = getProtocol(snapshot.protocol);
-  const { min, minHeldBy } = getStanding(source, eventIndex);
-  const isMinHeld = minHeldBy.some((server) => !connected.includes(server));
-  return isMinHeld ? `${majority}, but cannot forget ${slotName} ${min}.` : `${majority}.`;
+  const { minHeldBy } = getStanding(source, eventIndex);
+  const holders = minHeldBy.filter((server) => !connected.includes(server));
+  if (holders.length === 0) return `${majority}.`;
+  return phrase`${majority}, but ${describeFact({ kind: 'collectionHeld', holders }, snapshot.protocol)}.`;
 }

@@ -1,17 +1,18 @@
 import { formatBallot } from '../../paxos/ballot';
 import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
 import type { Vote } from '../../paxos/vote';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { formatAddress } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 import type { Fact, Forgetting, MovingDone } from '../explanation/facts';
 import { isOrAre } from './obstacles';
 import { getProtocolLabels } from './protocolLabels';
 
-interface Terms {
-  /** "instance" or "slot". */
-  readonly position: string;
+const MAX_NAMED_SERVERS = 3;
+
+interface Terms extends ProtocolLabels {
   /** With a leader, servers garbage-collect and have no Min. */
   readonly hasLeader: boolean;
 }
@@ -26,7 +27,7 @@ const FACT_WORDS: FactWords = {
     terms.hasLeader ? describeCollection(fact, terms) : describeMovedMin(fact, terms),
   minHeld: ({ observer, min, holders }, { hasLeader }) =>
     hasLeader
-      ? phrase`garbage collection waits for ${formatServers(holders)}`
+      ? describeHolders(holders)
       : `${formatAddress(observer)}’s Min stays at ${min} without a new Done from ${formatServers(holders)}`,
   minReleased: ({ observer, min, holders }, { hasLeader }) => {
     const reason = `now that ${formatServers(holders)} ${isOrAre(holders.length)} back`;
@@ -34,6 +35,19 @@ const FACT_WORDS: FactWords = {
       ? phrase`garbage collection goes on, ${reason}`
       : `${formatAddress(observer)}’s Min has moved to ${min}, ${reason}`;
   },
+  collectionHeld: ({ holders }) => describeHolders(holders),
+  holdersStuck: ({ observer, min, holders }, terms) =>
+    `${describeHolders(holders)}: ${formatAddress(observer)} has not heard ${nameProgress(min, terms)} from ${holders.length === 1 ? 'it' : 'them'}`,
+  slotKept: ({ observer, min, holders }, terms) =>
+    `${formatAddress(observer)} keeps ${terms.position} ${min}: it has not heard ${nameProgress(min, terms)} from ${nameOrCount(holders)}`,
+  allCleared: ({ observer, min }, { position, forgotten, applied }) =>
+    `${formatAddress(observer)} has ${forgotten} up to ${position} ${min - 1}, which every replica has ${applied}`,
+  noDoneHeard: ({ observer, min, holders }) =>
+    `${formatAddress(observer)}’s Min is ${min}: it has heard no Done from ${holders.length > 0 ? nameOrCount(holders) : 'any server'} yet`,
+  lowestDone: ({ observer, min, holders }) =>
+    `${formatAddress(observer)}’s Min is ${min - 1} + 1: the lowest Done that it has heard is ${min - 1}, from ${holders.length > 0 ? nameOrCount(holders) : 'every server'}`,
+  newerDoneUnheard: ({ observer, min, holders, done }) =>
+    `${formatAddress(observer)}’s Min is ${min - 1} + 1: it last heard Done ${min - 1} from ${nameOrCount(holders)}, whose Done ${done} has not reached it yet`,
 
   holes: ({ slots }, terms) => describeHoles(slots, terms),
   newHoles: ({ slots, later }, terms) =>
@@ -98,13 +112,25 @@ const FACT_WORDS: FactWords = {
   },
 };
 
-export function describeFact(fact: Fact, protocol: Snapshot['protocol']): PhraseOrString {
-  const { position } = getProtocolLabels(protocol);
+export function describeFact(
+  fact: Fact,
+  protocol: Snapshot['protocol'],
+  labels: ProtocolLabels = getProtocolLabels(protocol),
+): PhraseOrString {
   const { hasLeader } = getProtocol(protocol);
   // TypeScript cannot tell that the entry for a fact's kind takes that fact.
   const describe = FACT_WORDS[fact.kind] as (fact: Fact, terms: Terms) => PhraseOrString;
-  return describe(fact, { position, hasLeader });
+  return describe(fact, { ...labels, hasLeader });
 }
+
+const describeHolders = (holders: readonly Address[]): string =>
+  `${formatServers(holders)} ${isOrAre(holders.length)} holding up garbage collection`;
+
+const nameProgress = (slot: number, { hasLeader, applied }: Terms): string =>
+  hasLeader ? `“${applied} ${slot}”` : `Done ${slot}`;
+
+const nameOrCount = (servers: readonly Address[]): string =>
+  servers.length > MAX_NAMED_SERVERS ? `${servers.length} servers` : formatServers(servers);
 
 export const describeHigherVote = (highest: Vote, beaten: Vote): string =>
   `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;

@@ -143,7 +143,7 @@ test('the caption follows a crash, a recovery and a drop', () => {
   playRequests(4);
   const min = getHighestMin(state().snapshot);
   expect(caption()).toBe(
-    `S3 is down. A majority is still connected, but cannot forget instance ${min}.`,
+    'S3 is down. A majority is still connected, but S3 is holding up garbage collection.',
   );
   act({ type: 'restart', node: 3 });
   expect(caption()).toBe('All servers are up. S3 must catch up.');

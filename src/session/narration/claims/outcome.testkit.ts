@@ -177,6 +177,7 @@ const hasCutAt = (run, server) =>
   );
 const isAbsent = (run, server) =>
   !isUp(run, server) || run.world.cuts.some(({ from, to }) => [from, to].includes(server));
+const areAbsent = (run, names) => toAddresses(names).every((one) => isAbsent(run, one));
 const hasHighestMin = (run, name, min) =>
   [getMin(run), getLogProgress(run.snapshot, toAddress(name)).firstKept].every(
     (one) => one === Number(min),
@@ -458,13 +459,10 @@ const CONSEQUENCES = [
       !wouldAnswer(run) && (!name || run.world.cuts.some(({ to }) => to === toAddress(name))),
   ],
   [
-    new RegExp(
-      `^(?:(S\\d)’s Min stays at (\\d+) without a new Done from|Garbage collection waits for) ${SERVERS}$`,
-    ),
-    (run, holder, min, names) =>
-      (!min || hasHighestMin(run, holder, min)) &&
-      toAddresses(names).every((one) => isAbsent(run, one)),
+    new RegExp(`^(S\\d)’s Min stays at (\\d+) without a new Done from ${SERVERS}$`),
+    (run, holder, min, names) => hasHighestMin(run, holder, min) && areAbsent(run, names),
   ],
+  [new RegExp(`^${SERVERS} (?:is|are) holding up garbage collection$`), areAbsent],
   [
     new RegExp(
       `^(?:(S\\d)’s Min has moved to (\\d+)|Garbage collection goes on), now that ${SERVERS} (?:is|are) back$`,
