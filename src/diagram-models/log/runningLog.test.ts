@@ -10,8 +10,6 @@ import {
 import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
-import { explainRun } from '../../session/explanation/explainRun';
-import { findRemarks } from '../../session/narration/describeState';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { formatValueLabel } from '../../session/queries/valueBadges';
 import { createTestSession } from '../../session/session.testkit';
@@ -137,15 +135,7 @@ test('the log, the timeline and the caption name the same server as holding Min'
   send(run, 'put', 'a', '3');
   crash(run, 2);
   send(run, 'put', 'a', '4');
-  // This remark ends the caption wherever the faults leave room for it.
-  const remarks = findRemarks({
-    ...run.source(),
-    ...explainRun(run.source()),
-    run: run.session.record.getCurrentRun().run,
-  });
-  expect(remarks.map(({ text }) => text)).toEqual([
-    'S1’s Min stays at 0 without a new Done from S3',
-  ]);
+  expect(run.caption()).toMatch(/^S2 crashed.* S3 is holding up garbage collection\.$/);
   expect(getNotes(run)).toEqual([
     'S3 is holding up garbage collection: S1 has not heard Done 0 from it.',
   ]);

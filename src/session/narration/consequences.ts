@@ -18,6 +18,7 @@ import type { RunExplanation } from '../explanation/explainRun';
 import { type Action, getCause, isRepair, type RunSource } from '../explanation/recentEvents';
 import { type Phase, prefer } from '../explanation/rounds';
 import type { BranchRecords } from '../indexes/branchRecords';
+import { describeLateMessages } from './describeIgnored';
 import { describeState, isBehind } from './describeState';
 import { describeFact } from './factWords';
 import type { Clause } from './joinClauses';
@@ -34,8 +35,8 @@ export interface OutcomeSource extends RunSource, RunExplanation {
 export interface Consequence extends Clause {
   /** The event that it is about. */
   readonly at: number;
-  /** It comes before whatever else is told of that event. */
-  readonly isCause?: boolean;
+  /** A shorter text, which leaves room for other clauses. */
+  readonly brief?: PhraseOrString | undefined;
   /** The client's call whose result it gives. */
   readonly call?: ClerkCall | undefined;
   /** It says how the request ended. */
@@ -141,11 +142,13 @@ function describeRetry(source: OutcomeSource, request: RequestRoute): Change {
     : ` and was served once, by ${server}`;
   // A bug can apply an operation twice.
   const hasBug = (snapshot.world.broken ?? []).length > 0;
+  const brief = phrase`${client ?? ''} retried${hasBug ? '' : served}`;
   return {
     at: answer.sentEventIndex,
     isFinal: true,
     isCompound: !hasBug && (isCached === true || cause !== null),
-    text: phrase`${cause ? `${cause}, so ` : ''}${client ?? ''} retried${hasBug ? '' : served}`,
+    text: cause ? phrase`${cause}, so ${brief}` : brief,
+    brief,
   };
 }
 
@@ -220,7 +223,9 @@ function describeWhyUndisturbed(
   const faults = source.actions.filter(
     (one) => one.eventIndex <= request.endedAt && one.event.type !== 'duplicate',
   );
-  if (faults.length === 0 && source.actions.length > 0) return undefined;
+  // A repair threatens no request, and messages that came too late did disturb it.
+  const hasMetNoFault = source.actions.length > 0 && faults.every(isRepair);
+  if (hasMetNoFault || describeLateMessages(source).length > 0) return undefined;
   const [only, other] = faults;
   const phase =
     faults.every(
@@ -238,6 +243,7 @@ function describeWhyUndisturbed(
   return {
     at: only?.eventIndex ?? 0,
     text: phrase`${reason}${delay}`,
+    brief: reason,
     isFinal: delay !== '',
     isContrast: !source.actions.some(isRepair),
   };

@@ -1,13 +1,12 @@
-import { sum } from 'd3-array';
-import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import { group, sum } from 'd3-array';
+import { phrase, toPhrase } from '../../paxos/phrase';
 import { formatList, formatServers, formatValue, pluralize } from '../../paxos/ruleText';
 import type { Snapshot } from '../../scenario/run';
-import { formatAddress } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 import type { LeftBehind } from '../branches/whatIf';
-import type { RunExplanation } from '../explanation/explainRun';
 import { groupFaults } from '../explanation/faults';
 import { type Action, isRepair } from '../explanation/recentEvents';
-import type { BranchRecords } from '../indexes/branchRecords';
+import type { Consequence, OutcomeSource } from './consequences';
 import { describeFault, nameMessage } from './faultWords';
 import { describeNetworkFault, isOrAre } from './obstacles';
 import { getLeaders } from './requestOutlook';
@@ -15,22 +14,36 @@ import { getLeaders } from './requestOutlook';
 /** More changes from one kind of action to another are only summed up. */
 const MAX_CLAUSES = 3;
 
-/** "S1 crashed after a=x was chosen", or "2 accepts were dropped and S3 crashed". Null without a fault. */
+/**
+ * The user's actions, such as "S1 crashed after a=x was chosen", or else the faults that still last.
+ * @param consequences no clause spans one of them, so that the caption keeps the order of events
+ */
 export function describeActions(
-  { actions, request }: RunExplanation,
-  records: BranchRecords,
-  snapshot: Snapshot,
-): PhraseOrString | null {
+  source: OutcomeSource,
+  consequences: readonly Consequence[] = [],
+): readonly Consequence[] {
+  const { actions, request, snapshot } = source;
   const [first, second] = actions;
-  if (!first) return request ? describeEarlierFaults(snapshot) : null;
-  const { event, eventIndex } = first;
-  if (second || event.type !== 'crash') return summarizeActions(actions);
+  if (!first) return request ? describeEarlierFaults(snapshot) : [];
+  if (!second && first.event.type === 'crash')
+    return [describeCrash(source, first.event.node, first.eventIndex)];
+  const countEarlier = ({ eventIndex }: Action): number =>
+    consequences.filter(({ at }) => at > first.eventIndex && at < eventIndex).length;
+  return [...group(actions, countEarlier).values()].flatMap(summarizeActions);
+}
+
+function describeCrash(
+  { records, request }: OutcomeSource,
+  server: Address,
+  eventIndex: number,
+): Consequence {
   const before = records.snapshotAt(eventIndex - 1);
-  const role = before && getLeaders(before.world).includes(event.node) ? phrase`the leader ` : '';
-  const crashed = phrase`${role}${formatAddress(event.node)} crashed`;
+  const role = before && getLeaders(before.world).includes(server) ? phrase`the leader ` : '';
+  const brief = phrase`${role}${formatAddress(server)} crashed`;
+  const crashed = { at: eventIndex, text: brief, brief, isCause: true };
   if (!request?.choice || eventIndex > request.endedAt) return crashed;
   const when = eventIndex > request.choice.eventIndex ? 'after' : 'before';
-  return phrase`${crashed} ${when} ${formatValue(request.value)} was chosen`;
+  return { ...crashed, text: phrase`${brief} ${when} ${formatValue(request.value)} was chosen` };
 }
 
 /** The sentences on what a what-if could not keep of the user's later actions. */
@@ -55,7 +68,7 @@ function describeLater(actions: readonly Action[]): string {
   return `${formatList(counts)} stay on the old branch.`;
 }
 
-function describeEarlierFaults({ world }: Snapshot): PhraseOrString | null {
+function describeEarlierFaults({ world }: Snapshot): readonly Consequence[] {
   const describe = (status: string, word: string): readonly string[] => {
     const servers = world.nodes.flatMap((node) => (node.status === status ? node.address : []));
     return servers.length > 0
@@ -67,14 +80,14 @@ function describeEarlierFaults({ world }: Snapshot): PhraseOrString | null {
     ...describe('paused', 'paused'),
     ...[describeNetworkFault(world) ?? []].flat(),
   ];
-  return faults.length > 0 ? toPhrase(formatList(faults)) : null;
+  return faults.map((fault) => ({ at: -1, text: toPhrase(fault), isCause: true }));
 }
 
-export function summarizeActions(actions: readonly Action[]): PhraseOrString {
+export function summarizeActions(actions: readonly Action[]): readonly Consequence[] {
   const faults = groupFaults(actions);
+  const about = { at: (actions[0] as Action).eventIndex, isCause: true };
+  const repairs = actions.some(isRepair) ? ' and repairs' : '';
   if (sum(faults, ({ kinds }) => kinds.length) > MAX_CLAUSES)
-    return phrase`there were several faults${actions.some(isRepair) ? ' and repairs' : ''}`;
-  const clauses = faults.map((fault) => toPhrase(describeFault(fault, 'past')));
-  const last = clauses.pop() ?? '';
-  return clauses.length > 0 ? phrase`${joinPhrases(clauses)}, and ${last}` : last;
+    return [{ ...about, text: phrase`there were several faults${repairs}` }];
+  return faults.map((fault) => ({ ...about, text: toPhrase(describeFault(fault, 'past')) }));
 }

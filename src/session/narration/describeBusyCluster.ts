@@ -13,7 +13,7 @@ import { getLogProgress } from '../queries/logMarkers';
 import { getServerRoles } from '../queries/serverRoles';
 import { summarizeActions } from './describeActions';
 import { describeFact } from './factWords';
-import { toSentence } from './joinClauses';
+import { joinClauses, toSentence } from './joinClauses';
 import {
   describeDownServers,
   describeNetworkFault,
@@ -91,7 +91,7 @@ function describeRecentDrop(source: RunSource): PhraseOrString | null {
   const event = source.records.eventAt(eventIndex);
   if (event?.type !== 'drop' || eventIndex < findRecentPast(source)) return null;
   const message = source.trace.messages[event.wire - 1];
-  return toSentence(summarizeActions([{ eventIndex, event, message }]));
+  return joinClauses(summarizeActions([{ eventIndex, event, message }]));
 }
 
 function describeElection(snapshot: Snapshot): string | null {

@@ -17,6 +17,7 @@ import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
 import type { RequestRoute } from '../explanation/explainRequest';
+import type { MinWait } from '../explanation/facts';
 import { findMinWait } from '../explanation/minFacts';
 import { hasBusyClient } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
@@ -123,11 +124,16 @@ export function findRemarks(source: OutcomeSource): readonly Consequence[] {
       isTrying(snapshot.world, address) && getCutOffServers(snapshot, [address]).length > 0,
   );
   return [
-    ...(min
-      ? [{ at, text: describeFact(min, snapshot.protocol), isContrast: min.kind === 'minHeld' }]
-      : []),
+    ...(min ? [describeMinWait(min, snapshot)] : []),
     ...(trying ? [{ at, text: trying, isRequired, isContrast: true }] : []),
   ];
+}
+
+function describeMinWait(wait: MinWait, { protocol }: Snapshot): Consequence {
+  const text = describeFact(wait, protocol);
+  if (wait.kind === 'minReleased') return { at: Infinity, text };
+  const brief = describeFact({ kind: 'collectionHeld', holders: wait.holders }, protocol);
+  return { at: Infinity, text, brief, isContrast: true };
 }
 
 /** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */

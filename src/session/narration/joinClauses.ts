@@ -4,6 +4,8 @@ import { capitalize } from '../../paxos/protocolLabels';
 /** One statement of a closing caption, as it would stand in the middle of a sentence. */
 export interface Clause {
   readonly text: PhraseOrString;
+  /** It leads to the other clauses, as a fault or an election does. */
+  readonly isCause?: boolean;
   /** It is one of several alike, such as the results of some slots, which share a sentence. */
   readonly isListed?: boolean;
   /** It goes against what comes before it, so it is joined by "but". */
@@ -23,24 +25,27 @@ export function joinClauses(clauses: readonly Clause[]): PhraseOrString {
   return joinPhrases(sentences, ' ');
 }
 
-/** A list stays in one sentence. Otherwise the first clause, which is the cause, stands alone if the rest allows it. */
+/** A list stays in one sentence. Otherwise the causes stand alone if the rest allows it. */
 function findSecondSentence(clauses: readonly Clause[]): number {
   if (clauses.length <= 2) return 1;
   const listStart = clauses.findIndex(({ isListed }) => isListed);
   if (listStart > 0) return listStart;
   const listEnd = clauses.findLastIndex(({ isListed }) => isListed) + 1;
   if (listStart === 0) return listEnd < clauses.length ? listEnd : 1;
-  const [first, second] = clauses;
-  const needsContrast = second?.isContrast && !first?.isCompound;
-  return clauses.length > 3 || needsContrast ? 2 : 1;
+  const causeCount = Math.max(
+    1,
+    clauses.findIndex(({ isCause }) => !isCause),
+  );
+  const results = clauses.slice(causeCount);
+  const needsContrast = results.length > 1 && results[0]?.isContrast;
+  return results.length > 2 || needsContrast ? causeCount + 1 : causeCount;
 }
 
 function formSentence(clauses: readonly Clause[]): PhraseOrString {
-  // Another "and" would hide where a compound clause ends.
-  const hasCompound = clauses.some(({ isCompound }) => isCompound);
   const parts = clauses.map(({ text, isContrast }, index) => {
     if (index === 0) return text;
-    if (hasCompound) return phrase`; ${text}`;
+    // Another "and" would hide where a compound clause ends.
+    if (clauses[index - 1]?.isCompound && !isContrast) return phrase`; ${text}`;
     const isLast = index === clauses.length - 1;
     if (isLast && isContrast && !clauses[index - 1]?.isContrast) return phrase`, but ${text}`;
     const isLastOfList = isLast || (index === clauses.length - 2 && clauses.at(-1)?.isContrast);

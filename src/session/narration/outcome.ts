@@ -1,4 +1,4 @@
-import { group, sort } from 'd3-array';
+import { sort } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
@@ -9,9 +9,7 @@ import { choosePicture } from '../explanation/choosePicture';
 import { findContest, findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
 import type { Fact } from '../explanation/facts';
-import { groupFaults } from '../explanation/faults';
 import { findIgnoredProposal } from '../explanation/openRound';
-import type { Action } from '../explanation/recentEvents';
 import {
   findFilledOwnHole,
   findLearningByProposing,
@@ -30,7 +28,7 @@ import {
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { type Consequence, findConsequences, type OutcomeSource } from './consequences';
-import { describeActions, summarizeActions } from './describeActions';
+import { describeActions } from './describeActions';
 import { describeAnswer, describeAnswers, describeGets } from './describeAnswers';
 import { describeContest, hasRivalValues } from './describeContest';
 import { describeHarm } from './describeHarm';
@@ -101,10 +99,9 @@ export function findOutcome(
 
 /** Null for a run without a fault, a race or anything else to remark on. */
 function describeResult(source: OutcomeSource): PhraseOrString | null {
-  const { records, snapshot, request } = source;
+  const { snapshot, request } = source;
   const rivalry = findRivalry(source);
   const remarks = findRemarks(source);
-  const hasFaults = describeActions(source, records, snapshot) !== null;
   // A contest takes many faults to set up. They are drawn, and a partial list would mislead.
   if (rivalry.length > 0) return joinConsequences(rivalry);
   const slots = describeSlots(source);
@@ -115,29 +112,23 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
       ...remarks.filter(({ isRequired }) => isRequired),
     ];
     const filled = findFilledOwnHole(source);
-    const actions = listSlotActions(source);
-    // The one reason comes first. It is left out if the results leave no room for it.
-    const faults = describeActions(
-      { ...source, actions, request: request && { ...request, choice: null } },
-      records,
-      snapshot,
-    );
     if (filled)
       return joinConsequences([...results, toConsequence(source, filled.fact, filled.eventIndex)]);
-    return joinConsequences(results, faults === null ? [] : [{ at: -1, text: faults }]);
-  }
-  if (hasFaults) {
-    const consequences = [...addResults(source, findConsequences(source)), ...remarks];
-    const full = selectConsequences(consequences, describeFaults(source, consequences));
-    // When a server crashed is worth less than a further consequence.
-    const untimed = selectConsequences(
-      consequences,
-      describeFaults(
-        { ...source, request: source.request && { ...source.request, choice: null } },
-        consequences,
-      ),
+    // Several values were chosen, so a crash is not timed by one of them.
+    const untimed = request && { ...request, choice: null };
+    const faults = describeActions({
+      ...source,
+      actions: listSlotActions(source),
+      request: untimed,
+    });
+    return joinConsequences(
+      results,
+      faults.map((fault) => ({ ...fault, at: -1 })),
     );
-    return joinClauses(untimed.length > full.length ? untimed : full);
+  }
+  if (describeActions(source).length > 0) {
+    const consequences = [...addResults(source, findConsequences(source)), ...remarks];
+    return joinConsequences(consequences, describeActions(source, consequences));
   }
   if (remarks.length > 0 && request?.answer)
     return joinConsequences([
@@ -173,66 +164,50 @@ export function findRivalry(source: OutcomeSource): readonly Consequence[] {
   return hasMovedOn ? [] : describeContest(contest, source);
 }
 
-/** One clause for the actions between any two consequences, so that the caption keeps the order of events. */
-function describeFaults(
-  source: OutcomeSource,
-  consequences: readonly Consequence[],
-): readonly Consequence[] {
-  const { actions, records, snapshot } = source;
-  const firstAt = actions[0]?.eventIndex ?? -1;
-  const countEarlier = ({ eventIndex }: Action): number =>
-    consequences.filter(({ at }) => at > firstAt && at < eventIndex).length;
-  const groups = [...group(actions, countEarlier).values()];
-  if (groups.length > 1)
-    return groups.map((some) => ({
-      at: (some[0] as Action).eventIndex,
-      isCause: true,
-      isCompound: groupFaults(some).length > 1,
-      text: summarizeActions(some),
-    }));
-  const text = describeActions(source, records, snapshot);
-  return text === null
-    ? []
-    : [{ at: firstAt, text, isCause: true, isCompound: groupFaults(actions).length > 1 }];
-}
-
 /**
  * Tells as much as fits, in the order of events. The first consequence and the result are always
  * told. The faults are told all or not at all, since the picture shows them too.
  * @param consequences the most important first
  */
-function selectConsequences(
+export function joinConsequences(
   consequences: readonly Consequence[],
   faults: readonly Consequence[] = [],
-): readonly Consequence[] {
-  const putInOrder = (told: readonly Consequence[]): readonly Consequence[] =>
-    sort(
-      [...faults, ...consequences].filter((one) => told.includes(one)),
-      ({ at }) => at,
-      ({ isCause }) => !isCause,
-    );
+): PhraseOrString {
+  const inOrder = sort(
+    [...faults, ...consequences],
+    ({ at }) => at,
+    ({ isCause }) => !isCause,
+  );
   const required = consequences.filter(
     ({ isRequired, isFinal }, i) => i === 0 || isRequired || isFinal,
   );
-  const others = consequences.filter((one) => !required.includes(one)).map((one) => [one]);
   const told = [...required];
-  for (const further of [faults, ...others]) {
-    const longer = putInOrder([...told, ...further]);
-    const hasRoom = further === faults || countPoints(longer, faults) <= MAX_POINTS;
-    if (hasRoom && countWords(joinClauses(longer)) <= MAX_WORDS) told.push(...further);
+  const toldInFull: Consequence[] = [];
+  const write = (): PhraseOrString =>
+    joinClauses(
+      inOrder
+        .filter((one) => told.includes(one))
+        .map((one) => (one.brief && !toldInFull.includes(one) ? { ...one, text: one.brief } : one)),
+    );
+  function addIfRoom(list: Consequence[], further: readonly Consequence[]): void {
+    list.push(...further);
+    if (countWords(write()) > MAX_WORDS) list.length -= further.length;
   }
-  return putInOrder(told);
+
+  addIfRoom(told, faults);
+  addIfRoom(toldInFull, required);
+  const others = consequences.filter((one) => !required.includes(one));
+  for (const one of others)
+    if (countPoints([...told, one], faults) <= MAX_POINTS) addIfRoom(told, [one]);
+  addIfRoom(toldInFull, others);
+  addIfRoom(toldInFull, faults);
+  return write();
 }
 
 function countPoints(told: readonly Consequence[], faults: readonly Consequence[]): number {
   const hasList = told.some(({ isListed }) => isListed);
   return told.filter((one) => !one.isListed && !faults.includes(one)).length + Number(hasList);
 }
-
-export const joinConsequences = (
-  consequences: readonly Consequence[],
-  faults?: readonly Consequence[],
-): PhraseOrString => joinClauses(selectConsequences(consequences, faults));
 
 /** Adds what the Gets returned and which messages came too late, unless that is told already. */
 function addResults(
