@@ -128,7 +128,9 @@ test('a second proposer finds a value that is already chosen', { tag: '@fast' },
   await board.nextUntil(/X is now chosen/);
   await board.crash('S1');
   await board.propose('S5', 'Y');
-  await board.nextUntil(/X was chosen in ballot 1\.S1\. Y lost: S5 had to adopt X from 1\.S1/);
+  await board.nextUntil(
+    /X was chosen in ballot 1\.S1\. Y lost because S5 had to adopt X from 1\.S1/,
+  );
   await board.expectColumns(
     'accept 1.S1, own X, ★ chosen',
     'S1 crashed',
@@ -170,7 +172,9 @@ test('a second proposer sees a value that is not chosen', async ({ page }) => {
   await board.drop('accept .*S1', 'S2', 'S4', 'S5');
   await board.propose('S5', 'Y');
   await board.drop('prepare .*S5', 'S1', 'S2');
-  await board.nextUntil(/X was chosen in ballot 1\.S5\. Y lost: S5 had to adopt X from 1\.S1/);
+  await board.nextUntil(
+    /X was chosen in ballot 1\.S5\. Y lost because S5 had to adopt X from 1\.S1/,
+  );
   await board.expectColumns('accept 1.S1, own X, 2 of 5', 'accept 1.S5, adopts X, ★ chosen');
 });
 
@@ -185,7 +189,7 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.nextUntil(/sends accept for Y/);
   await board.onArrow('accept .*S1 to S3', /^Release/);
   await board.nextUntil(
-    /Y was chosen in ballot 1\.S5\. X lost: S5’s majority reported no vote for it/,
+    /Y was chosen in ballot 1\.S5\. X lost because S5’s majority reported no vote for it/,
   );
   // S3 rejects X before it votes for Y, so that vote is late too.
   await board.expectColumns(

@@ -167,7 +167,7 @@ test('the README’s first minute works as written', async ({ page }) => {
   await page.mouse.click(name.x + name.width + 20, name.y + name.height / 2, { button: 'right' });
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await user.button('Propose').click();
-  await playUntilCaption(/pear was chosen in instance 0.*a=x lost, and moved to instance 1/);
+  await playUntilCaption(/pear was chosen in instance 0.*a=x lost and moved to instance 1/);
   await expect(user.pictureChoice('Ballots')).toBeChecked();
   await expect(page.getByLabel('accept 1.S3, own pear, ★ chosen')).toHaveCount(1);
 

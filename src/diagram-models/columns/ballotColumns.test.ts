@@ -198,7 +198,7 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
   ]);
   expect(captions).toContainEqual(expect.stringMatching(/rejects? accept 1\.S1/));
   expect(captions.at(-1)).toBe(
-    'Y was chosen in ballot 1.S3. X lost: its accept was rejected, because 1.S3 is higher.',
+    'Y was chosen in ballot 1.S3. X lost because the higher ballot 1.S3 preempted its accept.',
   );
 });
 
@@ -379,7 +379,7 @@ test('Ballots stays on the contest when the losing request takes another instanc
   run.goByPhase();
   expect(choosePicture(run.state())).toMatchObject({ picture: 'ballots', contestedSlot: 0 });
   expect(run.caption()).toMatch(
-    /^Y was chosen in instance 0, in ballot 1\.S3\. a=x lost, and moved to instance 1: [^;]*$/,
+    /^Y was chosen in instance 0, in ballot 1\.S3\. a=x lost and moved to instance 1 because [^;]*$/,
   );
 });
 

@@ -231,7 +231,7 @@ test('a phone keeps the winner’s promises and votes, which the caption cites',
   start(run, 1, 'A');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'B was chosen in ballot 1.S3. A lost: S3’s majority reported no vote for it.',
+    'B was chosen in ballot 1.S3. A lost because S3’s majority reported no vote for it.',
   );
   const layout = layOutAt(buildPicture(run.source(), 'ballots'), 23);
   expect(listNames(layout).slice(0, 2)).toEqual([

@@ -88,7 +88,7 @@ describe('the subject', () => {
       [2],
     ]);
     expect(run.caption()).toBe(
-      'a=y was chosen in instance 0, in ballot 1.S2. a=x lost, and moved to instance 1: its accept was rejected, because 1.S2 is higher.',
+      'a=y was chosen in instance 0, in ballot 1.S2. a=x lost and moved to instance 1 because the higher ballot 1.S2 preempted its accept.',
     );
   });
 

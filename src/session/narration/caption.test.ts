@@ -57,7 +57,7 @@ test('a race ends by saying who won and why', () => {
   start(1, 0, 'pear');
   start(3, 0, 'plum');
   expect(playUntilIdle().at(-1)).toBe(
-    'plum was chosen in ballot 1.S3. pear lost: its accept was rejected, because 1.S3 is higher.',
+    'plum was chosen in ballot 1.S3. pear lost because the higher ballot 1.S3 preempted its accept.',
   );
 });
 

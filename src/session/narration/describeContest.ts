@@ -1,4 +1,5 @@
 import { greatest, min, range } from 'd3-array';
+import { getQuorumSizeAt } from '../../cluster/members';
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
@@ -20,6 +21,7 @@ import { hasBusyClient } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
 import type { Consequence, OutcomeSource } from './consequences';
 import { describeAnswers } from './describeAnswers';
+import { describeLateMessages } from './describeIgnored';
 import { describeFact, describeHigherVote } from './factWords';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -42,17 +44,30 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
   const place = getHighestSlot(source.snapshot) > first ? ` in ${position} ${contest.slot},` : '';
   const result = phrase`${formatValue(choice.value)} was chosen${place} in ballot ${formatBallot(choice.ballot)}`;
   const about = { at: contest.lastEvent, isRequired: true };
-  const losses = describeLosers(contest, choice, source);
   const allAnswers = describeAnswers(source);
   // The line that says why a client is still waiting takes the room of the other clients' answers.
   const isHeldUp = hasBusyClient(source.snapshot.world);
   const answers = allAnswers.filter(({ isRequired }) => isRequired || !isHeldUp);
+  const scattered = findScatteredMajority(contest, source);
+  if (scattered !== undefined) {
+    const votes = phrase`a majority accepted ${formatValue(scattered)}, but never in the same ballot`;
+    return [{ ...about, text: votes }, { ...about, text: result, isListed: true }, ...answers];
+  }
   return [
-    // The second sentence is for the clients if there are any, and otherwise for the losers.
-    { ...about, text: result, isListed: answers.length > 0 },
-    ...losses.map((text) => ({ ...about, text, isListed: true, isCompound: true })),
+    { ...about, text: result },
+    ...describeLosers(contest, choice, source).map((text) => ({ ...about, text, isListed: true })),
+    ...describeLateMessages(source).map(({ text }) => ({ at: contest.lastEvent, text })),
     ...answers,
   ];
+}
+
+/** A value that has lost although it looks chosen, because its votes in all ballots add up to a majority. */
+function findScatteredMajority(contest: Contest, { snapshot }: RunSource): Value | undefined {
+  const { ballots } = getSlotFacts(snapshot.facts, contest.slot);
+  return listLosers(contest).find((loser) => {
+    const voters = ballots.flatMap(({ value, acceptors }) => (value === loser ? acceptors : []));
+    return new Set(voters).size >= getQuorumSizeAt(snapshot.world, contest.slot);
+  });
 }
 
 function describeLosers(
@@ -68,17 +83,17 @@ function describeLosers(
   if (!hasRoomForReasons) return [countLosers(losers.length, movedCount, position)];
   return losers.map((value, index) => {
     const later = laterSlots[index];
-    const move = later === undefined ? '' : `, and moved to ${position} ${later}`;
-    return phrase`${formatValue(value)} lost${move}: ${describeLoss(value, contest, choice, source)}`;
+    const move = later === undefined ? '' : ` and moved to ${position} ${later}`;
+    return phrase`${formatValue(value)} lost${move} because ${describeLoss(value, contest, choice, source)}`;
   });
 }
 
 function countLosers(count: number, movedCount: number, position: string): string {
   const lost = `${count} other values lost`;
   if (movedCount === 0) return lost;
-  const subject = movedCount < count ? `${movedCount} of them ` : '';
+  const subject = movedCount < count ? `, and ${movedCount} of them` : ' and';
   const places = movedCount === 1 ? `a later ${position}` : `later ${position}s`;
-  return `${lost}, and ${subject}moved to ${places}`;
+  return `${lost}${subject} moved to ${places}`;
 }
 
 /** Goes by the ballot that came furthest with the value. */
@@ -164,9 +179,7 @@ function describeRejection(phase: BallotPhase | undefined): string | null {
     higherBallot && compareBallots(higherBallot, phase.ballot.ballot) > 0 ? higherBallot : [],
   );
   const highest = greatest(higher, compareBallots);
-  return highest
-    ? `its ${phase.kind} was rejected, because ${formatBallot(highest)} is higher`
-    : null;
+  return highest ? `the higher ballot ${formatBallot(highest)} preempted its ${phase.kind}` : null;
 }
 
 /** The caption for the start of a phase 2 whose proposer has heard of votes for different values; otherwise null. */

@@ -46,11 +46,11 @@ test('a Get that was cut off says what it returned, and where it went', () => {
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, in ballot 1.S2; get a lost: S3 was cut off from the majority. C1 is still waiting.',
+    'a=y was chosen in instance 1, in ballot 1.S2. get a lost because S3 was cut off from the majority, and C1 is still waiting.',
   );
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, in ballot 1.S2; get a lost, and moved to instance 2: S3 was cut off from the majority. C1’s Get returned y.',
+    'a=y was chosen in instance 1, in ballot 1.S2. get a lost and moved to instance 2 because S3 was cut off from the majority, and C1’s Get returned y.',
   );
 });
 
@@ -189,7 +189,7 @@ test('many losers are counted', () => {
   const run = openRun({ peers: 4, clerks: 4 });
   for (const client of range(4)) run.call(client, 'append', 'wxyz'[client]);
   expect(close(run)).toBe(
-    'a+=z was chosen in instance 0, in ballot 1.S4; 3 other values lost, and moved to later instances. C1, C2, C3 and C4 got their answers.',
+    'a+=z was chosen in instance 0, in ballot 1.S4. 3 other values lost and moved to later instances, and C1, C2, C3 and C4 got their answers.',
   );
 });
 

@@ -124,7 +124,16 @@ function listLosses(run, { slot, chosen, proposed }) {
 
 export const CONTEST_CLAIMS = [
   [
-    /^(\d+) other values lost(, and (?:(\d+) of them )?moved to (?:a later \w+|later \w+s))?$/,
+    /^A majority accepted (.+), but never in the same ballot$/,
+    (run, value) =>
+      run.slots.some(({ ballots }) => {
+        const voters = ballots.filter((one) => has([one], value)).map(({ acceptors }) => acceptors);
+        const isMajority = (servers) => 2 * new Set(servers).size > run.world.nodes.length;
+        return isMajority(voters.flat()) && !voters.some(isMajority);
+      }),
+  ],
+  [
+    /^(\d+) other values lost(,? and (?:(\d+) of them )?moved to (?:a later \w+|later \w+s))?$/,
     (run, count, move, some) =>
       run.slots.some((slot) => {
         const losses = listLosses(run, slot);
@@ -133,16 +142,16 @@ export const CONTEST_CLAIMS = [
       }),
   ],
   [
-    /^(.+) lost, and moved to \w+ (\d+): (.+)$/,
+    /^(.+) lost and moved to \w+ (\d+) because (.+)$/,
     (run, value, slot, reason) =>
       has(run.slots[slot].chosen, value) &&
       CONTEST_CLAIMS.some(([pattern, check]) => {
-        const match = pattern.exec(`${value} lost: ${reason}`);
+        const match = pattern.exec(`${value} lost because ${reason}`);
         return match && check(run, ...match.slice(1));
       }),
   ],
   [
-    /^(.+) lost: S(\d) was cut off from the majority$/,
+    /^(.+) lost because S(\d) was cut off from the majority$/,
     (run, own, server) =>
       hasOwnValue(run, server, own) &&
       wasNeverProposed(run, own) &&
@@ -183,28 +192,28 @@ export const CONTEST_CLAIMS = [
       listOrigins(run, server, value).includes(origin) && beats(run, value, origin, loser, lower),
   ],
   [
-    /^(.+) lost: (.+) at (\S+) beats \1 at (\S+)$/,
+    /^(.+) lost because (.+) at (\S+) beats \1 at (\S+)$/,
     (run, loser, value, origin, lower) =>
       isLoser(run, loser) && beats(run, value, origin, loser, lower),
   ],
   [
-    /^(.+) lost: S(\d) had to adopt (.+) from (\S+)$/,
+    /^(.+) lost because S(\d) had to adopt (.+) from (\S+)$/,
     (run, own, server, value, origin) =>
       isLoser(run, own) &&
       hasOwnValue(run, server, own) &&
       listOrigins(run, server, value).includes(origin),
   ],
-  [/^(.+) lost: S(\d)’s majority reported no vote for it$/, wasNotReported],
+  [/^(.+) lost because S(\d)’s majority reported no vote for it$/, wasNotReported],
   [
-    /^(.+) lost: its (prepare|accept) was rejected, because (\S+) is higher$/,
-    (run, value, phase, higher) => isLoser(run, value) && wasRejected(run, value, phase, higher),
+    /^(.+) lost because the higher ballot (\S+) preempted its (prepare|accept)$/,
+    (run, value, higher, phase) => isLoser(run, value) && wasRejected(run, value, phase, higher),
   ],
   [
-    /^(.+) lost: S(\d) did not finish phase 1$/,
+    /^(.+) lost because S(\d) did not finish phase 1$/,
     (run, own, server) => hasOwnValue(run, server, own) && wasNeverProposed(run, own),
   ],
   [
-    /^(.+) lost: S(\d) learned the decision before phase 2$/,
+    /^(.+) lost because S(\d) learned the decision before phase 2$/,
     (run, own, server) =>
       hasOwnValue(run, server, own) &&
       wasNeverProposed(run, own) &&
