@@ -96,7 +96,7 @@ test('a first visit has two buttons, and a click on a chapter plays from there',
   for (const [chapter, idea] of [
     ['A hole appears', 'Instance 3 is a hole'],
     ['The log grows, and forgets', 'Min moves to 1'],
-    ['A no-op fills it', 'which fills a hole'],
+    ['A no-op fills it', 'A no-op fills a hole'],
     ['A server crashes', 'S1 crashes'],
     ['One request', 'a=1 is answered'],
   ]) {

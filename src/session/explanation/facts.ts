@@ -66,8 +66,10 @@ export type SlotFact =
   | { readonly kind: 'decided'; readonly entries: readonly SlotValue[] }
   /** The value has waited for the hole below it, and is applied now. */
   | ({ readonly kind: 'unblocked' } & SlotValue)
-  /** The value is chosen, but no server has decided it. */
-  | ({ readonly kind: 'unnoticedChoice' } & SlotValue)
+  /** These values are chosen, but no server has decided them. */
+  | { readonly kind: 'unnoticedChoices'; readonly entries: readonly SlotValue[] }
+  /** The value is decided because a later ballot adopted it. */
+  | ({ readonly kind: 'recovered' } & SlotValue)
   /** The value is decided in this slot, after another has won the one before. */
   | ({ readonly kind: 'displaced' } & SlotValue)
   /** An operation is decided in several slots, of which these are recent. */

@@ -2,6 +2,7 @@ import { max, min, range, sort, sum } from 'd3-array';
 import { getFirstChosenSlot } from '../../check/recordFacts';
 import { isMessageAboutSlot } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
+import { isSameBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP, type Value } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -11,6 +12,7 @@ import { type ClusterStanding, countSlotEvents, type SlotEvent } from '../indexe
 import { getHighestSlot } from '../queries/logCells';
 import { getHighestMin, getLogProgress } from '../queries/logMarkers';
 import { choosePicture } from './choosePicture';
+import { findContest } from './contest';
 import type { ExplainedRun } from './explainRun';
 import type { SlotFact, SlotValue } from './facts';
 import { type Action, getRecentEvents } from './recentEvents';
@@ -124,12 +126,12 @@ function listToldSlots(source: ExplainedRun): readonly number[] {
 
 /** The no-ops just below one that has filled a hole. They stood in the way of the same decision. */
 function listHolesFilledBefore(snapshot: Snapshot, slot: number): readonly number[] {
-  const isNoOp = (one: number): boolean =>
-    getSlotFacts(snapshot.facts, one).learned[0]?.value === NO_OP;
   const waitingSince = getChosenAt(snapshot, slot + 1);
-  if (!isNoOp(slot)) return [];
+  if (!holdsNoOp(snapshot, slot)) return [];
   const below = range(slot - 1, Math.max(-1, slot - MAX_SLOTS_BACK), -1);
-  const end = below.findIndex((one) => !isNoOp(one) || getChosenAt(snapshot, one) < waitingSince);
+  const end = below.findIndex(
+    (one) => !holdsNoOp(snapshot, one) || getChosenAt(snapshot, one) < waitingSince,
+  );
   return end < 0 ? below : below.slice(0, end);
 }
 
@@ -154,7 +156,7 @@ function findSlotResult(source: ExplainedRun, now: ClusterStanding, slot: number
     if (hasHoleIn(now, slot)) return { kind: 'holes', slots };
     const [choice] = chosen;
     return choice
-      ? { kind: 'unnoticedChoice', slot, value: choice.value }
+      ? { kind: 'unnoticedChoices', entries: [{ slot, value: choice.value }] }
       : { kind: 'undecided', slots };
   }
   if (value === NO_OP && hasHoleIn(now, slot)) {
@@ -165,12 +167,26 @@ function findSlotResult(source: ExplainedRun, now: ClusterStanding, slot: number
   if (operation && getFirstChosenSlot(snapshot.facts, operation) < slot)
     return { kind: 'duplicate', value, slots, isApplied: isAppliedOnce(snapshot, slot) };
   if (hasLostSlot(source, slot - 1, value)) return { kind: 'displaced', slot, value };
+  // Beside a no-op, the question is why this slot did not get one too.
+  const isBesideNoOp = [slot - 1, slot + 1].some((one) => holdsNoOp(snapshot, one));
+  if (isBesideNoOp && wasChosenByAdoption(source, slot)) return { kind: 'recovered', slot, value };
   return { kind: 'decided', entries: [{ slot, value }] };
+}
+
+const holdsNoOp = ({ facts }: Snapshot, slot: number): boolean =>
+  getSlotFacts(facts, slot).learned[0]?.value === NO_OP;
+
+function wasChosenByAdoption(source: ExplainedRun, slot: number): boolean {
+  const [choice] = getSlotFacts(source.snapshot.facts, slot).chosen;
+  const winner =
+    choice &&
+    findContest(source, slot)?.ballots.find(({ ballot }) => isSameBallot(ballot, choice.ballot));
+  return winner?.proposal?.basis === 'forced';
 }
 
 /** Null unless one clause can tell both. */
 function mergeResults(earlier: SlotFact, later: SlotFact): SlotFact | null {
-  if (earlier.kind === 'decided' && later.kind === 'decided')
+  if (earlier.kind === later.kind && 'entries' in earlier && 'entries' in later)
     return { ...earlier, entries: [...earlier.entries, ...later.entries] };
   if (earlier.kind !== later.kind || !('slots' in earlier && 'slots' in later)) return null;
   const isOtherValue = 'value' in earlier && 'value' in later && earlier.value !== later.value;
@@ -186,14 +202,15 @@ function moveOriginals(result: SlotFact, all: readonly SlotFact[]): SlotFact | n
   }
   const hasDuplicate = ({ value }: SlotValue): boolean =>
     all.some((one) => one.kind === 'duplicate' && one.value === value);
-  if (result.kind === 'displaced') return hasDuplicate(result) ? null : result;
+  if (result.kind === 'displaced' || result.kind === 'recovered')
+    return hasDuplicate(result) ? null : result;
   if (result.kind !== 'decided') return result;
   const entries = result.entries.filter((entry) => !hasDuplicate(entry));
   return entries.length > 0 ? { ...result, entries } : null;
 }
 
 function listEntries(result: SlotFact): readonly SlotValue[] {
-  if (result.kind === 'displaced') return [result];
+  if (result.kind === 'displaced' || result.kind === 'recovered') return [result];
   return result.kind === 'decided' ? result.entries : [];
 }
 

@@ -68,7 +68,7 @@ function describeReadiness(source: OutcomeSource): PhraseOrString {
   const { snapshot, actions } = source;
   const { world } = snapshot;
   const obstacle = findObstacleClause(snapshot);
-  if (obstacle) return toPhrase(obstacle.text);
+  if (obstacle) return toPhrase(obstacle.clause ?? obstacle.text);
   const stall = describeStall(source);
   if (stall) return stall;
   const event = actions.at(-1)?.event;

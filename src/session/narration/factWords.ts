@@ -6,7 +6,7 @@ import type { Vote } from '../../paxos/vote';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import type { Fact, Forgetting, MovingDone } from '../explanation/facts';
+import type { Fact, Forgetting, MovingDone, SlotValue } from '../explanation/facts';
 import { isOrAre } from './obstacles';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -60,24 +60,15 @@ const FACT_WORDS: FactWords = {
     `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
   filledHoles: ({ slots, lost }, terms) => {
     const filling = slots.length === 1 ? 'a no-op filled the hole' : 'no-ops filled the holes';
-    const result = `${filling} in ${formatSlots(slots, terms)}`;
-    return lost === null
-      ? toPhrase(result)
-      : phrase`${formatValue(lost)} was not chosen, so ${result}`;
+    const origin = lost === null ? '' : ` that ${formatValue(lost)} left`;
+    return phrase`${toPhrase(filling)}${origin} in ${formatSlots(slots, terms)}`;
   },
-  decided: ({ entries }, { position }) => {
-    const [first, ...others] = entries.map(
-      ({ slot, value }, index) =>
-        phrase`${formatValue(value)}${index === 0 ? phrase` was decided` : ''} in ${position} ${slot}`,
-    );
-    const last = others.pop();
-    const start = joinPhrases([first ?? '', ...others]);
-    return last ? phrase`${start} and ${last}` : start;
-  },
+  decided: ({ entries }, terms) => describeEntries(entries, phrase`was decided`, terms),
+  recovered: (entry, terms) => describeEntries([entry], 'was adopted', terms),
   unblocked: ({ slot, value }, { position }) =>
     phrase`${formatValue(value)} could then be applied in ${position} ${slot}`,
-  unnoticedChoice: ({ slot, value }, { position }) =>
-    phrase`${formatValue(value)} is chosen in ${position} ${slot} although no server knows it`,
+  unnoticedChoices: ({ entries }, terms) =>
+    phrase`${describeEntries(entries, phrase`is chosen`, terms)} although no server knows it`,
   displaced: ({ slot, value }, { position }) =>
     phrase`${formatValue(value)} lost ${position} ${slot - 1} but was decided in ${position} ${slot}`,
   duplicate: ({ value, slots, isApplied }, terms) => {
@@ -146,6 +137,20 @@ function formatSlots(slots: readonly number[], { position }: Terms): string {
     run.length > 2 ? `${run[0]} to ${run.at(-1)}` : run.map(String),
   );
   return `${position}${slots.length > 1 ? 's' : ''} ${formatList(names)}`;
+}
+
+/** "X was decided in slot 1 and Y in slot 2". */
+function describeEntries(
+  entries: readonly SlotValue[],
+  verb: PhraseOrString,
+  { position }: Terms,
+): PhraseOrString {
+  const parts = entries.map(
+    ({ slot, value }, index) =>
+      phrase`${formatValue(value)}${index === 0 ? phrase` ${verb}` : ''} in ${position} ${slot}`,
+  );
+  const last = parts.pop() ?? '';
+  return parts.length > 0 ? phrase`${joinPhrases(parts)} and ${last}` : last;
 }
 
 const describeHoles = (slots: readonly number[], terms: Terms): PhraseOrString =>

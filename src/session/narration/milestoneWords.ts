@@ -240,9 +240,9 @@ function describeDecision(context: Context): Wording | null {
   const learns = describeDeed(context, phrase`learns that ${value} is decided${where}`);
   const state = getServerState(before.world, node);
   if (!state || !isHole(state, slot)) return learns;
+  if (decision.value === NO_OP) return { full: phrase`a no-op fills a hole in ${place}` };
   const later = `${getProtocolLabels(after.protocol).position} ${getLastDecidedSlot(state)}`;
-  const remark = decision.value === NO_OP ? 'which fills a hole' : `after ${later}`;
-  return { full: phrase`${value} is decided in ${place}, ${remark}` };
+  return { full: phrase`${value} is decided in ${place}, after ${later}` };
 }
 
 function describeReply(context: Context): Wording | null {

@@ -15,6 +15,8 @@ import { createRestartRemedy, HEAL_REMEDY, type Remedy } from '../sandbox/remedi
 /** A present condition that stands in the way of progress. */
 export interface Obstacle {
   readonly text: string;
+  /** The text as a whole clause, if it is only a label. */
+  readonly clause?: string;
   /** Null if no single action ends the condition. */
   readonly remedy: Remedy | null;
   /** A setting cannot change within a run, so this one is offered for a new run. */
@@ -35,7 +37,7 @@ export function describeProgressObstacle(snapshot: Snapshot): string | null {
 /** What keeps anything more from being chosen, whoever asks. */
 export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
   const obstacle = findObstacleClause(snapshot);
-  return obstacle && { ...obstacle, text: `${capitalize(obstacle.text)}.` };
+  return obstacle && { remedy: obstacle.remedy, text: `${capitalize(obstacle.text)}.` };
 }
 
 /** The same, as a clause of a longer caption. */
@@ -77,7 +79,11 @@ function findMissingMajority(snapshot: Snapshot): Obstacle | null {
     up === 0
       ? `all ${kind} are down`
       : `only ${up} of ${acceptors.length} ${kind} ${isOrAre(up)} up`;
-  return { text: `no majority: ${count}`, remedy: createRestartRemedy(world, acceptors) };
+  return {
+    text: `no majority: ${count}`,
+    clause: `there is no majority because ${count}`,
+    remedy: createRestartRemedy(world, acceptors),
+  };
 }
 
 function findMissingRole(snapshot: Snapshot, role: ServerRole, text: string): Obstacle | null {

@@ -1,10 +1,12 @@
 import { sort } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
-import { formatBallot } from '../../paxos/ballot';
+import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
+import { formatAddress } from '../../sim/address';
 import { choosePicture } from '../explanation/choosePicture';
 import { findContest, findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
@@ -94,7 +96,19 @@ export function findOutcome(
   if (ignored) return records.narrationAt(ignored.eventIndex)?.headline ?? null;
   const known = OUTCOMES.get(snapshot) ?? { text: describeResult(source) };
   OUTCOMES.set(snapshot, known);
-  return known.text ?? records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;
+  if (known.text) return known.text;
+  const result = records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;
+  const reuse = describeBallotReuse(source);
+  return result && reuse ? `${result} ${reuse}` : result;
+}
+
+/** What a leader saves shows only from its second slot on. */
+function describeBallotReuse({ snapshot, request }: OutcomeSource): string | null {
+  if (!request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
+  const { slot, ballot } = request.choice;
+  const [previous] = getSlotFacts(snapshot.facts, slot - 1).chosen;
+  if (!previous || !isSameBallot(previous.ballot, ballot)) return null;
+  return `${formatAddress(ballot.server)} reused ballot ${formatBallot(ballot)} without another phase 1.`;
 }
 
 /** Null for a run without a fault, a race or anything else to remark on. */
@@ -146,10 +160,17 @@ function toConsequence({ snapshot }: OutcomeSource, fact: Fact, at: number): Con
 function describeSlots(source: OutcomeSource): readonly Consequence[] {
   const learning = findLearningByProposing(source);
   if (learning) return [toConsequence(source, learning.fact, learning.eventIndex)];
-  return findSlotResults(source).map((fact) => ({
+  const facts = findSlotResults(source);
+  const results = facts.map((fact) => ({
     ...toConsequence(source, fact, source.eventIndex),
     isListed: true,
   }));
+  const { retry, value } = source.request ?? {};
+  const isDuplicated = facts.some((fact) => fact.kind === 'duplicate' && fact.value === value);
+  // The faults are told first, so a retry that came before one of them would be out of order.
+  const lastActionAt = source.actions.at(-1)?.eventIndex ?? 0;
+  if (!retry || !isDuplicated || retry.sentEventIndex < lastActionAt) return results;
+  return [...results, { at: retry.sentEventIndex, text: `${formatAddress(retry.from)} retried` }];
 }
 
 /** Who won and why, if rival values have competed for a slot and the user has not moved on since. */

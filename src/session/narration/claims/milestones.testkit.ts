@@ -194,7 +194,7 @@ const CLAUSES = [
       listSlots(names).every((slot) => hadHole(run, slot) && run.slots[slot].learned.length === 0),
   ],
   [
-    pattern(`${VALUE} is decided in \\w+ (\\d+), which fills a hole`),
+    pattern('A (no-op) fills a hole in \\w+ (\\d+)'),
     (run, value, slot) =>
       has(run.slots[slot].learned, value) &&
       run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),

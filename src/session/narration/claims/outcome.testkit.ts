@@ -279,6 +279,7 @@ const ACTIONS = [
 ];
 
 const CONSEQUENCES = [
+  [/^(C\d) retried$/, (run, name) => getLastCall(run, toAddress(name)).tries.length > 1],
   [
     /^(S\d)’s promise reported (.+), so (S\d) had to propose it(?: again)?$/,
     (run, from, value, to) =>
@@ -446,7 +447,7 @@ const CONSEQUENCES = [
     (run) => run.world.nodes.every(({ address }) => isUp(run, address)),
   ],
   [
-    /^No majority: [^,]+$/,
+    /^There is no majority because [^,]+$/,
     (run) =>
       !isMajority(
         run,

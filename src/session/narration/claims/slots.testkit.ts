@@ -3,6 +3,7 @@ import { formatValue } from '../../../paxos/ruleText';
 import { getProtocol } from '../../../protocols/registry';
 import { getLogCell } from '../../queries/logCells';
 import { getLogProgress } from '../../queries/logMarkers';
+import { getStatedOrigin } from './contest.testkit';
 
 // What must be true of a run, as `observeRun` sees it, for a sentence about one slot's result.
 // These read the history variables and the servers' own explanations, never the slot events.
@@ -47,6 +48,12 @@ const listSlotsOf = (run, value) =>
 const VALUE = '((?:get )?\\S+)';
 const SLOTS = '(?:[Ii]nstance|[Ss]lot)s? (\\d+(?:(?:, | and | to )\\d+)*)';
 const pattern = (source) => new RegExp(`^${source}$`);
+const MORE_ENTRIES = '(?:(?:, | and )(?:get )?\\S+ in \\w+ \\d+)*';
+const listEntries = (list) =>
+  list
+    .replace(/ was decided| is chosen/, '')
+    .split(/, | and /)
+    .map((entry) => pattern(`${VALUE} in \\w+ (\\d+)`).exec(entry));
 
 export const SLOT_CLAIMS = [
   [
@@ -63,7 +70,7 @@ export const SLOT_CLAIMS = [
     holdsForAll(isFilled),
   ],
   [
-    pattern(`${VALUE} was not chosen, so a no-op filled the hole in \\w+ (\\d+)`),
+    pattern(`A no-op filled the hole that ${VALUE} left in \\w+ (\\d+)`),
     (run, value, slot) =>
       isFilled(run, slot) &&
       run.slots[slot].proposed.map(formatValue).includes(value) &&
@@ -82,18 +89,27 @@ export const SLOT_CLAIMS = [
     holdsForAll((run, slot) => run.slots[slot].chosen.length === 0),
   ],
   [
-    pattern(`${VALUE} is chosen in \\w+ (\\d+) although no server knows it`),
-    (run, value, slot) =>
-      getDecided(run, slot) === undefined && formatValue(run.slots[slot].chosen[0].value) === value,
+    pattern(`(${VALUE} is chosen in \\w+ \\d+${MORE_ENTRIES}) although no server knows it`),
+    (run, list) =>
+      listEntries(list).every(
+        ([, value, slot]) =>
+          getDecided(run, slot) === undefined &&
+          formatValue(run.slots[slot].chosen[0].value) === value,
+      ),
   ],
   [
-    pattern(`((?:get )?\\S+ was decided in \\w+ \\d+(?:(?:, | and )(?:get )?\\S+ in \\w+ \\d+)*)`),
-    (run, list) =>
-      list
-        .replace(' was decided', '')
-        .split(/, | and /)
-        .map((entry) => pattern(`${VALUE} in \\w+ (\\d+)`).exec(entry))
-        .every(([, value, slot]) => isDecided(run, slot, value)),
+    pattern(`${VALUE} was adopted in \\w+ (\\d+)`),
+    (run, value, slot) =>
+      isDecided(run, slot, value) &&
+      run.steps.some(
+        ({ index, node }) =>
+          node === run.slots[slot].chosen[0].ballot.server &&
+          getStatedOrigin(run.record, index, Number(slot)),
+      ),
+  ],
+  [
+    pattern(`(${VALUE} was decided in \\w+ \\d+${MORE_ENTRIES})`),
+    (run, list) => listEntries(list).every(([, value, slot]) => isDecided(run, slot, value)),
   ],
   [
     pattern(`${VALUE} was decided( again)? in ${SLOTS}( but applied only once)?`),
