@@ -135,7 +135,7 @@ test('the log, the timeline and the caption name the same server as holding Min'
   send(run, 'put', 'a', '3');
   crash(run, 2);
   send(run, 'put', 'a', '4');
-  expect(run.caption()).toMatch(/^S2 crashed.* S3 is holding up garbage collection\.$/);
+  expect(run.caption()).toMatch(/^S2 and S3 are down.* but S3 is holding up garbage collection\.$/);
   expect(getNotes(run)).toEqual([
     'S3 is holding up garbage collection: S1 has not heard Done 0 from it.',
   ]);

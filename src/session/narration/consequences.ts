@@ -148,7 +148,8 @@ function describeRetry(source: OutcomeSource, request: RequestRoute): Change {
     isFinal: true,
     isCompound: !hasBug && (isCached === true || cause !== null),
     text: cause ? phrase`${cause}, so ${brief}` : brief,
-    brief,
+    // The cause gives way to what the user has just done, but says more than an older fault.
+    brief: source.actions.length > 0 ? brief : undefined,
   };
 }
 

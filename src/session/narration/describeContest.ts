@@ -55,7 +55,12 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
   }
   return [
     { ...about, text: result },
-    ...describeLosers(contest, choice, source).map((text) => ({ ...about, text, isListed: true })),
+    ...describeLosers(contest, choice, source).map((text) => ({
+      ...about,
+      text,
+      isListed: true,
+      isCompound: true,
+    })),
     ...describeLateMessages(source).map(({ text }) => ({ at: contest.lastEvent, text })),
     ...answers,
   ];

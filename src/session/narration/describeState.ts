@@ -124,16 +124,20 @@ export function findRemarks(source: OutcomeSource): readonly Consequence[] {
       isTrying(snapshot.world, address) && getCutOffServers(snapshot, [address]).length > 0,
   );
   return [
-    ...(min ? [describeMinWait(min, snapshot)] : []),
+    ...(min ? [describeMinWait(min, source)] : []),
     ...(trying ? [{ at, text: trying, isRequired, isContrast: true }] : []),
   ];
 }
 
-function describeMinWait(wait: MinWait, { protocol }: Snapshot): Consequence {
+function describeMinWait(
+  wait: MinWait,
+  { snapshot: { protocol }, request }: OutcomeSource,
+): Consequence {
   const text = describeFact(wait, protocol);
   if (wait.kind === 'minReleased') return { at: Infinity, text };
   const brief = describeFact({ kind: 'collectionHeld', holders: wait.holders }, protocol);
-  return { at: Infinity, text, brief, isContrast: true };
+  // A proposal made by hand is about its own slot, so the remark is not squeezed in.
+  return { at: Infinity, text, brief: request?.answer ? brief : undefined, isContrast: true };
 }
 
 /** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */

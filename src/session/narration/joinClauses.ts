@@ -37,15 +37,15 @@ function findSecondSentence(clauses: readonly Clause[]): number {
     clauses.findIndex(({ isCause }) => !isCause),
   );
   const results = clauses.slice(causeCount);
-  const needsContrast = results.length > 1 && results[0]?.isContrast;
+  const needsContrast = causeCount === 1 && results.length > 1 && results[0]?.isContrast;
   return results.length > 2 || needsContrast ? causeCount + 1 : causeCount;
 }
 
 function formSentence(clauses: readonly Clause[]): PhraseOrString {
-  const parts = clauses.map(({ text, isContrast }, index) => {
+  const parts = clauses.map(({ text, isContrast, isCompound }, index) => {
     if (index === 0) return text;
-    // Another "and" would hide where a compound clause ends.
-    if (clauses[index - 1]?.isCompound && !isContrast) return phrase`; ${text}`;
+    // Another "and" would hide where a compound clause begins or ends.
+    if (isCompound || clauses[index - 1]?.isCompound) return phrase`; ${text}`;
     const isLast = index === clauses.length - 1;
     if (isLast && isContrast && !clauses[index - 1]?.isContrast) return phrase`, but ${text}`;
     const isLastOfList = isLast || (index === clauses.length - 2 && clauses.at(-1)?.isContrast);

@@ -46,11 +46,11 @@ test('a Get that was cut off says what it returned, and where it went', () => {
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, in ballot 1.S2. get a lost because S3 was cut off from the majority, and C1 is still waiting.',
+    'a=y was chosen in instance 1, in ballot 1.S2. get a lost because S3 was cut off from the majority; C1 is still waiting.',
   );
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, in ballot 1.S2. get a lost and moved to instance 2 because S3 was cut off from the majority, and C1’s Get returned y.',
+    'a=y was chosen in instance 1, in ballot 1.S2. get a lost and moved to instance 2 because S3 was cut off from the majority; C1’s Get returned y.',
   );
 });
 
@@ -158,7 +158,7 @@ test('promises that are released after the next ballot has begun are said to be 
   run.goByPhase(1);
   for (const { id } of getWorld(run).held) run.act({ type: 'release', wire: id });
   expect(close(run)).toBe(
-    '2 promises were delayed, and S1 and S2 were a majority. S1 ignored the late promises for 1.S1, and X is chosen.',
+    '2 promises were delayed. S1 ignored the late promises for 1.S1, and X is chosen.',
   );
 });
 
@@ -181,7 +181,7 @@ test('a hole’s caption says that the client was answered', () => {
   run.act({ type: 'drop', wire: waitForMessages(run, 'accept').at(-1).id });
   run.act({ type: 'crash', node: 1 });
   expect(close(run)).toBe(
-    'S1’s accept to S3 was dropped, and S1 crashed. a=x was decided in instances 0 and 1 but applied only once, and C1 got its answer.',
+    'S1’s accept to S3 was dropped, S1 crashed, and C1 retried. a=x was decided in instances 0 and 1 but applied only once, and C1 got its answer.',
   );
 });
 
@@ -189,7 +189,7 @@ test('many losers are counted', () => {
   const run = openRun({ peers: 4, clerks: 4 });
   for (const client of range(4)) run.call(client, 'append', 'wxyz'[client]);
   expect(close(run)).toBe(
-    'a+=z was chosen in instance 0, in ballot 1.S4. 3 other values lost and moved to later instances, and C1, C2, C3 and C4 got their answers.',
+    'a+=z was chosen in instance 0, in ballot 1.S4. 3 other values lost and moved to later instances; C1, C2, C3 and C4 got their answers.',
   );
 });
 
@@ -274,8 +274,60 @@ test('a value that a no-op has replaced is told, with the drops from before the 
   run.act({ type: 'drop', wire: waitForMessages(run, 'p2a').at(-1).id });
   run.act({ type: 'crash', node: 2 });
   expect(close(run)).toBe(
-    '3 accepts were dropped, and S2 crashed. A was not chosen, so a no-op filled the hole in slot 1, and B was decided in slot 2.',
+    '3 accepts were dropped, and S2 crashed. A no-op filled the hole that A left in slot 1, and B was decided in slot 2.',
   );
+});
+
+test('a value that survives beside a no-op is said to be adopted', () => {
+  expect(close(makeTwoHoles())).toContain('X was adopted in instance 0, a no-op filled the hole');
+});
+
+test('votes of a majority in different ballots are the point of their contest', () => {
+  const run = openRun({});
+  function voteAlone(server, value, helper, outsider) {
+    run.act({ type: 'partition', groups: [[server, helper], [outsider]] });
+    start(run, server, value);
+    for (const { id } of waitForMessages(run, 'accept')) run.act({ type: 'drop', wire: id });
+  }
+  voteAlone(1, 'X', 2, 3);
+  voteAlone(2, 'Y', 3, 1);
+  voteAlone(3, 'Z', 1, 2);
+  for (const node of [1, 3]) run.act({ type: 'crash', node });
+  run.act({ type: 'restart', node: 1 });
+  run.act({ type: 'heal' });
+  expect(close(run)).toBe(
+    'A majority accepted X, but never in the same ballot. Y was chosen in ballot 2.S2.',
+  );
+});
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'in %s, a ballot is said to be reused only if no prepare was sent',
+  (protocol) => {
+    const run = openRun({ protocol });
+    run.call();
+    run.goByPhase();
+    expect(run.caption()).not.toContain('reused');
+    const { sent } = getWorld(run);
+    run.call();
+    run.goByPhase();
+    const messages = observeRun(run).messages.slice(sent);
+    const { from, ballot } = messages.find(({ category }) => category === 'accept');
+    const reuse = `S${from} reused ballot ${ballot.round}.S${from} without another phase 1.`;
+    expect(run.caption().endsWith(reuse)).toBe(
+      messages.every(({ category }) => category !== 'prepare'),
+    );
+  },
+);
+
+test('a repair alone is not told as if it had threatened the request', () => {
+  const run = openRun({});
+  run.act({ type: 'crash', node: 3 });
+  run.call();
+  run.goByPhase();
+  run.call();
+  run.step(2);
+  run.act({ type: 'restart', node: 3 });
+  expect(close(run)).not.toContain('not delayed');
 });
 
 test('the claims notice a false clause beside a true one', () => {

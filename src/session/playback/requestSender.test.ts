@@ -145,6 +145,8 @@ test('the caption follows a crash, a recovery and a drop', () => {
   expect(caption()).toBe(
     'S3 is down. A majority is still connected, but S3 is holding up garbage collection.',
   );
+  playRequests(1);
+  expect(getHighestMin(state().snapshot)).toBe(min);
   act({ type: 'restart', node: 3 });
   expect(caption()).toBe('All servers are up. S3 must catch up.');
   playUntil(() => caption().includes('S3 must fill a hole'));

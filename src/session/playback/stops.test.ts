@@ -274,7 +274,7 @@ test('five ordinary demos take at most 65 presses in all', () => {
   press(start(1, 'pear'), 2);
   goUntil('Instance 0 is a hole');
   press(start(0, NO_OP), 2);
-  goUntil('no-op is decided in instance 0');
+  goUntil('A no-op fills a hole in instance 0');
 
   begin('multi');
   goUntil('proposes a=x');
