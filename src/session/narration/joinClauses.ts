@@ -46,9 +46,11 @@ function formSentence(clauses: readonly Clause[]): PhraseOrString {
     if (index === 0) return text;
     // Another "and" would hide where a compound clause begins or ends.
     if (isCompound || clauses[index - 1]?.isCompound) return phrase`; ${text}`;
-    const isLast = index === clauses.length - 1;
-    if (isLast && isContrast && !clauses[index - 1]?.isContrast) return phrase`, but ${text}`;
-    const isLastOfList = isLast || (index === clauses.length - 2 && clauses.at(-1)?.isContrast);
+    const next = clauses[index + 1];
+    const followsContrast = index > 1 && clauses[index - 1]?.isContrast;
+    if (!next && isContrast && !followsContrast) return phrase`, but ${text}`;
+    const precedesBut = index === clauses.length - 2 && next?.isContrast;
+    const isLastOfList = !next || next.isCompound || precedesBut;
     return isLastOfList ? phrase`, and ${text}` : phrase`, ${text}`;
   });
   return toSentence(joinPhrases(parts, ''));
