@@ -38,7 +38,7 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   await scope.playUntil(scope.cell(/^S1, instance 6, decided/));
   const heldMin = Math.max(...(await readMins()));
   expect(heldMin).toBeLessThan(4);
-  await expect(scope.narration).toHaveText(new RegExp(`S3 is down.*forget instance ${heldMin}`));
+  await expect(scope.narration).toHaveText(/S3 is down.*S3 is holding up garbage collection/);
   expect(await countStores()).toBeGreaterThan(1);
 
   await scope.lane('S3', 'restart').press('Enter');

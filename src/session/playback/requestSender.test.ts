@@ -140,7 +140,7 @@ test('the caption follows a crash, a recovery and a drop', () => {
   const { state, caption, act, playUntil, playRequests } = openBusySandbox();
   playRequests(2);
   act({ type: 'crash', node: 3 });
-  playRequests(4);
+  playRequests(3);
   const min = getHighestMin(state().snapshot);
   expect(caption()).toBe(
     'S3 is down. A majority is still connected, but S3 is holding up garbage collection.',
