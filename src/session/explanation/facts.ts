@@ -9,7 +9,20 @@ import type { Address } from '../../sim/address';
  */
 export type Fact = MinFact | SlotFact | AdoptionFact;
 
-export type MinFact = Forgetting | MinWait;
+export type MinFact = Forgetting | MinWait | MinReason | CollectionHeld;
+
+/** Nothing more can be forgotten without these servers. */
+interface CollectionHeld {
+  readonly kind: 'collectionHeld';
+  readonly holders: readonly Address[];
+}
+
+/** Why the observer's Min is no higher. Without holders, it has heard the same from every server. */
+export type MinReason = Omit<MinWait, 'kind'> &
+  (
+    | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
+    | { readonly kind: 'newerDoneUnheard'; readonly done: number }
+  );
 
 /** The servers have just forgotten the slots from `from` to just below `min`. */
 export interface Forgetting {
@@ -53,8 +66,10 @@ export type SlotFact =
   | { readonly kind: 'decided'; readonly entries: readonly SlotValue[] }
   /** The value has waited for the hole below it, and is applied now. */
   | ({ readonly kind: 'unblocked' } & SlotValue)
-  /** The value is chosen, but no server has decided it. */
-  | ({ readonly kind: 'unnoticedChoice' } & SlotValue)
+  /** These values are chosen, but no server has decided them. */
+  | { readonly kind: 'unnoticedChoices'; readonly entries: readonly SlotValue[] }
+  /** The value is decided because a later ballot adopted it. */
+  | ({ readonly kind: 'recovered' } & SlotValue)
   /** The value is decided in this slot, after another has won the one before. */
   | ({ readonly kind: 'displaced' } & SlotValue)
   /** An operation is decided in several slots, of which these are recent. */

@@ -8,6 +8,7 @@ import {
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatServers, formatValue } from '../../paxos/ruleText';
+import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -17,6 +18,7 @@ import type { RunExplanation } from '../explanation/explainRun';
 import { type Action, getCause, isRepair, type RunSource } from '../explanation/recentEvents';
 import { type Phase, prefer } from '../explanation/rounds';
 import type { BranchRecords } from '../indexes/branchRecords';
+import { describeLateMessages } from './describeIgnored';
 import { describeState, isBehind } from './describeState';
 import { describeFact } from './factWords';
 import type { Clause } from './joinClauses';
@@ -33,8 +35,10 @@ export interface OutcomeSource extends RunSource, RunExplanation {
 export interface Consequence extends Clause {
   /** The event that it is about. */
   readonly at: number;
-  /** It comes before whatever else is told of that event. */
-  readonly isCause?: boolean;
+  /** A shorter text, which leaves room for other clauses. */
+  readonly brief?: PhraseOrString | undefined;
+  /** The client's call whose result it gives. */
+  readonly call?: ClerkCall | undefined;
   /** It says how the request ended. */
   readonly isFinal?: boolean;
   /** It is told however long the caption gets. */
@@ -138,11 +142,14 @@ function describeRetry(source: OutcomeSource, request: RequestRoute): Change {
     : ` and was served once, by ${server}`;
   // A bug can apply an operation twice.
   const hasBug = (snapshot.world.broken ?? []).length > 0;
+  const brief = phrase`${client ?? ''} retried${hasBug ? '' : served}`;
   return {
     at: answer.sentEventIndex,
     isFinal: true,
     isCompound: !hasBug && (isCached === true || cause !== null),
-    text: phrase`${cause ? `${cause}, so ` : ''}${client ?? ''} retried${hasBug ? '' : served}`,
+    text: cause ? phrase`${cause}, so ${brief}` : brief,
+    // The cause gives way to what the user has just done, but says more than an older fault.
+    brief: source.actions.length > 0 ? brief : undefined,
   };
 }
 
@@ -217,7 +224,9 @@ function describeWhyUndisturbed(
   const faults = source.actions.filter(
     (one) => one.eventIndex <= request.endedAt && one.event.type !== 'duplicate',
   );
-  if (faults.length === 0 && source.actions.length > 0) return undefined;
+  // A repair threatens no request, and messages that came too late did disturb it.
+  const hasMetNoFault = source.actions.length > 0 && faults.every(isRepair);
+  if (hasMetNoFault || describeLateMessages(source).length > 0) return undefined;
   const [only, other] = faults;
   const phase =
     faults.every(
@@ -235,6 +244,7 @@ function describeWhyUndisturbed(
   return {
     at: only?.eventIndex ?? 0,
     text: phrase`${reason}${delay}`,
+    brief: reason,
     isFinal: delay !== '',
     isContrast: !source.actions.some(isRepair),
   };
@@ -248,18 +258,18 @@ function describeHarmlessFault(
   if (!choice) return null;
   const proposer = choice.ballot.server;
   if (event.type === 'crash') {
-    if (event.node === answer?.from) return 'Its reply was already on its way';
-    if (event.node === proposer) return 'Its decision was already on its way';
-    return choice.acceptors.includes(event.node) ? 'Its vote still counted' : null;
+    if (event.node === answer?.from) return phrase`its reply was already on its way`;
+    if (event.node === proposer) return phrase`its decision was already on its way`;
+    return choice.acceptors.includes(event.node) ? phrase`its vote still counted` : null;
   }
   if (event.type !== 'drop' || !message) return null;
   const category = getMessageCategory(message.message);
   if (['prepare', 'promise', 'accept', 'accepted'].includes(category)) return null;
   if (category === 'request')
-    return phrase`Another copy of ${formatValue(value)} reached the leader ${formatAddress(proposer)}`;
+    return phrase`another copy of ${formatValue(value)} reached the leader ${formatAddress(proposer)}`;
   if (category === 'reply' && answer) return `${formatAddress(answer.from)} replied too`;
   return choice.eventIndex < eventIndex
-    ? phrase`A majority had already accepted ${formatValue(value)}`
+    ? phrase`a majority had already accepted ${formatValue(value)}`
     : null;
 }
 
@@ -268,14 +278,14 @@ function describeCrashedVoter(
   { snapshot }: OutcomeSource,
   faults: readonly Action[],
   { choice }: RequestRoute,
-): string | null {
+): PhraseOrString | null {
   const crashed = faults.flatMap(({ event }) => (event.type === 'crash' ? event.node : []));
   const voters = (choice?.acceptors ?? []).filter(
     (one) => crashed.includes(one) && !isUp(snapshot.world, one),
   );
   if (voters.length === 0) return null;
   const names = formatServers(voters.toSorted());
-  return `${voters.length === 1 ? `${names}’s vote` : `The votes of ${names}`} still counted`;
+  return phrase`${voters.length === 1 ? `${names}’s vote` : phrase`the votes of ${names}`} still counted`;
 }
 
 function describeMajority(

@@ -1,18 +1,18 @@
 import { formatBallot } from '../../paxos/ballot';
-import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
-import { capitalize } from '../../paxos/protocolLabels';
+import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
 import type { Vote } from '../../paxos/vote';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { formatAddress } from '../../sim/address';
-import type { Fact, Forgetting, MovingDone } from '../explanation/facts';
+import { type Address, formatAddress } from '../../sim/address';
+import type { Fact, Forgetting, MovingDone, SlotValue } from '../explanation/facts';
 import { isOrAre } from './obstacles';
 import { getProtocolLabels } from './protocolLabels';
 
-interface Terms {
-  /** "instance" or "slot". */
-  readonly position: string;
+const MAX_NAMED_SERVERS = 3;
+
+interface Terms extends ProtocolLabels {
   /** With a leader, servers garbage-collect and have no Min. */
   readonly hasLeader: boolean;
 }
@@ -27,14 +27,27 @@ const FACT_WORDS: FactWords = {
     terms.hasLeader ? describeCollection(fact, terms) : describeMovedMin(fact, terms),
   minHeld: ({ observer, min, holders }, { hasLeader }) =>
     hasLeader
-      ? `Garbage collection waits for ${formatServers(holders)}`
+      ? describeHolders(holders)
       : `${formatAddress(observer)}’s Min stays at ${min} without a new Done from ${formatServers(holders)}`,
   minReleased: ({ observer, min, holders }, { hasLeader }) => {
     const reason = `now that ${formatServers(holders)} ${isOrAre(holders.length)} back`;
     return hasLeader
-      ? `Garbage collection goes on, ${reason}`
+      ? phrase`garbage collection goes on, ${reason}`
       : `${formatAddress(observer)}’s Min has moved to ${min}, ${reason}`;
   },
+  collectionHeld: ({ holders }) => describeHolders(holders),
+  holdersStuck: ({ observer, min, holders }, terms) =>
+    `${describeHolders(holders)}: ${formatAddress(observer)} has not heard ${nameProgress(min, terms)} from ${holders.length === 1 ? 'it' : 'them'}`,
+  slotKept: ({ observer, min, holders }, terms) =>
+    `${formatAddress(observer)} keeps ${terms.position} ${min}: it has not heard ${nameProgress(min, terms)} from ${nameOrCount(holders)}`,
+  allCleared: ({ observer, min }, { position, forgotten, applied }) =>
+    `${formatAddress(observer)} has ${forgotten} up to ${position} ${min - 1}, which every replica has ${applied}`,
+  noDoneHeard: ({ observer, min, holders }) =>
+    `${formatAddress(observer)}’s Min is ${min}: it has heard no Done from ${holders.length > 0 ? nameOrCount(holders) : 'any server'} yet`,
+  lowestDone: ({ observer, min, holders }) =>
+    `${formatAddress(observer)}’s Min is ${min - 1} + 1: the lowest Done that it has heard is ${min - 1}, from ${holders.length > 0 ? nameOrCount(holders) : 'every server'}`,
+  newerDoneUnheard: ({ observer, min, holders, done }) =>
+    `${formatAddress(observer)}’s Min is ${min - 1} + 1: it last heard Done ${min - 1} from ${nameOrCount(holders)}, whose Done ${done} has not reached it yet`,
 
   holes: ({ slots }, terms) => describeHoles(slots, terms),
   newHoles: ({ slots, later }, terms) =>
@@ -42,29 +55,20 @@ const FACT_WORDS: FactWords = {
   ownHole: ({ server, slot }, { position }) =>
     `${formatAddress(server)} has a hole in ${position} ${slot}`,
   undecided: ({ slots }, terms) =>
-    `${capitalize(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
+    phrase`${toPhrase(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
   ownHoleFilled: ({ server, slot }, { position }) =>
     `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
   filledHoles: ({ slots, lost }, terms) => {
     const filling = slots.length === 1 ? 'a no-op filled the hole' : 'no-ops filled the holes';
-    const result = `${filling} in ${formatSlots(slots, terms)}`;
-    return lost === null
-      ? capitalize(result)
-      : phrase`${formatValue(lost)} was not chosen, so ${result}`;
+    const origin = lost === null ? '' : ` that ${formatValue(lost)} left`;
+    return phrase`${toPhrase(filling)}${origin} in ${formatSlots(slots, terms)}`;
   },
-  decided: ({ entries }, { position }) => {
-    const [first, ...others] = entries.map(
-      ({ slot, value }, index) =>
-        phrase`${formatValue(value)}${index === 0 ? phrase` was decided` : ''} in ${position} ${slot}`,
-    );
-    const last = others.pop();
-    const start = joinPhrases([first ?? '', ...others]);
-    return last ? phrase`${start} and ${last}` : start;
-  },
+  decided: ({ entries }, terms) => describeEntries(entries, phrase`was decided`, terms),
+  recovered: (entry, terms) => describeEntries([entry], 'was adopted', terms),
   unblocked: ({ slot, value }, { position }) =>
     phrase`${formatValue(value)} could then be applied in ${position} ${slot}`,
-  unnoticedChoice: ({ slot, value }, { position }) =>
-    phrase`${formatValue(value)} is chosen in ${position} ${slot} although no server knows it`,
+  unnoticedChoices: ({ entries }, terms) =>
+    phrase`${describeEntries(entries, phrase`is chosen`, terms)} although no server knows it`,
   displaced: ({ slot, value }, { position }) =>
     phrase`${formatValue(value)} lost ${position} ${slot - 1} but was decided in ${position} ${slot}`,
   duplicate: ({ value, slots, isApplied }, terms) => {
@@ -99,19 +103,25 @@ const FACT_WORDS: FactWords = {
   },
 };
 
-export function describeFact(fact: Fact, protocol: Snapshot['protocol']): PhraseOrString {
-  const { position } = getProtocolLabels(protocol);
+export function describeFact(
+  fact: Fact,
+  protocol: Snapshot['protocol'],
+  labels: ProtocolLabels = getProtocolLabels(protocol),
+): PhraseOrString {
   const { hasLeader } = getProtocol(protocol);
   // TypeScript cannot tell that the entry for a fact's kind takes that fact.
   const describe = FACT_WORDS[fact.kind] as (fact: Fact, terms: Terms) => PhraseOrString;
-  return describe(fact, { position, hasLeader });
+  return describe(fact, { ...labels, hasLeader });
 }
 
-/** A value keeps its case in the middle of a sentence. */
-export function beginsWithValue(fact: Fact): boolean {
-  if (fact.kind === 'filledHoles') return fact.lost !== null;
-  return ['decided', 'unblocked', 'unnoticedChoice', 'displaced', 'duplicate'].includes(fact.kind);
-}
+const describeHolders = (holders: readonly Address[]): string =>
+  `${formatServers(holders)} ${isOrAre(holders.length)} holding up garbage collection`;
+
+const nameProgress = (slot: number, { hasLeader, applied }: Terms): string =>
+  hasLeader ? `“${applied} ${slot}”` : `Done ${slot}`;
+
+const nameOrCount = (servers: readonly Address[]): string =>
+  servers.length > MAX_NAMED_SERVERS ? `${servers.length} servers` : formatServers(servers);
 
 export const describeHigherVote = (highest: Vote, beaten: Vote): string =>
   `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
@@ -129,8 +139,22 @@ function formatSlots(slots: readonly number[], { position }: Terms): string {
   return `${position}${slots.length > 1 ? 's' : ''} ${formatList(names)}`;
 }
 
-const describeHoles = (slots: readonly number[], terms: Terms): string =>
-  `${capitalize(formatSlots(slots, terms))} ${slots.length === 1 ? 'is a hole' : 'are holes'}`;
+/** "X was decided in slot 1 and Y in slot 2". */
+function describeEntries(
+  entries: readonly SlotValue[],
+  verb: PhraseOrString,
+  { position }: Terms,
+): PhraseOrString {
+  const parts = entries.map(
+    ({ slot, value }, index) =>
+      phrase`${formatValue(value)}${index === 0 ? phrase` ${verb}` : ''} in ${position} ${slot}`,
+  );
+  const last = parts.pop() ?? '';
+  return parts.length > 0 ? phrase`${joinPhrases(parts)} and ${last}` : last;
+}
+
+const describeHoles = (slots: readonly number[], terms: Terms): PhraseOrString =>
+  phrase`${toPhrase(formatSlots(slots, terms))} ${slots.length === 1 ? 'is a hole' : 'are holes'}`;
 
 function describeCollection({ servers, min }: Forgetting, { position }: Terms): string {
   const verb = servers.length === 1 ? 'garbage-collects' : 'garbage-collect';

@@ -1,18 +1,17 @@
-import { group, sort } from 'd3-array';
+import { sort } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
-import { formatBallot } from '../../paxos/ballot';
+import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { capitalize } from '../../paxos/protocolLabels';
 import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
+import { formatAddress } from '../../sim/address';
 import { choosePicture } from '../explanation/choosePicture';
 import { findContest, findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
 import type { Fact } from '../explanation/facts';
-import { groupFaults } from '../explanation/faults';
 import { findIgnoredProposal } from '../explanation/openRound';
-import type { Action } from '../explanation/recentEvents';
 import {
   findFilledOwnHole,
   findLearningByProposing,
@@ -31,13 +30,13 @@ import {
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { type Consequence, findConsequences, type OutcomeSource } from './consequences';
-import { describeActions, summarizeActions } from './describeActions';
+import { describeActions } from './describeActions';
 import { describeAnswer, describeAnswers, describeGets } from './describeAnswers';
 import { describeContest, hasRivalValues } from './describeContest';
 import { describeHarm } from './describeHarm';
 import { describeLateMessages } from './describeIgnored';
 import { findRemarks } from './describeState';
-import { beginsWithValue, describeFact } from './factWords';
+import { describeFact } from './factWords';
 import { countWords, joinClauses } from './joinClauses';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -97,15 +96,26 @@ export function findOutcome(
   if (ignored) return records.narrationAt(ignored.eventIndex)?.headline ?? null;
   const known = OUTCOMES.get(snapshot) ?? { text: describeResult(source) };
   OUTCOMES.set(snapshot, known);
-  return known.text ?? records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;
+  if (known.text) return known.text;
+  const result = records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;
+  const reuse = describeBallotReuse(source);
+  return result && reuse ? `${result} ${reuse}` : result;
+}
+
+/** What a leader saves shows only from its second slot on. */
+function describeBallotReuse({ snapshot, request }: OutcomeSource): string | null {
+  if (!request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
+  const { slot, ballot } = request.choice;
+  const [previous] = getSlotFacts(snapshot.facts, slot - 1).chosen;
+  if (!previous || !isSameBallot(previous.ballot, ballot)) return null;
+  return `${formatAddress(ballot.server)} reused ballot ${formatBallot(ballot)} without another phase 1.`;
 }
 
 /** Null for a run without a fault, a race or anything else to remark on. */
 function describeResult(source: OutcomeSource): PhraseOrString | null {
-  const { records, snapshot, request } = source;
+  const { snapshot, request } = source;
   const rivalry = findRivalry(source);
   const remarks = findRemarks(source);
-  const hasFaults = describeActions(source, records, snapshot) !== null;
   // A contest takes many faults to set up. They are drawn, and a partial list would mislead.
   if (rivalry.length > 0) return joinConsequences(rivalry);
   const slots = describeSlots(source);
@@ -116,29 +126,23 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
       ...remarks.filter(({ isRequired }) => isRequired),
     ];
     const filled = findFilledOwnHole(source);
-    const actions = listSlotActions(source);
-    // The one reason comes first. It is left out if the results leave no room for it.
-    const faults = describeActions(
-      { ...source, actions, request: request && { ...request, choice: null } },
-      records,
-      snapshot,
-    );
     if (filled)
       return joinConsequences([...results, toConsequence(source, filled.fact, filled.eventIndex)]);
-    return joinConsequences(results, faults === null ? [] : [{ at: -1, text: faults }]);
-  }
-  if (hasFaults) {
-    const consequences = [...addResults(source, findConsequences(source)), ...remarks];
-    const full = selectConsequences(consequences, describeFaults(source, consequences));
-    // When a server crashed is worth less than a further consequence.
-    const untimed = selectConsequences(
-      consequences,
-      describeFaults(
-        { ...source, request: source.request && { ...source.request, choice: null } },
-        consequences,
-      ),
+    // Several values were chosen, so a crash is not timed by one of them.
+    const untimed = request && { ...request, choice: null };
+    const faults = describeActions({
+      ...source,
+      actions: listSlotActions(source),
+      request: untimed,
+    });
+    return joinConsequences(
+      results,
+      faults.map((fault) => ({ ...fault, at: -1 })),
     );
-    return joinClauses(untimed.length > full.length ? untimed : full);
+  }
+  if (describeActions(source).length > 0) {
+    const consequences = [...addResults(source, findConsequences(source)), ...remarks];
+    return joinConsequences(consequences, describeActions(source, consequences));
   }
   if (remarks.length > 0 && request?.answer)
     return joinConsequences([
@@ -150,16 +154,23 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
 
 function toConsequence({ snapshot }: OutcomeSource, fact: Fact, at: number): Consequence {
   const text = describeFact(fact, snapshot.protocol);
-  return { at, text, isRequired: true, beginsWithValue: beginsWithValue(fact) };
+  return { at, text, isRequired: true };
 }
 
 function describeSlots(source: OutcomeSource): readonly Consequence[] {
   const learning = findLearningByProposing(source);
   if (learning) return [toConsequence(source, learning.fact, learning.eventIndex)];
-  return findSlotResults(source).map((fact) => ({
+  const facts = findSlotResults(source);
+  const results = facts.map((fact) => ({
     ...toConsequence(source, fact, source.eventIndex),
     isListed: true,
   }));
+  const { retry, value } = source.request ?? {};
+  const isDuplicated = facts.some((fact) => fact.kind === 'duplicate' && fact.value === value);
+  // The faults are told first, so a retry that came before one of them would be out of order.
+  const lastActionAt = source.actions.at(-1)?.eventIndex ?? 0;
+  if (!retry || !isDuplicated || retry.sentEventIndex < lastActionAt) return results;
+  return [...results, { at: retry.sentEventIndex, text: `${formatAddress(retry.from)} retried` }];
 }
 
 /** Who won and why, if rival values have competed for a slot and the user has not moved on since. */
@@ -174,55 +185,44 @@ export function findRivalry(source: OutcomeSource): readonly Consequence[] {
   return hasMovedOn ? [] : describeContest(contest, source);
 }
 
-/** One clause for the actions between any two consequences, so that the caption keeps the order of events. */
-function describeFaults(
-  source: OutcomeSource,
-  consequences: readonly Consequence[],
-): readonly Consequence[] {
-  const { actions, records, snapshot } = source;
-  const firstAt = actions[0]?.eventIndex ?? -1;
-  const countEarlier = ({ eventIndex }: Action): number =>
-    consequences.filter(({ at }) => at > firstAt && at < eventIndex).length;
-  const groups = [...group(actions, countEarlier).values()];
-  if (groups.length > 1)
-    return groups.map((some) => ({
-      at: (some[0] as Action).eventIndex,
-      isCause: true,
-      isCompound: groupFaults(some).length > 1,
-      text: capitalize(summarizeActions(some)),
-    }));
-  const text = describeActions(source, records, snapshot);
-  return text === null
-    ? []
-    : [{ at: firstAt, text, isCause: true, isCompound: groupFaults(actions).length > 1 }];
-}
-
 /**
  * Tells as much as fits, in the order of events. The first consequence and the result are always
  * told. The faults are told all or not at all, since the picture shows them too.
  * @param consequences the most important first
  */
-function selectConsequences(
+export function joinConsequences(
   consequences: readonly Consequence[],
   faults: readonly Consequence[] = [],
-): readonly Consequence[] {
-  const putInOrder = (told: readonly Consequence[]): readonly Consequence[] =>
-    sort(
-      [...faults, ...consequences].filter((one) => told.includes(one)),
-      ({ at }) => at,
-      ({ isCause }) => !isCause,
-    );
+): PhraseOrString {
+  const inOrder = sort(
+    [...faults, ...consequences],
+    ({ at }) => at,
+    ({ isCause }) => !isCause,
+  );
   const required = consequences.filter(
     ({ isRequired, isFinal }, i) => i === 0 || isRequired || isFinal,
   );
-  const others = consequences.filter((one) => !required.includes(one)).map((one) => [one]);
   const told = [...required];
-  for (const further of [faults, ...others]) {
-    const longer = putInOrder([...told, ...further]);
-    const hasRoom = further === faults || countPoints(longer, faults) <= MAX_POINTS;
-    if (hasRoom && countWords(joinClauses(longer)) <= MAX_WORDS) told.push(...further);
+  const toldInFull: Consequence[] = [];
+  const write = (): PhraseOrString =>
+    joinClauses(
+      inOrder
+        .filter((one) => told.includes(one))
+        .map((one) => (one.brief && !toldInFull.includes(one) ? { ...one, text: one.brief } : one)),
+    );
+  function addIfRoom(list: Consequence[], further: readonly Consequence[]): void {
+    list.push(...further);
+    if (countWords(write()) > MAX_WORDS) list.length -= further.length;
   }
-  return putInOrder(told);
+
+  addIfRoom(told, faults);
+  addIfRoom(toldInFull, required);
+  const others = consequences.filter((one) => !required.includes(one));
+  for (const one of others)
+    if (countPoints([...told, one], faults) <= MAX_POINTS) addIfRoom(told, [one]);
+  addIfRoom(toldInFull, others);
+  addIfRoom(toldInFull, faults);
+  return write();
 }
 
 function countPoints(told: readonly Consequence[], faults: readonly Consequence[]): number {
@@ -230,19 +230,13 @@ function countPoints(told: readonly Consequence[], faults: readonly Consequence[
   return told.filter((one) => !one.isListed && !faults.includes(one)).length + Number(hasList);
 }
 
-export const joinConsequences = (
-  consequences: readonly Consequence[],
-  faults?: readonly Consequence[],
-): PhraseOrString => joinClauses(selectConsequences(consequences, faults));
-
 /** Adds what the Gets returned and which messages came too late, unless that is told already. */
 function addResults(
   source: OutcomeSource,
   consequences: readonly Consequence[],
 ): readonly Consequence[] {
-  const results = [...describeLateMessages(source), ...describeGets(source)];
-  const isNew = ({ text }: Consequence): boolean => consequences.every((one) => one.text !== text);
-  return [...consequences, ...results.filter(isNew)];
+  const isNew = ({ call }: Consequence): boolean => consequences.every((one) => one.call !== call);
+  return [...consequences, ...describeLateMessages(source), ...describeGets(source).filter(isNew)];
 }
 
 /** Says who won a slot in which several values were proposed, but only one ballot was active. */
@@ -263,7 +257,7 @@ function describeRace(source: OutcomeSource): PhraseOrString | null {
         `${won}, where ${loser} was proposed too`,
         phrase`${loser} was then chosen in ${position} ${later.choice.slot}`,
       ];
-      const about = { at: 0, isRequired: true, isListed: true, beginsWithValue: true };
+      const about = { at: 0, isRequired: true, isListed: true };
       const race = texts.map((text) => ({ ...about, text }));
       return joinConsequences([...race, ...describeAnswers(source)]);
     }

@@ -140,11 +140,13 @@ test('the caption follows a crash, a recovery and a drop', () => {
   const { state, caption, act, playUntil, playRequests } = openBusySandbox();
   playRequests(2);
   act({ type: 'crash', node: 3 });
-  playRequests(4);
+  playRequests(3);
   const min = getHighestMin(state().snapshot);
   expect(caption()).toBe(
-    `S3 is down. A majority is still connected, but cannot forget instance ${min}.`,
+    'S3 is down. A majority is still connected, but S3 is holding up garbage collection.',
   );
+  playRequests(1);
+  expect(getHighestMin(state().snapshot)).toBe(min);
   act({ type: 'restart', node: 3 });
   expect(caption()).toBe('All servers are up. S3 must catch up.');
   playUntil(() => caption().includes('S3 must fill a hole'));

@@ -177,6 +177,7 @@ const hasCutAt = (run, server) =>
   );
 const isAbsent = (run, server) =>
   !isUp(run, server) || run.world.cuts.some(({ from, to }) => [from, to].includes(server));
+const areAbsent = (run, names) => toAddresses(names).every((one) => isAbsent(run, one));
 const hasHighestMin = (run, name, min) =>
   [getMin(run), getLogProgress(run.snapshot, toAddress(name)).firstKept].every(
     (one) => one === Number(min),
@@ -278,6 +279,7 @@ const ACTIONS = [
 ];
 
 const CONSEQUENCES = [
+  [/^(C\d) retried$/, (run, name) => getLastCall(run, toAddress(name)).tries.length > 1],
   [
     /^(S\d)’s promise reported (.+), so (S\d) had to propose it(?: again)?$/,
     (run, from, value, to) =>
@@ -445,7 +447,7 @@ const CONSEQUENCES = [
     (run) => run.world.nodes.every(({ address }) => isUp(run, address)),
   ],
   [
-    /^No majority: [^,]+$/,
+    /^There is no majority because [^,]+$/,
     (run) =>
       !isMajority(
         run,
@@ -458,13 +460,10 @@ const CONSEQUENCES = [
       !wouldAnswer(run) && (!name || run.world.cuts.some(({ to }) => to === toAddress(name))),
   ],
   [
-    new RegExp(
-      `^(?:(S\\d)’s Min stays at (\\d+) without a new Done from|Garbage collection waits for) ${SERVERS}$`,
-    ),
-    (run, holder, min, names) =>
-      (!min || hasHighestMin(run, holder, min)) &&
-      toAddresses(names).every((one) => isAbsent(run, one)),
+    new RegExp(`^(S\\d)’s Min stays at (\\d+) without a new Done from ${SERVERS}$`),
+    (run, holder, min, names) => hasHighestMin(run, holder, min) && areAbsent(run, names),
   ],
+  [new RegExp(`^${SERVERS} (?:is|are) holding up garbage collection$`), areAbsent],
   [
     new RegExp(
       `^(?:(S\\d)’s Min has moved to (\\d+)|Garbage collection goes on), now that ${SERVERS} (?:is|are) back$`,
@@ -625,7 +624,9 @@ const isAboutActions = (text) =>
 
 /** The clauses of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
 export function findFalseSentences(caption, run) {
-  if (caption.split('. ').length > 2) return [caption];
+  const sentences = caption.split('. ');
+  const lacksCapital = sentences.some((one) => OPENING.test(one));
+  if (sentences.length > 2 || lacksCapital) return [caption];
   const left = caption
     .slice(0, -1)
     .split(/[.;] /)
