@@ -57,6 +57,7 @@ export function describeHoles(source: LogSource, rows: readonly LogRowView[]): r
   return [...waiting].slice(0, MAX_LISTED).map(([slot, servers]) => ({
     kind: 'hole',
     text: `${formatSubject(servers)} waiting for the hole in ${labels.position} ${slot}.`,
+    briefText: `Applying waits at the hole in ${labels.position} ${slot}.`,
     isEmphasized: isPointedAt(source, servers, 'waiting'),
   }));
 }

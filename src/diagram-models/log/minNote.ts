@@ -1,5 +1,6 @@
 import { renderPhrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
+import type { MinReason } from '../../session/explanation/facts';
 import { findMinReason } from '../../session/explanation/minFacts';
 import { describeFact } from '../../session/narration/factWords';
 import { toSentence } from '../../session/narration/joinClauses';
@@ -65,7 +66,10 @@ export function getMinNotes(source: LogSource, standing: MinStanding | null): re
 
   const reason = findMinReason(snapshot, standing, stuck);
   if (!reason) return [];
-  const text = renderPhrase(toSentence(describeFact(reason, snapshot.protocol, source.labels)));
+  const describe = (fact: MinReason): string =>
+    renderPhrase(toSentence(describeFact(fact, snapshot.protocol, source.labels)));
+  const text = describe(reason);
+  const briefText = describe({ ...reason, kind: 'progressAwaited' });
   const isEmphasized = holders.some(({ server }) => highlights?.part?.(server, 'blocking'));
-  return [{ kind: 'gc', text, isEmphasized }];
+  return [{ kind: 'gc', text, briefText, isEmphasized }];
 }

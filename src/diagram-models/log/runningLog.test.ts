@@ -13,6 +13,7 @@ import { buildPicture, FILTER, layOut, openRun } from '../../session/explanation
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { formatValueLabel } from '../../session/queries/valueBadges';
 import { createTestSession } from '../../session/session.testkit';
+import { fitNotes } from '../../ui/diagrams/log/fitNotes';
 import { layoutSharedLog } from '../../ui/diagrams/log/layout';
 import { placeLabels } from '../../ui/diagrams/log/placeLabels';
 import { foldLog } from '../../ui/diagrams/log/selectColumns';
@@ -95,6 +96,20 @@ function checkLabels(model, width, rowHeight) {
   );
 }
 
+/** A log of two slots and one key, in em. */
+const NARROWEST_LOG = 17.5;
+
+function checkNotes({ notes, footerLines }, snapshot) {
+  for (const note of notes.filter(({ kind }) => kind === 'gc' || kind === 'hole')) {
+    expect(fitNotes([note], NARROWEST_LOG, footerLines), note.text).toHaveLength(1);
+    const [, server, lowest] = note.text.match(/^S(\d)’s Min is (\d+) \+ 1/) ?? [];
+    if (!server) continue;
+    const data = getServerData(snapshot.world.nodes[server - 1]);
+    expect(getFirstRetainedSlot(data), note.text).toBe(Number(lowest) + 1);
+    expect(Math.min(...data.done), note.text).toBe(Number(lowest));
+  }
+}
+
 describe.each(PROTOCOL_NAMES)(
   'the log shows the servers’ states after every event in %s',
   (protocol) => {
@@ -109,6 +124,7 @@ describe.each(PROTOCOL_NAMES)(
             const snapshot = records.snapshotAt(next);
             const model = build({ snapshot, scenario });
             checkRows(model, snapshot, lastHeld);
+            checkNotes(model, snapshot);
             checkLabels(model, next % 2 === 0 ? 24 : 46, 5);
             checkLabels(model, next % 2 === 0 ? 32 : 46, 3);
           }
@@ -198,6 +214,21 @@ test('beside the columns of several faults, the message that moved Min stays pal
   expect(columns.columns).toHaveLength(2);
   const label = labels.find(({ request }) => getText(request.rows) === 'promise with Done 1');
   expect(label.request.arrow.focus).toBe('past');
+});
+
+test.each([
+  'forget-at-own-Done',
+  'min-over-heard',
+  'done-starts-at-0',
+  'done-not-monotone',
+  'min-without-plus-one',
+])('with the bug %s, the line on Min claims no Done that was not heard', (id) => {
+  const { session, state } = createTestSession(loadBundled(`bugs/${id}`));
+  session.playback.goToEnd();
+  for (const at of range(state().eventIndex + 1)) {
+    const snapshot = session.record.snapshotAt(at);
+    checkNotes(build({ ...state(), snapshot }), snapshot);
+  }
 });
 
 test('keys keep their places, and the key in use is shown, named and marked', () => {

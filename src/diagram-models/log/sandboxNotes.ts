@@ -42,7 +42,8 @@ export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
   );
   if (isBeingFilled || isDecisionInFlight) return [];
   const text = `No request is waiting for the hole in ${labels.position} ${slot}. Click it to propose a no-op.`;
-  return [{ kind: 'hole', text }];
+  const briefText = `Click the hole in ${labels.position} ${slot} to propose a no-op.`;
+  return [{ kind: 'hole', text, briefText }];
 }
 
 /** Says why the log has no columns. */
@@ -79,8 +80,9 @@ export function getDuplicateNotes(
       ({ clerk, id }) => clerk === call.clerk && id === call.id,
     );
     if (!entry) continue;
-    const text = `${formatAddress(server)}’s duplicate table has ${formatSession(entry)}, so that request is ${labels.applied} only once.`;
-    return [{ kind: 'info', text }];
+    const fact = `${formatAddress(server)}’s duplicate table has ${formatSession(entry)}`;
+    const text = `${fact}, so that request is ${labels.applied} only once.`;
+    return [{ kind: 'info', text, briefText: `${fact}.` }];
   }
   return [];
 }

@@ -21,6 +21,8 @@ interface CollectionHeld {
 export type MinReason = Omit<MinWait, 'kind'> &
   (
     | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
+    /** The brief form of any reason. */
+    | { readonly kind: 'progressAwaited' }
     | { readonly kind: 'newerDoneUnheard'; readonly done: number }
   );
 

@@ -38,6 +38,12 @@ const FACT_WORDS: FactWords = {
   collectionHeld: ({ holders }) => describeHolders(holders),
   holdersStuck: ({ observer, min, holders }, terms) =>
     `${describeHolders(holders)}: ${formatAddress(observer)} has not heard ${nameProgress(min, terms)} from ${holders.length === 1 ? 'it' : 'them'}`,
+  progressAwaited: ({ observer, min, holders }, terms) => {
+    const name = formatAddress(observer);
+    const subject = terms.hasLeader ? `${name}’s clearing` : `${name}’s Min`;
+    const awaited = holders.length > 0 ? nameOrCount(holders) : 'every server';
+    return `${subject} waits for ${nameProgress(min, terms)} from ${awaited}`;
+  },
   slotKept: ({ observer, min, holders }, terms) =>
     `${formatAddress(observer)} keeps ${terms.position} ${min}: it has not heard ${nameProgress(min, terms)} from ${nameOrCount(holders)}`,
   allCleared: ({ observer, min }, { position, forgotten, applied }) =>

@@ -203,6 +203,8 @@ export interface LogNote {
   /** Precedes the text. */
   readonly value?: LogValue;
   readonly text: string;
+  /** For a narrow log. */
+  readonly briefText?: string;
   readonly isEmphasized?: boolean;
 }
 
