@@ -6,11 +6,13 @@ import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { formatValue } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocolOf } from '../../protocols/registry';
+import { loadBundled } from '../../scenario/catalogue.testkit';
 import { choosePicture } from '../../session/explanation/choosePicture';
 import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
 import { findContest } from '../../session/explanation/contest';
 import { getStatedOrigin } from '../../session/narration/claims/contest.testkit';
 import { getLeaders } from '../../session/narration/requestOutlook';
+import { createTestSession } from '../../session/session.testkit';
 import { foldColumns } from '../../ui/diagrams/columns/foldColumns';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
@@ -473,4 +475,14 @@ test.each(['basic', 'multi', 'pmmc'])('a single server in %s shows its decision'
   expect(listBallotColumns(run).map(({ key }) => key)).toContainEqual(
     expect.stringMatching(/^decided/),
   );
+});
+
+test('a footer that names the voters stays within the plot', () => {
+  const { session, state } = createTestSession(loadBundled('bugs/no-promise-check'));
+  session.playback.goToEnd();
+  for (const at of range(state().eventIndex + 1)) {
+    session.playback.seek(at);
+    const source = { ...state(), records: session.record, vocabulary: 'papers' };
+    checkLayouts(buildPicture(source, 'ballots'), state());
+  }
 });

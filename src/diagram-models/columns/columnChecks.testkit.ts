@@ -54,6 +54,8 @@ export function checkLayouts(model, state) {
     );
     expect(overlaps).toEqual([]);
     expect(parts.filter(({ box }) => box.y < -0.02).map(({ name }) => name)).toEqual([]);
+    const footers = columns.flatMap((one) => one.texts).filter(({ kind }) => kind === 'footer');
+    expect(footers.filter(({ box }) => box.x + box.width > layout.width + 0.02)).toEqual([]);
     for (const { mark, box } of marks.filter((one) => getMarkTarget(one.mark))) {
       const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2, reach: 0.45 };
       // This runs for every mark at every stop, where `expect` would take longer than the search.

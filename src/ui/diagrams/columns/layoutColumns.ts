@@ -369,7 +369,10 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
   // On one line, the dots keep their place while the footer after them changes.
   const hasDotsBefore = rows.hasOneTallyLine && column.tally !== undefined;
   const dotsWidth = getDotsWidth(column);
-  const tallyLeft = x - (dotsWidth + (column.minWidth ?? 0)) / 2 + TALLY_INDENT;
+  const usualLeft = x - (dotsWidth + (column.minWidth ?? 0)) / 2 + TALLY_INDENT;
+  // A long footer would otherwise run into the next column or off the plot.
+  const centredLeft = x - (dotsWidth + getLabelWidth(column.footer ?? [])) / 2;
+  const tallyLeft = Math.min(usualLeft, centredLeft);
   const dotsX = hasDotsBefore ? tallyLeft + (dotsWidth - TALLY_GAP) / 2 : x;
   if (column.footer)
     texts.push(
