@@ -5,10 +5,11 @@ import { clamp } from '../../lib/geometry';
 import { renderPhrase, toPhrase } from '../../paxos/phrase';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { ClusterEvent } from '../../protocol-api/world';
+import { groupFaults } from '../../session/explanation/faults';
 import { type Action, isRepair } from '../../session/explanation/recentEvents';
 import type { BranchRecords } from '../../session/indexes/branchRecords';
 import type { RunTrace, TracedRequest } from '../../session/indexes/runTrace';
-import { summarizeActions } from '../../session/narration/describeActions';
+import { describeFault } from '../../session/narration/faultWords';
 import { formatAddress } from '../../sim/address';
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 
@@ -132,10 +133,11 @@ function placeInOrder({ trace, records, length }: MarkSource, width: number): re
       event,
       message: 'wire' in event ? trace.messages[event.wire - 1] : undefined,
     };
+    const faults = groupFaults([action]).map((fault) => describeFault(fault, 'past'));
     return {
       kind: isRepair(action) ? 'repair' : 'fault',
       text: getActionText(action),
-      name: `Go to where ${summarizeActions([action])}`,
+      name: `Go to where ${faults.join()}`,
       eventIndex,
     };
   }
