@@ -158,6 +158,18 @@ test.describe('at rest', () => {
     expect(words).toEqual(expect.arrayContaining(['prepare', 'promise', 'accept', 'accepted']));
   });
 
+  test('a toast takes the place of the log’s title', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.clock.install();
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, ['a=1']);
+    await expect(page.locator('.log-title')).toBeVisible();
+    await scope.stopClock();
+    await scope.lane('S3').click();
+    await scope.playUntil(page.locator('.toast'));
+    await expect(page.locator('.log-title')).toBeHidden();
+  });
+
   test('words are whole in the cells and in the store', async ({ page }) => {
     const scope = new Paxoscope(page);
     const requests = ['name=alice', 'city=paris', 'lang=go'];
