@@ -51,6 +51,18 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   await expect(scope.pictureChoice('Messages')).toBeChecked();
 });
 
+test('a request of the user’s is not shown the answer to an earlier one', async ({ page }) => {
+  const scope = await openSandbox(page);
+  const status = page.getByRole('list', { name: 'Latest request' }).locator('b');
+  await scope.stopClock();
+  await getSwitch(page).click();
+  await scope.playUntil(status.getByText('ok'));
+  await scope.select('Speed', '0.01');
+  await scope.button('Put').click();
+  await page.clock.runFor(300);
+  await expect(status).toHaveText('waiting');
+});
+
 // With a driven clock, the page cannot tell a reload from a new visit.
 test('a reload restores the busy run, with the switch off', async ({ page }) => {
   const scope = new Paxoscope(page);

@@ -25,12 +25,17 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   const snapshot = useSession((state) => state.snapshot);
   const listed = useMemo(() => getListedCalls(snapshot), [snapshot]);
   // A client that keeps sending always waits, so its answers would never be seen.
-  const showsAnswer = useSession(({ keepsSending, playing }) => keepsSending && playing);
+  const isKeptBusy = useSession(({ keepsSending, playing }) => keepsSending && playing);
+  const { clerks, nodes } = snapshot.world;
+  const queued = clerks.reduce((sum, { state }) => sum + (state?.context.queue.size ?? 0), 0);
+  // An earlier answer would be taken for that of a request which is stuck, or which the user has just queued.
+  const isRetrying = listed.some(
+    ({ returnedAt, tries }) => returnedAt === null && tries.length > 1,
+  );
+  const showsAnswer = isKeptBusy && queued === 0 && !isRetrying;
   const briefCalls = listed.filter(({ returnedAt }) => !showsAnswer || returnedAt !== null);
   const calls = isBrief ? briefCalls.slice(0, 1) : listed;
   const highlighted = useHighlightedCall();
-  const { clerks, nodes } = snapshot.world;
-  const queued = clerks.reduce((sum, { state }) => sum + (state?.context.queue.size ?? 0), 0);
 
   /** With Details open, a click on the past selects it for the inspector. */
   function show({ clerk, id }: ClerkCall): void {
