@@ -80,10 +80,12 @@ function describeFaults(snapshot: Snapshot): string | null {
   return clauses.length > 0 ? `${capitalize(clauses.join(', and '))}.` : null;
 }
 
-function describeHealth({ world }: Snapshot): string {
-  const servers = world.nodes.length === 1 ? 'S1 is up' : 'All servers are up';
-  const losesMessages = world.weather.loss + world.weather.replyLoss > 0;
-  return losesMessages ? `${servers}, but the network loses messages.` : `${servers}.`;
+const losesMessages = ({ world }: Snapshot): boolean =>
+  world.weather.loss + world.weather.replyLoss > 0;
+
+function describeHealth(snapshot: Snapshot): string {
+  const servers = snapshot.world.nodes.length === 1 ? 'S1 is up' : 'All servers are up';
+  return losesMessages(snapshot) ? `${servers}, but the network loses messages.` : `${servers}.`;
 }
 
 function describeRecentDrop(source: RunSource): PhraseOrString | null {
@@ -138,6 +140,8 @@ function describeProgress(source: RunSource): PhraseOrString {
   const [leader, rival] = listConnectedLeaders(snapshot).map(formatAddress);
   const hasOneLeader = leader !== undefined && rival === undefined;
   if (connected.length === snapshot.world.nodes.length) {
+    // One request can now take so long that a store which lacks it visibly does not keep up.
+    if (losesMessages(snapshot)) return 'A request may need several tries.';
     const hasActed = findLastAction(source) > 0;
     const remark = hasActed
       ? 'Every store keeps up with the log.'

@@ -66,6 +66,15 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     expect([...shown]).toEqual([expect.stringMatching(/^All servers are up\./)]);
   });
 
+  test('on a lossy network, the caption does not say that the stores keep up', () => {
+    const { state, caption, act, playRequests } = openBusySandbox({ protocol });
+    act({ type: 'weather', weather: { ...state().snapshot.world.weather, loss: 0.3 } });
+    const shown = new Set<string>();
+    playRequests(3, () => shown.add(caption()));
+    expect([...shown].join()).toContain('A request may need several tries.');
+    expect([...shown].join()).not.toContain('keeps up');
+  });
+
   test('it rests without a majority, and resumes with the repair', () => {
     const { state, caption, act, playUntil, playRequests } = openBusySandbox({ protocol });
     playRequests(2);
