@@ -188,6 +188,8 @@ export interface FixedRow {
   readonly isCrashed?: boolean;
   /** What it has in the column that `stateHeading` names. */
   readonly state?: string;
+  /** The write that gave a store its state, and gives it its colour. */
+  readonly lastWrite?: LogValue;
 }
 
 export interface FixedLog {
@@ -232,11 +234,12 @@ export function buildLog(log: FixedLog): LogGridModel {
       priority: 0,
       ...(storeKey && createStoreField([{ key: storeKey, heading: storeKey, width: stateWidth }])),
     })),
-    rows: rows.map(({ isCrashed = false, state }, i) => {
+    rows: rows.map(({ isCrashed = false, state, lastWrite }, i) => {
       const name = formatAddress(i + 1);
+      const access = lastWrite && ({ kind: 'written', styleIndex: lastWrite.styleIndex } as const);
       const values = [state ?? []].flat().map((text) => ({
-        accessibleName: `${name}, ${[stateHeading, storeKey, text].filter(Boolean).join(': ')}`,
-        entries: [{ key: storeKey ?? '', text }],
+        accessibleName: `${name}, ${[stateHeading, storeKey, text || 'empty'].filter(Boolean).join(': ')}`,
+        entries: text ? [{ key: storeKey ?? '', text, access }] : [],
       }));
       return {
         id: i + 1,

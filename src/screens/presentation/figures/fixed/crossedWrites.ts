@@ -5,10 +5,10 @@ import {
   applied,
   buildLog,
   buildTimeline,
-  EMPTY,
   emphasize,
   type FixedArrow,
   type FixedCell,
+  type FixedRow,
 } from './buildModels';
 
 const X = { text: 'a=x', styleIndex: 0 };
@@ -55,24 +55,19 @@ const showArrows = (count: number): TimelineModel => ({
   plan: CROSSED,
 });
 
-/** Each store is a box at the end of its server's lane. */
-const buildStores = (cells: readonly FixedCell[]): LogGridModel => ({
-  ...buildLog({
-    slotTerm: 'column',
-    headings: ['store'],
-    isBesideTimeline: true,
-    rows: cells.map((cell) => ({ cells: [cell] })),
-  }),
-  hasWordHeadings: true,
+const STORE = { slotTerm: 'instance', stateHeading: 'store', storeKey: 'a' };
+
+/** There is no log yet, so each lane ends at its server's store. */
+const buildStores = (rows: readonly FixedRow[]): LogGridModel =>
+  buildLog({ ...STORE, isBesideTimeline: true, rows });
+
+const holds = (lastWrite: LogValue): FixedRow => ({
+  cells: [],
+  state: lastWrite.text.replace(`${STORE.storeKey}=`, ''),
+  lastWrite,
 });
 
-const holds = ({ text, styleIndex }: LogValue): FixedCell => ({
-  kind: 'decided',
-  value: { text: text.replace('=', ': '), styleIndex },
-  status: '',
-});
-
-const EMPTY_STORES = buildStores(SERVERS.map(() => ({ ...EMPTY, status: 'empty' })));
+const EMPTY_STORES = buildStores(SERVERS.map(() => ({ cells: [], state: '' })));
 
 export const THREE_STORES = { timeline: showArrows(0), log: EMPTY_STORES };
 export const TWO_WRITES = { timeline: showArrows(2), log: EMPTY_STORES };
@@ -80,11 +75,9 @@ export const CROSSED_WRITES = { timeline: CROSSED, log: buildStores([Y, Y, X].ma
 
 const buildAgreedLog = (first: FixedCell, headings: readonly (string | number)[]): LogGridModel =>
   buildLog({
-    slotTerm: 'instance',
+    ...STORE,
     headings,
-    stateHeading: 'store',
-    storeKey: 'a',
-    rows: SERVERS.map(() => ({ cells: [first, applied(Y)], state: 'y' })),
+    rows: SERVERS.map(() => ({ ...holds(Y), cells: [first, applied(Y)] })),
   });
 
 export const ONE_LOG: LogGridModel = {
