@@ -110,13 +110,14 @@ function findOtherResult({ result }: Condition, { facts }: Snapshot): string | n
 
 function findForgottenSlot(
   { min }: Condition,
-  { world }: Snapshot,
+  { world, protocol }: Snapshot,
   position: string,
 ): string | null {
   const state = min && getServerState(world, parseAddress(min.peer) ?? 0);
   const kept = getUpperBound(min?.test);
   if (!state || getFirstRetainedSlot(state) <= kept) return null;
-  return `${min.peer} has forgotten ${position} ${kept}, as the protocol allows, but the task needs it kept.`;
+  const progress = getProtocol(protocol).hasLeader ? `applied ${position}` : 'reached Done';
+  return `${min.peer} has heard that every server has ${progress} ${kept}, so it has forgotten ${position} ${kept}. The task needs it kept.`;
 }
 
 /** Every store applies the chosen entries in order. After them, only a put can shorten a value. */

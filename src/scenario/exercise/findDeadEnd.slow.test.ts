@@ -82,7 +82,7 @@ test.each([
     '08-garbage-collection',
     'deliver prepare S1 S2, deliver promise S2 S1',
     1,
-    'S1 has forgotten slot 0, as the protocol allows, but the task needs it kept.',
+    'S1 has heard that every server has reached Done 0, so it has forgotten slot 0. The task needs it kept.',
   ],
   ['08-garbage-collection', 'drop prepare S1 S3', 0, 'the task cannot be done in full.'],
   ['09-stable-leader', 'deliver request C2 S3', 0, 'k cannot become X at S3.'],
