@@ -141,7 +141,16 @@ describe('garbage collection', () => {
   test('shows a decision that was forgotten too early', () => {
     const { statuses, notes } = logAt('bugs/forget-at-own-Done', 3);
     expect(statuses(0)).toEqual(['too early', 'too early', '']);
-    expect(notes).toEqual(['Min = 0: a server has no Done yet']);
+    // The bug forgets without regard to Min, so no note explains Min.
+    expect(notes).toEqual([]);
+  });
+
+  test.each([
+    ['ten-minutes/crashed-server', 2, 'S1’s Min = 0: no Done heard from S3'],
+    ['ten-minutes/crashed-server', 3, 'S1’s Min = 2: lowest Done heard (1) + 1'],
+    ['course/08-relay-and-crash', 6, 'S1’s Min = 1: lowest Done heard (0) + 1'],
+  ])('%s, slide %i, works out Min from what has been heard', (lesson, slide, note) => {
+    expect(logAt(lesson, slide).notes).toEqual([note]);
   });
 
   test('Multi-Paxos has applied slots instead of Done', () => {
@@ -174,6 +183,14 @@ describe('duplicates', () => {
   test('the duplicate table shows why a retry is not applied again', () => {
     const { field } = logAt('life-of-an-append', 7);
     expect([field('store')[1], field('duplicates')[1]]).toEqual(['k: x', 'C1.1 → ok']);
+  });
+
+  test('a note joins a skipped instance to its entry in the table', () => {
+    const notes = [1, 2].map((slide) => logAt('course/07-at-most-once-twice', slide).notes);
+    expect(notes).toEqual([
+      [],
+      ['S2’s duplicate table has C1.1 → ok, so that request is applied only once.'],
+    ]);
   });
 
   test('a skipped slot does not look applied, and an acceptor has no store', () => {

@@ -4,7 +4,12 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { getProtocol } from '../../protocols/registry';
 import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
+import {
+  hidesCalls,
+  type LogPart,
+  type SlideOptions,
+  showsChosen,
+} from '../../session/lesson/slideOptions';
 import { getLogCell } from '../../session/queries/logCells';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
@@ -71,7 +76,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     outline.collectsGarbage || logParts.includes('min') || logParts.includes('blocking');
   const hasTimeline = options.diagrams.includes('timeline');
   // A timeline shows the calls on the clients' lanes.
-  const showsCalls = scenario.cluster.clerks > 0 && !hasTimeline;
+  const showsCalls = scenario.cluster.clerks > 0 && !hasTimeline && !hidesCalls(options);
   // A phone needs the width of the window field for slots.
   const hasWindowNote = slide.isPhone === true && logParts.includes('window');
   // A store explains itself once it holds something.
@@ -81,8 +86,13 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const isDrawn = (id: LogFieldId): boolean => isIntroduced(id) || (id === 'store' && hasData);
   const explains = (part: string): boolean => !isAsking && isIntroduced(part);
   const highlights = getSlideHighlights(targets, slot, slide.previous);
+  // On a phone, room for these two notes would cost the cells their words, or displace the timeline.
+  const hasRoomForNotes = !isBelowTimeline(slide);
+  const hasHoleNote =
+    logParts.includes('waiting') && (hasRoomForNotes || pointsAt(slide, 'waiting'));
+  const hasDuplicateNote = logParts.includes('duplicates') && hasRoomForNotes;
   const hasLongNotes =
-    (logParts.includes('waiting') && outline.hasHoles) || logParts.includes('blocking');
+    (hasHoleNote && outline.hasHoles) || hasDuplicateNote || logParts.includes('blocking');
   const hasMinRule = logParts.includes('min') && !getProtocol(snapshot.protocol).hasLeader;
   const footerLines =
     Number(hasMinRule || hasLongNotes || outline.reconfigures) + Number(showsCalls);
@@ -91,12 +101,11 @@ export function buildLessonLog(slide: Slide): LessonLog {
     snapshot,
     scenario,
     labels,
-    fields: FIELD_ORDER.filter(
-      (id) => logParts.includes(id) && !(id === 'window' && hasWindowNote),
-    ),
+    fields: listFields(slide).filter((id) => !(id === 'window' && hasWindowNote)),
     reservedFields: FIELD_ORDER.filter((id) => !isDrawn(id)),
     explainsMin: explains('blocking') ? 'when waiting' : undefined,
-    hidesWaiting: !explains('waiting'),
+    hidesWaiting: !hasHoleNote || !explains('waiting'),
+    explainsDuplicates: hasDuplicateNote && explains('duplicates'),
     hidesForgotten: true,
     reservesBoundary: hasBoundary,
     marksStore: (server) => !isAsking && highlights.part?.(server, 'store') !== undefined,
@@ -136,6 +145,25 @@ export function buildLessonLog(slide: Slide): LessonLog {
     MAX_COLUMNS,
   );
   return { model, columnCount, focusColumn };
+}
+
+const isBelowTimeline = ({ isPhone, options }: Slide): boolean =>
+  isPhone === true && options.diagrams.includes('timeline');
+
+const pointsAt = ({ targets }: Slide, part: LogPart): boolean =>
+  targets.some((target) => 'part' in target && target.part === part);
+
+/**
+ * On a phone, what a server has heard and its Min fill the line below its cells. A second line would
+ * displace the timeline, so other fields appear only when pointed at, and then take their place.
+ */
+function listFields(slide: Slide): readonly LogFieldId[] {
+  const fields = FIELD_ORDER.filter((id) => slide.options.logParts.includes(id));
+  const isCrowded = isBelowTimeline(slide) && fields.includes('heard');
+  if (!isCrowded) return fields;
+  const isAboutMin = (id: LogFieldId): boolean => id === 'heard' || id === 'min';
+  const pointed = fields.filter((id) => pointsAt(slide, id));
+  return pointed.every(isAboutMin) ? fields.filter(isAboutMin) : pointed;
 }
 
 /** These are the result of all of a row's cells. */

@@ -76,7 +76,7 @@ export function buildLogModel(source: LogSource): LogGridModel {
   const notes: readonly LogNote[] = [
     ...(problem && source.advises ? [{ kind: 'store', text: problem } as const] : []),
     ...stateNotes,
-    ...(statesRule ? describeMinRule(source, rows) : []),
+    ...(statesRule ? describeMinRule(source) : []),
     ...(source.showsWindows ? describeWindows(source, gridRows) : []),
     ...(majoritiesColumn === undefined ? [] : describeMajorities(getColumn(majoritiesColumn))),
   ];
@@ -112,7 +112,7 @@ function getNotes(
   return [
     ...(advises ? getUnawaitedHoleNotes(source) : []),
     ...(source.hidesWaiting ? [] : describeHoles(source, rows)),
-    ...(advises ? getDuplicateNotes(source, rows) : []),
+    ...(advises || source.explainsDuplicates ? getDuplicateNotes(source, rows) : []),
     ...getMinNotes(source, standing),
     ...(source.showsGarbageCollection ? describeKeptDecisions(source, rows) : []),
     ...(source.showsCalls ? describeCalls(source) : []),

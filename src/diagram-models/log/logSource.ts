@@ -55,6 +55,8 @@ export interface LogSource {
   readonly showsRequestIds?: boolean | undefined;
   /** Lists each client's latest call. */
   readonly showsCalls?: boolean;
+  /** A note names the entry of the duplicate table that has caught a retry. */
+  readonly explainsDuplicates?: boolean;
   /** A note gives the formula for Min, unless another note explains something. */
   readonly statesMinRule?: boolean;
   /** A note names the disputed majorities in this column. */

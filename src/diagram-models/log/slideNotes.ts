@@ -1,29 +1,24 @@
 /* The notes under the log that only slides have. */
 
-import type { LogRowView } from '../../paxos/viewModels';
+import { formatServers } from '../../paxos/ruleText';
+import { formatAddress } from '../../sim/address';
 import type { LogColumn, LogNote, LogRow } from '../../ui/diagrams/log/model';
 import type { LogSource } from './logSource';
+import { findExplainedStanding } from './minNote';
 
-/** States the rule for Min only where the numbers on the slide bear it out. */
-export function describeMinRule(
-  source: LogSource,
-  rows: readonly LogRowView[],
-): readonly LogNote[] {
-  const isDrawn = (id: 'done' | 'heard'): boolean =>
-    source.fields.includes(id) && !source.reservedFields?.includes(id);
-  const min = Math.min(...rows.map(({ progress }) => progress.done ?? -1)) + 1;
-  const followsDone = rows.every(({ progress }) => progress.firstKept === min);
-  if (followsDone && isDrawn('done')) {
-    const text = min === 0 ? 'Min = 0: a server has no Done yet' : `Min = lowest Done + 1 = ${min}`;
-    return [{ kind: 'gc', text }];
-  }
-  const followsHeard = rows.every(
-    ({ progress, heardProgress }) =>
-      progress.firstKept === Math.min(...heardProgress.map(({ slot }) => slot ?? -1)) + 1,
-  );
-  const hasForgotten = rows.some(({ progress }) => progress.firstKept > 0);
-  const isShown = followsHeard && hasForgotten && isDrawn('heard');
-  return isShown ? [{ kind: 'gc', text: 'Min = lowest Done + 1, once all are heard' }] : [];
+/** Works out one server's Min, briefly enough for one line of a phone. */
+export function describeMinRule(source: LogSource): readonly LogNote[] {
+  const standing = findExplainedStanding({ ...source, explainsMin: 'always' });
+  if (!standing) return [];
+  const { observer, min, lowestHeard, holders } = standing;
+  const name = formatAddress(observer);
+  const servers = holders.map(({ server }) => server);
+  const origin = servers.length > 0 ? ` from ${formatServers(servers)}` : '';
+  const hasHeardAll = min > source.labels.first;
+  const text = hasHeardAll
+    ? `${name}’s Min = ${min}: lowest Done heard (${lowestHeard}) + 1`
+    : `${name}’s Min = ${min}: no Done heard${origin}`;
+  return [{ kind: 'gc', text }];
 }
 
 /** Stands in for the window field, and names the frames around the cells. */

@@ -133,6 +133,12 @@ export const showsChosen = ({ chosenSlots }: SlideOptions, slot: number): boolea
 export const pointsAtLogPart = ({ point }: SlideOptions): boolean =>
   point?.some((target) => 'part' in target) ?? false;
 
+/** A slide that hides all requests and replies leaves its clients out. */
+export const hidesCalls = ({ hiddenMessages }: SlideOptions): boolean =>
+  ['request', 'reply'].every((hidden) =>
+    hiddenMessages.some(({ kind, from, to }) => kind === hidden && !from && !to),
+  );
+
 const drawsBug = ({ draw }: DrawingKeys): boolean => draw?.includes('bug') ?? false;
 
 export const LOG_PARTS: readonly LogPart[] = [...LOG_PART_NAMES, 'window'];
