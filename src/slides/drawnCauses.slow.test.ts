@@ -1,4 +1,4 @@
-import { range } from 'd3-array';
+import { pairs, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { isLeading } from '../cluster/serverQueries';
 import { isClerk } from '../protocol-api/clerkCalls';
@@ -52,3 +52,34 @@ test.each([...RUNS.keys()])(
     expect(problems).toEqual([]);
   },
 );
+
+test('a message in flight from a crashed server is drawn from before the crash', () => {
+  const problems = [...RUNS].flatMap(([id, frames]) =>
+    frames.flatMap(({ slide, layout: { arrows, model } }) => {
+      const isCrashed = (server) =>
+        model.lanes.find((one) => one.id === server).state === 'crashed';
+      return arrows
+        .filter(({ arrow }) => isCrashed(arrow.from) && arrow.sent.step < model.firstStep)
+        .map(({ arrow }) => `${id}, slide ${slide + 1}: ${arrow.name}`);
+    }),
+  );
+  expect(problems).toEqual([]);
+});
+
+/** The arrows that the next slide leaves out, although their messages will still arrive. */
+function listVanished(before, { source, options, layout }) {
+  const isInFlight = (id) => source.snapshot.world.wires.some((one) => one.id === id);
+  const isDrawn = (id) => layout.arrows.some(({ arrow }) => arrow.id === id);
+  return before.layout.arrows
+    .map(({ arrow }) => arrow)
+    .filter(({ id }) => isInFlight(id) && options.outline.delivered.has(id) && !isDrawn(id));
+}
+
+test('a slow message stays on the timeline until it arrives', () => {
+  const problems = [...RUNS].flatMap(([id, frames]) =>
+    pairs(frames.filter(({ question }) => !question)).flatMap(([before, after]) =>
+      listVanished(before, after).map(({ name }) => `${id}, slide ${after.slide + 1}: ${name}`),
+    ),
+  );
+  expect(problems).toEqual([]);
+});

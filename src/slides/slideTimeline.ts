@@ -16,12 +16,13 @@ import { matchesMessage } from '../scenario/stepEvents';
 import type { TracedMessage } from '../session/indexes/runTrace';
 import { isRoutine } from '../session/indexes/traceSelections';
 import type { SlideOptions } from '../session/lesson/slideOptions';
-import { showsChosen } from '../session/lesson/slideOptions';
+import { hidesCalls, showsChosen } from '../session/lesson/slideOptions';
 import { getMessageSlot } from '../session/narration/messageTitles';
 import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import type { SessionState } from '../session/state';
+import { findEnvelope, findServer } from '../sim/world';
 import type {
   NoteKind,
   TimelineModel,
@@ -148,9 +149,11 @@ export function buildSlideTimeline(
     if (matters && isRoutine(message)) causes.push(message.id);
   }
 
+  const keptStep = findSendBeforeCrash(slide, drawn);
   const timeline = {
     filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
-    firstStep: firstStep ?? findFirstStep(slide, drawn),
+    firstStep: firstStep ?? Math.min(findFirstStep(slide, drawn), keptStep ?? eventIndex),
+    keptStep,
     lastStep: eventIndex,
     messageCount: MAX_MESSAGES,
     pinned: [...pointed, ...causes],
@@ -175,6 +178,17 @@ export function buildSlideTimeline(
   const plain = { ...buildTimelineModel(source, timeline), runStart };
   const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
+}
+
+/** A slow message that outlives its sender is drawn from its send, or a crashed server would seem to send it. */
+function findSendBeforeCrash(
+  { snapshot, sent }: TimelineSlide,
+  drawn: ReadonlyMap<number, Emphasis>,
+): number | undefined {
+  const { world } = snapshot;
+  const outlivesSender = ({ id, from }: TracedMessage): boolean =>
+    findServer(world, from)?.status === 'crashed' && Boolean(findEnvelope(world, id));
+  return sent.find((one) => drawn.has(one.id) && outlivesSender(one))?.sentEventIndex;
 }
 
 /** The phases of the latest slot in view. A slide that hides what is chosen gets none, since a tally would tell. */
@@ -294,11 +308,9 @@ function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis
 
 /** The client sends nothing in the whole run, or the slide hides all requests and replies. */
 function isIdleClient(id: number, { options, sent }: TimelineSlide): boolean {
-  const hidesCalls = ['request', 'reply'].every((hidden) =>
-    options.hiddenMessages.some(({ kind, from, to }) => kind === hidden && !from && !to),
-  );
   return (
-    hidesCalls || !(options.outline.clients.includes(id) || sent.some(({ from }) => from === id))
+    hidesCalls(options) ||
+    !(options.outline.clients.includes(id) || sent.some(({ from }) => from === id))
   );
 }
 

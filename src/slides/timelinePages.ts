@@ -140,7 +140,11 @@ function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
     labels,
     ({ arrow, wait, step }) => (arrow?.sent ?? wait?.from)?.step ?? step,
   );
-  const neededStep = Math.min(frame.focusStep, firstLabelled ?? frame.focusStep);
+  const neededStep = Math.min(
+    frame.focusStep,
+    firstLabelled ?? Infinity,
+    model.keptStep ?? Infinity,
+  );
   return {
     model,
     neededStep: Math.max(alone.model.firstStep, findPhaseStart(model, neededStep)),
