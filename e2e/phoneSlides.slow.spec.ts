@@ -72,3 +72,18 @@ for (const viewport of [
       expect(problems).toEqual([]);
       expect(pictures).toBeGreaterThan(5);
     });
+
+test('a phone shows the message that carries a Done together with the table that records it', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#view=stage&scenario=course/08-garbage-collection');
+  const pictures = page.locator('.slide-diagrams');
+  const dots = page.locator('.slide-dots');
+  for (const slide of [9, 10, 11, 13, 14, 16, 19]) {
+    while (!(await dots.getAttribute('aria-label'))?.startsWith(`Slide ${slide} `))
+      await page.keyboard.press('PageDown');
+    await expect(pictures.locator('.timeline')).toContainText(/(with|relays)\s*Done\s*\d/);
+    await expect(pictures.locator('.log')).toContainText('Done heard');
+  }
+});

@@ -85,7 +85,7 @@ const PREDICTIONS = {
     byOption(['Min = 0', 'Min = 1', 'Min = 3'], (option) => min('S1', option)),
   ],
   'course/08-relay-and-crash': [
-    byOption(['It rises to 2', 'It falls to 0', 'It stays 1'], (option) => min('S1', option)),
+    byOption(['Min = 2', 'Min = 0', 'Min = 1'], (option) => min('S1', option)),
   ],
 };
 
