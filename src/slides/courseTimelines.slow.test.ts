@@ -96,6 +96,12 @@ test.each(['course/02-two-phases-promise', 'course/04-dueling-proposers', 'cours
   },
 );
 
+test('the round that fills a hole stays on one page', () => {
+  const round = TIMELINES.get('course/06-holes-no-op').slice(2, 7);
+  expect(new Set(round.map(({ layout }) => layout.model.firstStep)).size).toBe(1);
+  expect(pairs(round, (before, after) => movesArrows({ before, after }))).not.toContain(true);
+});
+
 test.each([...TIMELINES.keys()])(
   'in %s, every message that a slide points at is labelled and uncovered',
   (id) => {
@@ -135,7 +141,7 @@ test('beside the log, no slide labels more than four messages', () => {
 test('beside the log, the star names its value only where several are in play', () => {
   const getNotes = (slides) =>
     slides.flatMap(({ model }) => model.notes.map(({ lines }) => getText(lines)));
-  expect(getNotes(TIMELINES.get('course/06-holes-no-op'))).toContain('★ chosen');
+  expect(getNotes(TIMELINES.get('course/05-replicated-log-store'))).toContain('★ chosen');
 
   // Pointing at the first round as well brings its value onto the timeline of the second.
   const scenario = getBundledScenarios('.').load('course/08-garbage-collection.json');
