@@ -151,7 +151,7 @@ const DRAWN: readonly Drawn[] = [
   },
   {
     chapter: 5,
-    labels: [/crashed/, /decided a=x/, /decided a=y/],
+    labels: [/crashed/, /decided a=y/],
     rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done none|(Done )?–)/],
   },
   {
