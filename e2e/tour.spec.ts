@@ -88,7 +88,7 @@ const REPORT = /^has a=x 1.S1$|^a=x$/;
 const DRAWN: readonly Drawn[] = [
   { chapter: 1, rows: all(/empty/) },
   { chapter: 1, labels: [/request a=x/, /request a=y/], rows: all(/empty/) },
-  { chapter: 1, labels: [/applies a=x/, /applies a=y/], rows: [/a: y/, /a: y/, /a: x/] },
+  { chapter: 1, labels: [/applies a=x/, /applies a=y/], rows: [/^S1 y$/, /^S2 y$/, /^S3 x$/] },
   { chapter: 1, rows: all(/a=x.*a=y.* y/) },
   { chapter: 1, rows: all(/a=x.*a=y/) },
 
