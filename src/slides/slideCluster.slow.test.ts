@@ -62,7 +62,7 @@ function showSlide(
 test('a promise shows the ballot that it reports, and a tally says how many are needed', () => {
   const { label, card, model } = showSlide('introduction', 6);
   expect(label(2, 3)).toBe('promise 1.S3; accepted 1.S1 apple');
-  expect(card(3)).toContain('○○● has heard 1 of 2 promises');
+  expect(card(3)).toContain('○○● has heard 1, needs 1 more promise');
   expect(card(1)).toBe('promised 1.S1; accepted 1.S1 apple; state on disk');
   expect(model.slotLabel).toBeNull();
   expect(showSlide('multi/hole-slides', 5).label(2, 3)).toBe(
@@ -73,7 +73,7 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
 test('a server that has voted for a rival shows no tally of its own older ballot', () => {
   const { card } = showSlide('course/02-two-phases', 3);
   expect(card(1)).toBe('promised 1.S2; accepted 1.S2 banana');
-  expect(card(2)).toContain('○●○ has heard 1 of 2 votes');
+  expect(card(2)).toContain('○●○ has heard 1, needs 1 more vote');
 });
 
 test('the dots of votes have their value’s colour, and those of promises have none', () => {
@@ -97,8 +97,8 @@ test('a tally shows the threshold in force, not the correct one', () => {
     if (!decoded.ok) throw new Error(decoded.reason);
     return showSlide(decoded.scenario, 1).card(1);
   };
-  expect(getTally([])).toContain('●○○○○ has heard 1 of 3 promises');
-  expect(getTally(['small-quorum'])).toContain('●○○○○ has heard 1 of 2 promises');
+  expect(getTally([])).toContain('●○○○○ has heard 1, needs 2 more promises');
+  expect(getTally(['small-quorum'])).toContain('●○○○○ has heard 1, needs 1 more promise');
 });
 
 test('a vote has the colour of its value, and only a server at work has a ring', () => {
@@ -289,9 +289,9 @@ test('cards name their instance, so that a decided value never seems to change',
 test('a PMMC leader holds its scout and commander, each with a tally, until they end', () => {
   const cards = [2, 3, 5, 6].map((slide) => showSlide('course/13-roles', slide).card(2));
   expect(cards).toEqual([
-    'scout, all slots; ballot 0.S2; ●○○ has heard 1 of 2 promises',
+    'scout, all slots; ballot 0.S2; ●○○ has heard 1, needs 1 more promise',
     'scout: ended',
-    'scout: ended; commander, slot 1; proposes 0.S2 X; ●○○ has heard 1 of 2 votes',
+    'scout: ended; commander, slot 1; proposes 0.S2 X; ●○○ has heard 1, needs 1 more vote',
     'scout: ended; commander, slot 1: ended',
   ]);
   expect(showSlide('course/13-roles', 3).card(1)).toBe('proposed X');
@@ -392,7 +392,7 @@ test('the opening shows only decisions, and a proposer in phase 1 names its own 
 });
 
 test.each([
-  ['course/02-two-phases-partition', 1, 'heard 2 of 3'],
+  ['course/02-two-phases-partition', 1, 'needs 1 more'],
   ['course/14-neighbours-blocking', 1, 'decided commit'],
 ])('on a projector, slide 1 of %s has room at S%i for “%s”', (lesson, server, text) => {
   const { model } = showSlide(lesson, 1);

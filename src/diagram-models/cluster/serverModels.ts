@@ -306,20 +306,23 @@ function getProcessRows(
   return rows;
 }
 
-/** "●○○ has heard 1 of 2 votes", with a dot for each acceptor. */
+/** "●○○ has heard 1, needs 1 more vote", with a dot for each acceptor. */
 function getTallyRow(
   { phase, replies, needed }: ReplyTally,
   acceptors: readonly Address[],
   styleIndex: number | null = null,
 ): CardRow {
+  const missing = needed - replies.length;
+  const noun = `${phase === 1 ? 'promise' : 'vote'}${missing === 1 ? '' : 's'}`;
   const dots = acceptors.map((one) => (replies.includes(one) ? '●' : '○'));
   return {
     parts: [
       { text: dots.join(''), kind: 'dots', styleIndex },
       // More acceptors may have agreed than the proposer knows of.
-      { ...term('has'), isOptional: true },
-      term(`heard ${replies.length} of ${needed}`),
-      { ...term(phase === 1 ? 'promises' : 'votes'), isOptional: true },
+      { ...term(`has heard ${replies.length},`), isOptional: true },
+      // "1 of 2" would be read as one of the two other servers.
+      term(`needs ${missing} more`),
+      { ...term(noun), isOptional: true },
     ],
     priority: PRIORITY.activity,
     tone: `phase-${phase}`,

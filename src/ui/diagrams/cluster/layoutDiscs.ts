@@ -2,7 +2,7 @@
  * A ring of discs, for a cluster that stands beside its log. Each server has one line of text, on
  * the side that faces away from the ring:
  *
- *        heard 1 of 2
+ *        needs 1 more
  *            (S1)
  *
  *      (S2)        (S3)

@@ -121,7 +121,8 @@ export function fitCardContent(
     const lines = countRowLines(required, width);
     const cost = lines + (title === row ? BOX_LINES : 0);
     if (cost <= linesLeft) {
-      kept.set(row, countRowLines(row.parts, width) === lines ? row : { ...row, parts: required });
+      const fullest = listFullForms(row.parts).find((one) => countRowLines(one, width) === lines);
+      kept.set(row, { ...row, parts: fullest ?? required });
       linesLeft -= cost;
     } else if (isTally(row) && countRowLines(required.slice(1), width) <= linesLeft) {
       // On a narrow card, the words fit on a line without their dots.
@@ -152,12 +153,18 @@ export function fitCardContent(
   return { tags, slotLabel: slot, hasCrown, timerLabel, tally, rows };
 }
 
+/** The whole line, and then the line without each of its optional parts. */
+function listFullForms(parts: TextLine): readonly TextLine[] {
+  const optional = parts.filter(({ isOptional }) => isOptional);
+  return [parts, ...optional.map((omitted) => parts.filter((part) => part !== omitted))];
+}
+
 /** The fullest form of a disc's line that fits, if the server has anything to say. */
 export function fitDiscLine({ summary }: ServerModel, width: number): ServerModel['summary'] {
   if (!summary) return undefined;
   const required = summary.parts.filter(({ isOptional }) => !isOptional);
   const forms = [
-    summary.parts,
+    ...listFullForms(summary.parts),
     required,
     ...(isTally(summary) ? [required.slice(1)] : getShortForms(required)),
   ];
