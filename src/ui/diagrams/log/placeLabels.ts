@@ -118,11 +118,13 @@ export function placeLabels(source: LabelSource): LogLabels {
   if (earlier > 0) head.add('remark', `${earlier} earlier`, () => [from, head.getEnd()]);
   if (later > 0)
     head.add('remark', `${later} later`, (width) => [scale.getEdge(scale.end) - width]);
-  if (source.termPlace === 'above')
-    head.add('remark', model.slotTerm, (width) => [
-      from - width,
-      ...slots.map((one) => getMiddle(one) - width / 2),
-    ]);
+  if (source.termPlace === 'above') {
+    const above = (width: number): number[] => slots.map((one) => getMiddle(one) - width / 2);
+    const atStart = (width: number): number[] => [from - width, ...above(width).slice(0, 1)];
+    // Above a later column, the singular would seem to pick that one out.
+    if (!head.add('remark', model.slotTerm, atStart))
+      head.add('remark', `${model.slotTerm}s`, above);
+  }
   return {
     head: head.labels.filter(({ kind }) => kind !== 'chosen'),
     rows: rows.map(({ labels }) => labels),
@@ -140,6 +142,7 @@ function placeBoundaries(
   const field = fields.findIndex(({ role }) => role === 'boundary');
   const isPointedAt = (row: LogRow): boolean =>
     layout.hasRowLabels && row.values[field]?.highlight !== undefined;
+  const hasOwnField = layout.fields.some(({ role }) => role === 'boundary');
   const namedInHead = new Set<number>();
   let stepStart = 0;
   for (const [i, row] of rows.entries()) {
@@ -154,10 +157,10 @@ function placeBoundaries(
     const text = `${column < scale.start ? '← ' : ''}${boundaryName} ${number}`;
     const rightFirst = (width: number): number[] => [x, x - width];
     const leftFirst = (width: number): number[] => [x - width, x];
-    // The label of the bar is on one side of the line, so this one prefers the other.
-    const isBarAhead = (row.progressCount ?? 0) > column;
+    // The number stands under its own slot, unless the label of the bar needs that place.
+    const isBarEndingThere = row.progressCount === column + 1;
     const addBelow = (): boolean =>
-      (lines[i] as Line).add('boundary', text, isBarAhead ? leftFirst : rightFirst);
+      (lines[i] as Line).add('boundary', text, isBarEndingThere ? leftFirst : rightFirst);
     if (isPointedAt(row)) addBelow();
     if (!endsStep || step.some(isPointedAt)) continue;
 
@@ -166,21 +169,31 @@ function placeBoundaries(
       if (!isAtTop) addBelow();
     } else if (!namedInHead.has(column)) {
       namedInHead.add(column);
+      const isFirstStep = step[0] === rows[0];
+      if (!isFirstStep && hasOwnField) continue;
       // Only the first row's line reaches the head. Any other number says whose it is, and so may stand aside.
-      const owner = `${step[0]?.name}:`;
-      const full = step[0] === rows[0] ? text : `${owner} ${text}`;
-      const brief = `${owner} ${number}`;
+      const owners = nameRows(rows, (one) => one.boundary?.column === column);
+      const owned = `${owners}: ${text}`;
       const aside = (width: number): number[] =>
         sort(head.listPlacesBeside(width), (left) => Math.abs(left - x));
       const forms = [
-        [full, rightFirst],
-        [brief, rightFirst],
-        [`${owner} ${text}`, aside],
-        [brief, aside],
+        [isFirstStep ? text : owned, rightFirst],
+        [owned, aside],
+        [text, rightFirst],
+        [`${owners}: ${number}`, aside],
+        [`${step[0]?.name}…: ${number}`, aside],
       ] as const;
       forms.some(([wording, getPlaces]) => head.add('boundary', wording, getPlaces));
     }
   }
+}
+
+/** "S2, S5", or "S2–S5" for a range. */
+function nameRows(rows: readonly LogRow[], isMeant: (row: LogRow) => boolean): string {
+  const names = rows.filter(isMeant).map(({ name }) => name);
+  const span = rows.findLastIndex(isMeant) - rows.findIndex(isMeant) + 1;
+  const isRange = names.length > 2 && names.length === span;
+  return isRange ? `${names[0]}–${names.at(-1)}` : names.join(', ');
 }
 
 /** A bar is labelled under its last cell. */
