@@ -35,8 +35,13 @@ const toPart = (role: CellPart['role'], ...words: readonly string[]): CellPart =
   text: words.filter(Boolean).join(' '),
 });
 
-const getPartWidth = ({ role, text }: CellPart): number =>
-  getTextWidth(text) * (role === 'status' ? STATUS_SHARE : 1);
+/** The estimate is too wide for ticks. Without its own, an applied cell would seem to lag behind a decided one. */
+const TWO_TICKS_WIDTH = 1.6;
+
+function getPartWidth({ role, text }: CellPart): number {
+  if (role !== 'status') return getTextWidth(text);
+  return text === SYMBOLS.applied ? TWO_TICKS_WIDTH : getTextWidth(text) * STATUS_SHARE;
+}
 
 const withoutEmptyParts = (form: CellText): CellText =>
   form.map((line) => line.filter(({ text }) => text)).filter((line) => line.length > 0);
