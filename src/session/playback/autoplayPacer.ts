@@ -1,9 +1,9 @@
-import { getProtocol } from '../../protocols/registry';
 import { type Micros, msToMicros } from '../../sim/time';
 import type { Branch } from '../branches/branch';
 import { isExperiment } from '../lesson/slides';
 import { SANDBOX_SPEED } from '../sandbox/newRun';
 import type { CaptionTopic, SessionState } from '../state';
+import { getBusySpeed } from './busySpeed';
 import { MAX_WAIT_MS } from './leg';
 import { createMilestonePacer } from './milestonePacer';
 import type { Milestone } from './milestones';
@@ -22,8 +22,6 @@ import {
 const HOVER_SPEED_FACTOR = 0.15;
 /** Slows down all messages while the pointer moves among them, and for this long afterwards. */
 const AIMING = { speedFactor: 0.3, ms: 500 };
-/** Without a leader a request takes this much longer. Keep sending makes up for that, so that it takes four seconds in every protocol. */
-const LEADERLESS_SPEED_FACTOR = 2.25;
 
 /** Sets the pace of autoplay: messages at the chosen speed, waits quickly, and a stop when idle. */
 export interface AutoplayPacer {
@@ -106,15 +104,14 @@ export function createAutoplayPacer(
 
   function getFullSpeedTarget(now: Micros, elapsedMs: number): Micros {
     const { branch, from, change } = getPlan();
-    const { world, protocol } = branch.snapshot;
+    const { world } = branch.snapshot;
     const { speed, keepsSending } = getState();
     // Only heartbeats are left of the recorded run, and the next request comes after them.
     if (!change && hasRequestToCome()) return branch.eventAt(branch.length)?.at ?? now;
-    const isHurried = keepsSending && !getProtocol(protocol).hasLeader;
-    const usualFactor = isHurried ? LEADERLESS_SPEED_FACTOR : 1;
+    const usualSpeed = keepsSending ? getBusySpeed(branch, speed, aimingMs > 0) : speed;
     const isHovered = isPointedAt();
     const target =
-      now + msToMicros(elapsedMs * speed * (isHovered ? HOVER_SPEED_FACTOR : usualFactor));
+      now + msToMicros(elapsedMs * (isHovered ? speed * HOVER_SPEED_FACTOR : usualSpeed));
     if (!change || isHovered || hasMessageInFlight(world, (to) => isRunning(world, to)))
       return target;
     const skipped = now + ((change.startsAt - from) * elapsedMs) / MAX_WAIT_MS;

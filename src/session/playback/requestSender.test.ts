@@ -127,6 +127,23 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     sandbox.expectRecovery();
   });
 
+  for (const missed of [10, 100])
+    test(`catching up on ${missed} requests takes at most five seconds, and then the pace is as before`, {
+      tags: missed > 10 ? ['slow'] : [],
+    }, () => {
+      const { session, state, act, playRequests, playUntil } = openBusySandbox({ protocol });
+      act({ type: 'crash', node: 1 });
+      playRequests(missed);
+      session.playback.setSpeed(0.01);
+      act({ type: 'restart', node: 1 });
+      const listApplied = () => getReplicaViews(state().snapshot).map(({ applied }) => applied);
+      const highest = Math.max(...listApplied());
+      const frameCount = playUntil(() => listApplied()[0] >= highest);
+      expect(frameCount / FRAMES_PER_SECOND).toBeLessThanOrEqual(5);
+      playRequests(1);
+      expect(playRequests(3) / FRAMES_PER_SECOND / 3).toBeCloseTo(4, 0);
+    });
+
   test('a server catches up on 100 requests', { tags: ['slow'] }, () => {
     const { act, playRequests, expectRecovery } = openBusySandbox({ protocol });
     act({ type: 'crash', node: 3 });

@@ -1,0 +1,49 @@
+/* Keep sending plays past the stops, so its pace is a multiple of the chosen speed. */
+
+import { extent } from 'd3-array';
+import { getNodeKvState } from '../../cluster/serverQueries';
+import { getProtocol } from '../../protocols/registry';
+import { msToMicros } from '../../sim/time';
+import type { Branch } from '../branches/branch';
+import { isRepair } from '../explanation/recentEvents';
+import { MAX_SHORT_CATCH_UP } from '../explanation/recovery';
+import { getCutOffByPartition } from '../queries/cutOff';
+import { SANDBOX_SPEED } from '../sandbox/newRun';
+
+/**
+ * With these, a request takes four seconds in every protocol, and a long catch-up about as long.
+ * A leader sends what a server has missed in batches. Without one, the server waits for resends and polls.
+ */
+const FACTORS = {
+  withLeader: { usual: 1, catchUp: 2 },
+  leaderless: { usual: 2.25, catchUp: 20 },
+};
+/** A server may never catch up, as after losing its disk, and the run must not race for ever. */
+const MAX_CATCH_UP_TIME = msToMicros(1500);
+
+/** The speed at which Keep sending plays. A catch-up is not hurried while the user aims at a message. */
+export function getBusySpeed(branch: Branch, speed: number, isAiming: boolean): number {
+  const { hasLeader } = getProtocol(branch.snapshot.protocol);
+  const { usual, catchUp } = hasLeader ? FACTORS.withLeader : FACTORS.leaderless;
+  if (isAiming || !isInLongCatchUp(branch)) return speed * usual;
+  // A speed that the user has raised hurries the catch-up already.
+  return Math.max(speed * usual, Math.min(speed, SANDBOX_SPEED) * catchUp);
+}
+
+/** Whether the user's latest action was a recent repair, and a connected store is still far behind. */
+function isInLongCatchUp({ trace, eventIndex, eventAt, snapshot }: Branch): boolean {
+  const { now, nodes, cuts } = snapshot.world;
+  const event = eventAt(trace.actions.findLast((at) => at <= eventIndex) ?? 0);
+  if (
+    !event ||
+    !isRepair({ event, message: undefined, cuts }) ||
+    now - event.at > MAX_CATCH_UP_TIME
+  )
+    return false;
+  const cutOff = getCutOffByPartition(snapshot);
+  const connected = nodes.filter(
+    ({ address, status }) => status === 'up' && !cutOff.includes(address),
+  );
+  const [lowest = 0, highest = 0] = extent(connected, (node) => getNodeKvState(node)?.applied);
+  return highest - lowest > MAX_SHORT_CATCH_UP;
+}
