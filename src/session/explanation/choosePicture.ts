@@ -7,7 +7,7 @@ import {
   type SlotEvent,
 } from '../indexes/slotTrace';
 import type { TimelinePicture } from '../pictures';
-import { countRequests, findIgnoredProposal } from './openRound';
+import { countRequests, findIgnoredProposal, getRequestedAt } from './openRound';
 import type { RunSource } from './recentEvents';
 import { completesRecovery, listCatchUpProposals, MAX_SHORT_CATCH_UP } from './recovery';
 
@@ -33,8 +33,9 @@ const MAX_SLOT_EVENTS = 200;
 
 /**
  * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
- * requests overlap in different slots or a server catches up on many. Whichever happens first decides, until a request begins with
- * nothing else running, so the picture changes at most once per request. A request that would stay on
+ * requests overlap in different slots or a server catches up on many. Whichever happens first decides,
+ * until a request begins with nothing else running. After a change, the picture stays until the next
+ * request, fault or repair, and a workload keeps one picture throughout. A request that would stay on
  * *Messages* ends on *Instances* if it completes a recovery, if it is ignored and so has no messages,
  * or if it is the user's own proposal and is decided out of order.
  */
@@ -50,8 +51,7 @@ function scanSlotEvents(position: Position): PictureChoice {
   const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
   let choice = MESSAGES;
   let since = 0;
-  /** The latest request has replaced another picture, which is all the change that it may cause. */
-  let hasChanged = false;
+  let changedAt = -1;
   /** The proposals in slots that no server has decided yet. */
   let undecided: ProposalEvent[] = [];
   /** Those of them whose proposer has not crashed since. */
@@ -60,12 +60,22 @@ function scanSlotEvents(position: Position): PictureChoice {
   let latest: ProposalEvent[] = [];
   let requestCount = countRequests(trace, (events[0]?.eventIndex ?? 0) - 1);
 
+  function changeTo(next: Verdict, at: number): void {
+    const hasActedSince =
+      getRequestedAt(trace, at) > changedAt ||
+      trace.actions.some((one) => one > changedAt && one <= at);
+    // Of two changes at one event, only the second is ever seen.
+    const mayChange = hasActedSince || at === changedAt;
+    if (next === choice || !mayChange) return;
+    choice = next;
+    changedAt = at;
+  }
+
   function passRequestsUpTo(at: number): void {
     const count = countRequests(trace, at);
     if (count > requestCount && running.length === 0) {
-      hasChanged = choice !== MESSAGES;
-      choice = MESSAGES;
       since = trace.requests[requestCount]?.eventIndex ?? since;
+      changeTo(MESSAGES, since);
     }
     if (count > requestCount) latest = [];
     requestCount = count;
@@ -78,12 +88,13 @@ function scanSlotEvents(position: Position): PictureChoice {
     if (event.kind === 'crash') running = running.filter(({ server }) => server !== event.server);
     // A server that comes back afterwards is a new subject, which arrows show best.
     if (isReturn(event) && undecided.length === 0 && choice.picture === 'ballots')
-      choice = MESSAGES;
-    if (choice === MESSAGES && isInLongCatchUp(event, position)) choice = INSTANCES;
+      changeTo(MESSAGES, event.eventIndex);
+    if (choice === MESSAGES && isInLongCatchUp(event, position))
+      changeTo(INSTANCES, event.eventIndex);
     if (event.kind === 'decision') {
       const own = running.find(({ slot, value }) => slot === event.slot && value === event.value);
       const isOutOfOrder = own && own.value !== NO_OP && isUsers(own) && isInHole(own);
-      if (isOutOfOrder && choice === MESSAGES) choice = INSTANCES;
+      if (isOutOfOrder && choice === MESSAGES) changeTo(INSTANCES, event.eventIndex);
       undecided = undecided.filter(({ slot }) => slot !== event.slot);
       running = running.filter(({ slot }) => slot !== event.slot);
     }
@@ -92,19 +103,28 @@ function scanSlotEvents(position: Position): PictureChoice {
       // A server that is behind runs into decided slots all the time, but the user's own proposal there is a rival.
       const earlier = events.filter((other) => other.kind === 'proposal');
       if (isUsers(event) && choice === MESSAGES)
-        choice = judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), [], []);
+        changeTo(
+          judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), [], []),
+          event.eventIndex,
+        );
       continue;
     }
     // A client that loses patience with a server that is catching up starts no contest.
     const isRetry =
       undecided.some(({ value }) => value === event.value) &&
       listCatchUpProposals({ ...position, eventIndex: event.eventIndex }).length > 1;
-    if (choice === MESSAGES && !isRetry) choice = judgeProposal(event, undecided, running, latest);
+    if (choice === MESSAGES && !isRetry)
+      changeTo(judgeProposal(event, undecided, running, latest), event.eventIndex);
     undecided.push(event);
     running.push(event);
     latest.push(event);
   }
   passRequestsUpTo(eventIndex);
+  if (trace.requests[requestCount - 1]?.isInWorkload) {
+    const mayOverlap = position.snapshot.world.clerks.length > 1;
+    return { ...(mayOverlap ? INSTANCES : MESSAGES), since };
+  }
+  const hasChanged = changedAt >= since;
   const isSummedUp =
     (!hasChanged && completesRecovery(position, events)) ||
     (running.length === 0 && findIgnoredProposal(position) !== undefined);

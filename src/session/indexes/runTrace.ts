@@ -62,6 +62,8 @@ export interface TracedRequest {
   /** The operation of a client's call, and the id of its first message. */
   readonly call?: KvOperation;
   readonly messageId?: number;
+  /** It is one of a workload's calls, or was made while those ran. */
+  readonly isInWorkload?: true;
 }
 
 /** From this event on, exactly these bugs are enabled. */
@@ -156,13 +158,19 @@ export function createRunTraceBuilder(
     if (changesNetwork) networkChanges.push(eventIndex);
     if (!OTHER_EVENTS.includes(event.type)) actions.push(eventIndex);
     const request = findRequest(eventIndex, event, outcome);
-    if (request) requests.push(request);
+    if (request) requests.push(isInWorkload(event) ? { ...request, isInWorkload: true } : request);
     const kinds = newMarks.map(({ kind }) => kind);
     const step = { eventIndex, event, outcome, before: tip, after, marks: kinds, changesNetwork };
     const standing = (slotEvents.at(-1) as SlotEvent).after;
     slotEvents.push(...findSlotEvents(step, standing, run.scenario.cluster));
     tip = after;
     version++;
+  }
+
+  function isInWorkload(event: ClusterEvent): boolean {
+    if (event.type === 'call' && event.request.type === 'workload') return true;
+    const hasCallsLeft = tip.world.clerks.some(({ state }) => (state?.context.queue.size ?? 0) > 0);
+    return hasCallsLeft && requests.at(-1)?.isInWorkload === true;
   }
 
   /** A PMMC leader becomes active once per configuration. Only the first time gets a mark. */
