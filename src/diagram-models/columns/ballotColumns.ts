@@ -15,7 +15,6 @@ import {
 } from '../../session/explanation/phases';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { countSlotEvents, type DecisionEvent } from '../../session/indexes/slotTrace';
-import { listMessagesSentAt } from '../../session/indexes/traceSelections';
 import { formatValueLabel } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import type {
@@ -39,11 +38,13 @@ import {
 } from '../../ui/diagrams/timeline/tally';
 import { getJourney } from '../timeline/timelineArrows';
 import {
+  announcesDecision,
   type ColumnSource,
   getChip,
   getColumnMessage,
   getStatusColumn,
   getStatusStretches,
+  listAnnouncements,
 } from './columnParts';
 import { agrees, explainBallotName, findHigherBallot, getPhaseTally } from './phaseTally';
 
@@ -470,18 +471,14 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
   const { decisions } = entry;
   const { terms, trace, eventIndex, contest } = context;
   const first = decisions[0] as DecisionEvent;
-  const isAnnouncement = ({ message }: TracedMessage): boolean => {
-    const { category, values } = describeMessage(message);
-    return category === 'decided' && values.some(({ slot }) => slot === contest.slot);
-  };
-  const announcements = listMessagesSentAt(trace, first.eventIndex).filter(isAnnouncement);
+  const announcements = listAnnouncements(context, first);
   if (announcements.length > 0 && announcements.every((one) => context.isHidden?.(one)))
     return null;
 
   const label = [{ text: '✓' }];
   const learned = decisions.map(({ server: lane, causeId, eventIndex: step }): ColumnMark => {
     const cause = trace.messages[(causeId ?? 0) - 1];
-    if (cause && isAnnouncement(cause))
+    if (cause && announcesDecision(cause, contest.slot))
       return {
         lane,
         kind: 'learned',

@@ -1,13 +1,16 @@
+import { describeMessage } from '../../cluster/presenters';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
 import type { StandingChange } from '../../session/explanation/slotHistory';
 import type { TracedMessage } from '../../session/indexes/runTrace';
 import type {
   ClusterStanding,
+  DecisionEvent,
   NetworkEvent,
   ServerStanding,
   StatusEvent,
 } from '../../session/indexes/slotTrace';
+import { listMessagesSentAt } from '../../session/indexes/traceSelections';
 import { formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnMessage, Stretch } from '../../ui/diagrams/columns/model';
 import type { LabelPart } from '../../ui/diagrams/timeline/model';
@@ -39,6 +42,18 @@ export function getColumnMessage(
 ): ColumnMessage {
   return { id: traced.id, name: getArrowName(traced, source), description };
 }
+
+export function announcesDecision({ message }: TracedMessage, slot: number): boolean {
+  const { category, values } = describeMessage(message);
+  return category === 'decided' && values.some((one) => one.slot === slot);
+}
+
+/** The messages with which a server passed a decision on as soon as it had learned it. */
+export const listAnnouncements = (
+  { trace }: ColumnSource,
+  { eventIndex, slot }: DecisionEvent,
+): readonly TracedMessage[] =>
+  listMessagesSentAt(trace, eventIndex).filter((one) => announcesDecision(one, slot));
 
 const STATUS_MARKS: Readonly<Record<StatusEvent['kind'], Pick<ColumnMark, 'kind' | 'word'>>> = {
   crash: { kind: 'fault', word: 'crashed' },

@@ -12,6 +12,7 @@ import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
 import { getHighestMin } from '../../session/queries/logMarkers';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { getText } from '../../ui/diagrams/timeline/model';
+import { placeTokens } from '../../ui/diagrams/timeline/placeTokens';
 import { buildInstancesTimeline, toColumnSource } from '../timeline/columnTimeline';
 import { buildFocusedTimeline } from '../timeline/focusedTimeline';
 import { checkCaption, checkLayouts } from './columnChecks.testkit';
@@ -321,4 +322,23 @@ test('where Min moves, the message that brought the Done is labelled with it', (
   });
   const texts = layOut(model, run.state()).labels.map(({ request }) => getText(request.rows));
   expect(texts.join('|')).toMatch(/promise[^|]*Done 0/);
+});
+
+test.each([
+  ['basic', ['prepare', 'promise', 'accept', 'accepted', 'decided']],
+  ['multi', ['accept', 'accepted']],
+  ['pmmc', ['accept', 'accepted', 'decided']],
+])('in %s, each message of a round travels along its column', (protocol, expected) => {
+  const run = openRun({ protocol });
+  const categories = new Set();
+  run.call();
+  while (run.state().snapshot.facts.calls[0].returnedAt === null) {
+    run.step();
+    const inFlight = run.state().snapshot.world.wires.map(({ id }) => id);
+    for (const { journey } of placeTokens(run.layout('instances'), null).tokens) {
+      expect(inFlight).toContain(journey.id);
+      categories.add(journey.category);
+    }
+  }
+  expect([...categories]).toEqual(expected);
 });

@@ -39,10 +39,12 @@ import type {
   SlotEvent,
 } from '../../session/indexes/slotTrace';
 import { isRoutine } from '../../session/indexes/traceSelections';
+import { isCrashed } from '../../session/playback/visibleChanges';
 import { formatValueLabel } from '../../session/queries/valueBadges';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../../ui/diagrams/columns/model';
 import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
+import { getJourney } from '../timeline/timelineArrows';
 import {
   type ColumnSource,
   getChip,
@@ -52,6 +54,7 @@ import {
   getStatusStretches,
   getStretches,
   goBackTo,
+  listAnnouncements,
 } from './columnParts';
 import { getImportance, omitRoutineColumns } from './routineColumns';
 
@@ -67,6 +70,8 @@ export interface InstanceOptions extends HistoryOptions {
   readonly isBesideRound?: boolean;
   /** A slide that asks what a server will propose must not give the answer away. */
   readonly hidesOwnValues?: boolean;
+  /** No arrows are drawn, so a round's messages travel along its column. */
+  readonly showsMessages?: boolean;
 }
 
 /** A longer catch-up is shown by its first and last slots. */
@@ -160,7 +165,7 @@ export function getColumn(
 ): Column {
   switch (entry.kind) {
     case 'decided':
-      return withRequest(source, getDecidedColumn(source, entry), entry.proposal, options);
+      return withRequest(source, getDecidedColumn(source, entry, options), entry.proposal, options);
     case 'unfinished':
       return withRequest(
         source,
@@ -247,7 +252,11 @@ function wasRetriedForLostReply(
   return call?.tries.some(({ at }) => at > reply.sentAt) ?? false;
 }
 
-function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
+function getDecidedColumn(
+  source: ColumnSource,
+  entry: DecidedEntry,
+  options: InstanceOptions,
+): Column {
   const { slot, value, proposer, decisions } = entry;
   const { terms, snapshot } = source;
   const chip = getChip(source, value);
@@ -266,23 +275,44 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
       ? [{ text: 'reply lost, retried' }]
       : undefined;
   const what = `${formatValueLabel(value)}${remark ? `, a ${remark.text}` : ''}`;
+  const squares = decisions.map(
+    (one): ColumnMark => ({ lane: one.server, kind: 'decided', label: [getSquare(source, one)] }),
+  );
   return {
     key: isConflict ? `decided ${slot} ${firstStep}` : `decided ${slot}`,
     name: `${terms.Position} ${slot}: ${what}, proposed by ${formatAddress(proposer)}, ${terms.decided} at ${deciders}`,
     firstStep,
     lastStep: decisions.at(-1)?.eventIndex ?? 0,
     heading: [[chip]],
-    marks: decisions.map((one) => ({
-      lane: one.server,
-      kind: 'decided',
-      label: [getSquare(source, one)],
-    })),
+    marks: options.showsMessages ? addAnnouncements(source, entry, squares) : squares,
     footer: remark ? [remark] : retry,
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
     proposer,
     slot,
     group: String(slot),
   };
+}
+
+/** The messages with which the proposer tells the decision travel to their squares, or to where those will be. */
+function addAnnouncements(
+  source: ColumnSource,
+  { decisions, proposer }: DecidedEntry,
+  squares: readonly ColumnMark[],
+): readonly ColumnMark[] {
+  const marks = new Map(squares.map((mark) => [mark.lane, mark]));
+  const sent = listAnnouncements(source, decisions[0] as DecisionEvent);
+  for (const one of sent.filter(({ from }) => from === proposer)) {
+    const lane = one.to;
+    const request = getJourney(one, source);
+    const square = marks.get(lane);
+    const isCause = decisions.some(({ causeId }) => causeId === one.id);
+    const isAwaited =
+      !square && request.status === 'pending' && !isCrashed(source.snapshot.world, lane);
+    if (square && isCause) marks.set(lane, { ...square, request });
+    if (isAwaited)
+      marks.set(lane, { lane, kind: 'pending', message: getColumnMessage(source, one), request });
+  }
+  return [...marks.values()];
 }
 
 function getCatchUpColumn(
@@ -422,7 +452,12 @@ function getUnfinishedColumn(
     kind: hasVoted ? 'accepted' : 'proposed',
     label: [{ text: String(slot) }],
   };
-  const others = responses.filter(({ acceptor }) => acceptor !== server);
+  const others = responses.flatMap((one): ColumnMark | [] => {
+    const mark = one.acceptor === server ? null : getResponseMark(source, one);
+    if (!mark || !one.request || !options.showsMessages) return mark ?? [];
+    const answer = one.reply ? getJourney(one.reply, source) : undefined;
+    return { ...mark, request: getJourney(one.request, source), answer };
+  });
   const wasRejected = responses.some(({ result }) => result === 'rejected');
   const ending = wasRejected ? 'preempted' : 'unfinished';
   const state = isChosen ? terms.chosen : isRunning ? 'in progress' : ending;
@@ -440,7 +475,7 @@ function getUnfinishedColumn(
     firstStep: eventIndex,
     lastStep: Math.min(lastResponse, overtakenAt - 1),
     heading: [[chip]],
-    marks: [own, ...others.flatMap((one) => getResponseMark(source, one) ?? [])],
+    marks: [own, ...others],
     footer: isChosen ? [{ text: `★ ${state}`, tone: 'chosen' }] : [{ text: state }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,

@@ -26,7 +26,7 @@ export function addMovedColumns(
 }
 
 function getMovedColumn(source: ColumnSource, entry: HistoryEntry): Column {
-  const column = getColumn(source, entry, RECENT_ENTRIES);
+  const column = getColumn(source, entry, { ...RECENT_ENTRIES, showsMessages: true });
   const place = [{ text: `${source.terms.position} ${column.slot}`, tone: 'strong' } as const];
   return {
     ...column,

@@ -38,7 +38,8 @@ export function useTimelineModel(
     [present, forecast],
   );
   const model = useMemo(() => {
-    if (picture === 'instances') return buildInstancesTimeline(source, { pannedBy });
+    if (picture === 'instances')
+      return buildInstancesTimeline(source, { pannedBy, showsMessages: true });
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,

@@ -48,7 +48,7 @@ export function layOut(model, source, picture = PICTURE) {
 }
 
 export function buildPicture(source, picture) {
-  if (picture === 'instances') return buildInstancesTimeline(source);
+  if (picture === 'instances') return buildInstancesTimeline(source, { showsMessages: true });
   if (picture === 'ballots')
     return buildBallotsTimeline(
       source,
