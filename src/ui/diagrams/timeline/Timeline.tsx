@@ -137,8 +137,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     ],
   );
   const { motion, hidesTokens } = props;
-  const layout = useSlidingLayout(target, model.plan, motion?.hops ?? null);
   const hop = motion?.hop ?? null;
+  const isWatched = getPace(motion?.speed ?? 0, hop !== null) === 'watched';
+  // On an axis of time, every event changes the scale, and the ticks do not slide.
+  const slidesAnyMove = isWatched && spacing === 'even';
+  const layout = useSlidingLayout(target, model.plan, motion?.hops ?? null, slidesAnyMove);
   const shownStep = getShownStep(hop);
   const { tokens, labels } = useMemo(
     () => (hidesTokens ? { tokens: [], labels: layout.labels } : placeTokens(layout, hop)),
@@ -252,7 +255,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 fontSize={fontSize}
                 getTargetProps={getTargetProps}
                 shownStep={shownStep}
-                isMoving={getPace(motion?.speed ?? 0, hop !== null) === 'watched'}
+                isMoving={isWatched}
               />
             )}
             <ClosingRound layout={target} px={px} />

@@ -15,6 +15,7 @@ import { movePhase } from './placePhases';
 const TOLERANCE = 0.3;
 
 interface Slide {
+  readonly to: TimelineLayout;
   readonly plan: TimelineModel | undefined;
   readonly hops: readonly Hop[] | null;
   readonly from: TimelineLayout | null;
@@ -28,19 +29,24 @@ function hasMoved(from: TimelineLayout, to: TimelineLayout): boolean {
   });
 }
 
-/** When the model gets another plan or a transition begins, what is already drawn slides to its new place. */
+/** What is already drawn slides to its new place: with a new plan, in a transition, and whenever a watched run moves it. */
 export function useSlidingLayout(
   layout: TimelineLayout,
   plan: TimelineModel | undefined,
   hops: readonly Hop[] | null,
+  isWatched: boolean,
 ): TimelineLayout {
   const shown = useRef(layout);
-  const [slide, setSlide] = useState<Slide>({ plan, hops, from: null, progress: 1 });
-  if (slide.plan !== plan || slide.hops !== hops) {
+  const lastTarget = useRef(layout);
+  const [slide, setSlide] = useState<Slide>({ to: layout, plan, hops, from: null, progress: 1 });
+  const isNewTarget = layout !== lastTarget.current && layout !== slide.to;
+  const wouldJump = isWatched && isNewTarget && hasMoved(lastTarget.current, layout);
+  if (slide.plan !== plan || slide.hops !== hops || wouldJump) {
     const hasNewPlan = plan !== undefined && slide.plan !== plan;
     const mayMove = !matchMedia('(prefers-reduced-motion: reduce)').matches;
-    const slides = (hasNewPlan || hops !== null) && mayMove && hasMoved(shown.current, layout);
-    setSlide({ plan, hops, from: slides ? shown.current : null, progress: 0 });
+    const slides =
+      (hasNewPlan || hops !== null || isWatched) && mayMove && hasMoved(shown.current, layout);
+    setSlide({ to: layout, plan, hops, from: slides ? shown.current : null, progress: 0 });
   }
   const { from, progress } = slide;
   useEffect(() => {
@@ -56,6 +62,7 @@ export function useSlidingLayout(
   const result = from ? blendLayouts(from, layout, easeCubicInOut(progress)) : layout;
   useLayoutEffect(() => {
     shown.current = result;
+    lastTarget.current = layout;
   });
   return result;
 }
