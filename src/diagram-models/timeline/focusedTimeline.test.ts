@@ -15,7 +15,7 @@ import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { buildBallotsTimeline, buildInstancesTimeline } from './columnTimeline';
-import { buildFocusedTimeline } from './focusedTimeline';
+import { buildFocusedTimeline, ROUND_OPTIONS } from './focusedTimeline';
 
 const filter = { slot: null, showsRoutine: false, showsPolls: false };
 /** The panel in a window of 1280×720. */
@@ -271,6 +271,25 @@ test('the round that fills an experiment’s hole has no later slot’s column b
   expect(openSlot).toBe(1);
   expect(columns.columns.flatMap(({ slot }) => slot ?? [])).toEqual([2]);
 });
+
+test.each(['multi', 'pmmc'])(
+  'in %s, the hole’s rounds are drawn once each, in their order',
+  (protocol) => {
+    const run = open(protocol);
+    run.experiment('Make a hole');
+    const source = run.source();
+    const { trace, records } = source;
+    const start = trace.slotEvents.find(({ kind, slot }) => kind === 'proposal' && slot === 2);
+    const end = trace.slotEvents.find(({ kind, slot }) => kind === 'decision' && slot === 3);
+    const slots = [];
+    for (let eventIndex = start.eventIndex; eventIndex <= end.eventIndex; eventIndex++) {
+      const then = { ...source, eventIndex, snapshot: records.snapshotAt(eventIndex) };
+      const { openSlot } = buildFocusedTimeline(then, ROUND_OPTIONS);
+      if (openSlot !== slots.at(-1)) slots.push(openSlot);
+    }
+    expect(slots).toEqual([2, 1, 3]);
+  },
+);
 
 test('finding the focus reads about as many messages in a long run as in a short one', () => {
   const run = open('basic');

@@ -23,7 +23,7 @@ import {
 } from './buildTimelineModel';
 import { findDoneCarriers } from './doneCarriers';
 import { getAccepts } from './focusLabels';
-import { buildRoundTimeline } from './roundTimeline';
+import { buildRoundTimeline, isReplicasProposal } from './roundTimeline';
 import type { TimelineStyle } from './timelineStyle';
 import { countMessages } from './visibleEvents';
 
@@ -172,11 +172,7 @@ export function buildFocusedTimeline(
     },
   } satisfies TimelineOptions;
   if (!options.closesRounds) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
-  const pointedSlot =
-    scripted &&
-    getAccepts(strong)
-      .map(({ message }) => getMessageSlot(message))
-      .at(-1);
+  const pointedSlot = scripted && findPointedSlot(strong);
   const model = buildRoundTimeline(source, timeline, {
     slot: openSlot ?? pointedSlot ?? explanation.slot,
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
@@ -185,6 +181,12 @@ export function buildFocusedTimeline(
     isScripted: scripted !== null,
   });
   return nameOwnVote(model, explanation);
+}
+
+/** A script points at a round by its accepts or, before there are any, by a replica's proposal. */
+function findPointedSlot(pointed: readonly TracedMessage[]): number | null {
+  const last = getAccepts(pointed).at(-1) ?? pointed.findLast(isReplicasProposal);
+  return last ? getMessageSlot(last.message) : null;
 }
 
 /** No promise shows why a proposer that adopts its own vote had to, so its accepts say it. */

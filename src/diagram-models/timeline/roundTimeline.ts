@@ -46,19 +46,15 @@ export function buildRoundTimeline(
   const { lastStep } = options;
   const seen = toColumnSource(goBackTo(source, lastStep));
   const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, findRoundStart(seen, slot)));
-  const isInRound = ({
-    id,
-    message,
-    sentEventIndex,
-    from,
-    endEventIndex,
-  }: TracedMessage): boolean => {
+  function isInRound(traced: TracedMessage): boolean {
+    const { id, message, sentEventIndex, from, endEventIndex } = traced;
     if (id === exempt) return true;
-    if (getMessageSlots(message))
-      return slot !== null && isMessageAboutSlot(message, slot) && sentEventIndex >= start;
-    // The request that starts a round may have been sent before the last round closed.
-    return sentEventIndex >= start || (isClerk(from) && (endEventIndex ?? Infinity) >= start);
-  };
+    const isAboutRound = slot !== null && isMessageAboutSlot(message, slot);
+    if (getMessageSlots(message) && !isAboutRound) return false;
+    // The message that starts a round may have been sent before the last round closed.
+    const startsRound = isClerk(from) || isReplicasProposal(traced);
+    return sentEventIndex >= start || (startsRound && (endEventIndex ?? Infinity) >= start);
+  }
   // The election that opens a new run stays plain, because the experiments' cards stand above it.
   const isOpening = !isScripted && trace.requests.length + trace.actions.length === 0;
   const race = hidesColumns || isScripted || isOpening ? null : findTimerRace(seen, slot, start);
@@ -124,6 +120,9 @@ export function buildRoundTimeline(
     title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,
   };
 }
+
+export const isReplicasProposal = ({ message }: TracedMessage): boolean =>
+  message.kind === 'propose';
 
 function isSentToDownServer(
   { trace, eventIndex }: TimelineSource,

@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import { useEffect, useMemo, useRef } from 'react';
+import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
 import {
   buildFocusedTimeline,
@@ -34,27 +34,45 @@ export function useTimelinePlan(
     forecast && closesRounds
       ? findRoundEnd(forecast, model.openSlot ?? null, source.eventIndex)
       : forecast?.eventIndex;
-  const plan = useMemo(() => {
-    if (!forecast || roundEnd === undefined) return null;
-    const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
-    const slide = followsScript ? findFutureSlide(scenario, forecast, roundEnd) : null;
-    return buildFocusedTimeline(
-      { ...forecast, eventIndex: roundEnd, snapshot, scenario, vocabulary },
-      { filter, zoom, minMessages, isBare, closesRounds, hidesColumns, slide },
-    );
-  }, [
-    forecast,
-    roundEnd,
-    scenario,
-    vocabulary,
-    filter,
-    zoom,
-    minMessages,
-    isBare,
-    closesRounds,
-    hidesColumns,
-    followsScript,
-  ]);
+  const point = options.slide?.point;
+  const at = options.slide?.at ?? 0;
+  // A plan is slow to build, and the options get a new slide object at every stop.
+  const slide = useMemo(() => (point ? { point, at } : null), [point, at]);
+  const buildPlan = useCallback(
+    (openSlot?: number): TimelineModel | null => {
+      if (!forecast || roundEnd === undefined) return null;
+      const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
+      const futureSlide = followsScript
+        ? findFutureSlide(scenario, forecast, roundEnd, slide)
+        : null;
+      const view = { filter, zoom, minMessages, isBare, closesRounds, hidesColumns };
+      return buildFocusedTimeline(
+        { ...forecast, eventIndex: roundEnd, snapshot, scenario, vocabulary },
+        { ...view, openSlot, slide: openSlot === undefined ? futureSlide : slide },
+      );
+    },
+    [
+      forecast,
+      roundEnd,
+      scenario,
+      vocabulary,
+      filter,
+      zoom,
+      minMessages,
+      isBare,
+      closesRounds,
+      hidesColumns,
+      followsScript,
+      slide,
+    ],
+  );
+  const lastPicture = useMemo(() => buildPlan(), [buildPlan]);
+  // The run may be about another slot by then, whose picture has no places for this round's arrows.
+  const otherSlot = lastPicture?.openSlot === model.openSlot ? null : (model.openSlot ?? null);
+  const plan = useMemo(
+    () => (otherSlot === null ? lastPicture : buildPlan(otherSlot)),
+    [otherSlot, lastPicture, buildPlan],
+  );
   const isSteppingAfterFault = useSession(
     ({ playing, trace }) =>
       !playing && (trace.actions.at(-1) ?? 0) > (trace.requests.at(-1)?.eventIndex ?? 0),
@@ -64,13 +82,15 @@ export function useTimelinePlan(
   return usePlanBeforeFaults(source, model, current) ?? current;
 }
 
-/** What the script's caption will point at when a round ends, unless that leads back to an earlier round. */
+/** What the script's caption will point at when a round ends, unless a later caption leads back to an earlier round. */
 function findFutureSlide(
   scenario: Scenario,
   { trace, records }: Forecast,
   at: number,
+  current: FocusedTimelineOptions['slide'],
 ): NonNullable<FocusedTimelineOptions['slide']> | null {
   const saying = records.snapshotAt(at)?.cue.saying;
+  if (current && records.snapshotAt(current.at)?.cue.saying === saying) return current;
   const point = getSlides(scenario).find(({ step }) => step === saying)?.point;
   const proposal = trace.slotEvents
     .filter((event) => event.kind === 'proposal')

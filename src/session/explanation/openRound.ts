@@ -1,5 +1,6 @@
 import { binarySearchFirst } from '../../lib/binarySearch';
 import { countSlotEvents, type IgnoredEvent, type SlotEvent } from '../indexes/slotTrace';
+import { hasBusyClient } from '../playback/visibleChanges';
 import type { RunSource } from './recentEvents';
 
 type Position = Pick<RunSource, 'trace' | 'eventIndex'>;
@@ -12,15 +13,27 @@ const isAboutOtherSlot = (event: SlotEvent, slot: number | null): boolean =>
 
 /** The slot of the latest proposal, if the run has gone on to that since anything happened in this one. */
 export function findLaterSlot(
-  { trace, eventIndex }: Position,
+  { trace, eventIndex, snapshot }: Omit<RunSource, 'records'>,
   slot: number | null,
 ): number | undefined {
   const end = countSlotEvents(trace.slotEvents, eventIndex);
   const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
-  const last = events.findLast((event) => 'slot' in event && event.slot === slot);
   const proposal = events.findLast((event) => event.kind === 'proposal');
-  const hasGoneOn =
-    last !== undefined && proposal !== undefined && proposal.eventIndex > last.eventIndex;
+  if (!proposal || slot === null) return undefined;
+  const own = events.filter((event) => 'slot' in event && event.slot === slot);
+  const isLaterRound =
+    proposal.slot > slot && proposal.eventIndex > getRequestedAt(trace, eventIndex);
+  // A replica's proposal that has reached no leader has no round to show.
+  if (own.length === 0) return isLaterRound ? proposal.slot : undefined;
+  // Followers hear of a decision late, which must not reopen its round in the middle of the next.
+  const actedAt = trace.actions.findLast((at) => at <= eventIndex) ?? 0;
+  const isInProgress =
+    isLaterRound && actedAt < proposal.eventIndex && hasBusyClient(snapshot.world);
+  const isStraggler = (event: SlotEvent): boolean =>
+    isInProgress && event.kind === 'decision' && !event.isFirst;
+  const hasGoneOn = own.every(
+    (event) => event.eventIndex < proposal.eventIndex || isStraggler(event),
+  );
   return hasGoneOn ? proposal.slot : undefined;
 }
 
