@@ -43,8 +43,8 @@ export interface TimelineSource {
   readonly eventIndex: number;
   readonly snapshot: Snapshot;
   readonly vocabulary: VocabularyName;
-  /** The messages as they will be when the run rests, if that has been simulated. */
-  readonly futureMessages?: RunTrace['messages'];
+  /** The trace as it will be when the run rests, if that has been simulated. */
+  readonly futureTrace?: RunTrace;
 }
 
 export interface TimelineOptions extends EventWindow {

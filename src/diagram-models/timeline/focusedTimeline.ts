@@ -25,6 +25,7 @@ import { findDoneCarriers } from './doneCarriers';
 import { getAccepts } from './focusLabels';
 import { buildRoundTimeline, isReplicasProposal } from './roundTimeline';
 import type { TimelineStyle } from './timelineStyle';
+import { findAwaitedTimeout } from './timelineWaits';
 import { countMessages } from './visibleEvents';
 
 export interface FocusedTimelineOptions {
@@ -119,6 +120,7 @@ export function buildFocusedTimeline(
     snapshot.world.nodes.length;
   const landmarks = new Set(zoom === 0 ? findLandmarks(seen) : []);
   const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
+  const awaited = findAwaitedTimeout(source);
   const timeline = {
     filter,
     lastStep,
@@ -163,7 +165,9 @@ export function buildFocusedTimeline(
         ...(filter.showsPolls ? ['progress' as const] : []),
       ],
     },
-    showsWait({ setEventIndex, endEventIndex }, kind, matters) {
+    showsWait({ node, timer, setEventIndex, endEventIndex }, kind, matters) {
+      const isAwaited = endEventIndex === null && node === awaited?.node && timer === awaited.timer;
+      if (isAwaited) return true;
       if (endEventIndex === null)
         return (
           matters && (kind === 'backoff' || (setEventIndex >= Math.max(...sends) && !hasNewLeader))

@@ -62,7 +62,7 @@ export function getJourney(traced: TracedMessage, source: TimelineSource): Journ
   const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
   const sent = { step: sentEventIndex, time: microsToMs(traced.sentAt) };
   // A script delivers messages when it likes, whenever they are due.
-  const future = fate === 'underWay' ? source.futureMessages?.[id - 1] : undefined;
+  const future = fate === 'underWay' ? source.futureTrace?.messages[id - 1] : undefined;
   const arrivesAt = future?.fate === 'received' ? future.endedAt : null;
   const due = microsToMs(
     Math.max(arrivesAt ?? traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0),

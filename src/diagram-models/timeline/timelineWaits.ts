@@ -1,9 +1,12 @@
+import { least } from 'd3-array';
 import { isMessageAboutSlot } from '../../cluster/messages';
 import { describeMessage, getPresenter } from '../../cluster/presenters';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { WaitKind } from '../../protocol-api/protocol';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
+import { isRoutine } from '../../session/indexes/traceSelections';
 import type { TracedWait, WaitEnding } from '../../session/indexes/waitTrace';
+import { hasMessageInFlight, isRunning } from '../../session/playback/visibleChanges';
 import { type Micros, microsToMs } from '../../sim/time';
 import type { Moment, TimelineArrow, TimelineWait } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
@@ -127,6 +130,26 @@ export function getWaits(
       ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backed off' }),
     };
   });
+}
+
+/** The timeout that will wake a run in which no message is on its way. Undefined without a forecast. */
+export function findAwaitedTimeout({
+  futureTrace,
+  snapshot,
+  eventIndex,
+}: TimelineSource): TracedWait | undefined {
+  const { world } = snapshot;
+  if (!futureTrace || hasMessageInFlight(world, (to) => isRunning(world, to))) return undefined;
+  const timeouts = futureTrace.waits
+    .slice(-MAX_SCANNED)
+    .filter(
+      ({ ending, endEventIndex }) => ending === 'expired' && (endEventIndex ?? 0) > eventIndex,
+    );
+  const next = least(timeouts, ({ endEventIndex }) => endEventIndex);
+  const sentUntilThen = futureTrace.messages
+    .slice(world.sent)
+    .filter(({ sentEventIndex }) => sentEventIndex < (next?.endEventIndex ?? 0));
+  return sentUntilThen.every(isRoutine) ? next : undefined;
 }
 
 function describeWait(kind: WaitKind, ending: WaitEnding | null, ms: number): string {

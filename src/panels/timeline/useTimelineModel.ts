@@ -34,7 +34,7 @@ export function useTimelineModel(
 ): TimelineModel {
   const forecast = useForecast(present);
   const source = useMemo(
-    () => (forecast ? { ...present, futureMessages: forecast.trace.messages } : present),
+    () => (forecast ? { ...present, futureTrace: forecast.trace } : present),
     [present, forecast],
   );
   const model = useMemo(() => {

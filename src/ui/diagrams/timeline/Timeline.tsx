@@ -25,6 +25,7 @@ import { getShownStep, getTravelState, type Hop, type TimelineMotion } from './m
 import { PhaseView } from './PhaseView';
 import { getArrowPoints } from './paths';
 import { type Tokens as PlacedTokens, placeTokens } from './placeTokens';
+import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
@@ -247,6 +248,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             shownStep={shownStep}
             fontSize={fontSize}
           />
+          {motion && isWatched && !hop && <TimerProgress {...{ layout, motion, px }} />}
           <Tokens ref={tokensRef} {...{ tokens, layout, motion, px }}>
             {layout.columns && (
               <Columns

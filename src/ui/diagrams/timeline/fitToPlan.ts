@@ -55,7 +55,9 @@ export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, w
     const planned = plan.model.waits?.find(
       (one) => one.lane === lane && one.from.step === from.step,
     );
-    if (status === 'running') ends.set(to.step, getEnd(model.currentStep, planned?.to.step));
+    // A timer may have been set after the last thing that is drawn.
+    const start = Math.max(model.currentStep, from.step);
+    if (status === 'running') ends.set(to.step, getEnd(start, planned?.to.step));
   }
 
   const { form, omitted } = plan.detail;
