@@ -165,3 +165,46 @@ for (const options of ['protocol=basic', 'protocol=multi', 'picture=cluster'])
     for (const name of ['Race two proposers', 'Make a hole', 'Block garbage collection'])
       await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
   });
+
+for (const [experiment, ending, value] of [
+  ['Race two proposers', 'b=y won slot 1', 'b=y'],
+  ['Make a hole', 'a no-op filled the hole', 'no-op'],
+] as const)
+  test(`in PMMC, ${experiment} plays to the round that its last caption names`, async ({
+    page,
+  }) => {
+    const user = await openSandbox(page, 'mouse', '&protocol=pmmc');
+    await start(user, experiment);
+    await user.playUntil(caption(user, ending));
+    await user.playUntil(user.button('Play'));
+    await page.clock.runFor(1000);
+    await expect(user.onTimeline(`p2a 0.S3, S3 to S2, slot 1, received: ${value}`)).toBeVisible();
+  });
+
+test('the timer that will start an election fills while nothing travels', async ({ page }) => {
+  const user = await openSandbox(page, 'mouse', '&protocol=multi');
+  await start(user, 'Crash the leader');
+  await user.playUntil(user.panel('Timeline').getByText('timer running'));
+  const filling = page.locator('.timeline-timer-progress');
+  const before = await filling.getAttribute('d');
+  await page.clock.runFor(200);
+  expect(await filling.getAttribute('d')).not.toBe(before);
+});
+
+test('arrows slide when their room changes during play', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const user = await openSandbox(page, 'mouse', '&protocol=multi');
+  await user.activate(user.button('Put'));
+  const arrow = page.locator('[data-message][data-status="delivered"] .timeline-line').last();
+  await user.playUntil(caption(user, 'is now chosen'));
+  const picture = page.locator('.timeline > svg');
+  const width = await picture.getAttribute('width');
+  await page.setViewportSize({ width: 1200, height: 768 });
+  await expect(picture).not.toHaveAttribute('width', width ?? '');
+  const places = new Set();
+  for (let frame = 0; frame < 4; frame++) {
+    await page.clock.runFor(80);
+    places.add(await arrow.getAttribute('points'));
+  }
+  expect(places.size).toBe(4);
+});

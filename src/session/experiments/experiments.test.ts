@@ -172,9 +172,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
         if (!state().captionTopic.parts?.every(({ kind }) => kind === 'min'))
           stepped.push(getCaption(state(), session.record));
       expect([...new Set(stepped)]).toEqual([...new Set(played)]);
-      // A race of leaders begins with an election, which has no slot to draw ballots for.
-      const beginsWithElection = protocol === 'multi' && title === 'Race two proposers';
-      expect(pictures.size).toBe(beginsWithElection ? 2 : 1);
+      expect(pictures.size).toBe(1);
     });
 
     test('it shows every caption for its reading time, ends on the last, and Put still works', () => {

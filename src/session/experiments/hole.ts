@@ -97,12 +97,12 @@ function crashReplica(script: ScriptBuilder): void {
   script.startPut('C1', 'a', 'x', [replica, leader]);
   script.add('drop', { kind: 'request', from: 'C1', to: leader, nth: 1 });
   dropBroadcast(script, 'propose', replica);
+  script.say(`The replica ${replica} proposes **a=x** for slot 1, but those messages are lost.`);
+  script.point(sent({ kind: 'propose', to: leader, seq: 1 }));
   script.startPut('C2', 'b', 'y', [replica]);
   script.add('kill', { peer: replica });
-  script.say(
-    `The replica ${replica} proposes **a=x** for slot 1, but those messages are lost. It proposes **b=y** for slot 2 and crashes.`,
-  );
-  script.point(...[1, 2].map((seq) => sent({ kind: 'propose', to: leader, seq })));
+  script.say(`${replica} proposes **b=y** for slot 2 and crashes.`);
+  script.point(sent({ kind: 'propose', to: leader, seq: 2 }));
   script.waitFor({ hole: { peer: leader, slot: 1 } });
   script.say(
     'Slot 1 is a **hole**: nobody can apply **b=y** before it. After a wait, a replica proposes a no-op there.',

@@ -1,4 +1,4 @@
-import { callTo, decidingRound } from './points';
+import { callTo, decidingRound, sent } from './points';
 import type { ScriptBuilder } from './scriptBuilder';
 
 /** The leader crashes, and a request waits for the next one. */
@@ -15,6 +15,13 @@ export function writeLeaderCrash(script: ScriptBuilder): void {
   const next = script.waitForLeader();
   script.say(
     `${next} ran phase 1 with a higher ballot, and a majority promised it. The client sends **b=2**.`,
+  );
+  const voters = others.filter((server) => server !== next);
+  script.point(
+    ...voters.flatMap((voter) => [
+      sent({ kind: 'p1a', from: next, to: voter }),
+      sent({ kind: 'p1b', from: voter, to: next }),
+    ]),
   );
   script.put('b', '2');
   script.waitFor({ leader: next }, { kv: { peer: next, key: 'b', allowed: ['2'] } });

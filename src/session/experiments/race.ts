@@ -2,7 +2,7 @@ import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
-import type { Condition, PeerName } from '../../scenario/format';
+import type { Condition, PeerName, ScriptHighlightTarget } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
 import { getActiveLeaders } from '../queries/leaderView';
 import { decidingRound, sent } from './points';
@@ -77,9 +77,6 @@ function raceLeaders(script: ScriptBuilder): void {
   const others = script.servers.filter((server) => server !== old);
   script.add('run', { ms: 15 });
   script.add('partition', { groups: [others, [old]] });
-  script.say(`Only leaders propose, so a race needs two. The leader ${old} is cut off.`, {
-    leader: old,
-  });
   script.waitFor({ not: { leader: old } });
   const leaders = getActiveLeaders(script.simulate()).map(formatAddress);
   const rival = leaders.find((server) => server !== old) as PeerName;
@@ -87,7 +84,7 @@ function raceLeaders(script: ScriptBuilder): void {
   script.startPut('C1', 'a', 'x', beginningWith(script, old));
   script.startPut('C2', 'b', 'y', beginningWith(script, rival));
   script.say(
-    `${rival} is elected, and the network heals. Both believe they lead: ${old} proposes **a=x** for slot 1, and ${rival} **b=y**.`,
+    `${rival} was elected while ${old} was cut off, so both believe they lead. ${old} proposes **a=x** for slot 1, and ${rival} **b=y**.`,
     { asked: { peer: old, seq: 1, allowed: [LOSER] } },
     { asked: { peer: rival, seq: 1, allowed: [WINNER] } },
   );
@@ -118,6 +115,8 @@ function raceLeaders(script: ScriptBuilder): void {
 function raceReplicas(script: ScriptBuilder): void {
   const leader = script.electLeader();
   const [early, late] = script.servers.filter((server) => server !== leader) as [string, string];
+  const proposal = (from: PeerName, seq: number): ScriptHighlightTarget =>
+    sent({ kind: 'propose', from, to: leader, seq });
   script.add('run', { ms: 30 });
   script.startPut('C2', 'b', 'y', [early]);
   script.say(
@@ -126,14 +125,17 @@ function raceReplicas(script: ScriptBuilder): void {
       leader,
     },
   );
+  script.point(proposal(early, 1));
   script.add('run', { ms: 5 });
   script.startPut('C1', 'a', 'x', [late]);
   script.say(`${late} does not know that, and proposes **a=x** for the same slot.`);
+  script.point(proposal(early, 1), proposal(late, 1));
   script.waitFor({ status: { peer: late, seq: 1, is: 'decided' } });
   script.say(
     `${late} learns that **b=y** is decided in slot 1, so it proposes **a=x** again, for slot 2.`,
     isChosen(1, WINNER),
   );
+  script.point(proposal(late, 2));
   script.waitFor(isKnownToAll(script, 2));
   script.waitForAnswers();
   script.say(
@@ -142,9 +144,10 @@ function raceReplicas(script: ScriptBuilder): void {
     isChosen(2, LOSER),
   );
   script.point(
-    ...[early, late].map((from) => sent({ kind: 'propose', from, to: leader, seq: 1 })),
+    proposal(early, 1),
+    proposal(late, 1),
     ...decidingRound(script, 1),
     sent({ kind: 'decision', to: late, seq: 1 }),
-    sent({ kind: 'propose', from: late, to: leader, seq: 2 }),
+    proposal(late, 2),
   );
 }
