@@ -9,7 +9,7 @@ import {
   type SlideTransition,
   type TransitionPhase,
 } from '../../session/lesson/slideTransition';
-import { isClockRunning } from '../../session/playback/playerMachine';
+import { getApparentSpeed } from '../../session/playback/apparentSpeed';
 import { msToMicros } from '../../sim/time';
 import type { TimelineMotion } from '../../ui/diagrams/timeline/motion';
 import { useRenderClock, useSession, useSessionPart } from './useSession';
@@ -40,7 +40,7 @@ export function useTimelineMotion(): TimelineMotion {
   const clock = useRenderClock();
   const hops = useStore(transition, (now) => now?.phases ?? null);
   const hop = useStore(transition, getCurrentPhase);
-  const speed = useSession((state) => (isClockRunning(state.player) ? state.speed : 0));
+  const speed = useSession(getApparentSpeed);
   return useMemo(
     () => ({
       hops,
