@@ -24,8 +24,9 @@ import {
 } from './buildTimelineModel';
 import { findDoneCarriers } from './doneCarriers';
 import { getAccepts } from './focusLabels';
-import { buildRoundTimeline } from './roundTimeline';
+import { buildRoundTimeline, isReplicasProposal } from './roundTimeline';
 import type { TimelineStyle } from './timelineStyle';
+import { findAwaitedTimeout } from './timelineWaits';
 import { countMessages } from './visibleEvents';
 
 export interface FocusedTimelineOptions {
@@ -124,6 +125,7 @@ export function buildFocusedTimeline(
     snapshot.world.nodes.length;
   const landmarks = new Set(zoom === 0 ? findLandmarks(seen) : []);
   const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
+  const awaited = findAwaitedTimeout(source);
   const timeline = {
     filter,
     lastStep,
@@ -169,7 +171,9 @@ export function buildFocusedTimeline(
         ...(filter.showsPolls ? ['progress' as const] : []),
       ],
     },
-    showsWait({ setEventIndex, endEventIndex }, kind, matters) {
+    showsWait({ node, timer, setEventIndex, endEventIndex }, kind, matters) {
+      const isAwaited = endEventIndex === null && node === awaited?.node && timer === awaited.timer;
+      if (isAwaited) return true;
       if (endEventIndex === null)
         return (
           matters && (kind === 'backoff' || (setEventIndex >= Math.max(...sends) && !hasNewLeader))
@@ -178,11 +182,7 @@ export function buildFocusedTimeline(
     },
   } satisfies TimelineOptions;
   if (!options.closesRounds) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
-  const pointedSlot =
-    scripted &&
-    getAccepts(strong)
-      .map(({ message }) => getMessageSlot(message))
-      .at(-1);
+  const pointedSlot = scripted && findPointedSlot(strong);
   const model = buildRoundTimeline(source, timeline, {
     slot: openSlot ?? pointedSlot ?? explanation.slot,
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
@@ -191,6 +191,12 @@ export function buildFocusedTimeline(
     isScripted: scripted !== null,
   });
   return nameOwnVote(model, explanation);
+}
+
+/** A script points at a round by its accepts or, before there are any, by a replica's proposal. */
+function findPointedSlot(pointed: readonly TracedMessage[]): number | null {
+  const last = getAccepts(pointed).at(-1) ?? pointed.findLast(isReplicasProposal);
+  return last ? getMessageSlot(last.message) : null;
 }
 
 /** No promise shows why a proposer that adopts its own vote had to, so its accepts say it. */

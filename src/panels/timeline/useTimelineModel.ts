@@ -34,11 +34,12 @@ export function useTimelineModel(
 ): TimelineModel {
   const forecast = useForecast(present);
   const source = useMemo(
-    () => (forecast ? { ...present, futureMessages: forecast.trace.messages } : present),
+    () => (forecast ? { ...present, futureTrace: forecast.trace } : present),
     [present, forecast],
   );
   const model = useMemo(() => {
-    if (picture === 'instances') return buildInstancesTimeline(source, { pannedBy });
+    if (picture === 'instances')
+      return buildInstancesTimeline(source, { pannedBy, showsMessages: true });
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,

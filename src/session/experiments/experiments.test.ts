@@ -7,10 +7,12 @@ import { getBugLessonId } from '../../scenario/bugLesson';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
 import { runToVerdict } from '../../scenario/verdict';
+import { getPace } from '../../ui/diagrams/pace';
 import { getSlides } from '../lesson/slides';
 import { getShownPicture } from '../lookBack';
 import { getCaption } from '../narration/caption';
 import { getMessageSlot } from '../narration/messageTitles';
+import { getApparentSpeed } from '../playback/apparentSpeed';
 import { DEFAULT_POLICY } from '../playback/playerMachine';
 import { createReader } from '../playback/readingTime';
 import { getLogCell } from '../queries/logCells';
@@ -172,9 +174,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
         if (!state().captionTopic.parts?.every(({ kind }) => kind === 'min'))
           stepped.push(getCaption(state(), session.record));
       expect([...new Set(stepped)]).toEqual([...new Set(played)]);
-      // A race of leaders begins with an election, which has no slot to draw ballots for.
-      const beginsWithElection = protocol === 'multi' && title === 'Race two proposers';
-      expect(pictures.size).toBe(beginsWithElection ? 2 : 1);
+      expect(pictures.size).toBe(1);
     });
 
     test('it shows every caption for its reading time, ends on the last, and Put still works', () => {
@@ -240,6 +240,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       const decoded = decodeScenario(readFileSync(file, 'utf8'));
       if (!decoded.ok) throw new Error(decoded.reason);
       const { state, playOn } = start(decoded.scenario);
+      expect(getPace(getApparentSpeed(state()), false), id).toBe('watched');
       expect(playOn().at(-1), id).toBe(getSlides(decoded.scenario).at(-1)?.text);
       const violated = state().snapshot.violations.map(({ property }) => property);
       expect(violated.join(), id).toMatch(/SD-agreement|KV-linearizable/);

@@ -25,6 +25,7 @@ import { getShownStep, getTravelState, type Hop, type TimelineMotion } from './m
 import { PhaseView } from './PhaseView';
 import { getArrowPoints } from './paths';
 import { type Tokens as PlacedTokens, placeTokens } from './placeTokens';
+import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
@@ -137,8 +138,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     ],
   );
   const { motion, hidesTokens } = props;
-  const layout = useSlidingLayout(target, model.plan, motion?.hops ?? null);
   const hop = motion?.hop ?? null;
+  const isWatched = getPace(motion?.speed ?? 0, hop !== null) === 'watched';
+  // On an axis of time, every event changes the scale, and the ticks do not slide.
+  const slidesAnyMove = isWatched && spacing === 'even';
+  const layout = useSlidingLayout(target, model.plan, motion?.hops ?? null, slidesAnyMove);
   const shownStep = getShownStep(hop);
   const { tokens, labels } = useMemo(
     () => (hidesTokens ? { tokens: [], labels: layout.labels } : placeTokens(layout, hop)),
@@ -244,6 +248,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             shownStep={shownStep}
             fontSize={fontSize}
           />
+          {motion && isWatched && !hop && <TimerProgress {...{ layout, motion, px }} />}
           <Tokens ref={tokensRef} {...{ tokens, layout, motion, px }}>
             {layout.columns && (
               <Columns
@@ -252,7 +257,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 fontSize={fontSize}
                 getTargetProps={getTargetProps}
                 shownStep={shownStep}
-                isMoving={getPace(motion?.speed ?? 0, hop !== null) === 'watched'}
+                isMoving={isWatched}
               />
             )}
             <ClosingRound
