@@ -118,6 +118,9 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
     row: options.isBesideRound ? undefined : getMinRow(source, history, options),
     unit: terms.position,
     earlierCount: options.isBesideRound ? 0 : start.decidedCount,
+    omitsSlots:
+      options.isBesideRound === true &&
+      (columns.length < allColumns.length || start.decidedCount > 0),
     pannedBy: options.pannedBy,
     key,
   };

@@ -231,6 +231,19 @@ test.each([
   }
 });
 
+test('a fold beside a round does not count earlier instances if some have no column', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  for (const value of '123') send(run, 'put', 'a', value);
+  crash(run, 3);
+  for (const value of '456789') send(run, 'put', 'a', value);
+  run.act({ type: 'restart', node: 3 });
+  run.goByPhase();
+  send(run, 'put', 'b', '1');
+  const model = buildPicture(run.source(), 'messages');
+  const { columns } = layOut(model, run.state(), { width: 976, height: 400, em: 14 });
+  expect(columns.folds[0].rows).toEqual(['earlier', 'events']);
+});
+
 test('keys keep their places, and the key in use is shown, named and marked', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   for (const key of 'gfedcba') send(run, 'put', key, '1');

@@ -149,10 +149,11 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
       .flatMap(({ group }) => (group === undefined || inView.has(group) ? [] : group));
     const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
     const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
+    const knownCount = model.omitsSlots && place === 'earlier' ? 0 : count;
     shown.push({
       first,
       last,
-      fold: isFolded(first) ? describeFold(count, place, model.unit) : null,
+      fold: isFolded(first) ? describeFold(knownCount, place, model.unit) : null,
     });
     first = last + 1;
   }

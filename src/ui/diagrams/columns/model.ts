@@ -13,6 +13,8 @@ export interface ColumnsModel {
   /** What a fold counts, such as "instance", and how many of those precede the first column. */
   readonly unit: string;
   readonly earlierCount: number;
+  /** Some slots have no column, so a fold's count would not be that of the earlier slots. */
+  readonly omitsSlots?: boolean;
   /** So many of the last columns are out of view, because the user has panned back. */
   readonly pannedBy?: number | undefined;
   /** The columns have their short wording, so a fold has only its count as well. */
