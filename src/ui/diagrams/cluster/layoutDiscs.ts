@@ -24,7 +24,7 @@ import { LINE_HEIGHT } from './textLayout';
 
 const DISC = { width: 3, height: 3, lines: 0 };
 /** Above and below the ring, a line holds "accepted 1.S1 a=x", and at its sides "promised 1.S1". */
-const LINE_WIDTH = { end: 9.6, side: 7.2 };
+const LINE_WIDTH = { end: 10.2, side: 7.2 };
 /** Between a disc and its line, where a proposer's ring is drawn. */
 const LINE_GAP = 0.4;
 /** A line at the ring's side moves outwards, off the arrows to its neighbours. */
