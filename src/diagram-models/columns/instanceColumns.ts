@@ -72,6 +72,8 @@ export interface InstanceOptions extends HistoryOptions {
   readonly hidesOwnValues?: boolean;
   /** No arrows are drawn, so a round's messages travel along its column. */
   readonly showsMessages?: boolean;
+  /** Footers say which decision has to wait for a hole, and which no-op ends the wait. */
+  readonly explainsWaiting?: boolean;
 }
 
 /** A longer catch-up is shown by its first and last slots. */
@@ -92,8 +94,12 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   const { entries, start, changes } = history;
   const adoptions = listAdoptions(source, entries);
   const allColumns = entries.map((entry): Column => {
-    const column = getColumn(source, entry, options);
     const isAdopted = adoptions.some((pair) => pair.includes(entry));
+    const column = getColumn(
+      source,
+      entry,
+      isAdopted ? { ...options, explainsWaiting: false } : options,
+    );
     if (!isAdopted) return { ...column, importance: getImportance(entry, entries) };
     return { ...column, footer: column.footer ?? [{ text: 'adopted' }], importance: 'cited' };
   });
@@ -277,6 +283,7 @@ function getDecidedColumn(
     operation && wasRetriedForLostReply(source, operation)
       ? [{ text: 'reply lost, retried' }]
       : undefined;
+  const waiting = options.explainsWaiting ? describeWaiting(source, entry) : undefined;
   const what = `${formatValueLabel(value)}${remark ? `, a ${remark.text}` : ''}`;
   const squares = decisions.map(
     (one): ColumnMark => ({ lane: one.server, kind: 'decided', label: [getSquare(source, one)] }),
@@ -288,12 +295,26 @@ function getDecidedColumn(
     lastStep: decisions.at(-1)?.eventIndex ?? 0,
     heading: [[chip]],
     marks: options.showsMessages ? addAnnouncements(source, entry, squares) : squares,
-    footer: remark ? [remark] : retry,
+    footer: remark ? [remark] : (retry ?? waiting),
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
     proposer,
     slot,
     group: String(slot),
   };
+}
+
+/** Goes by the log of the server that decided first. A cluster without clients has no store to wait. */
+function describeWaiting(
+  { snapshot, terms }: ColumnSource,
+  { slot, value, decisions }: DecidedEntry,
+): Label | undefined {
+  if (snapshot.world.clerks.length === 0) return undefined;
+  const { server, after } = decisions[0] as DecisionEvent;
+  const { holes, lastDecided } = after.servers[server - 1] as ServerStanding;
+  const isBehindHole = holes !== null && holes[0] < slot;
+  if (isBehindHole) return [{ text: 'waits' }];
+  const fillsLastHole = value === NO_OP && holes === null && lastDecided > slot;
+  return fillsLastHole ? [{ text: `now ${lastDecided} can be ${terms.applied}` }] : undefined;
 }
 
 /** The messages with which the proposer tells the decision travel to their squares, or to where those will be. */

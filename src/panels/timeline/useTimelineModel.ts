@@ -39,7 +39,11 @@ export function useTimelineModel(
   );
   const model = useMemo(() => {
     if (picture === 'instances')
-      return buildInstancesTimeline(source, { pannedBy, showsMessages: true });
+      return buildInstancesTimeline(source, {
+        pannedBy,
+        showsMessages: true,
+        explainsWaiting: true,
+      });
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,

@@ -33,7 +33,8 @@ const MAX_SLOT_EVENTS = 200;
 
 /**
  * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
- * requests overlap in different slots or a server catches up on many. Whichever happens first decides,
+ * requests overlap in different slots, a server catches up on many, or several holes are filled.
+ * Whichever happens first decides,
  * until a request begins with nothing else running. After a change, the picture stays until the next
  * request, fault or repair, and a workload keeps one picture throughout. A request that would stay on
  * *Messages* ends on *Instances* if it completes a recovery, if it is ignored and so has no messages,
@@ -58,6 +59,7 @@ function scanSlotEvents(position: Position): PictureChoice {
   let running: ProposalEvent[] = [];
   /** The proposals since the latest request, decided or not. */
   let latest: ProposalEvent[] = [];
+  let holesFilledInRow = 0;
   let requestCount = countRequests(trace, (events[0]?.eventIndex ?? 0) - 1);
 
   function changeTo(next: Verdict, at: number): void {
@@ -75,7 +77,9 @@ function scanSlotEvents(position: Position): PictureChoice {
     const count = countRequests(trace, at);
     if (count > requestCount && running.length === 0) {
       since = trace.requests[requestCount]?.eventIndex ?? since;
-      changeTo(MESSAGES, since);
+      // The slots that a crashed server has left open are about to become holes.
+      const hasOpenSlots = new Set(undecided.map(({ slot }) => slot)).size > 1;
+      if (choice !== INSTANCES || !hasOpenSlots) changeTo(MESSAGES, since);
     }
     if (count > requestCount) latest = [];
     requestCount = count;
@@ -94,7 +98,10 @@ function scanSlotEvents(position: Position): PictureChoice {
     if (event.kind === 'decision') {
       const own = running.find(({ slot, value }) => slot === event.slot && value === event.value);
       const isOutOfOrder = own && own.value !== NO_OP && isUsers(own) && isInHole(own);
-      if (isOutOfOrder && choice === MESSAGES) changeTo(INSTANCES, event.eventIndex);
+      if (event.isFirst) holesFilledInRow = isInHole(event) ? holesFilledInRow + 1 : 0;
+      const fillsAnotherHole = event.isFirst && holesFilledInRow > 1;
+      if ((isOutOfOrder || fillsAnotherHole) && choice === MESSAGES)
+        changeTo(INSTANCES, event.eventIndex);
       undecided = undecided.filter(({ slot }) => slot !== event.slot);
       running = running.filter(({ slot }) => slot !== event.slot);
     }
@@ -147,7 +154,7 @@ function isInLongCatchUp(event: SlotEvent, { snapshot }: Position): boolean {
   return holeCount + lag + (isLearned ? 1 : 0) > MAX_SHORT_CATCH_UP;
 }
 
-const isInHole = ({ slot, after }: ProposalEvent): boolean =>
+const isInHole = ({ slot, after }: Pick<ProposalEvent, 'slot' | 'after'>): boolean =>
   after.servers.some(({ lastDecided }) => lastDecided > slot);
 
 function judgeProposal(

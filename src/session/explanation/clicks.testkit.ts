@@ -48,7 +48,8 @@ export function layOut(model, source, picture = PICTURE) {
 }
 
 export function buildPicture(source, picture) {
-  if (picture === 'instances') return buildInstancesTimeline(source, { showsMessages: true });
+  if (picture === 'instances')
+    return buildInstancesTimeline(source, { showsMessages: true, explainsWaiting: true });
   if (picture === 'ballots')
     return buildBallotsTimeline(
       source,
