@@ -11,7 +11,7 @@ import { formatServers, formatValue } from '../../paxos/ruleText';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
-import { formatAddress } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 import { findPastAdoption } from '../explanation/adoptionFacts';
 import type { RequestRoute } from '../explanation/explainRequest';
 import type { RunExplanation } from '../explanation/explainRun';
@@ -216,6 +216,9 @@ function describeCatchUp(source: OutcomeSource): Change {
   return { ...about, text: `${who} ${verb} on the missed decisions` };
 }
 
+const isInPhase1 = ({ message }: Action): boolean =>
+  message !== undefined && ['prepare', 'promise'].includes(getMessageCategory(message.message));
+
 /** Why a request went through as usual. Of several reasons, the majority is the one to name. */
 function describeWhyUndisturbed(
   source: OutcomeSource,
@@ -228,16 +231,12 @@ function describeWhyUndisturbed(
   const hasMetNoFault = source.actions.length > 0 && faults.every(isRepair);
   if (hasMetNoFault || describeLateMessages(source).length > 0) return undefined;
   const [only, other] = faults;
-  const phase =
-    faults.every(
-      ({ message }) =>
-        message && ['prepare', 'promise'].includes(getMessageCategory(message.message)),
-    ) && only
-      ? 'phase1'
-      : 'phase2';
+  const phase = only && faults.every(isInPhase1) ? 'phase1' : 'phase2';
+  const hitsBothPhases = faults.some(isInPhase1) && phase === 'phase2';
   const reason =
     (only && !other && describeHarmlessFault(only, request)) ||
     describeCrashedVoter(source, faults, request) ||
+    (hitsBothPhases && describeTwoMajorities(source, request)) ||
     describeMajority(source, request, phase);
   if (!reason) return undefined;
   const delay = isUndelayed(source, request) ? ', so the answer was not delayed' : '';
@@ -288,16 +287,40 @@ function describeCrashedVoter(
   return phrase`${voters.length === 1 ? `${names}’s vote` : phrase`the votes of ${names}`} still counted`;
 }
 
-function describeMajority(
-  { snapshot, actions, requests }: OutcomeSource,
+/** The servers whose replies completed the phase, or null if it is not complete. */
+function findMajority(
+  { snapshot }: OutcomeSource,
   { round, slot }: RequestRoute,
   phase: 'phase1' | 'phase2',
-): string | null {
+): readonly Address[] | null {
   if (!round || slot === null || !Number.isFinite(round[phase].completedAt)) return null;
   const others = new Set(getCounted(round[phase]).map(({ to }) => to));
   const size = getQuorumSizeAt(snapshot.world, slot);
   const members = others.size < size ? others.add(round.ballot.server) : others;
-  if (members.size < size) return null;
+  return members.size < size ? null : [...members].sort();
+}
+
+/** Naming only one of them would suggest that both phases need the same majority. */
+function describeTwoMajorities(
+  source: OutcomeSource,
+  request: RequestRoute,
+): PhraseOrString | null {
+  const promisers = findMajority(source, request, 'phase1');
+  const voters = findMajority(source, request, 'phase2');
+  if (!promisers || !voters || source.requests.length > 1) return null;
+  if (promisers.every((server) => voters.includes(server))) return null;
+  return phrase`one majority (${formatServers(promisers)}) promised and another (${formatServers(voters)}) accepted`;
+}
+
+function describeMajority(
+  source: OutcomeSource,
+  request: RequestRoute,
+  phase: 'phase1' | 'phase2',
+): string | null {
+  const { snapshot, actions, requests } = source;
+  const { slot } = request;
+  const members = findMajority(source, request, phase);
+  if (!members || slot === null) return null;
   const isOnlySlot =
     requests.length === 1 &&
     actions.every(
@@ -305,7 +328,7 @@ function describeMajority(
         !message || !getMessageSlots(message.message) || isMessageAboutSlot(message.message, slot),
     );
   const place = isOnlySlot ? '' : ` in ${getProtocolLabels(snapshot.protocol).position} ${slot}`;
-  return `${formatServers([...members].sort())} were ${actions.some(isRepair) ? '' : 'still '}a majority${place}`;
+  return `${formatServers(members)} were ${actions.some(isRepair) ? '' : 'still '}a majority${place}`;
 }
 
 /** Plays the run again without the actions. With uneven delays, the same time would be a coincidence. */

@@ -245,6 +245,27 @@ test('holes that are filled one after the other are told together, and each roun
   );
   const [prepare] = buildPicture(run.source(), 'messages').phases;
   expect(prepare.heading.map(({ text }) => text)).toEqual(['prepare', '1.S1', 'wants', 'no-op']);
+  expect(choosePicture(run.state()).picture).toBe('instances');
+  const { columns } = buildPicture(run.source(), 'instances').columns;
+  expect(columns.map(({ footer = [] }) => getText([footer]))).toEqual([
+    '',
+    'waits',
+    '',
+    'now 3 can be applied',
+  ]);
+});
+
+test('losses in both phases name both majorities', () => {
+  const run = openRun({ peers: 5 });
+  start(run, 1, 'X');
+  for (const [kind, server] of [
+    ['prepare', 5],
+    ['accept', 2],
+  ])
+    run.act({ type: 'drop', wire: waitForMessages(run, kind).find(({ to }) => to === server).id });
+  expect(close(run)).toContain(
+    'one majority (S1, S2 and S3) promised and another (S1, S3 and S4) accepted',
+  );
 });
 
 test('a Get that had to try one decided instance ends on that, and the picture keeps it', () => {

@@ -412,28 +412,15 @@ const CONSEQUENCES = [
   ],
   [
     new RegExp(`^${SERVERS} were (?:still )?a majority(?: in \\w+ (\\d+))?$`),
-    (run, names, slot) => {
-      const servers = toAddresses(names);
-      const hasAnswered = (server, ballot, category) =>
-        server === ballot.server ||
-        run.messages.some(
-          (one) =>
-            one.from === server &&
-            one.category === category &&
-            one.fate === 'received' &&
-            (!slot || !one.slots || one.slots[0] === Number(slot)) &&
-            formatBallot(one.ballot) === formatBallot(ballot),
-        );
-      const ballots = run.slots.flatMap(({ chosen }) => chosen.map(({ ballot }) => ballot));
-      return (
-        isMajority(run, servers) &&
-        ballots.some((ballot) =>
-          ['promise', 'accepted'].some((kind) =>
-            servers.every((one) => hasAnswered(one, ballot, kind)),
-          ),
-        )
-      );
-    },
+    (run, names, slot) =>
+      ['promise', 'accepted'].some((kind) => hasMajorityReplied(run, names, kind, slot)),
+  ],
+  [
+    new RegExp(`^One majority \\(${SERVERS}\\) promised and another \\(${SERVERS}\\) accepted$`),
+    (run, promisers, voters) =>
+      promisers !== voters &&
+      hasMajorityReplied(run, promisers, 'promise') &&
+      hasMajorityReplied(run, voters, 'accepted'),
   ],
   [
     new RegExp(`^${SERVERS} can still reach a majority(, which is enough to go on)?$`),
@@ -570,7 +557,8 @@ const NO_DELAY = ', so the answer was not delayed';
 const CLAIMS = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS];
 
 /** The words with which a clause begins, unless it begins with a name or a value. */
-const OPENING = /^(its|the|there|a|another|no|no-ops|every|garbage|instances?|slots?) /;
+const OPENING =
+  /^(one majority|its|the|there|a|another|no|no-ops|every|garbage|instances?|slots?) /;
 const restoreCapital = (clause) => (OPENING.test(clause) ? capitalize(clause) : clause);
 
 /** What lies between two commas in a clause about actions: a server of a list, or something with a fault's verb. */
@@ -639,4 +627,24 @@ export function findFalseSentences(caption, run) {
     ...(clauses.every(holds(actions, run)) && isInOrder ? [] : [actions]),
     ...left.filter((text) => !isAboutActions(text)),
   ];
+}
+
+/** Whether these servers are a majority, and have all sent this reply in a ballot that was chosen. */
+function hasMajorityReplied(run, names, kind, slot = undefined) {
+  const servers = toAddresses(names);
+  const hasAnswered = (server, ballot, category) =>
+    server === ballot.server ||
+    run.messages.some(
+      (one) =>
+        one.from === server &&
+        one.category === category &&
+        one.fate === 'received' &&
+        (!slot || !one.slots || one.slots[0] === Number(slot)) &&
+        formatBallot(one.ballot) === formatBallot(ballot),
+    );
+  const ballots = run.slots.flatMap(({ chosen }) => chosen.map(({ ballot }) => ballot));
+  return (
+    isMajority(run, servers) &&
+    ballots.some((ballot) => servers.every((one) => hasAnswered(one, ballot, kind)))
+  );
 }
