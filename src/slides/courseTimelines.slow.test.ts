@@ -141,7 +141,7 @@ test('beside the log, no slide labels more than four messages', () => {
 test('beside the log, the star names its value only where several are in play', () => {
   const getNotes = (slides) =>
     slides.flatMap(({ model }) => model.notes.map(({ lines }) => getText(lines)));
-  expect(getNotes(TIMELINES.get('course/05-replicated-log-store'))).toContain('★ chosen');
+  expect(getNotes(TIMELINES.get('course/06-holes-no-op'))).toContain('★ chosen');
 
   // Pointing at the first round as well brings its value onto the timeline of the second.
   const scenario = getBundledScenarios('.').load('course/08-garbage-collection.json');
