@@ -10,7 +10,7 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PictureName } from '../../session/pictures';
-import { isClockRunning } from '../../session/playback/playerMachine';
+import { getApparentSpeed } from '../../session/playback/apparentSpeed';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
@@ -88,7 +88,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const session = usePageSession();
   // A cell changes as the message that changes it arrives.
   const { snapshot, phase } = useTransitionFrame();
-  const speed = useSession((state) => (isClockRunning(state.player) ? state.speed : 0));
+  const speed = useSession(getApparentSpeed);
   const isHalted = speed === 0;
   const scenario = useSession((state) => state.scenario);
   const showsChosen = useSession((state) => state.preferences.observer);
