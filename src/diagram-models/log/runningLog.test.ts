@@ -240,7 +240,7 @@ test('a fold beside a round does not count earlier instances if some have no col
   run.goByPhase();
   send(run, 'put', 'b', '1');
   const model = buildPicture(run.source(), 'messages');
-  const { columns } = layOut(model, run.state(), { width: 976, height: 400, em: 14 });
+  const { columns } = layOut(model, run.state(), { width: 1318, height: 400, em: 14 });
   expect(columns.folds[0].rows).toEqual(['earlier', 'events']);
 });
 

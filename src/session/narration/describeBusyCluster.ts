@@ -8,6 +8,7 @@ import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import { countRequests } from '../explanation/openRound';
 import type { RunSource } from '../explanation/recentEvents';
+import { MAX_SHORT_CATCH_UP } from '../explanation/recovery';
 import { type ClusterStanding, countSlotEvents, type SlotEvent } from '../indexes/slotTrace';
 import { getLogProgress } from '../queries/logMarkers';
 import { getServerRoles } from '../queries/serverRoles';
@@ -116,22 +117,24 @@ function describeSharedHole(source: RunSource): PhraseOrString | null {
 
 /** A server is behind if it has not applied what was decided a whole request ago. */
 function describeLag(source: RunSource): string | null {
-  const { snapshot, eventIndex } = source;
-  const { first } = getProtocol(snapshot.protocol);
+  const { snapshot } = source;
+  const { first, slotName } = getProtocol(snapshot.protocol);
   const earlier = getStanding(source, findRecentPast(source));
-  const standings = [earlier, getStanding(source, eventIndex)];
   function isBehind(server: Address): boolean {
     const { applied } = getLogProgress(snapshot, server);
     const appliedCount = applied === null ? 0 : applied - first + 1;
     const hasStore = getServerRoles(snapshot, server).includes('replica');
     return hasStore && appliedCount < earlier.decidedCount;
   }
-  const hasLastingHole = (server: Address): boolean =>
-    standings.every(({ servers }) => servers[server - 1]?.holes);
   const behind = listConnected(snapshot).filter(isBehind);
   if (behind.length === 0) return null;
-  const task = behind.every(hasLastingHole) ? 'fill a hole to catch up' : 'catch up';
-  return `${formatServers(behind)} must ${task}.`;
+  // The count is taken at the repair, so that the caption stays the same while the server catches up.
+  const { servers } = getStanding(source, findLastAction(source));
+  const ends = servers.map(({ lastDecided }) => lastDecided);
+  const missed = Math.max(...ends) - (ends[(behind[0] as Address) - 1] as number);
+  const isLong = behind.length === 1 && missed > MAX_SHORT_CATCH_UP;
+  const count = isLong ? ` missed ${missed} ${slotName}s and` : '';
+  return `${formatServers(behind)}${count} must catch up.`;
 }
 
 function describeProgress(source: RunSource): PhraseOrString {

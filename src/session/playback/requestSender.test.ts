@@ -174,10 +174,15 @@ test('the caption follows a crash, a recovery and a drop', () => {
   playRequests(1);
   expect(getHighestMin(state().snapshot)).toBe(min);
   act({ type: 'restart', node: 3 });
-  expect(caption()).toBe('All servers are up. S3 must catch up.');
-  playUntil(() => caption().includes('S3 must fill a hole'));
-  expect(getReplicaViews(state().snapshot)[2].waitsFor?.hole).toBe(true);
-  playUntil(() => caption().includes('Every store keeps up'));
+  const shown = new Set([caption()]);
+  playUntil(
+    () => caption().includes('Every store keeps up'),
+    () => shown.add(caption()),
+  );
+  expect([...shown]).toEqual([
+    'All servers are up. S3 missed 4 instances and must catch up.',
+    'All servers are up. Every store keeps up with the log.',
+  ]);
   playRequests(1);
   act({ type: 'drop', wire: state().snapshot.world.sent });
   expect(caption()).toMatch(/request.* was dropped\./);
