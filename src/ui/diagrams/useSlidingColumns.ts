@@ -19,10 +19,14 @@ export function useSlidingColumns<Key>(
 ): void {
   const isMotionReduced = useMediaQuery('(prefers-reduced-motion: reduce)');
   const previous = useRef(places);
+  const wasMoving = useRef(isMoving);
   useLayoutEffect(() => {
     const before = previous.current;
     previous.current = places;
-    if (!isMoving || isMotionReduced) return;
+    // A run's last event is drawn when playback has already come to rest.
+    const isWatched = isMoving || wasMoving.current;
+    wasMoving.current = isMoving;
+    if (!isWatched || isMotionReduced) return;
     const shifts = [...places]
       .map(([key, place]) => ({ key, shift: (before.get(key) ?? place) - place }))
       .filter(({ shift }) => Math.abs(shift) >= TOLERANCE);
