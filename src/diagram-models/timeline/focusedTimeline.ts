@@ -6,6 +6,7 @@ import { findLaterSlot } from '../../session/explanation/openRound';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
+import { isExperiment } from '../../session/lesson/slides';
 import { getMessageSlot, isHeartbeat } from '../../session/narration/messageTitles';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import type { MilestonePart } from '../../session/playback/milestoneParts';
@@ -238,6 +239,8 @@ function getIdleClients({ scenario, snapshot }: LaneSource): readonly Address[] 
   const idle = world.clerks
     .filter(({ state }) => !state?.context.calls)
     .map(({ address }) => address);
+  // An experiment's servers would otherwise move down at its first request.
+  if (isExperiment(scenario) && scenario.script.some(({ verb }) => verb === 'call')) return [];
   if (scenario.script.length > 0) return facts.calls.length === 0 ? idle : [];
   const hasProposal = getHighestSlot(snapshot) >= getProtocolLabels(protocol).first;
   return hasProposal || facts.calls.length > 0 ? idle : [];

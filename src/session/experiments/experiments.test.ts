@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { getFirstRetainedVote, getNodeKvState } from '../../cluster/serverQueries';
+import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getBugLessonId } from '../../scenario/bugLesson';
@@ -241,7 +242,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       if (!decoded.ok) throw new Error(decoded.reason);
       const { state, playOn } = start(decoded.scenario);
       expect(getPace(getApparentSpeed(state()), false), id).toBe('watched');
+      const lanes = getFocusedLanes(state());
       expect(playOn().at(-1), id).toBe(getSlides(decoded.scenario).at(-1)?.text);
+      expect(getFocusedLanes(state()), id).toEqual(lanes);
       const violated = state().snapshot.violations.map(({ property }) => property);
       expect(violated.join(), id).toMatch(/SD-agreement|KV-linearizable/);
       expect(state().playing).toBe(false);
