@@ -193,7 +193,7 @@ test('a label that stays is never hidden, and slides from its old place', async 
   await page.addInitScript(installFrameClock);
   await page.goto('./#view=stage&scenario=course/06-holes-no-op');
   await page.getByRole('button', { name: 'Slide 10', exact: true }).click();
-  await expect(page.locator('.presentation-caption')).toContainText('S3 is free to propose');
+  await expect(page.locator('.presentation-caption')).toContainText('S3 may propose its own');
   await expect(page.locator('.slide-diagrams[aria-busy]')).toHaveCount(0);
   const before = await label.boundingBox();
   await advance(0);
