@@ -139,10 +139,8 @@ export function buildLessonLog(slide: Slide): LessonLog {
       : Math.min(model.columnCount, UNPLANNED_COLUMNS),
   );
 
-  // On a phone, columns that are kept for later slides would cost the cells their words.
-  const omitsEmptyColumns = isBelowTimeline(slide) && !scenario.challenge && !outline.reconfigures;
   const columnCount = clamp(
-    omitsEmptyColumns ? Math.min(planned, Math.max(MIN_COLUMNS, model.columnCount)) : planned,
+    planned,
     hasTimeline && !hasBoundary && !scenario.challenge ? 1 : MIN_COLUMNS,
     MAX_COLUMNS,
   );

@@ -150,3 +150,22 @@ test('keeps columns in view as far as they fit with the more important ones', ()
   expect(getStartShowing([7, 9, 4], 5)).toBe(7);
   expect(getStartShowing([0, -1], 5)).toBe(0);
 });
+
+test('in low rows on a phone, a slide’s empty columns give their width to the used ones', () => {
+  const box = {
+    width: 26,
+    height: 11,
+    density: 'presentation',
+    isPhone: true,
+    maxColumns: 4,
+  } as const;
+  const model = { ...createModel(3), fields: [], hasBareNames: true };
+  const early = layoutLogGrid({ ...model, columnCount: 1 }, box);
+  const late = layoutLogGrid(model, box);
+  expect(late).toMatchObject({ cellLines: 1, visibleColumns: 4 });
+  expect(early).toEqual({
+    ...late,
+    visibleColumns: 2,
+    cellWidth: expect.closeTo(2 * late.cellWidth + late.gap),
+  });
+});

@@ -216,8 +216,16 @@ export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogL
   const minSlots = density === 'presentation' ? Math.min(MIN_COLUMNS, maxColumns) : 1;
   const fitting = layouts.filter((one) => !one.overflows && countSlots(one) >= minSlots);
   const best = greatest(fitting, countSlots) ?? lowest;
+  const isBelowTimeline = density === 'presentation' && isPhone && model.hasBareNames;
+  if (isBelowTimeline && best.cellLines === 1) return omitEmptyColumns(best, model);
   const mayGainSize = density === 'presentation' && !isPhone && !best.hasRowLabels;
   return mayGainSize && lowest.scale >= MIN_ONE_LINE_GAIN * best.scale ? lowest : best;
+}
+
+/** Columns that are kept for later slides would cost cells of one line their words. The rows stay in place. */
+function omitEmptyColumns(layout: LogLayout, { columnCount }: LogGridModel): LogLayout {
+  const visibleColumns = Math.min(layout.visibleColumns, Math.max(MIN_COLUMNS, columnCount));
+  return { ...layout, visibleColumns, cellWidth: layout.slotsWidth / visibleColumns - layout.gap };
 }
 
 function arrange(
