@@ -103,7 +103,7 @@ async function sandbox() {
   await page.getByRole('radio', { name: 'Instances' }).click();
   await page.mouse.move(0, 0);
   await page.clock.runFor(3000);
-  await page.screenshot({ path: join(docs, 'sandbox.png') });
+  await page.screenshot({ path: join(docs, 'sandbox.png'), animations: 'disabled' });
   await page.close();
 }
 
@@ -118,6 +118,6 @@ async function lessonSlide(scenario, slide, file) {
   await page.getByRole('button', { name: `Slide ${slide}`, exact: true }).click();
   await page.mouse.move(0, 0);
   await page.clock.runFor(3000);
-  await page.screenshot({ path: join(docs, file) });
+  await page.screenshot({ path: join(docs, file), animations: 'disabled' });
   await page.close();
 }
