@@ -1,8 +1,8 @@
 /* A request that simply succeeded is in the log, so beside a round it needs no column. */
 
-import { bisectRight } from 'd3-array';
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
+import { movePosition } from '../../session/explanation/longCatchUps';
 import {
   getSlotHistory,
   type HistoryEntry,
@@ -69,10 +69,6 @@ export function omitRoutineColumns(
   const hasAdoption = columns.some(({ importance }) => importance === 'cited');
   const holeOpenedAt = hasAdoption ? undefined : findStartOfOpenHoles(stretches);
   const kept = columns.flatMap((column, index) => (isKept(column, index) ? index : []));
-  function move(position: number): number {
-    if (position < 0) return position;
-    return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
-  }
   return {
     columns: kept.map((index) => {
       const column = columns[index] as Column;
@@ -80,8 +76,8 @@ export function omitRoutineColumns(
     }),
     stretches: stretches.map((one) => ({
       ...one,
-      from: move(one.from),
-      to: one.to === null ? null : move(one.to),
+      from: movePosition(one.from, kept),
+      to: one.to === null ? null : movePosition(one.to, kept),
     })),
   };
 }

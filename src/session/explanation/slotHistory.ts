@@ -30,6 +30,7 @@ import {
   type StatusEvent,
 } from '../indexes/slotTrace';
 import { createLaneOrder } from './laneOrder';
+import { joinLongCatchUps } from './longCatchUps';
 import type { RunSource } from './recentEvents';
 
 export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
@@ -118,7 +119,8 @@ export function getSlotHistory(source: HistorySource, options: HistoryOptions): 
   const events = all.slice(first, end).filter((event) => !options.isLeftOut?.(event));
   const builder = createHistoryBuilder(source);
   const changes = events.map((event) => ({ position: builder.add(event), after: event.after }));
-  return { entries: builder.finish(), start: (all[first - 1] as SlotEvent).after, changes };
+  const start = (all[first - 1] as SlotEvent).after;
+  return joinLongCatchUps({ entries: builder.finish(), start, changes });
 }
 
 const opensEntry = ({ isFirst, isConflict }: DecisionEvent): boolean => isFirst || isConflict;
