@@ -1,6 +1,7 @@
 /* Keep sending plays past the stops, so its pace is a multiple of the chosen speed. */
 
 import { extent } from 'd3-array';
+import { isRoutineMessage } from '../../cluster/presenters';
 import { getNodeKvState } from '../../cluster/serverQueries';
 import { getProtocol } from '../../protocols/registry';
 import { msToMicros } from '../../sim/time';
@@ -16,22 +17,27 @@ import { SANDBOX_SPEED } from '../sandbox/newRun';
  */
 const FACTORS = {
   withLeader: { usual: 1, catchUp: 2 },
-  leaderless: { usual: 2.25, catchUp: 20 },
+  leaderless: { usual: 2, catchUp: 20 },
 };
+/** While only resends and acknowledgements are in flight, there is little to watch. */
+const WAIT_FACTOR = 3;
 /** A server may never catch up, as after losing its disk, and the run must not race for ever. */
 const MAX_CATCH_UP_TIME = msToMicros(1500);
 
-/** The speed at which Keep sending plays. A catch-up is not hurried while the user aims at a message. */
+/** The speed at which Keep sending plays. Nothing is hurried while the user aims at a message. */
 export function getBusySpeed(branch: Branch, speed: number, isAiming: boolean): number {
   const { hasLeader } = getProtocol(branch.snapshot.protocol);
   const { usual, catchUp } = hasLeader ? FACTORS.withLeader : FACTORS.leaderless;
-  if (isAiming || !isInLongCatchUp(branch)) return speed * usual;
-  // A speed that the user has raised hurries the catch-up already.
-  return Math.max(speed * usual, Math.min(speed, SANDBOX_SPEED) * catchUp);
+  if (isAiming) return speed * usual;
+  const isWaiting = branch.snapshot.world.wires.every(({ message }) => isRoutineMessage(message));
+  const outsideCatchUp = isWaiting ? usual * WAIT_FACTOR : usual;
+  const factor = isFarBehindAfterRepair(branch) ? catchUp : outsideCatchUp;
+  // A speed that the user has raised hurries both already.
+  return Math.max(speed * usual, Math.min(speed, SANDBOX_SPEED) * factor);
 }
 
 /** Whether the user's latest action was a recent repair, and a connected store is still far behind. */
-function isInLongCatchUp({ trace, eventIndex, eventAt, snapshot }: Branch): boolean {
+function isFarBehindAfterRepair({ trace, eventIndex, eventAt, snapshot }: Branch): boolean {
   const { now, nodes, cuts } = snapshot.world;
   const event = eventAt(trace.actions.findLast((at) => at <= eventIndex) ?? 0);
   if (
