@@ -1,15 +1,21 @@
-import { bisectRight } from 'd3-array';
+import { bisectRight, greatest, sort } from 'd3-array';
+import { type Ballot, compareBallots } from '../../paxos/ballot';
 import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatServers } from '../../paxos/ruleText';
+import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import { countRequests } from '../explanation/openRound';
 import type { RunSource } from '../explanation/recentEvents';
-import { MAX_SHORT_CATCH_UP } from '../explanation/recovery';
-import { type ClusterStanding, countSlotEvents, type SlotEvent } from '../indexes/slotTrace';
+import {
+  type ClusterStanding,
+  countSlotEvents,
+  type ServerStanding,
+  type SlotEvent,
+} from '../indexes/slotTrace';
 import { getLogProgress } from '../queries/logMarkers';
 import { getServerRoles } from '../queries/serverRoles';
 import { summarizeActions } from './describeActions';
@@ -35,10 +41,16 @@ export function describeBusyCluster(source: RunSource): PhraseOrString {
   // The line above the caption names the obstacle, and offers its remedy.
   if (faults !== null && findClusterObstacle(snapshot)) return faults;
   const condition = describeRecentDrop(source) ?? faults ?? describeHealth(snapshot);
+  const lag = describeLag(source);
+  // A server that comes back may preempt the leader, which is over too soon to interrupt its catch-up's sentence.
+  const isRejoining =
+    lag !== null && faults === null && findLastAction(source) >= findRecentPast(source);
+  const election = isRejoining ? null : describeElection(snapshot);
   const progress =
-    describeElection(snapshot) ??
+    election ??
     describeSharedHole(source) ??
-    describeLag(source) ??
+    lag ??
+    describeFilledHoles(source) ??
     describeProgress(source);
   return joinPhrases([condition, progress], ' ');
 }
@@ -53,9 +65,13 @@ function listConnected(snapshot: Snapshot): readonly Address[] {
   return up.filter((server) => !cutOff.includes(server));
 }
 
-function listConnectedLeaders(snapshot: Snapshot): readonly Address[] {
+/** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
+function findConnectedLeader(snapshot: Snapshot): Address | undefined {
   const connected = listConnected(snapshot);
-  return getLeaders(snapshot.world).filter((server) => connected.includes(server));
+  const leaders = getLeaders(snapshot.world).filter((server) => connected.includes(server));
+  const getBallot = (server: Address): Ballot | null =>
+    snapshot.facts.campaigns[server - 1]?.ballot ?? null;
+  return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
 }
 
 const getStanding = ({ trace }: RunSource, eventIndex: number): ClusterStanding =>
@@ -99,49 +115,82 @@ function describeRecentDrop(source: RunSource): PhraseOrString | null {
 
 function describeElection(snapshot: Snapshot): string | null {
   if (!getProtocol(snapshot.protocol).hasLeader) return null;
-  return listConnectedLeaders(snapshot).length === 0 ? 'The cluster has to elect a leader.' : null;
+  return findConnectedLeader(snapshot) === undefined ? 'The cluster has to elect a leader.' : null;
 }
 
-/** A hole in which nothing is chosen holds up every store. */
+/** A hole that no server has decided holds up every store. */
 function describeSharedHole(source: RunSource): PhraseOrString | null {
   const { snapshot, eventIndex } = source;
-  const { slotName } = getProtocol(snapshot.protocol);
   const { servers } = getStanding(source, eventIndex);
   const slot = listConnected(snapshot)
     .flatMap((server) => servers[server - 1]?.holes?.[0] ?? [])
-    .find((hole) => getSlotFacts(snapshot.facts, hole).chosen.length === 0);
+    .find((hole) => getSlotFacts(snapshot.facts, hole).learned.length === 0);
   if (slot === undefined) return null;
   const hole = describeFact({ kind: 'holes', slots: [slot] }, snapshot.protocol);
-  return toSentence(phrase`${hole}, so later ${slotName}s cannot be applied`);
+  return toSentence(phrase`${hole}, so the stores wait`);
 }
 
-/** A server is behind if it has not applied what was decided a whole request ago. */
+/** A hole is filled within seconds, so what filled it stays for the next request. */
+function describeFilledHoles(source: RunSource): PhraseOrString | null {
+  const { trace, snapshot, eventIndex } = source;
+  const since = Math.max(findRecentPast(source), findLastAction(source));
+  const slots = trace.slotEvents
+    .slice(countSlotEvents(trace.slotEvents, since), countSlotEvents(trace.slotEvents, eventIndex))
+    .filter((event) => event.kind === 'decision')
+    .filter(({ isFirst, value }) => isFirst && value === NO_OP)
+    .map(({ slot }) => slot);
+  if (slots.length === 0) return null;
+  return toSentence(
+    describeFact({ kind: 'filledHoles', slots: sort(slots), lost: null }, snapshot.protocol),
+  );
+}
+
+/**
+ * A server is behind if it has not applied what was decided a whole request ago. A catch-up may be
+ * over before its sentence is read, so after a repair the sentence stays, and only its end changes.
+ */
 function describeLag(source: RunSource): string | null {
   const { snapshot } = source;
   const { first, slotName } = getProtocol(snapshot.protocol);
+  const replicas = listConnected(snapshot).filter((server) =>
+    getServerRoles(snapshot, server).includes('replica'),
+  );
   const earlier = getStanding(source, findRecentPast(source));
+  const atAction = getStanding(source, findLastAction(source));
+  const ends = atAction.servers.map(({ lastDecided }) => lastDecided);
+  const countMissed = (server: Address): number => Math.max(...ends) - (ends[server - 1] as number);
+  const returned = listReturned(source).filter(
+    (one) => replicas.includes(one) && countMissed(one) > 0,
+  );
   function isBehind(server: Address): boolean {
     const { applied } = getLogProgress(snapshot, server);
     const appliedCount = applied === null ? 0 : applied - first + 1;
-    const hasStore = getServerRoles(snapshot, server).includes('replica');
-    return hasStore && appliedCount < earlier.decidedCount;
+    const lacksMissedSlot = returned.includes(server) && appliedCount < atAction.decidedCount;
+    return lacksMissedSlot || appliedCount < earlier.decidedCount;
   }
-  const behind = listConnected(snapshot).filter(isBehind);
-  if (behind.length === 0) return null;
-  // The count is taken at the repair, so that the caption stays the same while the server catches up.
-  const { servers } = getStanding(source, findLastAction(source));
-  const ends = servers.map(({ lastDecided }) => lastDecided);
-  const missed = Math.max(...ends) - (ends[(behind[0] as Address) - 1] as number);
-  const isLong = behind.length === 1 && missed > MAX_SHORT_CATCH_UP;
-  const count = isLong ? ` missed ${missed} ${slotName}s and` : '';
-  return `${formatServers(behind)}${count} must catch up.`;
+  const behind = replicas.filter(isBehind);
+  const [server, other] = new Set([...returned, ...behind]);
+  const isAboutRepair = server !== undefined && other === undefined && returned.includes(server);
+  if (!isAboutRepair) return behind.length > 0 ? `${formatServers(behind)} must catch up.` : null;
+  const missed = countMissed(server);
+  const slots = `${missed} ${slotName}${missed === 1 ? '' : 's'}`;
+  const ending = behind.length > 0 ? 'must catch up' : 'has caught up';
+  return `${formatAddress(server)} missed ${slots} and ${ending}.`;
+}
+
+/** The servers that were down or cut off until the user's latest action. */
+function listReturned(source: RunSource): readonly Address[] {
+  const { servers } = getStanding(source, Math.max(0, findLastAction(source) - 1));
+  return listConnected(source.snapshot).filter((server) => {
+    const { status, isCutOff } = servers[server - 1] as ServerStanding;
+    return status !== 'up' || isCutOff;
+  });
 }
 
 function describeProgress(source: RunSource): PhraseOrString {
   const { snapshot, eventIndex } = source;
   const connected = listConnected(snapshot);
-  const [leader, rival] = listConnectedLeaders(snapshot).map(formatAddress);
-  const hasOneLeader = leader !== undefined && rival === undefined;
+  const leader = findConnectedLeader(snapshot);
   if (connected.length === snapshot.world.nodes.length) {
     // One request can now take so long that a store which lacks it visibly does not keep up.
     if (losesMessages(snapshot)) return 'A request may need several tries.';
@@ -149,13 +198,16 @@ function describeProgress(source: RunSource): PhraseOrString {
     const remark = hasActed
       ? 'Every store keeps up with the log.'
       : 'Try crashing a server or dropping a message.';
-    return hasOneLeader ? `${leader} leads. ${remark}` : remark;
+    return leader !== undefined ? `${formatAddress(leader)} leads. ${remark}` : remark;
   }
-  const majority = hasOneLeader
-    ? `${leader} leads and reaches a majority`
-    : 'A majority is still connected';
+  const majority =
+    leader !== undefined
+      ? `${formatAddress(leader)} leads and reaches a majority`
+      : 'A majority can still decide';
   const { minHeldBy } = getStanding(source, eventIndex);
   const holders = minHeldBy.filter((server) => !connected.includes(server));
-  if (holders.length === 0) return `${majority}.`;
+  // Just after a fault, the server's last messages still move Min, and the clause would come and go.
+  const isFaultNew = findLastAction(source) >= findRecentPast(source);
+  if (holders.length === 0 || isFaultNew) return `${majority}.`;
   return phrase`${majority}, but ${describeFact({ kind: 'collectionHeld', holders }, snapshot.protocol)}.`;
 }

@@ -4,6 +4,7 @@ import type { ClusterCall } from '../../protocol-api/world';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
 import type { UntimedEvent } from '../../sim/events';
+import { getSlotHistory } from '../explanation/slotHistory';
 import { getShownPicture } from '../lookBack';
 import { getReplicaViews } from '../queries/keyValue';
 import { getHighestMin } from '../queries/logMarkers';
@@ -136,8 +137,33 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     sandbox.expectRecovery();
   });
 
+  for (const node of [1, 2, 3])
+    test(`no caption flickers, whenever S${node} crashes and restarts`, { tags: ['slow'] }, () => {
+      for (let delay = 0; delay < 4 * FRAMES_PER_SECOND; delay += 9) {
+        const { state, frames, caption, act, playRequests } = openBusySandbox({ protocol }, 0.01);
+        const listApplied = () => getReplicaViews(state().snapshot).map(({ applied }) => applied);
+        playRequests(2);
+        for (const type of ['crash', 'restart'] as const) {
+          frames(delay);
+          act({ type, node });
+          const highest = Math.max(...listApplied());
+          const shown = [];
+          playRequests(5, () => {
+            if (caption().includes('has caught up'))
+              expect(listApplied()[node - 1]).toBeGreaterThanOrEqual(highest);
+            // The sentence on a catch-up changes only its end.
+            const text = caption().replace('has caught up', 'must catch up');
+            if (shown.at(-1)?.text !== text) shown.push({ text, frameCount: 0 });
+            shown.at(-1).frameCount++;
+          });
+          const brief = shown.slice(0, -1).filter((one) => one.frameCount < FRAMES_PER_SECOND);
+          expect(brief, `${type} after ${delay} frames: ${JSON.stringify(shown)}`).toEqual([]);
+        }
+      }
+    });
+
   for (const missed of [10, 100])
-    test(`catching up on ${missed} requests takes at most five seconds, and then the pace is as before`, {
+    test(`catching up on ${missed} requests is one entry, takes at most five seconds, and then the pace is as before`, {
       tags: missed > 10 ? ['slow'] : [],
     }, () => {
       const { session, state, act, playRequests, playUntil } = openBusySandbox({ protocol });
@@ -150,6 +176,9 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       const frameCount = playUntil(() => listApplied()[0] >= highest);
       expect(frameCount / FRAMES_PER_SECOND).toBeLessThanOrEqual(5);
       playRequests(1);
+      const { entries } = getSlotHistory(state(), { minEntries: 50 });
+      const catchUps = entries.filter(({ kind, server }) => kind === 'catchUp' && server === 1);
+      expect(catchUps).toHaveLength(1);
       expect(playRequests(3) / FRAMES_PER_SECOND / 3).toBeCloseTo(4, 0);
     });
 
@@ -169,19 +198,19 @@ test('the caption follows a crash, a recovery and a drop', () => {
   playRequests(3);
   const min = getHighestMin(state().snapshot);
   expect(caption()).toBe(
-    'S3 is down. A majority is still connected, but S3 is holding up garbage collection.',
+    'S3 is down. A majority can still decide, but S3 is holding up garbage collection.',
   );
   playRequests(1);
   expect(getHighestMin(state().snapshot)).toBe(min);
   act({ type: 'restart', node: 3 });
   const shown = new Set([caption()]);
   playUntil(
-    () => caption().includes('Every store keeps up'),
+    () => caption().includes('has caught up'),
     () => shown.add(caption()),
   );
   expect([...shown]).toEqual([
     'All servers are up. S3 missed 4 instances and must catch up.',
-    'All servers are up. Every store keeps up with the log.',
+    'All servers are up. S3 missed 4 instances and has caught up.',
   ]);
   playRequests(1);
   act({ type: 'drop', wire: state().snapshot.world.sent });
@@ -190,11 +219,20 @@ test('the caption follows a crash, a recovery and a drop', () => {
   expect(caption()).toMatch(/^All servers are up/);
 });
 
-test('the caption names a hole in which nothing is chosen', () => {
+test('the caption names a hole that no server has decided', () => {
   const { caption, act, playUntil } = openBusySandbox();
   act({ type: 'call', node: 2, request: { type: 'start', seq: 5, value: 'X' } });
   playUntil(() => caption().includes('hole'));
-  expect(caption()).toMatch(/Instance [01] is a hole, so later instances cannot be applied\.$/);
+  expect(caption()).toMatch(/Instance [01] is a hole, so the stores wait\.$/);
+});
+
+test('after a proposer’s crash, the caption names the hole and then what filled it', () => {
+  const { state, caption, act, playUntil } = openBusySandbox({}, 0.01);
+  playUntil(() => state().snapshot.world.wires.some(({ message }) => message.kind === 'promise'));
+  act({ type: 'crash', node: 1 });
+  playUntil(() => caption().includes('is a hole'));
+  playUntil(() => !caption().includes('is a hole'));
+  expect(caption()).toBe('S1 is down. A no-op filled the hole in instance 0.');
 });
 
 test('the caption follows an election', () => {
