@@ -34,13 +34,15 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
       : `Servers forget ${hasLeader ? 'a slot' : 'an instance'} once they hear that all of them have applied it.`;
   script.add('kill', { peer: victim });
   script.say(`${rule} Now ${victim} crashes.`);
-  script.put('c', '3');
+  script.add('call', { clerk: 'C1', op: 'put', key: 'c', value: '3' });
+  script.waitFor({ decided: { seq: first + 2, peers: { atLeast: 1 } } });
   script.say(
-    `A majority is still up, so **c=3** is decided without ${victim}. The client sends **d=4**.`,
+    `A majority is still up, so **c=3** is decided without ${victim}. The next request is **d=4**.`,
     {
       chosen: { slot: first + 2 },
     },
   );
+  script.waitForAnswers();
   script.put('d', '4');
   const isApplied: Condition = { kv: { peer: witness, key: 'd', allowed: ['4'] } };
   script.waitFor(isApplied);
