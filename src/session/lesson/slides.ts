@@ -65,10 +65,31 @@ export function isOwnRun(scenario: Scenario): boolean {
 export const isExperiment = ({ challenge, playback }: Scenario): boolean =>
   !challenge && playback?.slideButtons === false;
 
+/** An experiment whose script delivers each message itself, as most runs of a bug do. Whatever arrives is then part of what it shows. */
+export const isManualExperiment = (scenario: Scenario): boolean =>
+  isExperiment(scenario) && scenario.cluster.delivery === 'manual';
+
+/** A bug's wrong answer shows only beside the requests before it, so their arrows have to stay. */
+export const comparesRequests = (scenario: Scenario): boolean =>
+  isExperiment(scenario) && scenario.cluster.clerks > 0 && scenario.cluster.broken.length > 0;
+
 /** What an experiment is about. Its rounds in other slots are routine. */
 export interface ExperimentTopic {
   /** The slot whose chosen value the last caption points at, if it does. */
   readonly slot: number | undefined;
+  /** The steps from which the script gets to its next caption without delivering or awaiting anything. */
+  readonly stepsBeforeCaption: ReadonlySet<number>;
+}
+
+const PASSING_VERBS: readonly string[] = ['run', 'drop', 'expect', 'propose', 'start'];
+
+function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
+  const steps = new Set<number>();
+  for (const [step, { verb }] of [...script.entries()].reverse()) {
+    const leadsToCaption = PASSING_VERBS.includes(verb) && steps.has(step + 1);
+    if (verb === 'say' || leadsToCaption) steps.add(step);
+  }
+  return steps;
 }
 
 /** Null if the scenario is no experiment. */
@@ -76,7 +97,10 @@ export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null 
   if (!isExperiment(scenario)) return null;
   const targets = getSlides(scenario).at(-1)?.point ?? [];
   const slots = targets.flatMap((target) => ('chosen' in target ? target.chosen : []));
-  return { slot: slots.length === 1 ? slots[0] : undefined };
+  return {
+    slot: slots.length === 1 ? slots[0] : undefined,
+    stepsBeforeCaption: findStepsBeforeCaption(scenario),
+  };
 }
 
 /** Whether the user's first action ends the script, after which the run goes on by itself. */

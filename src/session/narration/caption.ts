@@ -3,7 +3,7 @@ import { formatServers } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { isExperiment } from '../lesson/slides';
-import { isScriptMilestone } from '../playback/milestones';
+import { hasPart, isScriptMilestone } from '../playback/milestones';
 import { isAutoplayOn } from '../playback/playerMachine';
 import { findLastChange } from '../playback/visibleChanges';
 import { getFollowedProposer } from '../queries/followedProposer';
@@ -29,7 +29,9 @@ export function isScriptCaption(state: SessionState, record: CurrentBranchReader
   const saidAt = record.getSlideEventIndex(lesson.slide) ?? 0;
   if (isExperiment(scenario)) {
     const hasConcluded = lesson.slide === lesson.slides - 1;
-    if (hasConcluded && (playing || captionTopic === 'outcome')) return true;
+    // The last caption of a bug's run tells the harm, also if the wrong answer has yet to arrive.
+    const isHarm = typeof captionTopic === 'object' && hasPart(captionTopic, 'violation');
+    if (hasConcluded && (playing || captionTopic === 'outcome' || isHarm)) return true;
     if (typeof captionTopic === 'object') return isScriptMilestone(captionTopic, saidAt);
   }
   return playing || findLastChange(record, eventIndex) <= saidAt;

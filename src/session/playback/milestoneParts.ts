@@ -16,7 +16,13 @@ import type { PastAction } from '../explanation/recentEvents';
 import { isMissed } from '../explanation/recentEvents';
 import { isHeartbeat } from '../narration/messageTitles';
 import { getHighestMin, getLogProgress } from '../queries/logMarkers';
-import { causesViolation, getMark, isVisibleChange, showsNewCaption } from './visibleChanges';
+import {
+  causesViolation,
+  getMark,
+  hasMessageInFlight,
+  isVisibleChange,
+  showsNewCaption,
+} from './visibleChanges';
 
 /** In order of importance: a caption that is too long leaves out the later ones. */
 export const MILESTONE_KINDS = [
@@ -58,6 +64,7 @@ export function findParts(
   actions: readonly PastAction[],
 ): readonly MilestonePart[] {
   const { event, outcome, after } = step;
+  if (isLeftToScript(step)) return [];
   if (causesViolation(step)) return [{ kind: 'violation', step }];
   // An experiment's captions say what its script does, so only what comes of that is news.
   if (isAction(step) && !step.experiment) return [{ kind: 'action', step }];
@@ -68,6 +75,15 @@ export function findParts(
   if (outcome.node !== null && !isScriptedRequest && isVisibleChange(event, outcome, after.world))
     parts.push(...findSends(step), ...findLogChanges(step, outcome.node, actions));
   return parts.map((part) => ({ ...part, step }));
+}
+
+/** If nothing can travel before the script's next caption, a stop would tell the same twice over a still picture. */
+function isLeftToScript(step: BranchStep): boolean {
+  const { cue, world } = step.after;
+  if (showsNewCaption(step) || !step.experiment?.stepsBeforeCaption.has(cue.step)) return false;
+  if (world.delivery === 'manual') return true;
+  // Timers still fire by themselves, so only a violation is sure to be what the caption is about.
+  return causesViolation(step) && !hasMessageInFlight(world);
 }
 
 function findSends({ outcome, before, after }: BranchStep): Omit<MilestonePart, 'step'>[] {
