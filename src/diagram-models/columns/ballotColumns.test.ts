@@ -16,6 +16,7 @@ import { createTestSession } from '../../session/session.testkit';
 import { foldColumns } from '../../ui/diagrams/columns/foldColumns';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
+import { placeTokens } from '../../ui/diagrams/timeline/placeTokens';
 import { buildBallotsTimeline } from '../timeline/columnTimeline';
 import { checkCaption, checkLayouts, PHONE_PLOT } from './columnChecks.testkit';
 import { checkBallots } from './columnTruth.testkit';
@@ -202,6 +203,17 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
   expect(captions.at(-1)).toBe(
     'Y was chosen in ballot 1.S3. X lost because the higher ballot 1.S3 preempted its accept.',
   );
+});
+
+test('the reply to a late accept travels back to its proposer', () => {
+  const { session, state } = createTestSession(loadBundled('bugs/no-promise-check'));
+  session.lesson.goToSlide(2);
+  const source = { ...state(), records: session.record, vocabulary: state().preferences.words };
+  const layout = layoutTimeline(buildBallotsTimeline(source, 0), { ...PHONE_PLOT, width: 70 });
+  const late = layout.columns.columns.find(({ column }) => column.isLate);
+  const tokens = placeTokens(layout, null).tokens.filter(({ x1 }) => x1 === late.x);
+  expect(tokens.map(({ journey }) => journey.category)).toEqual(['accepted']);
+  expect(tokens[0].y2).toBeLessThan(tokens[0].y1);
 });
 
 test('a rejection that stands before the promise which caused it says that it came later', () => {

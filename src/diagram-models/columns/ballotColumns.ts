@@ -198,6 +198,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     brief: abbreviate(title, detail, briefFooter),
     line: { kind: 'solid', tone, ...(value[0] && { styleIndex: value[0].styleIndex ?? null }) },
     proposer: origin === null ? ballot.proposer : undefined,
+    repliesTo: ballot.proposer,
     isLate: origin !== null,
     group: ballotName,
     importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase),

@@ -64,8 +64,10 @@ export function getJourney(traced: TracedMessage, source: TimelineSource): Journ
   // A script delivers messages when it likes, whenever they are due.
   const future = fate === 'underWay' ? source.futureTrace?.messages[id - 1] : undefined;
   const arrivesAt = future?.fate === 'received' ? future.endedAt : null;
+  const isDroppedByScript = future?.fate === 'dropped' && snapshot.world.delivery === 'manual';
+  const droppedAt = isDroppedByScript ? future.endedAt : null;
   const due = microsToMs(
-    Math.max(arrivesAt ?? traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0),
+    Math.max(arrivesAt ?? droppedAt ?? traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0),
   );
   // Messages in flight, and those lost as they are sent, end at no event. They get steps of their
   // own, in the order of their ids.

@@ -65,12 +65,14 @@ export function planLeg(steps: readonly BranchStep[], { from, speed, minMs }: Le
 
 function findPeriods(steps: readonly BranchStep[], from: Micros): readonly Period[] {
   const effective = new Set(steps.flatMap(findEffectiveMessage));
+  const ending = new Set(steps.map(({ outcome }) => outcome.ended?.wire.id));
   const hasDrawnMessage = (world: ClusterWorld): boolean =>
-    world.wires.some(
-      ({ id, to, message }) =>
-        findServer(world, to)?.status !== 'paused' &&
-        (effective.has(id) || !isRoutineMessage(message)),
-    );
+    world.wires.some(({ id, to, message }) => {
+      if (findServer(world, to)?.status === 'paused') return false;
+      // A message that a script leaves undelivered soon stands still.
+      if (world.delivery === 'manual') return ending.has(id);
+      return effective.has(id) || !isRoutineMessage(message);
+    });
   const periods: Period[] = [];
   for (const { before, event } of steps) {
     const last = periods.at(-1);

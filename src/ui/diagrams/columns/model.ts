@@ -26,6 +26,10 @@ export interface ColumnsModel {
 export interface Column {
   /** Stays the same while the column grows. */
   readonly key: string;
+  /** A running proposal shares this with its decision, so that one column slides on as the other. */
+  readonly roundKey?: string | undefined;
+  /** The lane to which replies travel in a late column, which has no proposer's mark. */
+  readonly repliesTo?: number | undefined;
   /** The accessible name. */
   readonly name: string;
   /** The first and the last event that it shows. A click on a lane to its right acts after the last. */

@@ -51,7 +51,7 @@ interface Position {
 
 /** A flight that takes less real time than this would only flicker. */
 const MIN_FLIGHT_MS = 90;
-/** In real time: how long a message that will not arrive by itself takes to where it waits. */
+/** In real time: the least that a message which will not arrive by itself takes to where it waits. */
 const SET_OUT_MS = 200;
 const DROP_MS = 450;
 /** In em. */
@@ -102,7 +102,7 @@ export function Tokens(props: TokensProps): ReactElement {
       if (speed > 0 && moving) {
         const start = journey.sent.time;
         const leg = journey.isHeld
-          ? { start, end: start + SET_OUT_MS * speed, target: rest }
+          ? { start, end: Math.max(journey.end.time, start + SET_OUT_MS * speed), target: rest }
           : { start, end: journey.end.time, target: 1 };
         const share = advanceShare(old?.share ?? 0, leg, old?.time ?? leg.start, time);
         return { share, driver: 'clock', at: time, time, step };

@@ -12,7 +12,7 @@ export interface Route extends Segment {
   readonly isPointed: boolean;
   /** Its token is not drawn, but keeps the others from its place. */
   readonly isVacated?: boolean;
-  /** Where its trail begins. Null for a reply in a column, whose line is solid already. */
+  /** Where its trail begins. Null for a reply along a column's line, which is solid already. */
   readonly trailY: number | null;
 }
 
@@ -61,14 +61,15 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
     }),
   );
   for (const { column, x } of columns?.columns ?? []) {
-    if (column.proposer === undefined) continue;
-    const proposerY = lanes.yOf(column.proposer);
+    const proposer = column.proposer ?? column.repliesTo;
+    if (proposer === undefined) continue;
+    const proposerY = lanes.yOf(proposer);
     for (const { lane, request, answer } of column.marks) {
       const y = lanes.yOf(lane);
       // A token sets out from the edge of its sender's mark, so that it hides no word while it waits there.
       const offset = Math.sign(y - proposerY) * Math.min(MARK_CLEARANCE, lanes.gap / 3);
       const line = { x1: x, x2: x, isPale: false, isPointed: false };
-      if (request)
+      if (request && !column.isLate)
         routes.push({
           ...line,
           y1: proposerY + offset,
@@ -82,7 +83,7 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
           y1: y - offset,
           y2: proposerY + offset,
           journey: answer,
-          trailY: null,
+          trailY: column.isLate ? y - offset : null,
         });
     }
   }
