@@ -74,12 +74,17 @@ export interface InstanceOptions extends HistoryOptions {
   readonly showsMessages?: boolean;
   /** Footers say which decision has to wait for a hole, and which no-op ends the wait. */
   readonly explainsWaiting?: boolean;
+  /** The newest column stays as wide as a running proposal, so that old columns do not come back with each decision. */
+  readonly isBusy?: boolean | undefined;
 }
 
 /** A longer catch-up is shown by its first and last slots. */
 const MAX_SQUARES = 6;
 /** A Min that has never moved is worth a row only once it keeps so many slots. */
 const MIN_SLOTS_HELD = 3;
+
+/** In em. The marks and the footer of a running proposal fit in this. */
+const RUNNING_WIDTH = 6.2;
 
 const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
   message.kind === 'reply' ? `${to} ${message.id}` : null,
@@ -103,6 +108,8 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
     if (!isAdopted) return { ...column, importance: getImportance(entry, entries) };
     return { ...column, footer: column.footer ?? [{ text: 'adopted' }], importance: 'cited' };
   });
+  const newest = allColumns.at(-1);
+  if (options.isBusy && newest) allColumns.splice(-1, 1, { ...newest, minWidth: RUNNING_WIDTH });
   const allStretches = [
     ...getStatusStretches(start, changes),
     ...getStretches('hole', describeHoles, start, changes),
@@ -247,6 +254,8 @@ const getSquare = (source: ColumnSource, { slot, value }: DecisionEvent): LabelP
   text: String(slot),
 });
 
+const getRoundKey = (slot: number, proposer: Address): string => `round ${slot} ${proposer}`;
+
 const formatSorted = (servers: readonly Address[]): string =>
   formatServers(servers.toSorted((a, b) => a - b));
 
@@ -290,6 +299,7 @@ function getDecidedColumn(
   );
   return {
     key: isConflict ? `decided ${slot} ${firstStep}` : `decided ${slot}`,
+    roundKey: isConflict ? undefined : getRoundKey(slot, proposer),
     name: `${terms.Position} ${slot}: ${what}, proposed by ${formatAddress(proposer)}, ${terms.decided} at ${deciders}`,
     firstStep,
     lastStep: decisions.at(-1)?.eventIndex ?? 0,
@@ -495,6 +505,7 @@ function getUnfinishedColumn(
   const lastResponse = greatest(responses, (one) => one.eventIndex)?.eventIndex ?? eventIndex;
   return {
     key: `unfinished ${slot} ${eventIndex}`,
+    roundKey: Number.isFinite(overtakenAt) ? undefined : getRoundKey(slot, server),
     name: [about, ...results].join(', '),
     firstStep: eventIndex,
     lastStep: Math.min(lastResponse, overtakenAt - 1),

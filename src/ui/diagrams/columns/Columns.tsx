@@ -50,10 +50,11 @@ export function Columns(props: ColumnsProps): ReactElement {
   const group = useRef<SVGGElement>(null);
   const keys = layout.columns.map(({ column }) => column.key);
   const recycledKeys = useRecycledKeys(keys, group);
+  const slidingKeys = layout.columns.map(({ column }) => column.roundKey ?? column.key);
   useSlidingColumns(
-    new Map(layout.columns.map(({ column, x }) => [column.key, x])),
+    new Map(layout.columns.map(({ x }, index) => [slidingKeys[index] as string, x])),
     props.isMoving,
-    (moved) => [group.current?.children[keys.indexOf(moved)] ?? []].flat(),
+    (moved) => [group.current?.children[slidingKeys.indexOf(moved)] ?? []].flat(),
   );
   return (
     <>
