@@ -2,7 +2,7 @@ import { getProtocol } from '../protocols/registry';
 import { getExperimentPicture } from './experiments/experimentPicture';
 import { choosePicture } from './explanation/choosePicture';
 import { getRequestedAt } from './explanation/openRound';
-import { isExperiment } from './lesson/slides';
+import { isExperiment, isManualExperiment } from './lesson/slides';
 import type { Drawing, OpenedRound, PictureName } from './pictures';
 import { getHighestSlot } from './queries/logCells';
 import type { SessionState } from './state';
@@ -65,8 +65,9 @@ export function getShownPicture(state: SessionState, hasDetails: boolean): Pictu
   if (needsArrows || holdsStill) return 'messages';
   const followsExperiment = isExperiment(state.scenario) && state.lesson.leftAtEvent === null;
   if (!followsExperiment) return choosePicture(state).picture;
-  // Before anything is proposed, as during an election, Ballots would be empty.
+  // Before anything is proposed, Ballots would be empty, unless it has the elections that a script plays out.
   const { snapshot } = state;
   const hasProposal = getHighestSlot(snapshot) >= getProtocol(snapshot.protocol).first;
-  return hasProposal ? getExperimentPicture(state.scenario) : 'messages';
+  const hasColumns = hasProposal || isManualExperiment(state.scenario);
+  return hasColumns ? getExperimentPicture(state.scenario) : 'messages';
 }

@@ -1,4 +1,8 @@
-import { findContest, listDecisions } from '../../session/explanation/contest';
+import {
+  findContest,
+  findContestWithElections,
+  listDecisions,
+} from '../../session/explanation/contest';
 import { findRoundEnd } from '../../session/explanation/openRound';
 import type { SlotEvent } from '../../session/indexes/slotTrace';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
@@ -38,6 +42,8 @@ export function buildInstancesTimeline(
 interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
   /** Adds a column for each request that lost this slot and moved to another. */
   readonly followsLosers?: boolean;
+  /** Begins with the run's first election, instead of the first that the slot had to wait for. */
+  readonly showsElections?: boolean;
 }
 
 /** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
@@ -55,7 +61,9 @@ export function buildBallotsTimeline(
   const seen = toColumnSource(
     findContest(source, slot, 1) ? source : goBackToDecision(source, slot),
   );
-  const contest = findContest(seen, slot, 1);
+  const contest = options.showsElections
+    ? findContestWithElections(seen, Math.max(slot, seen.terms.first))
+    : findContest(seen, slot, 1);
   const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
   if (!contest) return toTimeline(source, undefined);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });

@@ -10,6 +10,7 @@ import {
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
 import { findCurrentSlot } from '../../session/explanation/currentSlot';
+import { isManualExperiment } from '../../session/lesson/slides';
 import type { PictureName } from '../../session/pictures';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { useForecast } from './useForecast';
@@ -21,6 +22,8 @@ export interface PictureOptions {
   /** The slot that the user has picked for *Ballots*. */
   readonly slot: number | null;
   readonly pannedBy: number;
+  /** Whether Keep sending is on. */
+  readonly isBusy?: boolean;
 }
 
 /**
@@ -29,7 +32,7 @@ export interface PictureOptions {
  */
 export function useTimelineModel(
   present: TimelineSource,
-  { picture, slot, pannedBy }: PictureOptions,
+  { picture, slot, pannedBy, isBusy }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const forecast = useForecast(present);
@@ -41,6 +44,7 @@ export function useTimelineModel(
     if (picture === 'instances')
       return buildInstancesTimeline(source, {
         pannedBy,
+        isBusy,
         showsMessages: true,
         explainsWaiting: true,
       });
@@ -48,8 +52,9 @@ export function useTimelineModel(
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,
       followsLosers: true,
+      showsElections: isManualExperiment(source.scenario),
     });
-  }, [source, picture, slot, pannedBy, messageOptions]);
+  }, [source, picture, slot, pannedBy, isBusy, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions, forecast);
   return useMemo(
     () => (plan ? { ...addPlannedArrows(source, model, plan, messageOptions), plan } : model),

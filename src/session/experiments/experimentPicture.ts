@@ -20,5 +20,9 @@ function simulatePicture(scenario: Scenario): TimelinePicture {
   const branch = createBranch(createRun(scenario, { lenient: true }));
   while (!branch.run.isFinished(branch.snapshot) && branch.eventIndex < MAX_EVENTS)
     if (!branch.forward()) break;
-  return choosePicture(branch).picture === 'ballots' ? 'ballots' : 'messages';
+  const hasConflict = branch.trace.slotEvents.some(
+    (one) => one.kind === 'decision' && one.isConflict,
+  );
+  const hasContest = hasConflict || choosePicture(branch).picture === 'ballots';
+  return hasContest ? 'ballots' : 'messages';
 }

@@ -49,6 +49,28 @@ function start(scenario: Scenario) {
   return { session, state, frames, playOn, put };
 }
 
+function expectSameCaptionsInOnePicture(scenario: Scenario): void {
+  const { session, state, playOn } = start(scenario);
+  const { eventIndex } = state();
+  const pictures = new Set([getShownPicture(state(), false)]);
+  const played = playOn(() => pictures.add(getShownPicture(state(), false)));
+  const end = state().eventIndex;
+  session.playback.seek(eventIndex);
+  const stepped = [getCaption(state(), session.record)];
+  while (state().eventIndex < end && session.playback.nextPhase())
+    if (!state().captionTopic.parts?.every(({ kind }) => kind === 'min'))
+      stepped.push(getCaption(state(), session.record));
+  expect([...new Set(stepped)]).toEqual([...new Set(played)]);
+  expect(pictures.size).toBe(1);
+}
+
+function loadBug(protocol, id): Scenario {
+  const file = `public/scenarios/${getBugLessonId(protocol, id)}.json`;
+  const decoded = decodeScenario(readFileSync(file, 'utf8'));
+  if (!decoded.ok) throw new Error(decoded.reason);
+  return decoded.scenario;
+}
+
 test('an experiment’s crash survives drops before it', () => {
   const experiment = getExperiments('multi').find(({ title }) => title === 'Make a hole');
   const scenario = createExperimentScenario(experiment, { protocol: 'multi', peers: 3 });
@@ -164,18 +186,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     );
 
     test('Play and Next phase show the same captions, in one picture', () => {
-      const { session, state, playOn } = start(create(title));
-      const { eventIndex } = state();
-      const pictures = new Set([getShownPicture(state(), false)]);
-      const played = playOn(() => pictures.add(getShownPicture(state(), false)));
-      const end = state().eventIndex;
-      session.playback.seek(eventIndex);
-      const stepped = [getCaption(state(), session.record)];
-      while (state().eventIndex < end && session.playback.nextPhase())
-        if (!state().captionTopic.parts?.every(({ kind }) => kind === 'min'))
-          stepped.push(getCaption(state(), session.record));
-      expect([...new Set(stepped)]).toEqual([...new Set(played)]);
-      expect(pictures.size).toBe(1);
+      expectSameCaptionsInOnePicture(create(title));
     });
 
     test('it shows every caption for its reading time, ends on the last, and Put still works', () => {
@@ -234,16 +245,39 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     expect(playOn()).not.toContain(getSlides(scenario).at(-1)?.text);
   });
 
+  describe.each(getFeaturedBugs(protocol))('the bug $id', ({ id }) => {
+    test('Play and Next phase show the same captions, in one picture', { tags: ['slow'] }, () => {
+      expectSameCaptionsInOnePicture(loadBug(protocol, id));
+    });
+
+    test('two chosen values are shown in Ballots, and a stale read in Messages', () => {
+      const scenario = loadBug(protocol, id);
+      const expected = scenario.cluster.clerks > 0 ? 'messages' : 'ballots';
+      expect(getShownPicture(start(scenario).state(), false)).toBe(expected);
+    });
+
+    test('a message arrives after each stop that the script has no caption for', () => {
+      const { session, state } = start(loadBug(protocol, id));
+      const countArrivals = () =>
+        state().trace.messages.filter(({ fate }) => fate === 'received').length;
+      while (state().lesson.slide < state().lesson.slides - 1) {
+        const caption = getCaption(state(), session.record);
+        const isScripted = caption === state().lesson.text;
+        const arrivals = countArrivals();
+        expect(session.playback.nextPhase()).toBe(true);
+        if (!isScripted) expect(countArrivals(), caption).toBeGreaterThan(arrivals);
+      }
+    });
+  });
+
   test('each featured bug plays on to its harm', () => {
     expect(getFeaturedBugs(protocol).length).toBeGreaterThanOrEqual(3);
     for (const { id } of getFeaturedBugs(protocol)) {
-      const file = `public/scenarios/${getBugLessonId(protocol, id)}.json`;
-      const decoded = decodeScenario(readFileSync(file, 'utf8'));
-      if (!decoded.ok) throw new Error(decoded.reason);
-      const { state, playOn } = start(decoded.scenario);
+      const scenario = loadBug(protocol, id);
+      const { state, playOn } = start(scenario);
       expect(getPace(getApparentSpeed(state()), false), id).toBe('watched');
       const lanes = getFocusedLanes(state());
-      expect(playOn().at(-1), id).toBe(getSlides(decoded.scenario).at(-1)?.text);
+      expect(playOn().at(-1), id).toBe(getSlides(scenario).at(-1)?.text);
       expect(getFocusedLanes(state()), id).toEqual(lanes);
       const violated = state().snapshot.violations.map(({ property }) => property);
       expect(violated.join(), id).toMatch(/SD-agreement|KV-linearizable/);

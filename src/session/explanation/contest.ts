@@ -154,12 +154,8 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
   if (active.size < minBallots) return null;
 
   const named = new Set([...active, ...own.map(getKey)]);
-  const requests = [...elections.filter((one) => named.has(getKey(one))), ...own].sort(
-    (a, b) => a.id - b.id,
-  );
-  const ballots = [...group(requests, getKey).values()].map((sent) =>
-    explainBallot(source, slot, sent, requests),
-  );
+  const requests = [...elections.filter((one) => named.has(getKey(one))), ...own];
+  const ballots = explainBallots(source, slot, requests);
   // A leader goes on resending its prepare to a server that is down, which is no part of the contest.
   const lastEvent =
     max([...own, ...elections.filter(isInPlay)], (one) =>
@@ -200,6 +196,27 @@ export function findElection(source: RunSource, prepare: TracedMessage): Contest
     ballots: [ballot],
     choices: [],
   };
+}
+
+/** The slot's contest with every election of the run, also before anything is proposed. Null if there is neither. */
+export function findContestWithElections(source: RunSource, slot: number): Contest | null {
+  const contest = findContest(source, slot, 1);
+  const elections = listRequests(source, 'all');
+  const firstEvent = elections[0]?.sentEventIndex;
+  if (firstEvent === undefined || source.eventIndex - firstEvent > MAX_CONTEST_EVENTS)
+    return contest;
+  const ballots = explainBallots(source, slot, [...elections, ...listRequests(source, slot)]);
+  return { slot, lastEvent: source.eventIndex, choices: [], ...contest, firstEvent, ballots };
+}
+
+function explainBallots(
+  source: RunSource,
+  slot: number,
+  requests: readonly TracedMessage[],
+): readonly ContestBallot[] {
+  const inOrder = requests.toSorted((a, b) => a.id - b.id);
+  const byBallot = group(inOrder, (request) => getBallotKey(source, request));
+  return [...byBallot.values()].map((sent) => explainBallot(source, slot, sent, inOrder));
 }
 
 /** The event of the request or proposal that came shortly before this event, or else this event. */
