@@ -42,13 +42,30 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   expect(await countStores()).toBeGreaterThan(1);
 
   await scope.lane('S3', 'restart').press('Enter');
-  await scope.playUntil(scope.narration.getByText('Every store keeps up'));
+  await scope.playUntil(scope.narration.getByText('has caught up'));
   const hasRecovered = async () =>
     Math.min(...(await readMins())) > 6 && (await countStores()) === 1;
   for (let frame = 0; frame < 100 && !(await hasRecovered()); frame++)
     await page.clock.fastForward(100);
   expect(await hasRecovered()).toBe(true);
   await expect(scope.pictureChoice('Messages')).toBeChecked();
+});
+
+test('the log’s edge stays in place through a crash and a catch-up', async ({ page }) => {
+  const scope = await openSandbox(page);
+  const getEdge = async () => (await scope.panel('Log').boundingBox()).x;
+  await scope.stopClock();
+  await getSwitch(page).click();
+  await scope.playUntil(scope.cell(/^S1, instance 3, decided/));
+  const edge = await getEdge();
+  await scope.lane('S3').press('Enter');
+  await scope.playUntil(scope.narration.getByText('S3 is down'));
+  expect(await getEdge()).toBe(edge);
+  await scope.playUntil(scope.cell(/^S1, instance 8, decided/));
+  await scope.lane('S3', 'restart').press('Enter');
+  await scope.playUntil(scope.narration.getByText('has caught up'));
+  expect(await getEdge()).toBe(edge);
+  await expect(page.locator('.column-body')).toHaveCount(0);
 });
 
 test('a request of the user’s is not shown the answer to an earlier one', async ({ page }) => {

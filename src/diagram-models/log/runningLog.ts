@@ -39,23 +39,36 @@ const LEAST_COLUMNS = { round: 3, columns: 2 };
 /** A new run is about its round, and its log has room for so many slots. */
 const FIRST_COLUMNS = 3;
 
+/** What a run asks of the width that the timeline and the log share. */
+interface Demand {
+  /** The slots in use, and those of them that are not forgotten. */
+  readonly used: number;
+  readonly kept: number;
+  /** About how many columns stand beside the round. */
+  readonly notable: number;
+  /** Whether there has been a fault or a repair since the latest request. */
+  readonly isDisturbed: boolean;
+}
+
+/** A cluster that is kept busy has no columns beside its round, and its log's edge must not move with each fault. */
+const BUSY_DEMAND: Demand = { used: Infinity, kept: Infinity, notable: 0, isDisturbed: false };
+
 /** The room for the log beside the timeline. Without faults it widens once, at the second request. */
 export function measureRunningLog(
   source: LogSource,
-  run: HistorySource,
+  run: HistorySource & { readonly keepsSending?: boolean },
   picture: PictureName,
   isDetailed = false,
 ): LogMeasures {
   const whole = getLogShape(source);
   const shape = { ...whole, fields: whole.fields.map((field) => limitKeys(field, USUAL_KEYS)) };
-  const { used, kept } = countSlots(source, run);
+  const demand = run.keepsSending ? BUSY_DEMAND : findDemand(source, run);
+  const { used, kept, isDisturbed } = demand;
   const measure = (maxColumns: number): LogMeasures =>
     measureLog(shape, clamp(used, LEAST_COLUMNS.columns, maxColumns), 'compact');
-  const notable = picture === 'messages' ? countNotableEntries(run) : Infinity;
+  const notable = picture === 'messages' ? demand.notable : Infinity;
   const neighbour = notable > 1 ? 'columns' : 'round';
   const needed = measure(NEEDED_COLUMNS[neighbour]);
-  const requestedAt = getRequestedAt(run.trace, run.eventIndex);
-  const isDisturbed = run.trace.actions.some((at) => at > requestedAt && at <= run.eventIndex);
   const takesSpareRoom = notable === 0 && !isDisturbed && used > 1;
   const wantedColumns = clamp(used, FIRST_COLUMNS, NEEDED_COLUMNS.round);
   const { hasLeader } = getProtocol(source.snapshot.protocol);
@@ -75,12 +88,16 @@ export function measureRunningLog(
 }
 
 /** The latest request counts before it has a slot, so that the log keeps its width during the round. */
-function countSlots(
-  { snapshot, labels }: LogSource,
-  { trace, eventIndex }: HistorySource,
-): { readonly used: number; readonly kept: number } {
-  const count = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
+function findDemand({ snapshot, labels }: LogSource, run: HistorySource): Demand {
+  const { trace, eventIndex } = run;
+  const requestedAt = getRequestedAt(trace, eventIndex);
+  const count = countSlotEvents(trace.slotEvents, requestedAt);
   const { decidedCount, min } = (trace.slotEvents[count - 1] as SlotEvent).after;
   const used = Math.max(decidedCount + 1, getHighestSlot(snapshot) - labels.first + 1);
-  return { used, kept: used - (min - labels.first) };
+  return {
+    used,
+    kept: used - (min - labels.first),
+    notable: countNotableEntries(run),
+    isDisturbed: trace.actions.some((at) => at > requestedAt && at <= eventIndex),
+  };
 }

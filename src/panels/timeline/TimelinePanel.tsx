@@ -20,6 +20,7 @@ import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
+import { comparesRequests } from '../../session/lesson/slides';
 import type { PictureName } from '../../session/pictures';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
@@ -204,9 +205,6 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const wantedStep = view.lastStep ?? openedRound?.lastStep ?? source.eventIndex;
   const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;
   const openSlot = view.lastStep === null ? openedRound?.slot : undefined;
-  // With Details open, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = hasDetails || zoom < 1 || view.showsAllSlots;
-  const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const pinned = selection.messages;
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));
   const at = useSession(({ lesson }) => session.record.getSlideEventIndex(lesson.slide));
@@ -217,13 +215,22 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const column = useSession((state) =>
     state.selection?.kind === 'instance' ? state.selection.seq : null,
   );
-  const isLesson = useSession(
-    ({ lesson }) => lesson.stepping === 'beats' && lesson.leftAtEvent === null,
-  );
+  const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
+  const isLesson = useSession(({ lesson }) => lesson.stepping === 'beats') && followsScript;
+  const showsWholeRun = followsScript && comparesRequests(source.scenario);
+  // With Details open, or zoomed out, the room that the focus leaves goes to the past.
+  const showsPast = hasDetails || zoom < 1 || view.showsAllSlots || showsWholeRun;
+  const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const showsAllSlots =
-    hasDetails || view.showsAllSlots || isLesson || zoom !== 1 || spacing === 'time';
+    hasDetails ||
+    view.showsAllSlots ||
+    isLesson ||
+    showsWholeRun ||
+    zoom !== 1 ||
+    spacing === 'time';
   // A column that the user has opened is shown as one round, whatever else is asked for.
   const closesRounds = !showsAllSlots || openSlot !== undefined;
+  const isBusy = useSession(({ keepsSending }) => keepsSending);
   // A click on a number of the log shows only that slot's messages.
   const onlySlot = hasDetails ? null : column;
   // A new filter would be given a new plan, so it must not change with the caption.
@@ -244,6 +251,8 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       isStepping: isPaused && isPresent,
       milestone: isPresent ? milestone : undefined,
       closesRounds,
+      // The columns of old faults would push each round to another place.
+      hidesColumns: isBusy,
       openSlot,
     };
   }, [
@@ -257,10 +266,11 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     isPaused,
     milestone,
     closesRounds,
+    isBusy,
     openSlot,
   ]);
   const slot = openedRound?.slot ?? filter.slot ?? column;
-  const model = useTimelineModel(source, { picture, slot, pannedBy }, options);
+  const model = useTimelineModel(source, { picture, slot, pannedBy, isBusy }, options);
   useEffect(() => {
     columnCount.current = model.columns?.columns.length ?? 0;
   });
@@ -299,6 +309,8 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   return (
     <>
       <Timeline
+        // Another run reuses the messages' ids, and its arrows must not slide in from this one's.
+        key={source.scenario.title}
         model={model}
         density="compact"
         name={`Space-time diagram of ${source.snapshot.world.nodes.length} servers`}
