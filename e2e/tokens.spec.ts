@@ -1,3 +1,4 @@
+import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 import { Visitor } from './visitor';
 
@@ -121,4 +122,29 @@ test('in the cluster, pointing at a message and the focus on a server say why', 
   await page.keyboard.press('Tab');
   await cluster.getByRole('button', { name: 'S3, up', exact: true }).focus();
   await expect(card).toHaveText('In instance 0, S3 holds nothing yet.');
+});
+
+test('a stale read’s arrows stay in place, from the grant of the lease to the wrong answer', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.clock.install();
+  await page.goto('./#view=sandbox');
+  await scope.select('Protocol', 'pmmc');
+  await scope.button('See a bug').click();
+  const bug = page.getByRole('menuitem', { name: /lease/ });
+  await expect(bug).toBeVisible();
+  await scope.stopClock();
+  await bug.click();
+  await playFramesUntil(page, scope.narration.getByText('S1 renews the lease'));
+  await page.clock.runFor(1000);
+  const grant = scope
+    .panel('Timeline')
+    .getByLabel(/grant.*S2 to S1/)
+    .last();
+  const { x } = await getMiddle(grant);
+  await scope.playUntil(scope.button('Play'));
+  await page.clock.runFor(1000);
+  await expect(scope.narration).toContainText('a stale value');
+  expect(Math.abs((await getMiddle(grant)).x - x)).toBeLessThan(12);
 });

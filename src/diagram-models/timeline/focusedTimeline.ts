@@ -6,7 +6,7 @@ import { findLaterSlot } from '../../session/explanation/openRound';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
-import { isExperiment } from '../../session/lesson/slides';
+import { comparesRequests, isExperiment, isManualExperiment } from '../../session/lesson/slides';
 import { getMessageSlot, isHeartbeat } from '../../session/narration/messageTitles';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import type { MilestonePart } from '../../session/playback/milestoneParts';
@@ -127,13 +127,22 @@ export function buildFocusedTimeline(
   const landmarks = new Set(zoom === 0 ? findLandmarks(seen) : []);
   const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
   const awaited = findAwaitedTimeout(source);
+  const { delivered, untouched } = findScriptedFates(source, options);
   const timeline = {
     filter,
     lastStep,
     ...(zoom === 1 && span >= minMessages && span <= limit
       ? { firstStep, messageCount: 2 * limit }
       : { messageCount: Math.ceil(Math.max(1, minMessages, Math.min(span, limit)) / zoom) }),
-    pinned: [...pinned, ...landmarks, ...focus.messages, ...told, ...(stepped ? [stepped.id] : [])],
+    pinned: [
+      ...pinned,
+      // What a script delivers is part of its point, even a routine message such as the grant of a lease.
+      ...delivered,
+      ...landmarks,
+      ...focus.messages,
+      ...told,
+      ...(stepped ? [stepped.id] : []),
+    ],
     focusStep,
     keptStep:
       scripted || zoom > 1
@@ -145,6 +154,8 @@ export function buildFocusedTimeline(
           ),
     getEmphasis({ id }) {
       if (id === stepped?.id) return 'pointed';
+      // It causes nothing, and its arrow would cross all later requests.
+      if (untouched.includes(id) && !filter.showsRoutine) return 'absent';
       if (isAboutMin && doneCarriers.has(id)) return 'pointed';
       if (landmarks.has(id) || told.includes(id)) return 'evidence';
       if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
@@ -192,6 +203,20 @@ export function buildFocusedTimeline(
     isScripted: scripted !== null,
   });
   return nameOwnVote(model, explanation);
+}
+
+/** The ids of the messages that a manual script will have delivered when it ends, and of those that it never touches. */
+function findScriptedFates(
+  { scenario, futureTrace, snapshot }: TimelineSource,
+  { slide }: FocusedTimelineOptions,
+): Record<'delivered' | 'untouched', readonly number[]> {
+  const isKnown =
+    slide && futureTrace && isManualExperiment(scenario) && comparesRequests(scenario);
+  const sent = isKnown ? futureTrace.messages.slice(0, snapshot.world.sent) : [];
+  return {
+    delivered: sent.filter(({ fate }) => fate === 'received').map(({ id }) => id),
+    untouched: sent.filter(({ fate }) => fate === 'underWay').map(({ id }) => id),
+  };
 }
 
 /** A script points at a round by its accepts or, before there are any, by a replica's proposal. */

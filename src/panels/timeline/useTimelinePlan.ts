@@ -8,7 +8,7 @@ import {
 import { useSession } from '../../page/hooks/useSession';
 import type { Scenario } from '../../scenario/format';
 import { findRoundEnd } from '../../session/explanation/openRound';
-import { getSlides } from '../../session/lesson/slides';
+import { comparesRequests, getSlides } from '../../session/lesson/slides';
 import type { Forecast } from '../../session/playback/forecast';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 
@@ -47,7 +47,14 @@ export function useTimelinePlan(
         : null;
       const view = { filter, zoom, minMessages, isBare, closesRounds, hidesColumns };
       return buildFocusedTimeline(
-        { ...forecast, eventIndex: roundEnd, snapshot, scenario, vocabulary },
+        {
+          ...forecast,
+          futureTrace: forecast.trace,
+          eventIndex: roundEnd,
+          snapshot,
+          scenario,
+          vocabulary,
+        },
         { ...view, openSlot, slide: openSlot === undefined ? futureSlide : slide },
       );
     },
@@ -96,7 +103,8 @@ function findFutureSlide(
     .filter((event) => event.kind === 'proposal')
     .findLast(({ eventIndex }) => eventIndex <= at);
   const isAboutRound = point?.some((one) => 'chosen' in one && one.chosen === proposal?.slot);
-  return point && isAboutRound ? { point, at } : null;
+  const isInView = isAboutRound || comparesRequests(scenario);
+  return point && isInView ? { point, at } : null;
 }
 
 /**
