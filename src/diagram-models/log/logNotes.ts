@@ -1,5 +1,6 @@
 import { getKvState, getSlotState } from '../../cluster/serverQueries';
 import { decodeOperation, encodeOperation } from '../../paxos/kv';
+import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { LogRowView } from '../../paxos/viewModels';
@@ -7,6 +8,8 @@ import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { LogPartName } from '../../scenario/format/types';
+import type { Fact } from '../../session/explanation/facts';
+import { describeFact } from '../../session/narration/factWords';
 import { getLogCell } from '../../session/queries/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
@@ -17,6 +20,9 @@ export type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
 
 /** More calls, holes or queued commands than this do not fit below the log. */
 export const MAX_LISTED = 4;
+
+export const formatFact = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
+  renderPhrase(describeFact(fact, snapshot.protocol, labels));
 
 const formatSubject = (servers: readonly Address[]): string =>
   `${formatServers(servers)} ${servers.length === 1 ? 'is' : 'are'}`;

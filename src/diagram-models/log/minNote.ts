@@ -1,16 +1,12 @@
-import { renderPhrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
-import type { MinReason } from '../../session/explanation/facts';
-import { findMinReason } from '../../session/explanation/minFacts';
-import { describeFact } from '../../session/narration/factWords';
-import { toSentence } from '../../session/narration/joinClauses';
+import { findHolderFact, findMinReason } from '../../session/explanation/minFacts';
 import { hasBusyClient } from '../../session/playback/visibleChanges';
 import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { findMinStanding, listHolders, type MinStanding } from '../../session/queries/minStanding';
 import type { Address } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
-import { getProgressMarker } from './logFields';
+import { formatFact } from './logNotes';
 import type { LogSource } from './logSource';
 
 /** Null where the log does not explain Min, or where a bug makes the observer forget by another rule. */
@@ -39,12 +35,8 @@ export function describeHoldUp(
   standing: MinStanding | null,
   server: Address,
 ): string | undefined {
-  if (!standing || !listHolders(standing, 'fault').includes(server)) return undefined;
-  const { of } = getProgressMarker(source);
-  const { min, lowestHeard } = standing;
-  const isFurther = (getLogProgress(source.snapshot, server)[of] ?? -1) >= min;
-  if (!isFurther) return of === 'done' ? 'holds Min back' : 'holds clearing back';
-  return lowestHeard < source.labels.first ? 'but not heard' : `but last heard as ${lowestHeard}`;
+  const fact = standing && findHolderFact(source.snapshot, standing, server);
+  return fact ? formatFact(source, fact) : undefined;
 }
 
 /** Why Min is what it is, and in whose view. */
@@ -66,10 +58,8 @@ export function getMinNotes(source: LogSource, standing: MinStanding | null): re
 
   const reason = findMinReason(snapshot, standing, stuck);
   if (!reason) return [];
-  const describe = (fact: MinReason): string =>
-    renderPhrase(toSentence(describeFact(fact, snapshot.protocol, source.labels)));
-  const text = describe(reason);
-  const briefText = describe({ ...reason, kind: 'progressAwaited' });
+  const text = `${formatFact(source, reason)}.`;
+  const briefText = `${formatFact(source, { ...reason, kind: 'progressAwaited' })}.`;
   const isEmphasized = holders.some(({ server }) => highlights?.part?.(server, 'blocking'));
   return [{ kind: 'gc', text, briefText, isEmphasized }];
 }

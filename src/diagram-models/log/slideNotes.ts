@@ -1,8 +1,8 @@
 /* The notes under the log that only slides have. */
 
-import { formatServers } from '../../paxos/ruleText';
-import { formatAddress } from '../../sim/address';
+import { findMinFormula } from '../../session/explanation/minFacts';
 import type { LogColumn, LogNote, LogRow } from '../../ui/diagrams/log/model';
+import { formatFact } from './logNotes';
 import type { LogSource } from './logSource';
 import { findExplainedStanding } from './minNote';
 
@@ -10,14 +10,7 @@ import { findExplainedStanding } from './minNote';
 export function describeMinRule(source: LogSource): readonly LogNote[] {
   const standing = findExplainedStanding({ ...source, explainsMin: 'always' });
   if (!standing) return [];
-  const { observer, min, lowestHeard, holders } = standing;
-  const name = formatAddress(observer);
-  const servers = holders.map(({ server }) => server);
-  const origin = servers.length > 0 ? ` from ${formatServers(servers)}` : '';
-  const hasHeardAll = min > source.labels.first;
-  const text = hasHeardAll
-    ? `${name}’s Min = ${min}: lowest Done heard (${lowestHeard}) + 1`
-    : `${name}’s Min = ${min}: no Done heard${origin}`;
+  const text = formatFact(source, findMinFormula(source.snapshot, standing));
   return [{ kind: 'gc', text }];
 }
 

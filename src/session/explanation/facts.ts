@@ -9,7 +9,19 @@ import type { Address } from '../../sim/address';
  */
 export type Fact = MinFact | SlotFact | AdoptionFact;
 
-export type MinFact = Forgetting | MinWait | MinReason | CollectionHeld;
+export type MinFact = Forgetting | MinWait | MinReason | CollectionHeld | MinFormula | HolderFact;
+
+/** How the observer works out its Min. */
+export interface MinFormula extends Omit<MinWait, 'kind'> {
+  readonly kind: 'minFormula';
+  /** This is null until the observer has heard a Done from every server. */
+  readonly lowestHeard: number | null;
+}
+
+/** Why one server holds Min back: it is behind, or is further than the observer has heard. */
+export type HolderFact =
+  | { readonly kind: 'holderBehind' }
+  | { readonly kind: 'holderUnheard'; readonly lastHeard: number | null };
 
 /** Nothing more can be forgotten without these servers. */
 interface CollectionHeld {

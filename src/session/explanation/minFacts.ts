@@ -13,7 +13,7 @@ import {
 } from '../queries/minStanding';
 import { choosePicture } from './choosePicture';
 import type { ExplainedRun } from './explainRun';
-import type { Forgetting, MinReason, MinWait, MovingDone } from './facts';
+import type { Forgetting, HolderFact, MinFormula, MinReason, MinWait, MovingDone } from './facts';
 import { isRepair } from './recentEvents';
 
 type MinSource = ExplainedRun & { readonly run: Run };
@@ -82,6 +82,29 @@ export function findMinReason(
   return areAllFurther
     ? { kind: 'newerDoneUnheard', done, ...view }
     : { kind: 'lowestDone', ...view };
+}
+
+export function findMinFormula({ protocol }: Snapshot, standing: MinStanding): MinFormula {
+  const { observer, min } = standing;
+  const holders = standing.holders.map(({ server }) => server);
+  const hasHeardAll = min > getProtocol(protocol).first;
+  const lowestHeard = hasHeardAll ? standing.lowestHeard : null;
+  return { kind: 'minFormula', observer, min, holders, lowestHeard };
+}
+
+/** Returns null unless a fault makes this server hold Min back. */
+export function findHolderFact(
+  snapshot: Snapshot,
+  standing: MinStanding,
+  server: Address,
+): HolderFact | null {
+  if (!listHolders(standing, 'fault').includes(server)) return null;
+  const { min, lowestHeard } = standing;
+  const { first, hasLeader } = getProtocol(snapshot.protocol);
+  const { applied, done } = getLogProgress(snapshot, server);
+  const progress = (hasLeader ? applied : done) ?? -1;
+  if (progress < min) return { kind: 'holderBehind' };
+  return { kind: 'holderUnheard', lastHeard: lowestHeard < first ? null : lowestHeard };
 }
 
 /** What the user's faults and repairs have done to Min; null if nothing. */

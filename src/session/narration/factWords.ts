@@ -54,6 +54,16 @@ const FACT_WORDS: FactWords = {
     `${formatAddress(observer)}’s Min is ${min - 1} + 1: the lowest Done that it has heard is ${min - 1}, from ${holders.length > 0 ? nameOrCount(holders) : 'every server'}`,
   newerDoneUnheard: ({ observer, min, holders, done }) =>
     `${formatAddress(observer)}’s Min is ${min - 1} + 1: it last heard Done ${min - 1} from ${nameOrCount(holders)}, whose Done ${done} has not reached it yet`,
+  minFormula: ({ observer, min, holders, lowestHeard }) => {
+    const result = `${formatAddress(observer)}’s Min = ${min}`;
+    if (lowestHeard !== null) return `${result}: lowest Done heard (${lowestHeard}) + 1`;
+    const origin = holders.length > 0 ? ` from ${formatServers(holders)}` : '';
+    return `${result}: no Done heard${origin}`;
+  },
+  // These two follow the label of the server's bar in the log.
+  holderBehind: (_fact, { hasLeader }) => (hasLeader ? 'holds clearing back' : 'holds Min back'),
+  holderUnheard: ({ lastHeard }) =>
+    lastHeard === null ? 'but not heard' : `but last heard as ${lastHeard}`,
 
   holes: ({ slots }, terms) => describeHoles(slots, terms),
   newHoles: ({ slots, later }, terms) =>
