@@ -10,6 +10,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { LogPartName } from '../../scenario/format/types';
 import type { Fact } from '../../session/explanation/facts';
 import { describeFact } from '../../session/narration/factWords';
+import { toSentence } from '../../session/narration/joinClauses';
 import { getLogCell } from '../../session/queries/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
@@ -24,8 +25,8 @@ export const MAX_LISTED = 4;
 export const formatFact = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
   renderPhrase(describeFact(fact, snapshot.protocol, labels));
 
-const formatSubject = (servers: readonly Address[]): string =>
-  `${formatServers(servers)} ${servers.length === 1 ? 'is' : 'are'}`;
+export const formatFactSentence = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
+  renderPhrase(toSentence(describeFact(fact, snapshot.protocol, labels)));
 
 const isPointedAt = ({ highlights }: LogSource, servers: readonly Address[], part: LogPartName) =>
   servers.some((server) => highlights?.part?.(server, part));
@@ -62,8 +63,8 @@ export function describeHoles(source: LogSource, rows: readonly LogRowView[]): r
   }
   return [...waiting].slice(0, MAX_LISTED).map(([slot, servers]) => ({
     kind: 'hole',
-    text: `${formatSubject(servers)} waiting for the hole in ${labels.position} ${slot}.`,
-    briefText: `Applying waits at the hole in ${labels.position} ${slot}.`,
+    text: formatFactSentence(source, { kind: 'holeAwaited', servers, slot }),
+    briefText: formatFactSentence(source, { kind: 'applyingBlocked', slot }),
     isEmphasized: isPointedAt(source, servers, 'waiting'),
   }));
 }

@@ -6,7 +6,7 @@ import { getLogProgress } from '../../session/queries/logMarkers';
 import { findMinStanding, listHolders, type MinStanding } from '../../session/queries/minStanding';
 import type { Address } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
-import { formatFact } from './logNotes';
+import { formatFact, formatFactSentence } from './logNotes';
 import type { LogSource } from './logSource';
 
 /** Null where the log does not explain Min, or where a bug makes the observer forget by another rule. */
@@ -58,8 +58,8 @@ export function getMinNotes(source: LogSource, standing: MinStanding | null): re
 
   const reason = findMinReason(snapshot, standing, stuck);
   if (!reason) return [];
-  const text = `${formatFact(source, reason)}.`;
-  const briefText = `${formatFact(source, { ...reason, kind: 'progressAwaited' })}.`;
+  const text = formatFactSentence(source, reason);
+  const briefText = formatFactSentence(source, { ...reason, kind: 'progressAwaited' });
   const isEmphasized = holders.some(({ server }) => highlights?.part?.(server, 'blocking'));
   return [{ kind: 'gc', text, briefText, isEmphasized }];
 }

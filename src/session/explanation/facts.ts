@@ -74,7 +74,19 @@ export type SlotFact =
   | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
   /** Only this server has the hole, because it has missed the decision. */
   | { readonly kind: 'ownHole'; readonly server: Address; readonly slot: number }
-  | { readonly kind: 'ownHoleFilled'; readonly server: Address; readonly slot: number }
+  | {
+      readonly kind: 'fillingOwnHole' | 'ownHoleFilled';
+      readonly server: Address;
+      readonly slot: number;
+    }
+  /** The server is now proposing a no-op for a hole. */
+  | { readonly kind: 'proposingNoOp'; readonly server: Address; readonly slot: number }
+  /** A no-op has just been decided in this slot, which was a hole. */
+  | { readonly kind: 'fillingHole'; readonly slot: number }
+  /** These replicas can apply nothing more until the hole is filled. */
+  | { readonly kind: 'holeAwaited'; readonly servers: readonly Address[]; readonly slot: number }
+  /** This is the brief form of `holeAwaited`. */
+  | { readonly kind: 'applyingBlocked'; readonly slot: number }
   /** No-ops are decided in these slots, which were holes. `lost` was proposed there, and is chosen nowhere. */
   | { readonly kind: 'filledHoles'; readonly slots: readonly number[]; readonly lost: Value | null }
   | { readonly kind: 'decided'; readonly entries: readonly SlotValue[] }

@@ -72,6 +72,15 @@ const FACT_WORDS: FactWords = {
     `${formatAddress(server)} has a hole in ${position} ${slot}`,
   undecided: ({ slots }, terms) =>
     phrase`${toPhrase(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
+  holeAwaited: ({ servers, slot }, { position }) =>
+    `${formatServers(servers)} ${isOrAre(servers.length)} waiting for the hole in ${position} ${slot}`,
+  applyingBlocked: ({ slot }, { position }) =>
+    phrase`applying waits at the hole in ${position} ${slot}`,
+  proposingNoOp: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} proposes a no-op for the hole in ${position} ${slot}`,
+  fillingHole: ({ slot }, { position }) => phrase`a no-op fills a hole in ${position} ${slot}`,
+  fillingOwnHole: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} catches up and fills its hole in ${position} ${slot}`,
   ownHoleFilled: ({ server, slot }, { position }) =>
     `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
   filledHoles: ({ slots, lost }, terms) => {

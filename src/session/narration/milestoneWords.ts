@@ -162,7 +162,7 @@ function describePrepare(context: Context): Wording | null {
   const proposes = `proposes ${formatValue(value)} in ${place}`;
   const full =
     value === NO_OP && isHole(now, slot)
-      ? `${name} proposes a no-op for the hole in ${place}`
+      ? describeFact({ kind: 'proposingNoOp', server: node, slot }, after.protocol)
       : `${name} ${proposes} and sends prepare`;
   return describeDeed(context, proposes, full);
 }
@@ -240,7 +240,8 @@ function describeDecision(context: Context): Wording | null {
   const learns = describeDeed(context, phrase`learns that ${value} is decided${where}`);
   const state = getServerState(before.world, node);
   if (!state || !isHole(state, slot)) return learns;
-  if (decision.value === NO_OP) return { full: phrase`a no-op fills a hole in ${place}` };
+  if (decision.value === NO_OP)
+    return { full: describeFact({ kind: 'fillingHole', slot }, after.protocol) };
   const later = `${getProtocolLabels(after.protocol).position} ${getLastDecidedSlot(state)}`;
   return { full: phrase`${value} is decided in ${place}, after ${later}` };
 }
@@ -287,7 +288,7 @@ function describeCatchUp(context: Context): Wording | null {
   const state = getServerState(before.world, node);
   const full =
     state && isHole(state, slot)
-      ? `${name} catches up and fills its hole in ${place}`
+      ? describeFact({ kind: 'fillingOwnHole', server: node, slot }, after.protocol)
       : `${name} catches up on ${formatValue(decision.value)} in ${place}`;
   return describeDeed(context, `catches up in ${place}`, full);
 }
