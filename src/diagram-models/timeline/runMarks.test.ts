@@ -37,6 +37,13 @@ test('each request, fault and repair has a mark with a name', () => {
   ]);
 });
 
+test('a merged mark says in words what its number counts', () => {
+  const requests = [1, 2, 3].map((eventIndex) => ({ eventIndex, value: 'x' }));
+  expect(layoutRunMarks({ trace: { requests, actions: [] }, length: 3 }, 4)).toMatchObject([
+    { text: '+3', count: 3, name: 'Go to the outcome of x, the first of 3 requests and faults' },
+  ]);
+});
+
 test('the whole run has a label for each of them', () => {
   const filter = { slot: null, showsRoutine: false, showsPolls: false };
   const model = buildFocusedTimeline(playDemo().source(), { filter, zoom: 0 });

@@ -18,6 +18,8 @@ export interface RunMark {
   readonly kind: 'request' | 'fault' | 'repair' | 'several';
   readonly text: string;
   readonly name: string;
+  /** How many requests, faults and repairs it stands for. */
+  readonly count: number;
   /** Of the first that it stands for. */
   readonly eventIndex: number;
   readonly request?: TracedRequest | undefined;
@@ -66,7 +68,14 @@ const getMarkWidth = (text: string): number =>
 function describeRequest(request: TracedRequest): Unplaced {
   const { text } = getLogEntryLabel(request.value);
   const { eventIndex } = request;
-  return { kind: 'request', text, name: `Go to the outcome of ${text}`, eventIndex, request };
+  return {
+    kind: 'request',
+    text,
+    name: `Go to the outcome of ${text}`,
+    count: 1,
+    eventIndex,
+    request,
+  };
 }
 
 /** Several faults stay red. */
@@ -75,6 +84,7 @@ const merge = (first: Unplaced, count: number): Unplaced => ({
   kind: first.kind === 'fault' ? 'fault' : 'several',
   text: `+${Math.min(count, 999)}`,
   name: `${first.name}, the first of ${count} requests and faults`,
+  count,
 });
 
 /**
@@ -85,7 +95,7 @@ export function layoutRunMarks(source: MarkSource, width: number): readonly RunM
   const { requests, actions } = source.trace;
   const all = placeInOrder(source, width);
   const actionCount = bisectRight(actions, source.length);
-  const ownMarks = all.filter(({ request, text }) => !request && !text.startsWith('+'));
+  const ownMarks = all.filter(({ request, count }) => !request && count === 1);
   if (ownMarks.length === actionCount || requests.length === 0) return all;
 
   const faults = placeInOrder({ ...source, trace: { ...source.trace, requests: [] } }, width);
@@ -138,6 +148,7 @@ function placeInOrder({ trace, records, length }: MarkSource, width: number): re
       kind: isRepair(action) ? 'repair' : 'fault',
       text: getActionText(action),
       name: `Go to where ${faults.join()}`,
+      count: 1,
       eventIndex,
     };
   }
