@@ -1,3 +1,4 @@
+import { decodeOperation } from '../../paxos/kv';
 import type { Value } from '../../paxos/value';
 import { findTerms } from '../../scenario/course/findTerms';
 import type { Scenario } from '../../scenario/format';
@@ -28,7 +29,7 @@ export function findValueMentions(
   others: readonly Value[] = [],
 ): readonly ValueMention[] {
   const badges = others.map((value) => getValueBadge(scenario, value));
-  const hasRead = badges.some((one) => one.text.startsWith('get '));
+  const hasRead = others.some((value) => decodeOperation(value)?.op === 'get');
   const candidates = [...text.matchAll(hasRead ? CANDIDATE_OR_READ : CANDIDATE)];
   return candidates.flatMap(({ 0: word, 1: quoted, index: start }) => {
     const startsSentence = SENTENCE_START.test(text.slice(0, start));
