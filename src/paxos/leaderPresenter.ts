@@ -68,11 +68,11 @@ export function describeLeaderActivity(
     case 'leading':
       return proposal && decided === null
         ? { phase: 2, replies: proposal.votes, needed: needed.votes ?? proposal.majority }
-        : '';
+        : [];
     case 'backing off':
-      return 'pauses';
+      return ['pauses'];
     default:
-      return '';
+      return [];
   }
 }
 

@@ -98,8 +98,11 @@ export interface ServerView extends ServerDetails {
 /** The part of a server's view that depends on its protocol. */
 export interface ServerDetails {
   readonly promised: Ballot | null;
-  /** A few words, or the replies that it is counting; empty if it only replies or is an idle leader. */
-  readonly activity: string | ReplyTally;
+  /**
+   * A few words, in the pieces between which a card may wrap, or the replies that it is counting. It is
+   * empty if the server only replies or is an idle leader.
+   */
+  readonly activity: readonly string[] | ReplyTally;
   /** The round that its proposer runs in this slot. Null where a leader proposes instead. */
   readonly round: ProposerRound | null;
   /** Null if the server is down or has no leader role. */

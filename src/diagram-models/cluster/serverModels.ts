@@ -231,15 +231,15 @@ function getProcessRows(
   isGrouped: boolean,
 ): readonly CardRow[] {
   const rows: CardRow[] = [];
-  const addEnded = (name: string, priority: number) =>
+  const addEnded = (pieces: readonly string[], priority: number) =>
     rows.push({
-      parts: name.split(/(?<=,) /).map((text) => ({ text })),
+      parts: pieces.map((text) => ({ text })),
       priority,
       tone: 'ended',
-      box: name,
+      box: pieces.join(' '),
     });
   const add = (
-    name: string,
+    name: 'scout' | 'commander',
     scope: string,
     details: TextPart[],
     tally: CardRow,
@@ -273,14 +273,14 @@ function getProcessRows(
   const scout = scouts.at(-1);
   if (scout?.ballot) {
     // The activity knows how many promises a bug makes it wait for.
-    const isElecting = typeof activity === 'object' && activity.phase === 1;
+    const isElecting = 'replies' in activity && activity.phase === 1;
     const tally = count(scout, 1, isElecting ? activity.needed : scout.majority);
     add('scout', 'all slots', [ballotPart(scout.ballot)], tally, PRIORITY.scout);
-  } else if (isGrouped && leadership?.active) addEnded('scout: ended', PRIORITY.endedScout);
+  } else if (isGrouped && leadership?.active) addEnded(['scout: ended'], PRIORITY.endedScout);
 
   const own = commanders.findLast((one) => one.slot === slot);
   if (isGrouped && !own && hasCommanderEnded)
-    addEnded(`commander, ${terms.position} ${slot}: ended`, PRIORITY.endedCommander);
+    addEnded(['commander,', `${terms.position} ${slot}: ended`], PRIORITY.endedCommander);
   const shown = own ?? (isGrouped ? commanders[0] : undefined);
   if (shown) {
     const details = [strong(formatBallot(shown.ballot)), formatValue(shown.value)];
@@ -337,7 +337,7 @@ function getActivityRows(
   const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
   const remark = (...parts: TextPart[]) => [{ parts, priority: PRIORITY.remark }];
   if (status === 'crashed') return gone === 'lost' ? [] : remark(term('state on disk'));
-  if (typeof activity === 'object') {
+  if ('replies' in activity) {
     // Scouts and commanders have tallies of their own.
     if (scouts.length + commanders.length > 0) return [];
     const { accepted, round } = view;
@@ -348,10 +348,8 @@ function getActivityRows(
     return [getTallyRow(activity, acceptors, styleIndex)];
   }
   if (omitsRivalry && view.round && view.round.phase !== 'outvoted') return [];
-  if (activity)
-    return [
-      { parts: activity.split(/(?<=,) /).map((text) => ({ text })), priority: PRIORITY.activity },
-    ];
+  if (activity.length > 0)
+    return [{ parts: activity.map((text) => ({ text })), priority: PRIORITY.activity }];
   const { active, own = null, believedLeader = null } = leadership ?? {};
   // Otherwise the heading and the promise already say this.
   const showsRoles = roles.length < ALL_SERVER_ROLES.length;

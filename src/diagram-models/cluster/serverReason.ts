@@ -17,7 +17,7 @@ export function explainServer(view: ServerView, labels: ProtocolLabels): string 
 function listActivities({ status, leadership, activity }: ServerView): readonly string[] {
   if (status === 'crashed') return ['has crashed'];
   const facts = leadership?.active ? [`leads with ${formatBallot(leadership.own)}`] : [];
-  if (typeof activity === 'string') return facts;
+  if (!('replies' in activity)) return facts;
   const { replies, needed, phase } = activity;
   return [
     ...facts,

@@ -14,7 +14,7 @@ export function describeServer(server: ServerContext<BasicTypes>, slot: number):
   const promised = (data && getAt(data.instances, slot))?.acceptor.context.promised ?? null;
   return {
     promised,
-    activity: round && status === 'up' ? describeRound(server, slot, round, promised) : '',
+    activity: round && status === 'up' ? describeRound(server, slot, round, promised) : [],
     round,
     leadership: null,
     scouts: [],
@@ -39,10 +39,10 @@ function describeRound(
   promised: Ballot | null,
 ): ServerDetails['activity'] {
   const proposer = state && getAt(state.instances, slot)?.proposer.context;
-  if (!proposer) return '';
-  if (phase === 'outvoted') return 'preempted, waits';
+  if (!proposer) return [];
+  if (phase === 'outvoted') return ['preempted,', 'waits'];
   // Below a rival's promise or vote, a tally would read as that ballot's.
-  if (compareBallots(promised, ballot) > 0) return `${formatBallot(ballot)} is preempted`;
+  if (compareBallots(promised, ballot) > 0) return [`${formatBallot(ballot)} is preempted`];
   const rules = withEnabledBugs(BASIC_RULES, BASIC_BUGS).proposer;
   return phase === 'preparing'
     ? { phase: 1, replies, needed: rules.promisesNeeded(proposer) }

@@ -20,7 +20,7 @@ export function describeServer(server: ServerContext<PmmcTypes>, slot: number): 
   return {
     promised: adopted,
     activity:
-      describeLease(state?.tenant ?? null) ||
+      describeLease(state?.tenant ?? null) ??
       describeLeaderActivity(leadership, getSlotView(server, slot), {
         promises: countPromisesNeeded(server),
       }),
@@ -50,9 +50,9 @@ function countPromisesNeeded({ state, withEnabledBugs }: ServerContext<PmmcTypes
 export const getRoles = (data: PmmcRecords): readonly ServerRole[] =>
   ALL_SERVER_ROLES.filter((role) => (data as DurablePmmcServer)[role]);
 
-function describeLease(holder: PmmcServer['tenant']): string {
-  if (holder?.value === 'holding') return 'has the lease';
-  return holder?.context.term?.isTooShort ? 'lease too short' : '';
+function describeLease(holder: PmmcServer['tenant']): readonly string[] | null {
+  if (holder?.value === 'holding') return ['has the lease'];
+  return holder?.context.term?.isTooShort ? ['lease too short'] : null;
 }
 
 function getTally({ context }: ScoutState | CommanderState): ConfigurationTally {
