@@ -36,14 +36,15 @@ export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
 }
 
 /** The row itself is the button for its first action. */
-function Row({ row: { name, detail, actions } }: { readonly row: ActionRow }) {
+function Row({ row }: { readonly row: ActionRow }) {
+  const { name, spokenName = name, detail, actions } = row;
   const { act } = useSessionPart('exercise');
   return (
     <li>
       {actions.map(({ verb, label, event }, i) => (
         <ExerciseButton
           key={verb}
-          label={`${label} ${name.replace('→', 'to')}${detail && `, ${detail}`}`.trim()}
+          label={`${label} ${spokenName}${detail && `, ${detail}`}`.trim()}
           onClick={() => act(event)}
         >
           {i > 0 ? (

@@ -25,6 +25,8 @@ export interface ExerciseAction {
 export interface ActionRow {
   readonly key: string;
   readonly name: string;
+  /** A screen reader says this instead of a name with a symbol. */
+  readonly spokenName?: string;
   readonly detail: string;
   readonly actions: readonly ExerciseAction[];
 }
@@ -86,12 +88,13 @@ function getMessageRows(
     .map((envelope) => withMessageAsRead(envelope, world))
     .map(({ id, from, to, message }) => {
       const { status } = getNode(world, to);
-      const { done } = describeMessage(message);
+      const { name, done } = describeMessage(message);
       const action = (verb: 'deliver' | 'drop' | 'duplicate' | 'hold' | 'release', label: string) =>
         ({ verb, label, event: { type: verb, wire: id } }) as const;
       return {
         key: getMessageRowKey(id),
-        name: `${describeMessage(message).name} ${formatAddress(from)} → ${formatAddress(to)}`,
+        name: `${name} ${formatAddress(from)} → ${formatAddress(to)}`,
+        spokenName: `${name} ${formatAddress(from)} to ${formatAddress(to)}`,
         detail: [
           ...describeContents(snapshot, message),
           ...when(showsDone && done !== undefined, `Done ${done}`),

@@ -23,7 +23,7 @@ export function TabbedPanels({ panels }: { readonly panels: PanelGroup }): React
   if (panels.length === 1) return view;
   const tabs = (
     <TabBar
-      name={panels.join(' or ').replace(/ or (\w)/g, (_, letter) => ` or ${letter.toLowerCase()}`)}
+      name={panels.map((name, i) => (i === 0 ? name : name.toLowerCase())).join(' or ')}
       prefix={prefix}
       tabs={panels.map((id) => ({
         id,
