@@ -9,6 +9,10 @@ export interface Phrase {
   /** The fixed text, in the papers' vocabulary. */
   readonly strings: readonly string[];
   readonly values: readonly (PhraseOrString | number)[];
+  /** A presentation says this instead, since its audience does not know the lab's functions. */
+  readonly plain?: Phrase;
+  /** It only says which slot is meant, so a presentation of a single instance leaves it out. */
+  readonly isSlotLabel?: boolean;
 }
 
 /** Plain strings, such as names and user values, are never translated. */
@@ -24,6 +28,16 @@ export function phrase(
 
 /** Wraps built-in text that has no values. */
 export const toPhrase = (text: string): Phrase => ({ strings: [text], values: [] });
+
+export const withPlainForm = (text: Phrase, plain: Phrase): Phrase => ({ ...text, plain });
+
+/** Returns " in instance 2", with the leading space. */
+export const inSlot = (position: string, slot: number): Phrase => ({
+  ...phrase` in ${position} ${slot}`,
+  isSlotLabel: true,
+});
+
+export const inInstance = (seq: number): Phrase => inSlot('instance', seq);
 
 export const joinPhrases = (parts: readonly PhraseOrString[], separator = ', '): Phrase => ({
   strings: ['', ...parts.slice(1).map(() => separator), ''],

@@ -1,7 +1,7 @@
 import { isJsonEqual } from '../../lib/json';
 import type { RuleFacts } from '../../sim/actor';
 import { type Address, formatAddress } from '../../sim/address';
-import { type PhraseOrString, phrase } from '../phrase';
+import { inInstance, type PhraseOrString, phrase, withPlainForm } from '../phrase';
 import {
   formatOperation,
   formatServers,
@@ -29,9 +29,9 @@ export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
   'clerk.ignoreReply': ({ from }, me) =>
     phrase`${me} ignores ${formatAddress(from)}’s reply: that call has already returned.`,
   'replica.propose': ({ operation, seq }, me) =>
-    phrase`${me} proposes ${formatCall(operation)} in instance ${seq}, the next one it believes to be free.`,
+    phrase`${me} proposes ${formatCall(operation)}${inInstance(seq)}, the next one it believes to be free.`,
   'replica.proposeAgain': ({ operation, lost, seq }, me) =>
-    phrase`${me} lost instance ${lost} to another value: it proposes ${formatCall(operation)} in instance ${seq} instead.`,
+    phrase`${me} lost instance ${lost} to another value: it proposes ${formatCall(operation)}${inInstance(seq)} instead.`,
   'replica.pending': ({ operation }, me) =>
     phrase`${me} receives the request for ${formatCall(operation)} again while it is still pending: it starts no new instance.`,
   'replica.duplicate': ({ operation, isLatest, source }, me) => {
@@ -47,13 +47,18 @@ export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
   'replica.heard': ({ max, applied }, me) =>
     phrase`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it starts polling Status.`,
   'replica.poll': ({ waitsFor, pollMs }, me) =>
-    phrase`${me} polls Status: it does not yet know what is decided in instance ${waitsFor}; it polls again in ${pollMs} ms.`,
+    phrase`${me} polls Status: it does not yet know what is decided${inInstance(waitsFor)}; it polls again in ${pollMs} ms.`,
   'replica.apply': ({ operation, seq }, me) =>
     phrase`${me} applies instance ${seq}: ${formatEntry(operation)}.`,
   'replica.skipRepeated': ({ operation, seq }, me) =>
     phrase`${me} skips instance ${seq}: ${formatCall(operation)} appears earlier in the log and is applied only once.`,
-  'replica.fillHole': ({ seq, waitedMs }, me) =>
-    phrase`${me} has applied nothing for ${waitedMs} ms: it calls Start(${seq}, no-op), to learn what is decided there or to fill the hole.`,
+  'replica.fillHole': ({ seq, waitedMs }, me) => {
+    const starts = withPlainForm(
+      phrase`calls Start(${seq}, no-op)`,
+      phrase`proposes no-op${inInstance(seq)}`,
+    );
+    return phrase`${me} has applied nothing for ${waitedMs} ms: it ${starts}, to learn what is decided there or to fill the hole.`;
+  },
   'service.take': ({ operation, repliesEarly }, me) =>
     phrase`${me} believes it leads, so it handles ${formatCall(operation)} and ${repliesEarly ? 'replies at once, without waiting for the log' : phrase`will reply once it is applied`}.`,
   'service.duplicate': ({ operation, isLatest, isUnanswered }, me) =>

@@ -1,5 +1,12 @@
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import {
+  inInstance,
+  type Phrase,
+  type PhraseOrString,
+  phrase,
+  toPhrase,
+  withPlainForm,
+} from '../../paxos/phrase';
 import {
   type ContextFacts,
   formatCountOfServers,
@@ -86,7 +93,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
 
   'proposer.start': ({ ballot, own, seen, seq = 0 }, me) => {
     const above = seen ? phrase`, above ${formatBallot(seen)}, the highest ballot it has seen` : '';
-    return phrase`${me} starts a round for ${formatValue(own)} in instance ${seq}: it sends prepare with ballot ${formatBallot(ballot)}${above}.`;
+    return phrase`${me} starts a round for ${formatValue(own)}${inInstance(seq)}: it sends prepare with ballot ${formatBallot(ballot)}${above}.`;
   },
   'proposer.retry': ({ ballot, previous, seen }, me) => {
     if (formatBallot(seen) !== formatBallot(previous)) {
@@ -140,9 +147,9 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
   },
 
   'library.startForgotten': ({ seq, value, min }, me) =>
-    phrase`${me} ignores Start(${seq}, ${formatValue(value)}): it has garbage-collected everything below instance ${min}.`,
+    phrase`${me} ${describeIdleStart('ignores', seq, value)}: it has garbage-collected everything below instance ${min}.`,
   'library.startDecided': ({ seq, value, known }, me) =>
-    phrase`${me} sends nothing for Start(${seq}, ${formatValue(value)}): it already knows the decision, ${formatValue(known)}.`,
+    phrase`${me} ${describeIdleStart('sends nothing for', seq, value)}: it already knows the decision, ${formatValue(known)}.`,
   // Requests are rejected; a decision is at most acknowledged.
   'library.ignoreForgotten': ({ kind, answer, from, seq, min }, me) => {
     const ignored = answer === 'ack' ? 'only acknowledges' : 'ignores';
@@ -214,4 +221,11 @@ function whyIgnored({
   if (phase === 'preparing' || phase === 'accepting')
     return phrase`${formatServer(from)} has already replied to that ballot`;
   return 'it needs no more replies of this kind';
+}
+
+function describeIdleStart(verb: string, seq: number, value: Value): Phrase {
+  return withPlainForm(
+    phrase`${verb} Start(${seq}, ${formatValue(value)})`,
+    phrase`does not propose ${formatValue(value)}${inInstance(seq)}`,
+  );
 }

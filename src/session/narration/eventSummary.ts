@@ -4,7 +4,7 @@ import { findHeadlineRule } from '../../cluster/describeRule';
 import { getPresenter } from '../../cluster/presenters';
 import { getSlotState, getTouchedSlots } from '../../cluster/serverQueries';
 import { formatBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { inSlot, type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatServers, formatValue } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Violation } from '../../protocol-api/properties/property';
@@ -207,5 +207,5 @@ function describeChoice(
   slot: string,
 ): PhraseOrString {
   const who = formatServers(acceptors.toSorted((a, b) => a - b));
-  return phrase`${formatValue(value)} is now chosen in ${slot} ${seq}: ${who} accepted it at ${formatBallot(ballot)}`;
+  return phrase`${formatValue(value)} is now chosen${inSlot(slot, seq)}: ${who} accepted it at ${formatBallot(ballot)}`;
 }

@@ -41,13 +41,9 @@ const NARRATION_CACHE: Readonly<Record<VocabularyName, WeakMap<EventSummary, Eve
 export function narrateSummary(summary: EventSummary, vocabulary: VocabularyName): EventNarration {
   const cached = NARRATION_CACHE[vocabulary].get(summary);
   if (cached) return cached;
-  const { headline, instance, details, chosen } = summary;
-  const first = describeSummaryItem(headline);
+  const { details, chosen } = summary;
   const narration = {
-    headline: renderPhrase(
-      instance === null ? first : phrase`Instance ${instance}: ${first}`,
-      vocabulary,
-    ),
+    headline: renderPhrase(describeHeadline(summary), vocabulary),
     details: details.map((item) => ({
       rule: item.rule,
       text: renderPhrase(describeSummaryItem(item), vocabulary),
@@ -56,6 +52,13 @@ export function narrateSummary(summary: EventSummary, vocabulary: VocabularyName
   };
   NARRATION_CACHE[vocabulary].set(summary, narration);
   return narration;
+}
+
+export type Headline = Pick<EventSummary, 'headline' | 'instance'>;
+
+export function describeHeadline({ headline, instance }: Headline): PhraseOrString {
+  const sentence = describeSummaryItem(headline);
+  return instance === null ? sentence : phrase`Instance ${instance}: ${sentence}`;
 }
 
 export function describeSummaryItem(item: EventSummaryItem): PhraseOrString {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ClusterMessage } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import type { Envelope } from '../../sim/world';
-import { getPresentationMessageName, simplifyForPresentation } from './presentationViews';
+import { getPresentationMessageName, narrateForPresentation } from './presentationViews';
 
 const snapshotOf = (protocol: Snapshot['protocol'], instances = 1) =>
   ({ protocol, world: {}, facts: { instances: { size: instances } } }) as unknown as Snapshot;
@@ -25,16 +25,34 @@ test('a message is named by its displayed label in both protocols', () => {
   );
 });
 
-test('the sandbox’s narration is reworded in the presentation’s terms', () => {
-  const sentence = 'S1 ignores S2’s P1B for 1.S1: the p2a of 2.S1 is out.';
-  expect(simplifyForPresentation(snapshotOf('multi'), sentence)).toBe(
+const narrate = (headline, snapshot) =>
+  narrateForPresentation({ headline, instance: null }, snapshot, 'papers');
+
+test('a presentation translates the labs’ notation', () => {
+  const said = 'S1 ignores S2’s P1B for 1.S1: the p2a of 2.S1 is out.';
+  expect(narrate({ said }, snapshotOf('multi'))).toBe(
     'S1 ignores S2’s answer for 1.S1: the accept of 2.S1 is out.',
   );
-  const started = 'S3 sends nothing for Start(0, Bob): it already knows the decision, Ann.';
-  expect(simplifyForPresentation(snapshotOf('basic'), started)).toBe(
-    'S3 does not propose Bob: it already knows the decision, Ann.',
+  expect(narrate({ said: 'reconfigure(S2 S3 S5) wins.' }, snapshotOf('pmmc'))).toBe(
+    '“use S2,S3,S5” wins.',
   );
-  const asked = 'S1 wants x in instance 0.';
-  expect(simplifyForPresentation(snapshotOf('basic'), asked)).toBe('S1 wants x.');
-  expect(simplifyForPresentation(snapshotOf('basic', 2), asked)).toBe(asked);
+});
+
+test.each([
+  [1, ''],
+  [2, ' in instance 0'],
+])('with %i instances, a presentation tells Start as a proposal', (instances, where) => {
+  const because = { seq: 0, value: 'Bob', known: 'Ann', waitedMs: 50 };
+  const tell = (rule) => narrate({ rule, node: 3, because }, snapshotOf('basic', instances));
+  expect(tell('library.startDecided')).toBe(
+    `S3 does not propose Bob${where}: it already knows the decision, Ann.`,
+  );
+  expect(tell('replica.fillHole')).toContain(`it proposes no-op${where}, to learn`);
+});
+
+test('a presentation keeps a value that reads like the label of an instance', () => {
+  const because = { seq: 0, own: 'x in instance 7', ballot };
+  expect(narrate({ rule: 'proposer.start', node: 1, because }, snapshotOf('basic'))).toBe(
+    'S1 starts a round for x in instance 7: it sends prepare with ballot 1.S1.',
+  );
 });

@@ -1,9 +1,9 @@
 import { RichText } from '../../../page/components/RichText';
-import { useSessionPart } from '../../../page/hooks/useSession';
+import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { formatActionCount } from '../../../scenario/exercise/attempt';
 import type { DeadEnd } from '../../../scenario/exercise/findDeadEnd';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
-import { simplifyForPresentation } from '../../../session/queries/presentationViews';
+import { narrateForPresentation } from '../../../session/queries/presentationViews';
 import { ExerciseButton } from './ExerciseButton';
 
 interface ExerciseVerdictProps {
@@ -21,7 +21,8 @@ interface ExerciseVerdictProps {
 /** Renders nothing while the attempt is open and below par. */
 export function ExerciseVerdict(props: ExerciseVerdictProps) {
   const { attempt, deadEnd, isWarmUp, isIdle, isSolution, onHandIn } = props;
-  const { narrationAt, snapshotAt } = useSessionPart('record');
+  const { summaryAt, snapshotAt } = useSessionPart('record');
+  const vocabulary = useSession(({ preferences }) => preferences.words);
   const { startOver, undoTo } = useSessionPart('exercise');
   const { actions, hasReachedGoal, forbidden, exercise } = attempt;
   const { par, after, explore } = exercise.challenge;
@@ -52,13 +53,14 @@ export function ExerciseVerdict(props: ExerciseVerdictProps) {
     const at = exercise.setup.length + goodEvents + 1;
     const [known = 0, broken = 0] = [at - 1, at].map((i) => snapshotAt(i)?.violations.length);
     // A broken rule takes the headline and the first details, but is often the task and not the mistake.
-    const { headline, details = [] } = narrationAt(at) ?? {};
-    const cause = broken > known ? details[broken - known]?.text : headline;
+    const summary = summaryAt(at);
+    const firstRule = summary?.details[broken - known];
+    const cause = broken > known ? firstRule && { headline: firstRule, instance: null } : summary;
     return (
       <div className="exercise-verdict" data-solved="false">
         <h3>Dead end</h3>
         <p>
-          {!hasCause && cause && `${simplifyForPresentation(exercise.start, cause)} `}
+          {!hasCause && cause && `${narrateForPresentation(cause, exercise.start, vocabulary)} `}
           <b>{reason}</b>
           {isRetryWithheld &&
             ' A real cluster would time out and retry; only the exercise forbids that.'}
