@@ -1,11 +1,15 @@
 import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { phrase, renderPhrase } from '../../paxos/phrase';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { start } from '../../scenario/cluster.testkit';
 import { openRun } from '../explanation/clicks.testkit';
 import { findFalseMilestoneSentences } from './claims/milestones.testkit';
 import { observeRun } from './claims/outcome.testkit';
 import { describeMilestone } from './describeMilestone';
+import { toSentence } from './joinClauses';
+import { nameValue } from './nameValue';
 
 const countWords = (text) => text.split(' ').length;
 
@@ -22,6 +26,25 @@ test('a Put is told in short sentences', () => {
     'S1 has applied a=x and replies to C1.',
     'C1 gets a reply from S1: a=x is answered.',
   ]);
+});
+
+test('a no-op has an article in every phase', () => {
+  const run = openRun({});
+  run.act(start(1, 0, 'no-op'));
+  run.session.playback.showPhaseCaption();
+  expect([run.caption(), ...run.goByPhase(3).map(({ caption }) => caption)]).toEqual([
+    'S1 proposes a no-op in instance 0 and sends prepare.',
+    'A majority promised, so S1 sends accept for the no-op.',
+    'A majority accepted, so the no-op is now chosen.',
+    'S1 learns that the no-op is decided.',
+  ]);
+});
+
+test.each([
+  ['no-op', 'The no-op is now chosen.'],
+  ['pear', 'pear is now chosen.'],
+])('a sentence can begin with the value %s', (value, expected) => {
+  expect(renderPhrase(toSentence(phrase`${nameValue(value)} is now chosen`))).toBe(expected);
 });
 
 /** Sends requests from two clients, with faults between the phases. Returns each milestone's caption, once checked. */

@@ -8,9 +8,10 @@ import type { Milestone } from '../playback/milestones';
 import { summarizeEvent } from './eventSummary';
 import { countWords, toSentence } from './joinClauses';
 import { getWording, type Wording } from './milestoneWords';
+import { countArticles } from './nameValue';
 import { describeSummaryItem } from './narrator';
 
-/** A second part is left out if it would make the sentence longer than this. */
+/** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
 const MAX_WORDS = 14;
 
 /** The caption is read on every change of the session's state. */
@@ -31,7 +32,7 @@ function describeParts(parts: readonly MilestonePart[]): PhraseOrString {
   const others = parts.filter((part) => part !== main && part.kind !== 'min');
   const pair = others
     .flatMap((part) => join(first, getWording(part, parts), part.kind === main.kind) ?? [])
-    .find((text) => countWords(text) <= MAX_WORDS);
+    .find((text) => countWords(text) - countArticles(text) <= MAX_WORDS);
   return toSentence(pair ?? first.full);
 }
 

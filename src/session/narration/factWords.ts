@@ -1,5 +1,11 @@
 import { formatBallot } from '../../paxos/ballot';
-import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import {
+  joinPhrases,
+  type PhraseOrString,
+  phrase,
+  renderPhrase,
+  toPhrase,
+} from '../../paxos/phrase';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
 import type { Vote } from '../../paxos/vote';
@@ -7,6 +13,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Fact, Forgetting, MovingDone, SlotValue } from '../explanation/facts';
+import { nameValue } from './nameValue';
 import { isOrAre } from './obstacles';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -105,7 +112,7 @@ const FACT_WORDS: FactWords = {
     `${formatAddress(server)} was behind, so it first tried ${formatValue(value)} in ${formatSlots(slots, terms)} and learned ${slots.length === 1 ? 'its value' : 'their values'}`,
 
   adopting: ({ proposer, value, slot }, { position }) =>
-    `${formatAddress(proposer)} must propose ${formatValue(value)}, which was already accepted in ${position} ${slot}`,
+    phrase`${formatAddress(proposer)} must propose ${nameValue(value)}, which was already accepted in ${position} ${slot}`,
   adopted: ({ proposer, value, reporter, wasChosen }) => {
     const duty = `had to propose it${wasChosen ? ' again' : ''}`;
     return reporter === null
@@ -120,7 +127,7 @@ const FACT_WORDS: FactWords = {
     const count = (slots: readonly number[]): string =>
       slots.length === 1 ? `${position} ${slots[0]}` : `${slots.length} ${position}s`;
     const [first, second] = adopted;
-    const votes = first && !second ? formatValue(first.value) : 'earlier votes';
+    const votes = first && !second ? renderPhrase(nameValue(first.value)) : 'earlier votes';
     const deeds = ['is elected'];
     if (first) deeds.push(`adopts ${votes} in ${count(adopted.map(({ slot }) => slot))}`);
     if (filled.length > 0) deeds.push(`fills ${count(filled)} with a no-op`);

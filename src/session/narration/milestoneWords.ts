@@ -21,6 +21,7 @@ import { getMark } from '../playback/visibleChanges';
 import { getHighestSlot } from '../queries/logCells';
 import { describeFact } from './factWords';
 import { describeFault, nameMessage } from './faultWords';
+import { nameNewValue, nameValue } from './nameValue';
 import { getProtocolLabels } from './protocolLabels';
 import { getLeaders } from './requestOutlook';
 
@@ -34,7 +35,7 @@ export interface Wording {
   readonly subject?: Address;
   readonly predicate?: PhraseOrString;
   /** The predicate without its verb, for the second of two such deeds. */
-  readonly object?: string;
+  readonly object?: PhraseOrString;
 }
 
 interface Context extends BranchStep {
@@ -159,11 +160,11 @@ function describePrepare(context: Context): Wording | null {
     return describeDeed(context, `tries again${where} ${withBallot}`);
   const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because.own;
   if (!now || typeof value !== 'string') return null;
-  const proposes = `proposes ${formatValue(value)} in ${place}`;
+  const proposes = phrase`proposes ${nameNewValue(value)} in ${place}`;
   const full =
     value === NO_OP && isHole(now, slot)
       ? describeFact({ kind: 'proposingNoOp', server: node, slot }, after.protocol)
-      : `${name} ${proposes} and sends prepare`;
+      : phrase`${name} ${proposes} and sends prepare`;
   return describeDeed(context, proposes, full);
 }
 
@@ -188,23 +189,24 @@ function describeAccept(context: Context): Wording | null {
   const { values, routine } = describeMessage(sent.message);
   const [proposed] = values;
   if (!proposed) return null;
-  const value = formatValue(proposed.value);
-  const sends = `sends accept for ${value}${where}`;
+  const value = nameValue(proposed.value);
+  const sends = phrase`sends accept for ${value}${where}`;
   const { hasLeader } = getProtocol(after.protocol);
-  if (routine === 'retry') return describeDeed(context, `resends its accept for ${value}${where}`);
+  if (routine === 'retry')
+    return describeDeed(context, phrase`resends its accept for ${value}${where}`);
   if (isAdopted(outcome, proposed.slot) && !hasBug) {
     const adopting = describeFact(
       { kind: 'adopting', proposer: node, ...proposed },
       after.protocol,
     );
-    return describeDeed(context, `adopts ${value} in ${place}`, adopting);
+    return describeDeed(context, phrase`adopts ${value} in ${place}`, adopting);
   }
   if (hasLeader && !isUndecided(after, proposed.slot)) return describeDeed(context, sends);
   if (!hasLeader)
     return describeDeed(context, sends, phrase`a majority promised, so ${name} ${sends}`);
-  const object = `${value} in ${place}`;
-  const full = `${name} proposes ${object} without another phase 1`;
-  return { ...describeDeed(context, `proposes ${object}`, full), object };
+  const object = phrase`${nameNewValue(proposed.value)} in ${place}`;
+  const full = phrase`${name} proposes ${object} without another phase 1`;
+  return { ...describeDeed(context, phrase`proposes ${object}`, full), object };
 }
 
 function describeRejection(context: Context): Wording | null {
@@ -225,7 +227,7 @@ function describeRejection(context: Context): Wording | null {
 function describeChoice({ after, slot, place, where, hasBug }: Context): Wording | null {
   const [choice] = getSlotFacts(after.facts, slot).chosen;
   if (!choice) return null;
-  const isChosen = phrase`${formatValue(choice.value)} is now chosen`;
+  const isChosen = phrase`${nameValue(choice.value)} is now chosen`;
   const brief = phrase`${isChosen} in ${place}`;
   const full = hasBug ? brief : phrase`a majority accepted, so ${isChosen}${where}`;
   return { full, brief };
@@ -235,7 +237,7 @@ function describeDecision(context: Context): Wording | null {
   const { before, after, node, slot, place, where, hasBug } = context;
   const decision = getSlotFacts(after.facts, slot).learned.at(-1);
   if (!decision) return null;
-  const value = formatValue(decision.value);
+  const value = nameValue(decision.value);
   if (hasBug) return describeDeed(context, phrase`decides ${value} in ${place}`);
   const learns = describeDeed(context, phrase`learns that ${value} is decided${where}`);
   const state = getServerState(before.world, node);
@@ -289,7 +291,7 @@ function describeCatchUp(context: Context): Wording | null {
   const full =
     state && isHole(state, slot)
       ? describeFact({ kind: 'fillingOwnHole', server: node, slot }, after.protocol)
-      : `${name} catches up on ${formatValue(decision.value)} in ${place}`;
+      : phrase`${name} catches up on ${nameValue(decision.value)} in ${place}`;
   return describeDeed(context, `catches up in ${place}`, full);
 }
 

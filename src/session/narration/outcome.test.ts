@@ -215,7 +215,7 @@ test('a milestone that covers two instances names both', () => {
     .goByPhase()
     .map(({ caption }) => caption);
   expect(captions.filter((caption) => caption.includes('adopts X'))).toEqual([
-    'S4 adopts X in instance 0 and sends accept for no-op in instance 1.',
+    'S4 adopts X in instance 0 and sends accept for the no-op in instance 1.',
   ]);
 });
 

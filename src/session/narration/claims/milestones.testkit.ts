@@ -33,7 +33,8 @@ const hadHole = (run, slot, server) =>
   );
 const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).firstKept;
 
-const VALUE = '((?:get )?\\S+)';
+/** A no-op must have an article, and no other value may. */
+const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|(?!no-op))((?:get )?\\S+)';
 const IN_SLOT = '(?: in \\w+ (\\d+))?';
 const pattern = (source) => new RegExp(`^${source}$`);
 const toNumbers = (names) => names.match(/\d+/g).map(Number);
@@ -290,11 +291,13 @@ function hasForgotten(run, server, min, last) {
 function splitSentence(sentence) {
   return sentence.split(', and ').flatMap((clause) => {
     const [first, ...others] = clause.split(
-      /(?: and|,) (?=[a-z]\w*s |is (?:elected|pre)|to C|(?:get )?\S+ in slot)(?<!crashes and )/,
+      /(?: and|,) (?=[a-z]\w*s |is (?:elected|pre)|to C|(?:get |a )?\S+ in slot)(?<!crashes and )/,
     );
     const [subject, verb] = first.split(' ');
     const complete = (rest) =>
-      /^(to C|(get )?\S+ in slot)/.test(rest) ? `${subject} ${verb} ${rest}` : `${subject} ${rest}`;
+      /^(to C|(get |a )?\S+ in slot)/.test(rest)
+        ? `${subject} ${verb} ${rest}`
+        : `${subject} ${rest}`;
     return [first.replace(/^the /, 'The '), ...others.map(complete)];
   });
 }
