@@ -2,7 +2,7 @@ import { createContext } from 'react';
 import { phrase } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
 import type { TracedMessage } from '../../session/indexes/runTrace';
-import { getMessageTitleWithRoute } from '../../session/narration/messageTitles';
+import { formatRoute, getPlainMessageTitle } from '../../session/narration/messageTitles';
 import type { PerformAction } from '../../session/sandbox/userActions';
 import type { CurrentBranchReader, Session } from '../../session/session';
 import type { Address } from '../../sim/address';
@@ -90,10 +90,14 @@ export function createWhatIfClicks(
       if (fate === 'received')
         return toAction('drop it', getCommand(MESSAGE_COMMANDS, 'drop'), id, endEventIndex - 1);
       if (fate !== 'dropped' || !record.isDeparture(endEventIndex)) return null;
-      const description = phrase`Let ${getMessageTitleWithRoute(message)} arrive.`;
       return {
         label: 'let it arrive',
-        perform: (session) => getPerform(session)(null, description, endEventIndex - 1),
+        perform(session) {
+          const { calls } = session.store.getState().snapshot.facts;
+          const title = getPlainMessageTitle(message.message, calls);
+          const description = phrase`Let ${title}, ${formatRoute(message)} arrive.`;
+          getPerform(session)(null, description, endEventIndex - 1);
+        },
       };
     },
     atMoment(record, server, eventIndex) {

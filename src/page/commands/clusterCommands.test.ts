@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { callPropose } from '../../dialogs/forms/serverCalls';
 import { decodeScenario } from '../../scenario/format';
 import { playToEnd } from '../../session/branches/branch.testkit';
+import { openRun } from '../../session/explanation/clicks.testkit';
 import { getActiveLeaders } from '../../session/queries/leaderView';
 import { createTestSession } from '../../session/session.testkit';
+import { SANDBOX_CLICKS } from '../clicks/clickActions';
 import { SERVER_COMMANDS } from './clusterCommands';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
@@ -94,4 +96,20 @@ test('a proposer without replies retries when its timer is fired manually', () =
     expect.objectContaining({ kind: 'prepare', ballot: { round: 2, server: 1 } }),
   );
   expect(state().snapshot.world.now).toBeGreaterThan(0);
+});
+
+test.each([
+  ['request', 'request a=x, C1 to S1'],
+  ['reply', 'reply to a=x, S1 to C1'],
+])('a toast names a %s by its operation', (kind, name) => {
+  const { session, state, call, rest } = openRun({});
+  function click() {
+    const message = state().trace.messages.find((one) => one.message.kind === kind);
+    SANDBOX_CLICKS.atPastMessage(session.record, message).perform(session);
+    return state().toast.text;
+  }
+  call();
+  rest();
+  expect(click()).toBe(`Dropped ${name}.`);
+  expect(click()).toBe(`Let ${name} arrive.`);
 });

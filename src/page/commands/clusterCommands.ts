@@ -4,7 +4,7 @@ import type { ServerCall } from '../../protocol-api/protocol';
 import type { ClusterCall, ClusterMessage } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { getMessageTitle } from '../../session/narration/messageTitles';
+import { getPlainMessageTitle } from '../../session/narration/messageTitles';
 import { getLeaderView } from '../../session/queries/leaderView';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import { canExpandRoles, toggleExpandedServer } from '../../session/sandbox/expandRoles';
@@ -23,9 +23,10 @@ const envelopeOf = (snapshot: Snapshot, id: number): Envelope<ClusterMessage> | 
   findEnvelope(snapshot.world, id);
 
 function description(session: Session, id: number, verb: string): PhraseOrString {
-  const envelope = session.store.getState().trace.messages[id - 1];
+  const { trace, snapshot } = session.store.getState();
+  const envelope = trace.messages[id - 1];
   return envelope
-    ? phrase`${verb} ${getMessageTitle(envelope.message)}, ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}.`
+    ? phrase`${verb} ${getPlainMessageTitle(envelope.message, snapshot.facts.calls)}, ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}.`
     : `${verb} the message.`;
 }
 

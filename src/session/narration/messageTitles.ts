@@ -6,7 +6,10 @@ import {
 } from '../../cluster/messages';
 import { ALL_PRESENTERS, describeMessage } from '../../cluster/presenters';
 import { formatBallot } from '../../paxos/ballot';
+import { encodeOperation } from '../../paxos/kv';
 import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import { formatValue } from '../../paxos/ruleText';
+import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import type { ClusterMessage } from '../../protocol-api/world';
 import { getProtocolOf } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
@@ -38,6 +41,18 @@ export function getMessageTitle(message: ClusterMessage): PhraseOrString {
   return phrase`${toPhrase(describeMessage(message).name)}${tag && ` ${tag}`}`;
 }
 
+/** Names a client's message by its operation, which the pictures show: "request a=x" or "reply to a=x". */
+export function getPlainMessageTitle(
+  message: ClusterMessage,
+  calls: readonly ClerkCall[],
+): PhraseOrString {
+  if (isPaxosMessage(message)) return getMessageTitle(message);
+  if (message.kind === 'request')
+    return `request ${formatValue(encodeOperation(message.operation))}`;
+  const call = calls.findLast(({ clerk, id }) => clerk === message.clerk && id === message.id);
+  return call ? `reply to ${formatValue(encodeOperation(call))}` : 'reply';
+}
+
 /** A leader uses one ballot in every slot, so its messages are told apart by their slots. */
 export const sharesBallotAcrossSlots = (message: ClusterMessage): boolean =>
   isPaxosMessage(message) && getProtocolOf(message).hasLeader;
@@ -49,7 +64,7 @@ export function formatDistinguishingSlots(message: ClusterMessage): string | nul
 
 type AddressedMessage = Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>;
 
-function formatRoute({ from, to, message }: AddressedMessage): string {
+export function formatRoute({ from, to, message }: AddressedMessage): string {
   const place = formatMessageSlots(message);
   return `${formatAddress(from)} to ${formatAddress(to)}${place ? `, ${place}` : ''}`;
 }
