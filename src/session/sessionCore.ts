@@ -20,7 +20,7 @@ import {
 import { FOLLOWING, getRemainingLookBack } from './lookBack';
 import { describeScriptRemark } from './narration/describeScriptRemark';
 import { type EventNarration, narrateSummary } from './narration/narrator';
-import { summarizeViolation } from './narration/violationSummaries';
+import { summarizeViolationWithSlot } from './narration/violationSummaries';
 import { createVirtualClock, type FrameScheduler } from './playback/clock';
 import { createPlayer } from './playback/player';
 import type { MemoryCheck } from './playback/runLimits';
@@ -305,7 +305,7 @@ function getBranchState({ snapshot, eventIndex, length, trace }: Branch) {
 
 /** Describes the event's main violation, with the property's statement and id for reference. */
 function getViolationProblem(
-  { violations }: Snapshot,
+  { violations, protocol }: Snapshot,
   at: number,
   vocabulary: VocabularyName,
 ): Problem | null {
@@ -315,7 +315,7 @@ function getViolationProblem(
   const { property, kind } = main;
   const others = all.filter((other) => other !== main).map((other) => other.property);
   const more = others.length > 0 ? ` Also broken: ${others.join(', ')}.` : '';
-  const reason = phrase`${summarizeViolation(main)}. What must hold: “${getPropertyStatement(property)}” (${property}).${more}`;
+  const reason = phrase`${summarizeViolationWithSlot(main, protocol)}. What must hold: “${getPropertyStatement(property)}” (${property}).${more}`;
   return {
     title: VIOLATION_TITLES[kind],
     reason: capitalize(renderPhrase(reason, vocabulary)),

@@ -17,7 +17,7 @@ function getBanners(id: string): readonly (string | null)[] {
     const shown = snapshots.find(({ cue }) => (cue.saying ?? -1) >= step);
     if (!shown) throw new Error(`${id} never reaches step ${step}`);
     const violation = getMainViolation(shown.violations);
-    return [violation && renderPhrase(describeViolation(violation))];
+    return [violation && renderPhrase(describeViolation(violation, shown.protocol))];
   });
 }
 
@@ -33,20 +33,20 @@ test('these slides, and no others, report a broken rule or a safety violation', 
     [
       "01-first-customer 1: Rule broken: S1 proposed in 1.S1 with too few promises.",
       "01-one-seat-sold-twice 1: Rule broken: S1 proposed in 1.S1 with too few promises.",
-      "01-one-seat-sold-twice 2: Safety violated: there are two different values.",
-      "01-one-seat-sold-twice 3: Safety violated: there are two different values.",
+      "01-one-seat-sold-twice 2: Safety violated: two different values are decided in instance 0.",
+      "01-one-seat-sold-twice 3: Safety violated: two different values are decided in instance 0.",
       "02-two-phases 1: Rule broken: S1 proposed in 1.S1 with too few promises.",
       "02-two-phases 2: Rule broken: S1 proposed in 1.S1 with too few promises.",
       "02-two-phases 3: Rule broken: S1 proposed in 1.S1 with too few promises.",
-      "02-two-phases 4: Safety violated: there are two different values.",
+      "02-two-phases 4: Safety violated: two different values are chosen in instance 0.",
       "02-two-phases-quorum 2: Rule broken: S1 proposed in 1.S1 with too few promises.",
-      "02-two-phases-quorum 3: Safety violated: there are two different values.",
-      "03-highest-ballot 4: Safety violated: there are two different values.",
+      "02-two-phases-quorum 3: Safety violated: two different values are decided in instance 0.",
+      "03-highest-ballot 4: Safety violated: two different values are chosen in instance 0.",
       "03-unique-ballots 1: Rule broken: S3 used 1.S1, which is not its own.",
-      "03-unique-ballots 2: Safety violated: there are two different values.",
+      "03-unique-ballots 2: Safety violated: two different values are chosen in instance 0.",
       "03-slow-promise 2: Rule broken: S1 accepted 1.S3, but left its promise at 1.S1.",
       "03-slow-promise 3: Rule broken: S1 accepted 1.S3, but left its promise at 1.S1.",
-      "03-slow-promise 4: Safety violated: there are two different values.",
+      "03-slow-promise 4: Safety violated: two different values are chosen in instance 0.",
       "06-holes 3: Safety violated: S3’s store has diverged.",
       "06-holes 4: Safety violated: S3’s store has diverged.",
       "07-at-most-once 3: Safety violated: S1 applied an operation twice.",
@@ -54,19 +54,19 @@ test('these slides, and no others, report a broken rule or a safety violation', 
       "07-at-most-once-stale-read 3: Safety violated: no order true to real time explains C2’s result.",
       "08-garbage-collection 2: Rule broken: S1 collected garbage too early.",
       "08-garbage-collection 3: Rule broken: S1 collected garbage too early.",
-      "08-garbage-collection 4: Safety violated: there are two different values.",
+      "08-garbage-collection 4: Safety violated: two different values are chosen in instance 0.",
       "10-takeover 3: Rule broken: S3’s value in 1.S3 is not the one chosen in 1.S1.",
-      "10-takeover 4: Safety violated: there are two different values.",
+      "10-takeover 4: Safety violated: two different values are chosen in slot 2.",
       "11-short-replies 7: Rule broken: S1 counted a false vote for 2.S1.",
       "11-short-replies 8: Rule broken: S1 counted a false vote for 2.S1.",
-      "11-short-replies 9: Safety violated: there are two different values.",
+      "11-short-replies 9: Safety violated: one value is chosen and another decided in slot 1.",
       "12-clearing-too-early 3: Rule broken: S1 collected garbage too early.",
       "12-clearing-too-early 4: Rule broken: S1 collected garbage too early.",
       "13-change-at-once 4: Rule broken: S1 has the wrong configuration for slot 2.",
       "13-change-at-once 5: Rule broken: S1 has the wrong configuration for slot 2.",
-      "13-change-at-once 6: Safety violated: there are two different values.",
+      "13-change-at-once 6: Safety violated: two different values are chosen in slot 2.",
       "14-neighbours-byzantine 1: Rule broken: S2’s reply to 1.S3 misreports its vote.",
-      "14-neighbours-byzantine 2: Safety violated: there are two different values.",
+      "14-neighbours-byzantine 2: Safety violated: two different values are chosen in instance 0.",
     ]
   `);
 });

@@ -5,7 +5,7 @@ import { VIOLATION_TITLES, type Violation } from '../../protocol-api/properties/
 import type { Snapshot } from '../../scenario/run';
 import { describeGet } from './describeAnswers';
 import { getProtocolLabels } from './protocolLabels';
-import { describeViolation, summarizeViolation } from './violationSummaries';
+import { describeViolation, summarizeViolationWithSlot } from './violationSummaries';
 
 /** The closing caption of a run that has violated safety: the harm, and the first rule broken on the way to it. */
 export function describeHarm(harm: Violation, snapshot: Snapshot): PhraseOrString {
@@ -15,7 +15,7 @@ export function describeHarm(harm: Violation, snapshot: Snapshot): PhraseOrStrin
     ({ kind, step, proof }) =>
       kind === 'rule' && step <= harm.step && (slot === null || proof.position === slot),
   );
-  return rule ? phrase`${verdict} ${describeViolation(rule)}` : verdict;
+  return rule ? phrase`${verdict} ${describeViolation(rule, snapshot.protocol)}` : verdict;
 }
 
 /** A summary quotes no value, for it must fit in a diagram. A caption has room for them. */
@@ -29,5 +29,5 @@ function nameHarm(harm: Violation, { protocol, facts }: Snapshot): PhraseOrStrin
   const call = facts.calls.find(({ clerk, id }) => clerk === because.clerk && id === because.id);
   return property === 'KV-linearizable' && call?.op === 'get'
     ? `${describeGet(call)}, which is not linearizable`
-    : summarizeViolation(harm);
+    : summarizeViolationWithSlot(harm, protocol);
 }

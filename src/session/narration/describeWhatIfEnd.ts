@@ -22,7 +22,7 @@ export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): P
   if (isBeforePaxos(run.scenario)) return describeLoneDecisions(snapshot);
   const leftAt = departures[0] ?? eventIndex;
   const violation = getMainViolation(snapshot.violations.filter(({ step }) => step >= leftAt));
-  if (violation) return describeViolation(violation);
+  if (violation) return describeViolation(violation, snapshot.protocol);
   const obstacle = describeProgressObstacle(snapshot);
   if (obstacle) return obstacle;
 

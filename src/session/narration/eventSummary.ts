@@ -62,9 +62,9 @@ export function summarizeEvent(
   const worst = getMainViolation(broken);
   return {
     ...(worst
-      ? { headline: toSummaryItem(worst), instance: null }
+      ? { headline: toSummaryItem(worst, after), instance: null }
       : headlineOf(step, fired, chosen)),
-    details: [...broken.map(toSummaryItem), ...fired, ...lossesOf(step)],
+    details: [...broken.map((one) => toSummaryItem(one, after)), ...fired, ...lossesOf(step)],
     chosen,
   };
 }
@@ -162,9 +162,9 @@ function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
   return arriving ? [...losses, { rule: 'network.underWay', said: arriving }] : losses;
 }
 
-const toSummaryItem = (violation: Violation): EventSummaryItem => ({
+const toSummaryItem = (violation: Violation, { protocol }: Snapshot): EventSummaryItem => ({
   rule: violation.property,
-  said: describeViolation(violation),
+  said: describeViolation(violation, protocol),
 });
 
 /** A later ballot that carries the already chosen value does not count. */

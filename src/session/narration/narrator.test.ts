@@ -142,7 +142,7 @@ describe('a headline', () => {
       ]),
     );
     const last = lesson.at(-1);
-    expect(last?.headline).toBe('Safety violated: there are two different values.');
+    expect(last?.headline).toBe('Safety violated: two different values are chosen in instance 0.');
     expect(last?.chosen).toBe(
       'b is now chosen in instance 0: S2 and S3 accepted it at 1.S3, although a already was.',
     );

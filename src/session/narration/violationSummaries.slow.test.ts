@@ -2,11 +2,13 @@ import { expect, test } from 'vitest';
 import { getMainViolationPerStep } from '../../check/mainViolation';
 import { SAFETY_PROPERTIES } from '../../check/properties/all';
 import { renderPhrase } from '../../paxos/phrase';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Violation } from '../../protocol-api/properties/property';
 import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
+import { runToVerdict } from '../../scenario/verdict';
 import { describeViolation, summarizeViolation } from './violationSummaries';
 
-const { files, play } = getBundledScenarios('bugs');
+const { files, load, play } = getBundledScenarios('bugs');
 const VIOLATIONS = new Map(files.map((file) => [file, play(file).violations]));
 
 test('every property has a summary that fits in a diagram, and a rule’s names a server', () => {
@@ -21,12 +23,37 @@ test('every property has a summary that fits in a diagram, and a rule’s names 
   }
 });
 
+test('a disagreement is said to be chosen or decided only if it was at that step', () => {
+  const isDisagreement = ({ property }) => property === 'SD-agreement';
+  const countValues = (entries) => new Set(entries.map(({ value }) => value)).size;
+  const summaries = new Set();
+  for (const [file, violations] of VIOLATIONS) {
+    const violation = violations.find(isDisagreement);
+    if (!violation) continue;
+    const snapshots = [];
+    runToVerdict(load(file), (snapshot) => void snapshots.push(snapshot));
+    const { facts } = snapshots.find((one) => one.violations.some(isDisagreement));
+    const { chosen, learned } = getSlotFacts(facts, violation.proof.position);
+    const claims = {
+      'two different values are chosen': countValues(chosen) > 1,
+      'two different values are decided': countValues(learned) > 1,
+      'one value is chosen and another decided': chosen.some(({ value }) =>
+        learned.some((one) => one.value !== value),
+      ),
+    };
+    const summary = renderPhrase(summarizeViolation(violation));
+    expect(claims[summary], `${file}: ${summary}`).toBe(true);
+    summaries.add(summary);
+  }
+  expect(summaries.size).toBe(3);
+});
+
 test.each<[bug: string, expected: readonly string[]]>([
   [
     'no-promise-check',
     [
       'Rule broken: S2 accepted 1.S1 after promising 1.S3.',
-      'Safety violated: there are two different values.',
+      'Safety violated: two different values are chosen in instance 0.',
     ],
   ],
   [
@@ -34,7 +61,7 @@ test.each<[bug: string, expected: readonly string[]]>([
     [
       'Rule broken: S1 accepted 1.S3, but left its promise at 1.S1.',
       'Rule broken: S1’s value in 2.S1 is not the one chosen in 1.S3.',
-      'Safety violated: there are two different values.',
+      'Safety violated: two different values are chosen in instance 0.',
     ],
   ],
   [
@@ -42,7 +69,7 @@ test.each<[bug: string, expected: readonly string[]]>([
     [
       'Rule broken: S2 forgot that it promised 1.S3.',
       'Rule broken: S3’s value in 1.S3 is not the one chosen in 1.S1.',
-      'Safety violated: there are two different values.',
+      'Safety violated: two different values are chosen in instance 0.',
     ],
   ],
   [
@@ -50,7 +77,7 @@ test.each<[bug: string, expected: readonly string[]]>([
     [
       'Rule broken: S2 forgot that it accepted 1.S1.',
       'Rule broken: S3’s value in 1.S3 is not the one chosen in 1.S1.',
-      'Safety violated: there are two different values.',
+      'Safety violated: two different values are chosen in instance 0.',
     ],
   ],
   [
@@ -58,7 +85,7 @@ test.each<[bug: string, expected: readonly string[]]>([
     [
       'Rule broken: S1 used 1.S1 again.',
       'Rule broken: S1 gave 1.S1 a second value.',
-      'Safety violated: there are two different values.',
+      'Safety violated: two different values are chosen in instance 0.',
     ],
   ],
   [
@@ -67,7 +94,7 @@ test.each<[bug: string, expected: readonly string[]]>([
       'Rule broken: S2 used 1.S1, which is not its own.',
       'Rule broken: S2 leads in 1.S1 with too few promises.',
       'Rule broken: S2 gave 1.S1 a second value.',
-      'Safety violated: there are two different values.',
+      'Safety violated: two different values are decided in slot 1.',
     ],
   ],
   [
@@ -90,8 +117,9 @@ test.each<[bug: string, expected: readonly string[]]>([
     ],
   ],
 ])('%s reports its broken rules, and any harm when it happens', (bug, expected) => {
+  const { protocol } = load(`${bug}.json`).cluster;
   const reports = getMainViolationPerStep(VIOLATIONS.get(`${bug}.json`) ?? []).map((violation) =>
-    renderPhrase(describeViolation(violation)),
+    renderPhrase(describeViolation(violation, protocol)),
   );
   expect(reports).toEqual(expected);
 });

@@ -1,9 +1,11 @@
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import { inSlot, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { VIOLATION_TITLES, type Violation } from '../../protocol-api/properties/property';
+import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
+import { getProtocolLabels } from './protocolLabels';
 
 /** @param who see {@link getNamedServer} */
 type Summarize = (who: string, because: Violation['because'], violation: Violation) => string;
@@ -42,6 +44,15 @@ const describeInvalidBallot: Summarize = (who, { server, ballot, before }) => {
 const describeOtherValue: Summarize = (who, { ballot, at }) =>
   `${who}’s value in ${ballotOf(ballot)} is not the one chosen in ${ballotOf(at)}`;
 
+/** The proof has a quorum for each chosen value, and a deed for each server's decision. */
+const describeDisagreement: Summarize = (_who, _because, { proof }) => {
+  const chosen = new Set(proof.quorums.map(({ value }) => value));
+  const decided = new Set(proof.deeds.map(({ value }) => value));
+  if (chosen.size > 1) return 'two different values are chosen';
+  if (decided.size > 1) return 'two different values are decided';
+  return 'one value is chosen and another decided';
+};
+
 /** For a rule that can do harm of its own. */
 const describeStore =
   (rule: string): Summarize =>
@@ -53,7 +64,7 @@ const describeStore =
  * or a key, so all are short and can be translated.
  */
 const SUMMARIES: Readonly<Record<string, Summarize>> = {
-  'SD-agreement': () => 'there are two different values',
+  'SD-agreement': describeDisagreement,
   'SD-validity': () => 'nobody proposed the value that won',
   'SD-learned-chosen': (who) => `${who} has decided without a majority`,
   'SD-stability': (who) => `${who} took back a decision`,
@@ -163,6 +174,27 @@ export function nameConflictingValues(
   return `Two values${slotTerm ? ` in ${slotTerm} ${proof.position}` : ''}: ${a} and ${b}.`;
 }
 
-/** "Rule broken: S2 accepted 1.S1 after promising 1.S3." */
-export const describeViolation = (violation: Violation): PhraseOrString =>
-  phrase`${VIOLATION_TITLES[violation.kind]}: ${summarizeViolation(violation)}.`;
+/** Adds to the summary of a disagreement the slot in which it happened. */
+export function summarizeViolationWithSlot(
+  violation: Violation,
+  protocol: Snapshot['protocol'],
+): PhraseOrString {
+  const summary = summarizeViolation(violation);
+  const slot = violation.proof.position;
+  if (violation.property !== 'SD-agreement' || slot === null) return summary;
+  return phrase`${summary}${inSlot(getProtocolLabels(protocol).position, slot)}`;
+}
+
+/**
+ * "Rule broken: S2 accepted 1.S1 after promising 1.S3."
+ * @param protocol without it, the sentence names no slot
+ */
+export function describeViolation(
+  violation: Violation,
+  protocol?: Snapshot['protocol'],
+): PhraseOrString {
+  const summary = protocol
+    ? summarizeViolationWithSlot(violation, protocol)
+    : summarizeViolation(violation);
+  return phrase`${VIOLATION_TITLES[violation.kind]}: ${summary}.`;
+}
