@@ -185,16 +185,11 @@ export function summarizeViolationWithSlot(
   return phrase`${summary}${inSlot(getProtocolLabels(protocol).position, slot)}`;
 }
 
-/**
- * "Rule broken: S2 accepted 1.S1 after promising 1.S3."
- * @param protocol without it, the sentence names no slot
- */
+/** "Rule broken: S2 accepted 1.S1 after promising 1.S3." */
 export function describeViolation(
   violation: Violation,
-  protocol?: Snapshot['protocol'],
+  protocol: Snapshot['protocol'],
 ): PhraseOrString {
-  const summary = protocol
-    ? summarizeViolationWithSlot(violation, protocol)
-    : summarizeViolation(violation);
+  const summary = summarizeViolationWithSlot(violation, protocol);
   return phrase`${VIOLATION_TITLES[violation.kind]}: ${summary}.`;
 }

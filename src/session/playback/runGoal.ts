@@ -43,7 +43,7 @@ export const VIOLATION_CONDITION: StopCondition = {
   isAvailable: () => true,
   describeIfMet: ({ before, after }) => {
     const main = getMainViolation(after.violations.slice(before.violations.length));
-    return main && describeViolation(main);
+    return main && describeViolation(main, after.protocol);
   },
 };
 
