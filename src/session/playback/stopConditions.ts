@@ -16,6 +16,8 @@ import { getServerState } from '../../protocol-api/world';
 import { getProtocol, getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
+import { describeFact } from '../narration/factWords';
+import { toSentence } from '../narration/joinClauses';
 import { describeSummaryItem } from '../narration/narrator';
 import { getProtocolLabels } from '../narration/protocolLabels';
 import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal';
@@ -98,7 +100,7 @@ const formatSlot = ({ after }: StopCheckContext, position: number) =>
   `${getProtocolLabels(after.protocol).position} ${position}`;
 
 /** A server has decided a slot beyond one that it has not. */
-function describeNewHole(step: StopCheckContext): string | null {
+function describeNewHole(step: StopCheckContext): PhraseOrString | null {
   const { node } = step.outcome;
   if (node === null || isClerk(node)) return null;
   const [was, is] = [step.before, step.after].map(({ world }) => getServerDataAt(world, node));
@@ -106,7 +108,10 @@ function describeNewHole(step: StopCheckContext): string | null {
   const known = was ? getLastDecidedSlot(was) : -1;
   const last = getLastDecidedSlot(is);
   for (let at = Math.max(getFirstRetainedSlot(is), known + 1); at < last; at++)
-    if (isHole(is, at)) return `${formatAddress(node)} has a hole in ${formatSlot(step, at)}.`;
+    if (isHole(is, at))
+      return toSentence(
+        describeFact({ kind: 'ownHole', server: node, slot: at }, step.after.protocol),
+      );
   return null;
 }
 
