@@ -111,12 +111,15 @@ export function findHolderFact(
 export const findMinWait = (source: MinSource): MinWait | null =>
   findReleasedMin(source) ?? findHeldMin(source);
 
-/** The servers that alone hold up garbage collection, if all of them are down or cut off. */
+/** The servers that hold up garbage collection by being down or cut off, unless it waits for others too. */
 function findAbsentHolders({ run }: MinSource, snapshot: Snapshot): readonly Address[] {
   const standing = findMinStanding(snapshot, run.scenario.cluster);
   if (!standing || standing.isObserverCutOff) return [];
   const absent = listHolders(standing, 'fault');
-  return absent.length === standing.holders.length ? absent : [];
+  // A leader hears from its other followers at the next heartbeat, just after the client's answer.
+  const holdAlone =
+    getProtocol(snapshot.protocol).hasLeader || absent.length === standing.holders.length;
+  return holdAlone ? absent : [];
 }
 
 /** Each server has its own Min, so the fact says whose it means. Null without holders. */
