@@ -142,7 +142,13 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const isWatched = getPace(motion?.speed ?? 0, hop !== null) === 'watched';
   // On an axis of time, every event changes the scale, and the ticks do not slide.
   const slidesAnyMove = isWatched && spacing === 'even';
-  const layout = useSlidingLayout(target, model.plan, motion?.hops ?? null, slidesAnyMove);
+  const layout = useSlidingLayout(
+    target,
+    model.plan,
+    motion?.hops ?? null,
+    slidesAnyMove,
+    isMeasured,
+  );
   const shownStep = getShownStep(hop);
   const { tokens, labels } = useMemo(
     () => (hidesTokens ? { tokens: [], labels: layout.labels } : placeTokens(layout, hop)),

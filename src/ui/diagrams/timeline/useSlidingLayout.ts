@@ -35,15 +35,18 @@ export function useSlidingLayout(
   plan: TimelineModel | undefined,
   hops: readonly Hop[] | null,
   isWatched: boolean,
+  isMeasured: boolean,
 ): TimelineLayout {
   const shown = useRef(layout);
+  // A layout for a guessed size is replaced before anyone sees it.
+  const wasSeen = useRef(false);
   const lastTarget = useRef(layout);
   const [slide, setSlide] = useState<Slide>({ to: layout, plan, hops, from: null, progress: 1 });
   const isNewTarget = layout !== lastTarget.current && layout !== slide.to;
   const wouldJump = isWatched && isNewTarget && hasMoved(lastTarget.current, layout);
   if (slide.plan !== plan || slide.hops !== hops || wouldJump) {
     const hasNewPlan = plan !== undefined && slide.plan !== plan;
-    const mayMove = !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const mayMove = wasSeen.current && !matchMedia('(prefers-reduced-motion: reduce)').matches;
     const slides =
       (hasNewPlan || hops !== null || isWatched) && mayMove && hasMoved(shown.current, layout);
     setSlide({ to: layout, plan, hops, from: slides ? shown.current : null, progress: 0 });
@@ -62,6 +65,7 @@ export function useSlidingLayout(
   const result = from ? blendLayouts(from, layout, easeCubicInOut(progress)) : layout;
   useLayoutEffect(() => {
     shown.current = result;
+    wasSeen.current = isMeasured;
     lastTarget.current = layout;
   });
   return result;
