@@ -181,8 +181,12 @@ function buildArrow(
     ]);
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
   const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
-  const isNamedDrop = focus === 'evidence' && arrow.dropLabel === 'dropped';
-  const drop = isNamedDrop && { dropLabel: `${getText([heading.slice(0, 1)])} dropped` };
+  const isLostOnLink = message.fate === 'dropped' || message.fate === 'lost';
+  const isNamedDrop = focus === 'evidence' && arrow.status === 'dropped' && isLostOnLink;
+  const drop = isNamedDrop && {
+    dropLabel: `${getText([heading.slice(0, 1)])} dropped`,
+    briefDropLabel: arrow.dropLabel,
+  };
   // On a slide, the author decides what is pale.
   const isDeciding =
     focus === 'past' && style.labels === 'by round' && completesMajority(timeline, arrow);

@@ -312,7 +312,7 @@ function getDropRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest {
   };
   if (arrow.focus !== 'evidence') return request;
   // The user's own loss always has a label. Among many arrows, that moves aside or omits the message's name.
-  const shorter = [rows, [[{ text: text.replace(/.* dropped$/, 'dropped') }]]].map((form) => ({
+  const shorter = [rows, [[{ text: arrow.briefDropLabel ?? text }]]].map((form) => ({
     ...request,
     rows: form,
     getCandidates: getCandidatesAroundCross(arrow, form, lanes),

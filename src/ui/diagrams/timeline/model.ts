@@ -169,6 +169,8 @@ export interface TimelineArrow extends Journey {
   readonly reportsVotes?: boolean;
   /** Why it was dropped. */
   readonly dropLabel?: string;
+  /** The same without the message's name, if the label has that. */
+  readonly briefDropLabel?: string | undefined;
   /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
   readonly focus?: 'past' | 'evidence' | 'pointed' | undefined;
   /** A past reply that has completed a majority within the focus has no label, but is not pale. */
