@@ -217,7 +217,8 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   );
   const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
   const isLesson = useSession(({ lesson }) => lesson.stepping === 'beats') && followsScript;
-  const showsWholeRun = followsScript && comparesRequests(source.scenario);
+  // A timeline that stands above its log, as on a phone, has room for only one request.
+  const showsWholeRun = rows !== undefined && followsScript && comparesRequests(source.scenario);
   // With Details open, or zoomed out, the room that the focus leaves goes to the past.
   const showsPast = hasDetails || zoom < 1 || view.showsAllSlots || showsWholeRun;
   const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;

@@ -43,7 +43,13 @@ export function useTimelinePlan(
       if (!forecast || roundEnd === undefined) return null;
       const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
       const futureSlide = followsScript
-        ? findFutureSlide(scenario, forecast, roundEnd, slide)
+        ? findFutureSlide(
+            scenario,
+            forecast,
+            roundEnd,
+            slide,
+            !closesRounds && comparesRequests(scenario),
+          )
         : null;
       const view = { filter, zoom, minMessages, isBare, closesRounds, hidesColumns };
       return buildFocusedTimeline(
@@ -95,6 +101,7 @@ function findFutureSlide(
   { trace, records }: Forecast,
   at: number,
   current: FocusedTimelineOptions['slide'],
+  showsWholeRun: boolean,
 ): NonNullable<FocusedTimelineOptions['slide']> | null {
   const saying = records.snapshotAt(at)?.cue.saying;
   if (current && records.snapshotAt(current.at)?.cue.saying === saying) return current;
@@ -103,7 +110,7 @@ function findFutureSlide(
     .filter((event) => event.kind === 'proposal')
     .findLast(({ eventIndex }) => eventIndex <= at);
   const isAboutRound = point?.some((one) => 'chosen' in one && one.chosen === proposal?.slot);
-  const isInView = isAboutRound || comparesRequests(scenario);
+  const isInView = isAboutRound || showsWholeRun;
   return point && isInView ? { point, at } : null;
 }
 
