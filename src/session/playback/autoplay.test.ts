@@ -284,3 +284,14 @@ describe('the garbage collection that Multi-Paxos rests before', () => {
     expect(session.playback.playOn()).toBe(false);
   });
 });
+
+test('after a leader’s crash, the caption of the next answer does not change before the run rests', () => {
+  const { session, put, playOut } = openTestSandbox({ protocol: 'multi' });
+  put();
+  playOut();
+  session.actions.perform({ type: 'crash', node: 2 }, '');
+  playOut();
+  put();
+  const outcomes = playOut().filter(({ text }) => text.includes('got its answer'));
+  expect(outcomes.map(({ text }) => text)).toEqual([expect.stringContaining('S2 is holding up')]);
+});
