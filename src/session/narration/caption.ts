@@ -80,7 +80,10 @@ function describeTopic(
   if (round)
     return renderPhrase(describeOpenedRound(round, state.snapshot, record), preferences.words);
   if (state.keepsSending && isAutoplayOn(player))
-    return renderPhrase(describeBusyCluster({ ...state, records: record }), preferences.words);
+    return renderPhrase(
+      describeBusyCluster({ ...state, records: record }, state.speed),
+      preferences.words,
+    );
   if (captionTopic === 'newRun') return undefined;
   const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;

@@ -16,6 +16,7 @@ import {
   type ServerStanding,
   type SlotEvent,
 } from '../indexes/slotTrace';
+import { isFastForwarding } from '../playback/busySpeed';
 import { getLogProgress } from '../queries/logMarkers';
 import { getServerRoles } from '../queries/serverRoles';
 import { summarizeActions } from './describeActions';
@@ -35,7 +36,7 @@ import { getLeaders } from './requestOutlook';
  * The caption of Keep sending: what is broken, and how the cluster copes. It leaves out whatever
  * changes with each request, so that it stays long enough to be read.
  */
-export function describeBusyCluster(source: RunSource): PhraseOrString {
+export function describeBusyCluster(source: RunSource, speed: number): PhraseOrString {
   const { snapshot } = source;
   const faults = describeFaults(snapshot);
   // The line above the caption names the obstacle, and offers its remedy.
@@ -52,7 +53,10 @@ export function describeBusyCluster(source: RunSource): PhraseOrString {
     lag ??
     describeFilledHoles(source) ??
     describeProgress(source);
-  return joinPhrases([condition, progress], ' ');
+  const sentences = [condition, progress];
+  if (isFastForwarding({ ...source, eventAt: source.records.eventAt }, speed))
+    sentences.push('Fast-forwarding…');
+  return joinPhrases(sentences, ' ');
 }
 
 const listServers = ({ world }: Snapshot): readonly Address[] =>
@@ -171,11 +175,28 @@ function describeLag(source: RunSource): string | null {
   const behind = replicas.filter(isBehind);
   const [server, other] = new Set([...returned, ...behind]);
   const isAboutRepair = server !== undefined && other === undefined && returned.includes(server);
-  if (!isAboutRepair) return behind.length > 0 ? `${formatServers(behind)} must catch up.` : null;
+  if (!isAboutRepair) return behind.length > 0 ? describeBehind(source, behind, earlier) : null;
   const missed = countMissed(server);
   const slots = `${missed} ${slotName}${missed === 1 ? '' : 's'}`;
   const ending = behind.length > 0 ? 'must catch up' : 'has caught up';
   return `${formatAddress(server)} missed ${slots} and ${ending}.`;
+}
+
+/** Without a leader, a store that has waited long polls seldom, and so may lag behind its own log. */
+function describeBehind(
+  source: RunSource,
+  behind: readonly Address[],
+  earlier: ClusterStanding,
+): string {
+  const { hasLeader, first } = getProtocol(source.snapshot.protocol);
+  const { servers } = getStanding(source, source.eventIndex);
+  const haveDecisions = behind.every((server) => {
+    const { holes, lastDecided } = servers[server - 1] as ServerStanding;
+    return holes === null && lastDecided - first + 1 >= earlier.decidedCount;
+  });
+  return haveDecisions && !hasLeader
+    ? `${formatServers(behind)} will apply the new decisions at the next poll of the log.`
+    : `${formatServers(behind)} must catch up.`;
 }
 
 /** The servers that were down or cut off until the user's latest action. */

@@ -26,8 +26,7 @@ const MAX_CATCH_UP_TIME = msToMicros(1500);
 
 /** The speed at which Keep sending plays. Nothing is hurried while the user aims at a message. */
 export function getBusySpeed(branch: Branch, speed: number, isAiming: boolean): number {
-  const { hasLeader } = getProtocol(branch.snapshot.protocol);
-  const { usual, catchUp } = hasLeader ? FACTORS.withLeader : FACTORS.leaderless;
+  const { usual, catchUp } = getFactors(branch);
   if (isAiming) return speed * usual;
   const isWaiting = branch.snapshot.world.wires.every(({ message }) => isRoutineMessage(message));
   const outsideCatchUp = isWaiting ? usual * WAIT_FACTOR : usual;
@@ -36,8 +35,20 @@ export function getBusySpeed(branch: Branch, speed: number, isAiming: boolean): 
   return Math.max(speed * usual, Math.min(speed, SANDBOX_SPEED) * factor);
 }
 
+type Position = Pick<Branch, 'trace' | 'eventIndex' | 'eventAt' | 'snapshot'>;
+
+/** Whether a catch-up plays at more than twice the usual pace, which would puzzle a user who is not told. */
+export function isFastForwarding(position: Position, speed: number): boolean {
+  const { usual, catchUp } = getFactors(position);
+  const isMuchFaster = Math.min(speed, SANDBOX_SPEED) * catchUp > 2 * speed * usual;
+  return isMuchFaster && isFarBehindAfterRepair(position);
+}
+
+const getFactors = ({ snapshot }: Position): typeof FACTORS.withLeader =>
+  getProtocol(snapshot.protocol).hasLeader ? FACTORS.withLeader : FACTORS.leaderless;
+
 /** Whether the user's latest action was a recent repair, and a connected store is still far behind. */
-function isFarBehindAfterRepair({ trace, eventIndex, eventAt, snapshot }: Branch): boolean {
+function isFarBehindAfterRepair({ trace, eventIndex, eventAt, snapshot }: Position): boolean {
   const { now, nodes, cuts } = snapshot.world;
   const event = eventAt(trace.actions.findLast((at) => at <= eventIndex) ?? 0);
   if (

@@ -152,7 +152,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
             if (caption().includes('has caught up'))
               expect(listApplied()[node - 1]).toBeGreaterThanOrEqual(highest);
             // The sentence on a catch-up changes only its end.
-            const text = caption().replace('has caught up', 'must catch up');
+            const text = caption().replace(/(has caught|must catch) up.*/, '');
             if (shown.at(-1)?.text !== text) shown.push({ text, frameCount: 0 });
             shown.at(-1).frameCount++;
           });
@@ -233,6 +233,32 @@ test('after a proposer’s crash, the caption names the hole and then what fille
   playUntil(() => caption().includes('is a hole'));
   playUntil(() => !caption().includes('is a hole'));
   expect(caption()).toBe('S1 is down. A no-op filled the hole in instance 0.');
+});
+
+test('the caption says when a catch-up is fast-forwarded', () => {
+  const { session, caption, act, playRequests, playUntil } = openBusySandbox();
+  act({ type: 'crash', node: 3 });
+  playRequests(6);
+  session.playback.setSpeed(0.01);
+  act({ type: 'restart', node: 3 });
+  expect(caption()).toMatch(/must catch up\. Fast-forwarding…$/);
+  playUntil(() => caption().includes('has caught up'));
+  expect(caption()).not.toContain('Fast-forwarding');
+});
+
+test('a store that only waits for its poll is not said to have missed anything', () => {
+  const { state, caption, act, playRequests, playUntil } = openBusySandbox();
+  act({ type: 'crash', node: 1 });
+  playRequests(3);
+  act({ type: 'crash', node: 3 });
+  playUntil(() => !state().playing);
+  act({ type: 'restart', node: 1 });
+  const shown = new Set<string>();
+  playRequests(8, () => shown.add(caption()));
+  expect([...shown]).toContain(
+    'S3 is down. S2 will apply the new decisions at the next poll of the log.',
+  );
+  expect([...shown]).not.toContain('S3 is down. S2 must catch up.');
 });
 
 test('the caption follows an election', () => {
