@@ -207,13 +207,39 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
 
 test('the reply to a late accept travels back to its proposer', () => {
   const { session, state } = createTestSession(loadBundled('bugs/no-promise-check'));
+  session.lesson.goToSlide(3);
+  const futureTrace = state().trace;
   session.lesson.goToSlide(2);
-  const source = { ...state(), records: session.record, vocabulary: state().preferences.words };
+  const source = {
+    ...state(),
+    futureTrace,
+    records: session.record,
+    vocabulary: state().preferences.words,
+  };
   const layout = layoutTimeline(buildBallotsTimeline(source, 0), { ...PHONE_PLOT, width: 70 });
   const late = layout.columns.columns.find(({ column }) => column.isLate);
   const tokens = placeTokens(layout, null).tokens.filter(({ x1 }) => x1 === late.x);
   expect(tokens.map(({ journey }) => journey.category)).toEqual(['accepted']);
   expect(tokens[0].y2).toBeLessThan(tokens[0].y1);
+});
+
+test.each([
+  ['keep-own-value', ['accept 1.S3']],
+  ['ignore-P1B', ['accept 1.S3']],
+  ['wish-beats-accepted', ['accept 0.S2']],
+  ['amnesia-vote', []],
+  ['multi-amnesia-vote', []],
+  ['no-promise-check', []],
+  ['lower-ballot-accepted', []],
+  ['scout-needs-one', []],
+])('with the bug %s, only a proposer that breaks the first rule is blamed', (id, expected) => {
+  const { session, state } = createTestSession(loadBundled(`bugs/${id}`));
+  session.lesson.goToSlide(state().lesson.slides - 1);
+  const source = { ...state(), records: session.record, vocabulary: state().preferences.words };
+  const slot = state().snapshot.protocol === 'basic' ? 0 : 1;
+  const { columns } = buildBallotsTimeline(source, slot, { marksBrokenRule: true }).columns;
+  const blamed = columns.filter(({ heading }) => getText(heading).includes('rule broken'));
+  expect(blamed.map(({ heading }) => getText([heading[0]]))).toEqual(expected);
 });
 
 test('a rejection that stands before the promise which caused it says that it came later', () => {

@@ -56,6 +56,8 @@ export interface BallotOptions {
   readonly hidesChosen?: boolean;
   /** Leaves out where each value comes from. */
   readonly hidesOrigins?: boolean;
+  /** Marks a proposal that is the first departure from the protocol. A slide's caption tells that itself. */
+  readonly marksBrokenRule?: boolean;
   isHidden?(message: TracedMessage): boolean;
 }
 
@@ -162,6 +164,13 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   const detail: Detail =
     origin === null ? describeValue(context, phase) : { word: lateness, isKeyWord: true, value };
   const detailLabel = formatDetail(detail);
+  const [violation] = context.snapshot.violations;
+  const isBlamed =
+    context.marksBrokenRule &&
+    origin === null &&
+    kind === 'accept' &&
+    ignoresVote(ballot) &&
+    violation?.step === startedAt;
   const responsesSoFar = context.entries
     .slice(0, position + 1)
     .flatMap((one) => (one.kind === 'phase' && one.phase === phase ? one.responses : []));
@@ -190,7 +199,10 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
       .join(', '),
     firstStep,
     lastStep: Math.max(firstStep, ...steps),
-    heading: [title, detailLabel],
+    heading: [
+      title,
+      isBlamed ? [{ text: '⚠ rule broken', tone: 'warning' }, ...value] : detailLabel,
+    ],
     reason: explainBallotName(ballot.ballot),
     marks: marks.sort((a, b) => a.lane - b.lane),
     footer: footer.length > 0 ? footer : undefined,
@@ -204,6 +216,11 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase),
     minWidth: PHASE_WIDTH,
   };
+}
+
+function ignoresVote({ proposal }: ContestBallot): boolean {
+  const reported = proposal?.highest?.value;
+  return reported !== undefined && reported !== proposal?.value;
 }
 
 /** The second row of a heading. */

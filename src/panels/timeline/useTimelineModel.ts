@@ -52,6 +52,7 @@ export function useTimelineModel(
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,
       followsLosers: true,
+      marksBrokenRule: true,
       showsElections: isManualExperiment(source.scenario),
     });
   }, [source, picture, slot, pannedBy, isBusy, messageOptions]);
