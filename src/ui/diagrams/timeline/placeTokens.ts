@@ -77,7 +77,9 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
           journey: request,
           trailY: proposerY,
         });
-      if (answer)
+      // A late column has no line, so a reply that waits for ever would float above its mark.
+      const isStranded = column.isLate && answer?.isHeld;
+      if (answer && !isStranded)
         routes.push({
           ...line,
           y1: y - offset,
