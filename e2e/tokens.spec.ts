@@ -138,13 +138,12 @@ test('a stale read’s arrows stay in place, from the grant of the lease to the 
   await bug.click();
   await playFramesUntil(page, scope.narration.getByText('S1 renews the lease'));
   await page.clock.runFor(1000);
-  const grant = scope
-    .panel('Timeline')
-    .getByLabel(/grant.*S2 to S1/)
-    .last();
-  const { x } = await getMiddle(grant);
+  const grants = scope.panel('Timeline').getByLabel(/grant.*S2 to S1/);
+  const findLatestGrant = () =>
+    grants.evaluateAll((all) => Math.max(...all.map((one) => one.getBoundingClientRect().x)));
+  const x = await findLatestGrant();
   await scope.playUntil(scope.button('Play'));
   await page.clock.runFor(1000);
   await expect(scope.narration).toContainText('a stale value');
-  expect(Math.abs((await getMiddle(grant)).x - x)).toBeLessThan(12);
+  expect(Math.abs((await findLatestGrant()) - x)).toBeLessThan(12);
 });
