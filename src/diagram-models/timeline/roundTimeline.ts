@@ -85,20 +85,16 @@ export function buildRoundTimeline(
   const isFirstRequest = countRequests(trace, lastStep) < 2;
   const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
     isFirstRequest && kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
-  const { columns: history, notes } = hidesColumns
-    ? { columns: undefined, notes: [] }
-    : buildRoundHistory(seen, {
-        minEntries: ENTRIES_BESIDE_ROUND,
-        isBesideRound: true,
-        isLeftOut: (event) =>
-          belongsToRound(event) || isFirstElection(event) || race?.isLosersProposal(event) === true,
-        requestsFrom: requestedAt,
-        arrowsFrom: model.arrows.find(
-          ({ category }) => category === 'prepare' || category === 'accept',
-        )?.sent.step,
-      });
-  const columns =
-    history && race ? { ...history, columns: [...history.columns, race.column] } : history;
+  const { columns: history, notes } = buildRoundHistory(seen, {
+    minEntries: ENTRIES_BESIDE_ROUND,
+    isBesideRound: true,
+    isLeftOut: (event) =>
+      belongsToRound(event) || isFirstElection(event) || race?.isLosersProposal(event) === true,
+    requestsFrom: requestedAt,
+    arrowsFrom: model.arrows.find(({ category }) => category === 'prepare' || category === 'accept')
+      ?.sent.step,
+  });
+  const columns = race ? { ...history, columns: [...history.columns, race.column] } : history;
   const stubs = model.arrows.filter(({ id, focus }) => {
     const message = trace.messages[id - 1] as TracedMessage;
     // A client's request to a server that is down is why the client has to retry.
@@ -115,7 +111,7 @@ export function buildRoundTimeline(
     stubs,
     namesPhases: true,
     spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],
-    columns,
+    columns: hidesColumns ? undefined : columns,
     openSlot: slot,
     title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,
   };
