@@ -4,6 +4,7 @@ import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
+import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
@@ -13,6 +14,7 @@ import type { RunSource } from '../explanation/recentEvents';
 import {
   type ClusterStanding,
   countSlotEvents,
+  type DecisionEvent,
   type ServerStanding,
   type SlotEvent,
 } from '../indexes/slotTrace';
@@ -91,6 +93,14 @@ function findRecentPast({ trace, eventIndex, snapshot }: RunSource): number {
   return trace.requests[index]?.eventIndex ?? 0;
 }
 
+const listDecisionsSince = (
+  { trace, eventIndex }: RunSource,
+  since: number,
+): readonly DecisionEvent[] =>
+  trace.slotEvents
+    .slice(countSlotEvents(trace.slotEvents, since), countSlotEvents(trace.slotEvents, eventIndex))
+    .filter((event) => event.kind === 'decision');
+
 function describeFaults(snapshot: Snapshot): string | null {
   const cutOff = getCutOffServers(snapshot, listServers(snapshot));
   const hasMinority = cutOff.length > 0 && listConnected(snapshot).length > 0;
@@ -136,11 +146,9 @@ function describeSharedHole(source: RunSource): PhraseOrString | null {
 
 /** A hole is filled within seconds, so what filled it stays for the next request. */
 function describeFilledHoles(source: RunSource): PhraseOrString | null {
-  const { trace, snapshot, eventIndex } = source;
+  const { snapshot } = source;
   const since = Math.max(findRecentPast(source), findLastAction(source));
-  const slots = trace.slotEvents
-    .slice(countSlotEvents(trace.slotEvents, since), countSlotEvents(trace.slotEvents, eventIndex))
-    .filter((event) => event.kind === 'decision')
+  const slots = listDecisionsSince(source, since)
     .filter(({ isFirst, value }) => isFirst && value === NO_OP)
     .map(({ slot }) => slot);
   if (slots.length === 0) return null;
@@ -178,8 +186,21 @@ function describeLag(source: RunSource): string | null {
   if (!isAboutRepair) return behind.length > 0 ? describeBehind(source, behind, earlier) : null;
   const missed = countMissed(server);
   const slots = `${missed} ${slotName}${missed === 1 ? '' : 's'}`;
-  const ending = behind.length > 0 ? 'must catch up' : 'has caught up';
+  const ending =
+    behind.length > 0
+      ? 'must catch up'
+      : `has caught up${describeOrigin(source, server, Math.max(...ends))}`;
   return `${formatAddress(server)} missed ${slots} and ${ending}.`;
+}
+
+/** The messages of a catch-up are no part of the round that is drawn, so the caption names their senders. */
+function describeOrigin(source: RunSource, server: Address, lastMissed: number): string {
+  const { messages } = source.trace;
+  const senders = listDecisionsSince(source, findLastAction(source))
+    .filter((one) => one.server === server && one.slot <= lastMissed)
+    .flatMap(({ causeId }) => messages[(causeId ?? 0) - 1]?.from ?? [])
+    .filter((sender) => sender !== server && !isClerk(sender));
+  return senders.length > 0 ? ` from ${formatServers(sort(new Set(senders)))}` : '';
 }
 
 /** Without a leader, a store that has waited long polls seldom, and so may lag behind its own log. */

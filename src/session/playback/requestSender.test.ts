@@ -210,7 +210,7 @@ test('the caption follows a crash, a recovery and a drop', () => {
   );
   expect([...shown]).toEqual([
     'All servers are up. S3 missed 4 instances and must catch up.',
-    'All servers are up. S3 missed 4 instances and has caught up.',
+    'All servers are up. S3 missed 4 instances and has caught up from S1.',
   ]);
   playRequests(1);
   act({ type: 'drop', wire: state().snapshot.world.sent });
