@@ -12,7 +12,7 @@ export function getReadingMs(caption: string): number {
 /** A caption without its servers, numbers and values, which a reader takes in at a glance. */
 const getWording = (caption: string): string =>
   caption
-    .replace(/\S*[\d=]\S*|(?:[Tt]he |a )?no-op|get \w\b/g, '#')
+    .replace(/\S*[\d=]\S*|no-op|get \w\b/g, '#')
     .replace(/[^\w#]+/g, ' ')
     .trim();
 
