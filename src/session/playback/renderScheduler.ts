@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SessionState } from '../state';
+import { getApparentSpeed } from './apparentSpeed';
 import { createVirtualClock, type FrameScheduler, type VirtualClock } from './clock';
 
 /**
@@ -35,8 +36,10 @@ const ANIMATE_AFTER_FRAMES = 30;
 const READING_SPEED = 0.02;
 
 /** A milestone's caption and its picture must appear together, so they do not take turns. */
-const isNewCaption = (now: SessionState, before: SessionState): boolean =>
-  now.captionTopic !== before.captionTopic && now.speed <= READING_SPEED;
+function isNewCaption(now: SessionState, before: SessionState): boolean {
+  const speed = now.player === 'autoplaying' ? getApparentSpeed(now) : now.speed;
+  return now.captionTopic !== before.captionTopic && speed <= READING_SPEED;
+}
 
 function shouldFastForward(now: SessionState, before: SessionState): boolean {
   const { playing, player, speed, eventIndex, snapshot } = now;
