@@ -1,27 +1,25 @@
-import { bisectRight, greatest, sort } from 'd3-array';
-import { type Ballot, compareBallots } from '../../paxos/ballot';
+import { sort } from 'd3-array';
 import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
-import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { type Address, formatAddress } from '../../sim/address';
-import { countRequests } from '../explanation/openRound';
+import { formatAddress } from '../../sim/address';
 import type { RunSource } from '../explanation/recentEvents';
-import {
-  type ClusterStanding,
-  countSlotEvents,
-  type DecisionEvent,
-  type ServerStanding,
-  type SlotEvent,
-} from '../indexes/slotTrace';
 import { isFastForwarding } from '../playback/busySpeed';
-import { getLogProgress } from '../queries/logMarkers';
-import { getServerRoles } from '../queries/serverRoles';
+import {
+  findConnectedLeader,
+  findLastAction,
+  findRecentPast,
+  getStanding,
+  listConnected,
+  listDecisionsSince,
+  listServers,
+} from './busyRunQueries';
 import { summarizeActions } from './describeActions';
+import { describeLag } from './describeLag';
 import { describeFact } from './factWords';
 import { joinClauses, toSentence } from './joinClauses';
 import {
@@ -30,9 +28,7 @@ import {
   findClusterObstacle,
   getCutOffServers,
   isOrAre,
-  isUp,
 } from './obstacles';
-import { getLeaders } from './requestOutlook';
 
 /**
  * The caption of Keep sending: what is broken, and how the cluster copes. It leaves out whatever
@@ -60,46 +56,6 @@ export function describeBusyCluster(source: RunSource, speed: number): PhraseOrS
     sentences.push('Fast-forwarding…');
   return joinPhrases(sentences, ' ');
 }
-
-const listServers = ({ world }: Snapshot): readonly Address[] =>
-  world.nodes.map(({ address }) => address);
-
-/** The servers that are up and can reach a majority. */
-function listConnected(snapshot: Snapshot): readonly Address[] {
-  const up = listServers(snapshot).filter((server) => isUp(snapshot.world, server));
-  const cutOff = getCutOffServers(snapshot, up);
-  return up.filter((server) => !cutOff.includes(server));
-}
-
-/** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
-function findConnectedLeader(snapshot: Snapshot): Address | undefined {
-  const connected = listConnected(snapshot);
-  const leaders = getLeaders(snapshot.world).filter((server) => connected.includes(server));
-  const getBallot = (server: Address): Ballot | null =>
-    snapshot.facts.campaigns[server - 1]?.ballot ?? null;
-  return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
-}
-
-const getStanding = ({ trace }: RunSource, eventIndex: number): ClusterStanding =>
-  (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
-
-/** The event of the latest fault or repair, or 0. */
-const findLastAction = ({ trace, eventIndex }: RunSource): number =>
-  trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
-
-/** An event that lies about one whole request of each client back. */
-function findRecentPast({ trace, eventIndex, snapshot }: RunSource): number {
-  const index = countRequests(trace, eventIndex) - snapshot.world.clerks.length - 1;
-  return trace.requests[index]?.eventIndex ?? 0;
-}
-
-const listDecisionsSince = (
-  { trace, eventIndex }: RunSource,
-  since: number,
-): readonly DecisionEvent[] =>
-  trace.slotEvents
-    .slice(countSlotEvents(trace.slotEvents, since), countSlotEvents(trace.slotEvents, eventIndex))
-    .filter((event) => event.kind === 'decision');
 
 function describeFaults(snapshot: Snapshot): string | null {
   const cutOff = getCutOffServers(snapshot, listServers(snapshot));
@@ -155,78 +111,6 @@ function describeFilledHoles(source: RunSource): PhraseOrString | null {
   return toSentence(
     describeFact({ kind: 'filledHoles', slots: sort(slots), lost: null }, snapshot.protocol),
   );
-}
-
-/**
- * A server is behind if it has not applied what was decided a whole request ago. A catch-up may be
- * over before its sentence is read, so after a repair the sentence stays, and only its end changes.
- */
-function describeLag(source: RunSource): string | null {
-  const { snapshot } = source;
-  const { first, slotName } = getProtocol(snapshot.protocol);
-  const replicas = listConnected(snapshot).filter((server) =>
-    getServerRoles(snapshot, server).includes('replica'),
-  );
-  const earlier = getStanding(source, findRecentPast(source));
-  const atAction = getStanding(source, findLastAction(source));
-  const ends = atAction.servers.map(({ lastDecided }) => lastDecided);
-  const countMissed = (server: Address): number => Math.max(...ends) - (ends[server - 1] as number);
-  const returned = listReturned(source).filter(
-    (one) => replicas.includes(one) && countMissed(one) > 0,
-  );
-  function isBehind(server: Address): boolean {
-    const { applied } = getLogProgress(snapshot, server);
-    const appliedCount = applied === null ? 0 : applied - first + 1;
-    const lacksMissedSlot = returned.includes(server) && appliedCount < atAction.decidedCount;
-    return lacksMissedSlot || appliedCount < earlier.decidedCount;
-  }
-  const behind = replicas.filter(isBehind);
-  const [server, other] = new Set([...returned, ...behind]);
-  const isAboutRepair = server !== undefined && other === undefined && returned.includes(server);
-  if (!isAboutRepair) return behind.length > 0 ? describeBehind(source, behind, earlier) : null;
-  const missed = countMissed(server);
-  const slots = `${missed} ${slotName}${missed === 1 ? '' : 's'}`;
-  const ending =
-    behind.length > 0
-      ? 'must catch up'
-      : `has caught up${describeOrigin(source, server, Math.max(...ends))}`;
-  return `${formatAddress(server)} missed ${slots} and ${ending}.`;
-}
-
-/** The messages of a catch-up are no part of the round that is drawn, so the caption names their senders. */
-function describeOrigin(source: RunSource, server: Address, lastMissed: number): string {
-  const { messages } = source.trace;
-  const senders = listDecisionsSince(source, findLastAction(source))
-    .filter((one) => one.server === server && one.slot <= lastMissed)
-    .flatMap(({ causeId }) => messages[(causeId ?? 0) - 1]?.from ?? [])
-    .filter((sender) => sender !== server && !isClerk(sender));
-  return senders.length > 0 ? ` from ${formatServers(sort(new Set(senders)))}` : '';
-}
-
-/** Without a leader, a store that has waited long polls seldom, and so may lag behind its own log. */
-function describeBehind(
-  source: RunSource,
-  behind: readonly Address[],
-  earlier: ClusterStanding,
-): string {
-  const { hasLeader, first } = getProtocol(source.snapshot.protocol);
-  const { servers } = getStanding(source, source.eventIndex);
-  const haveDecisions = behind.every((server) => {
-    const { holes, lastDecided } = servers[server - 1] as ServerStanding;
-    return holes === null && lastDecided - first + 1 >= earlier.decidedCount;
-  });
-  return haveDecisions && !hasLeader
-    ? `${formatServers(behind)} will apply the new decisions at the next poll of the log.`
-    : `${formatServers(behind)} must catch up.`;
-}
-
-/** The servers that were down or cut off until the user's latest action. */
-function listReturned(source: RunSource): readonly Address[] {
-  const { servers } = getStanding(source, Math.max(0, findLastAction(source) - 1));
-  return listConnected(source.snapshot).filter((server) => {
-    const { status, isCutOff } = servers[server - 1] as ServerStanding;
-    return status !== 'up' || isCutOff;
-  });
 }
 
 function describeProgress(source: RunSource): PhraseOrString {
