@@ -102,6 +102,7 @@ const MESSAGE_NAME_PATTERNS: Readonly<Record<string, string>> = {
   'heartbeat-reply': 'heartbeat reply',
   'pre-vote-reply': 'pre-vote (denied|granted)',
   lease: 'lease request',
+  grant: 'lease grant',
 };
 
 /**
