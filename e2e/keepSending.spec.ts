@@ -80,6 +80,17 @@ test('a request of the user’s is not shown the answer to an earlier one', asyn
   await expect(status).toHaveText('waiting');
 });
 
+test('a request that meets a fault is not shown the answer to an earlier one', async ({ page }) => {
+  const scope = await openSandbox(page);
+  const status = page.getByRole('list', { name: 'Latest request' }).locator('b');
+  await scope.select('Speed', '0.01');
+  await scope.stopClock();
+  await getSwitch(page).click();
+  await scope.playUntil(status.getByText('ok'));
+  await scope.lane('S1').press('Enter');
+  await expect(status).toHaveText('waiting');
+});
+
 // With a driven clock, the page cannot tell a reload from a new visit.
 test('a reload restores the busy run, with the switch off', async ({ page }) => {
   const scope = new Paxoscope(page);

@@ -3,6 +3,7 @@ import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useS
 import { encodeOperation } from '../../paxos/kv/operation';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import type { Snapshot } from '../../scenario/run';
+import { getRequestedAt } from '../../session/explanation/openRound';
 import { formatClerkCall } from '../../session/queries/keyValue';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
@@ -32,7 +33,11 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   const isRetrying = listed.some(
     ({ returnedAt, tries }) => returnedAt === null && tries.length > 1,
   );
-  const showsAnswer = isKeptBusy && queued === 0 && !isRetrying;
+  const isDisturbed = useSession(({ trace, eventIndex }) => {
+    const actedAt = trace.actions.findLast((at) => at <= eventIndex) ?? 0;
+    return actedAt > getRequestedAt(trace, eventIndex);
+  });
+  const showsAnswer = isKeptBusy && queued === 0 && !isRetrying && !isDisturbed;
   const briefCalls = listed.filter(({ returnedAt }) => !showsAnswer || returnedAt !== null);
   const calls = isBrief ? briefCalls.slice(0, 1) : listed;
   const highlighted = useHighlightedCall();
