@@ -7,6 +7,7 @@ import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
+import { getRequestedAt } from '../explanation/openRound';
 import type { RunSource } from '../explanation/recentEvents';
 import { isFastForwarding } from '../playback/busySpeed';
 import {
@@ -76,11 +77,19 @@ function describeHealth(snapshot: Snapshot): string {
 }
 
 function describeRecentDrop(source: RunSource): PhraseOrString | null {
-  const eventIndex = findLastAction(source);
-  const event = source.records.eventAt(eventIndex);
-  if (event?.type !== 'drop' || eventIndex < findRecentPast(source)) return null;
-  const message = source.trace.messages[event.wire - 1];
-  return joinClauses(summarizeActions([{ eventIndex, event, message }]));
+  const { trace, records } = source;
+  const latest = findLastAction(source);
+  if (records.eventAt(latest)?.type !== 'drop' || latest < findRecentPast(source)) return null;
+  const requestedAt = getRequestedAt(trace, latest);
+  const drops = trace.actions
+    .filter((at) => at >= requestedAt && at <= latest)
+    .flatMap((eventIndex) => {
+      const event = records.eventAt(eventIndex);
+      return event?.type === 'drop'
+        ? { eventIndex, event, message: trace.messages[event.wire - 1] }
+        : [];
+    });
+  return joinClauses(summarizeActions(drops));
 }
 
 function describeElection(snapshot: Snapshot): string | null {

@@ -261,6 +261,13 @@ test('a store that only waits for its poll is not said to have missed anything',
   expect([...shown]).not.toContain('S3 is down. S2 must catch up.');
 });
 
+test('the caption names all drops of one request', () => {
+  const { state, caption, act, playUntil } = openBusySandbox({}, 0.01);
+  playUntil(() => state().snapshot.world.wires.some(({ message }) => message.kind === 'promise'));
+  for (const { id } of state().snapshot.world.wires) act({ type: 'drop', wire: id });
+  expect(caption()).toMatch(/promises.* were dropped\./);
+});
+
 test('the caption follows an election', () => {
   const { caption, act, playRequests } = openBusySandbox({ protocol: 'multi' });
   expect(caption()).toContain('S2 leads');
