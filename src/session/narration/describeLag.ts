@@ -1,4 +1,5 @@
 import { sort } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
 import { formatServers } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
@@ -54,9 +55,15 @@ export function describeLag(source: RunSource): string | null {
 /** The messages of a catch-up are no part of the round that is drawn, so the caption names their senders. */
 function describeOrigin(source: RunSource, server: Address, lastMissed: number): string {
   const { messages } = source.trace;
-  const senders = listDecisionsSince(source, findLastAction(source))
+  const causes = listDecisionsSince(source, findLastAction(source))
     .filter((one) => one.server === server && one.slot <= lastMissed)
-    .flatMap(({ causeId }) => messages[(causeId ?? 0) - 1]?.from ?? [])
+    .flatMap(({ causeId }) => messages[(causeId ?? 0) - 1] ?? []);
+  // Naming a sender would suggest that the server has copied that log.
+  const votes = causes.filter(({ message }) => getMessageCategory(message) === 'accepted');
+  const extent = votes.length < causes.length ? ', partly' : '';
+  if (votes.length > 0) return `${extent} by running Paxos again`;
+  const senders = causes
+    .map(({ from }) => from)
     .filter((sender) => sender !== server && !isClerk(sender));
   return senders.length > 0 ? ` from ${formatServers(sort(new Set(senders)))}` : '';
 }
