@@ -182,6 +182,27 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       expect(playRequests(3) / FRAMES_PER_SECOND / 3).toBeCloseTo(4, 0);
     });
 
+  for (const missed of [5, 20, 100])
+    test(`catching up on ${missed} requests takes at most five seconds, also with a second server down`, {
+      tags: ['slow'],
+    }, () => {
+      for (const second of [2, 3]) {
+        const { session, state, caption, act, playRequests, playUntil } = openBusySandbox({
+          protocol,
+        });
+        act({ type: 'crash', node: 1 });
+        playRequests(missed);
+        act({ type: 'crash', node: second });
+        playUntil(() => !state().playing);
+        session.playback.setSpeed(0.01);
+        act({ type: 'restart', node: 1 });
+        const frameCount = playUntil(
+          () => getReplicaViews(state().snapshot)[0].applied >= missed - 1,
+        );
+        expect(frameCount / FRAMES_PER_SECOND, `S${second}: ${caption()}`).toBeLessThanOrEqual(5);
+      }
+    });
+
   test('a server catches up on 100 requests', { tags: ['slow'] }, () => {
     const { act, playRequests, expectRecovery } = openBusySandbox({ protocol });
     act({ type: 'crash', node: 3 });
