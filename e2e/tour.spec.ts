@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { loadBundled } from '../src/scenario/catalogue.testkit';
 import { TOUR } from '../src/scenario/course/tour';
-import { getSlides } from '../src/session/lesson/slides';
+import { getSlides } from '../src/session/history/slides';
 import { axe } from './axe';
 import { findDrawnTexts, waitForLayout } from './drawnTexts';
 import { findLayoutProblems } from './layoutProblems';

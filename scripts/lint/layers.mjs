@@ -15,7 +15,21 @@ const LAYERS = [
   ['export'],
   ['trace-import'],
   ['cli'],
-  ['session'],
+  [
+    'session',
+    'snapshot',
+    'history',
+    'facts',
+    'stops',
+    'sentences',
+    'state',
+    'views',
+    'playback',
+    'lesson',
+    'drafts',
+    'sandbox',
+    'experiments',
+  ],
   ['ui'],
   ['diagram-models'],
   ['page'],
@@ -93,13 +107,18 @@ function restrictLayer([folder = '', ...subfolders]) {
   const common = folder === 'sim' ? [ONE_PROTOCOL] : [ONE_PROTOCOL, RUNNING_MACHINES];
   if (subfolders.length === 0)
     return [restrict([`src/${folder}/**`], [higherLayers(folder), ...common])];
-  return subfolders.map((subfolder, index) => {
+  const ownFiles = restrict([`src/${folder}/*`], [higherLayers(folder), ...common]);
+  const ordered = subfolders.map((subfolder, index) => {
     // From a panel, `../cluster` is a sibling and `../../cluster` is src/cluster.
     const siblings = subfolders
       .slice(index + 1)
       .flatMap((name) => (FOLDERS.includes(name) ? [`../${name}/**`] : climbingInto([name])));
+    // session.ts assembles the folders below `sandbox`, so those must not import it.
+    const isPartOfSession = folder === 'session' && index < subfolders.indexOf('sandbox');
+    if (isPartOfSession) siblings.push('../session');
     return restrict([`src/${folder}/${subfolder}/**`], [higherLayers(folder, siblings), ...common]);
   });
+  return [ownFiles, ...ordered];
 }
 
 /** Of several overrides that match a file, the last one counts. */

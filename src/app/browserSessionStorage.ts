@@ -5,8 +5,8 @@ import { UNKNOWN_RUN_ID } from '../page/saving/runIds';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
 import type { RunPosition, SavedRunDetails } from '../page/url/place';
-import { type Drawing, formatRound, parsePictureName, parseRound } from '../session/pictures';
-import { parseSavedPlaylist } from '../session/playlist/savedPlaylist';
+import { type Drawing, formatRound, parsePictureName, parseRound } from '../session/facts/pictures';
+import { parseSavedPlaylist } from '../session/lesson/savedPlaylist';
 
 /**
  * Local storage holds the latest session of any tab, and session storage this tab's. Sessions saved

@@ -42,11 +42,11 @@ import type { UrlOptions } from '../page/url/urlHash';
 import { showsRun } from '../page/url/urlOptions';
 import type { ClusterSettings, Scenario } from '../scenario/format';
 import { hasDraftEdits, type LessonDraft } from '../session/drafts/lessonDraft';
-import { isOwnRun } from '../session/lesson/slides';
-import { getDrawing } from '../session/lookBack';
-import { toSavedPlaylist } from '../session/playlist/savedPlaylist';
+import { isOwnRun } from '../session/history/slides';
+import { toSavedPlaylist } from '../session/lesson/savedPlaylist';
 import { createSandboxScenario } from '../session/sandbox/newRun';
 import { createSession, type Session } from '../session/session';
+import { getDrawing } from '../session/state/lookBack';
 import { findFirstPlace } from './firstPlace';
 
 export async function createPageSession(options: PageOptions): Promise<PageSession> {

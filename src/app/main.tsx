@@ -26,7 +26,7 @@ import { createWorkerExplorer } from '../page/workerExplorer';
 import { createPairedExplorer } from '../panels/explore/pairedExplorer';
 import type { Explorer } from '../scenario/explore/types';
 import { fixedHistory, isolateStorage } from '../screens/presentation/embed/isolation';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
+import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import {
   browserHistory,
   browserPlaylistStorage,

@@ -6,8 +6,9 @@ import { SANDBOX_CLICKS } from '../page/clicks/clickActions';
 import { getPageCommand } from '../page/commands/pageCommands';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
 import { TOUR_ID } from '../scenario/course/tour';
-import { getCaption } from '../session/narration/caption';
-import { openNewRun, SANDBOX_SPEED } from '../session/sandbox/newRun';
+import { openNewRun } from '../session/sandbox/newRun';
+import { SANDBOX_SPEED } from '../session/stops/busySpeed';
+import { getCaption } from '../session/views/caption';
 import { openTestPage } from './createPageSession.testkit';
 import { openTab, reload, reloadAtOnce, reloadSlowly, reopenTab } from './tab.testkit';
 

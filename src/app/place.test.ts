@@ -11,8 +11,8 @@ import { showsRun } from '../page/url/urlOptions';
 import { COURSE_LESSONS, COURSE_PARTS } from '../scenario/course/course';
 import { setDraftSlide } from '../session/drafts/editDraft';
 import { getDraftSlides } from '../session/drafts/lessonDraft';
-import { getCaption } from '../session/narration/caption';
 import { openNewRun } from '../session/sandbox/newRun';
+import { getCaption } from '../session/views/caption';
 import { openTab, previewReload, reload, reopenTab } from './tab.testkit';
 
 const LESSON = COURSE_LESSONS[5].id;

@@ -4,7 +4,7 @@ import { fakeDrafts, fakeHistory } from '../page/browser.testkit';
 import type { PageOptions } from '../page/pageSession';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { parseUrlOptions } from '../page/url/urlHash';
-import { getFigureStep } from '../session/playlist/playlistPlayer';
+import { getFigureStep } from '../session/lesson/playlistPlayer';
 import {
   browserHistory,
   browserPlaylistStorage,

@@ -60,14 +60,14 @@ export function withMessageAsRead<T extends { readonly message: ClusterMessage }
   return read === message ? envelope : { ...envelope, message: read };
 }
 
-/** The payload apart from kind and ballot. Long slot maps are cut to the slots around `focus`. */
+/** The payload apart from kind and ballot. Long slot maps are cut to the slots around `currentSlot`. */
 export function getPayloadFields(
   message: ClusterMessage,
   labels: ProtocolLabels,
-  focus: number,
+  currentSlot: number,
 ): readonly MessageField[] {
   return isPaxosMessage(message)
-    ? getPresenterOf(message).getMessageFields(message, labels, focus)
+    ? getPresenterOf(message).getMessageFields(message, labels, currentSlot)
     : getKvMessageFields(message);
 }
 

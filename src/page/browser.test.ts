@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
+import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { browserPreferenceStorage, panelSizeStorage } from './browser';
 import { fetchText } from './scenarios/bundledFiles';
 

@@ -4,7 +4,7 @@ import {
   isValidPreferenceEntry,
   type PreferenceStorage,
   RETIRED_PREFERENCES,
-} from '../session/preferences';
+} from '../session/state/preferences';
 import { type LayoutStorage, PAGE_VIEWS, parseSavedLayout } from './layout';
 import type { StartTimer } from './workerExplorer';
 

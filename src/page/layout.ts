@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Session } from '../session/session';
-import type { SessionState } from '../session/state';
+import type { SessionState } from '../session/state/state';
 import type { PracticeLink } from './url/practiceLink';
 
 export const PANEL_NAMES = [

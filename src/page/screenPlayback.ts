@@ -1,8 +1,8 @@
 import type { Run } from '../scenario/run';
-import { isLesson, isOwnRun } from '../session/lesson/slides';
-import { DEFAULT_POLICY, type PlaybackPolicy } from '../session/playback/playerMachine';
-import { SANDBOX_SPEED } from '../session/sandbox/newRun';
+import { isLesson, isOwnRun } from '../session/history/slides';
 import type { Session } from '../session/session';
+import { DEFAULT_POLICY, type PlaybackPolicy } from '../session/state/playerMachine';
+import { SANDBOX_SPEED } from '../session/stops/busySpeed';
 import type { LayoutStore, PageView } from './layout';
 import { isSandboxView } from './saving/sandboxRuns';
 

@@ -3,8 +3,8 @@ import { type Phrase, phrase, renderPhrase } from '../paxos/phrase';
 import type { VocabularyName } from '../paxos/vocabulary';
 import { isSameVote } from '../paxos/vote';
 import type { Scenario } from '../scenario/format';
-import type { BallotProposal, SlotBallot, SlotVotes } from '../session/queries/slotVotes';
-import { getValueBadge } from '../session/queries/valueBadges';
+import type { BallotProposal, SlotBallot, SlotVotes } from '../session/facts/slotVotes';
+import { getValueBadge } from '../session/facts/valueBadges';
 import { formatAddress } from '../sim/address';
 import type { VoteCell, VoteRow, VotesModel } from '../ui/diagrams/votes/model';
 

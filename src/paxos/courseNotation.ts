@@ -24,13 +24,13 @@ export function formatCourseProposal({ value, reported }: ProposalView): string 
 export const formatCourseVoters = ({ votes }: ProposalView): string =>
   `[${votes.map(formatAddress).join(', ')}]`;
 
-/** "{… 3 more, 4 → A, 5 → B, … and 2 more}": the entries around `focus`, on one line. */
+/** "{… 3 more, 4 → A, 5 → B, … and 2 more}": the entries around `currentSlot`, on one line. */
 export function formatCourseSlotMap<T>(
   all: readonly SlotEntry<T>[],
-  focus: number,
+  currentSlot: number,
   formatEntry: (entry: T) => string,
 ): string {
-  const { entries, earlier, later } = getEntriesAroundSlot(all, focus);
+  const { entries, earlier, later } = getEntriesAroundSlot(all, currentSlot);
   const parts = [
     ...(earlier > 0 ? [`… ${earlier} more`] : []),
     ...entries.map(([slot, entry]) => `${slot} → ${formatEntry(entry)}`),

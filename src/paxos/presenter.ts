@@ -38,11 +38,11 @@ export interface Presenter<T extends ProtocolTypes> {
   describeMessage(message: T['message']): MessageView;
   /** A message that only this presenter can describe. Omit if no bug makes a receiver read less. */
   getMessageAsRead?(message: T['message'], enabledBugs: readonly string[]): unknown;
-  /** The payload apart from kind and ballot. Long slot maps are cut to the slots around `focus`. */
+  /** The payload apart from kind and ballot. Long slot maps are cut to the slots around `currentSlot`. */
   getMessageFields(
     message: T['message'],
     labels: ProtocolLabels,
-    focus: number,
+    currentSlot: number,
   ): readonly MessageField[];
   /** Periodic liveness and progress messages, and their replies. */
   readonly heartbeatKinds: readonly string[];
@@ -104,7 +104,7 @@ export interface LogPresenter<T extends ProtocolTypes> {
   getQueuedValues?(data: T['data']): readonly Value[];
 }
 
-export type TraceMarkKind =
+export type NotableKind =
   | 'start'
   | 'done'
   | 'retry'
@@ -122,13 +122,13 @@ export type TraceMarkKind =
   | 'stepDown';
 
 /** Marks of events that change nothing. They are drawn only along with heartbeats and retries. */
-export const isRoutineMark = (kind: TraceMarkKind): boolean =>
+export const isRoutineKind = (kind: NotableKind): boolean =>
   kind === 'missedHeartbeat' || kind === 'droppedRequest';
 
 /** Interprets the protocol's rule ids, which are unique across protocols. */
 export interface EventPresenter<T extends ProtocolTypes> {
-  /** The rules that leave a mark on the server's timeline lane. */
-  readonly marks: Readonly<Record<string, TraceMarkKind>>;
+  /** The rules that leave a notable event on the server's timeline lane. */
+  readonly notables: Readonly<Record<string, NotableKind>>;
   /** The rules whose description already says that a value is chosen. */
   readonly decidingRules: readonly string[];
   /** The rules that show a conflict between ballots. */

@@ -14,9 +14,9 @@ const MAX_SHOWN_ENTRIES = 4;
 /** `entries` must be sorted by slot. */
 export function getEntriesAroundSlot<T>(
   entries: readonly SlotEntry<T>[],
-  focus: number,
+  currentSlot: number,
 ): SlotList<T> {
-  const next = entries.findIndex(([slot]) => slot >= focus);
+  const next = entries.findIndex(([slot]) => slot >= currentSlot);
   const middle = next < 0 ? entries.length : next;
   const earlier = Math.max(
     0,

@@ -4,8 +4,8 @@ import { log } from '../protocols/multi/multi.testkit';
 import { multiPresenter } from '../protocols/multi/presenter';
 import { decodeScenario } from '../scenario/format';
 import { encodeScenario } from '../scenario/format/encode';
-import { getMessageLabel } from './narration/messageLabel';
 import { createNewRun, createSandboxScenario } from './sandbox/newRun';
+import { getMessageLabel } from './sentences/messageLabel';
 
 test.each([
   ['multi', 'gossip', 'expected "heartbeats" or "logs"'],

@@ -111,11 +111,11 @@ describe('switching branches', () => {
     const { session, state } = inThePast();
     drop(session);
     session.playback.goToEnd();
-    const { messages, marks } = state().trace;
-    const inside = JSON.stringify([messages, marks]);
+    const { messages, notables } = state().trace;
+    const inside = JSON.stringify([messages, notables]);
     session.branches.show(0);
     const read = session.branches.read(1)?.trace();
-    expect(JSON.stringify([read?.messages, read?.marks])).toBe(inside);
+    expect(JSON.stringify([read?.messages, read?.notables])).toBe(inside);
   });
 
   test('includes the initial state, such as a single server that leads at once', () => {
@@ -125,10 +125,10 @@ describe('switching branches', () => {
     });
     const { session, state } = createTestSession(alone);
     session.playback.goToEnd();
-    const { messages, marks } = state().trace;
-    expect(marks.map(({ kind, eventIndex }) => [kind, eventIndex])).toContainEqual(['lead', 0]);
+    const { messages, notables } = state().trace;
+    expect(notables.map(({ kind, eventIndex }) => [kind, eventIndex])).toContainEqual(['lead', 0]);
     const read = session.branches.read(0)?.trace();
-    expect(read).toMatchObject({ messages, marks });
+    expect(read).toMatchObject({ messages, notables });
   });
 
   test('to a missing branch changes nothing', () => {

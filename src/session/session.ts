@@ -1,34 +1,34 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { PhraseOrString } from '../paxos/phrase';
 import type { Scenario } from '../scenario/format';
-import type { Run } from '../scenario/run';
-import type { RunPath } from '../scenario/sharing/replay';
 import type { Address } from '../sim/address';
-import type { Branch, BranchReader } from './branches/branch';
-import type { CopiedBranches, EarlierRun } from './branches/branchManager';
-import type { CaptionedBranch } from './drafts/lessonDraft';
-import { findAdjacentMatch } from './indexes/eventSearch';
+import type { Drawing, PictureName } from './facts/pictures';
+import type { BranchReader } from './history/branch';
+import type { CopiedBranches, EarlierRun } from './history/branchManager';
+import { toCaptionedBranch } from './history/captionedBranch';
 import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlayer';
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
-import { FOLLOWING, type LookBack } from './lookBack';
-import { getCaption } from './narration/caption';
-import type { EventNarration } from './narration/narrator';
-import type { Drawing, PictureName } from './pictures';
 import type { VirtualClock } from './playback/clock';
 import { createPlayback, type PlaybackControls } from './playback/playback';
 import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
+import type { RunLoader } from './playback/runLoader';
 import { createRunLoader } from './playback/runLoader';
-import type { Preferences } from './preferences';
-import { getHighestSlot } from './queries/logCells';
-import { isSameTarget, type SelectionTarget } from './queries/selectionTarget';
-import type { RequestOptions } from './sandbox/requestOptions';
-import { createUserActions, type UserActions } from './sandbox/userActions';
-import { createSessionCore, type SessionCore, type SessionOptions } from './sessionCore';
-import type { OpenDialog, Problem, SessionState } from './state';
+import { createSessionCore, type SessionCore, type SessionOptions } from './playback/sessionCore';
+import { createUserActions, type UserActions } from './playback/userActions';
+import { getEventSummary } from './sentences/eventSummary';
+import { getHighestSlot } from './snapshot/logCells';
+import { isSameTarget, type SelectionTarget } from './snapshot/selectionTarget';
+import type { CurrentBranchReader } from './state/currentBranchReader';
+import { findAdjacentMatch } from './state/eventSearch';
+import { FOLLOWING, type LookBack } from './state/lookBack';
+import type { Preferences } from './state/preferences';
+import type { RequestOptions } from './state/requestOptions';
+import type { OpenDialog, Problem, SessionState } from './state/state';
+import { getCaption } from './views/caption';
 
 /** An open run: its state, and the actions for navigating and changing it. */
-export interface Session {
+export interface Session extends Pick<RunLoader, 'openRunPath' | 'isPartlyLoaded' | 'keepRun'> {
   readonly store: StoreApi<SessionState>;
   /** Views subscribe to it for animation. */
   readonly clock: VirtualClock;
@@ -43,27 +43,8 @@ export interface Session {
   readonly search: EventSearchActions;
   readonly notices: NoticeActions;
   open(scenario: Scenario, id: string | null): void;
-  /**
-   * Opens a scenario and replays a run in chunks, so that the page stays responsive.
-   * Something else may be opened meanwhile, so a caller must check that the run is still the open
-   * one before it goes on.
-   * @param earlierRuns the run's saved undo history
-   * @returns why the replay ended early; null if it completed or the run was replaced
-   */
-  openRunPath(
-    scenario: Scenario,
-    id: string | null,
-    path: RunPath,
-    eventIndex: number,
-    selection: SelectionTarget | null,
-    earlierRuns?: readonly EarlierRun[],
-  ): Promise<string | null>;
-  /** The run is only the beginning of a stored one, so it must not be saved in that one's place. */
-  isPartlyLoaded(): boolean;
   /** Calls back just before the run is replaced. */
   onReplace(listener: () => void): void;
-  /** @returns a function that reopens the current run, with its branches and undo history */
-  keepRun(): () => void;
   select(target: SelectionTarget | null): void;
   hover(target: SelectionTarget | null): void;
   /** The choice lasts until another run is opened. */
@@ -98,31 +79,6 @@ export interface BranchActions {
   getEarlierRuns(): readonly EarlierRun[];
 }
 
-export interface CurrentBranchReader
-  extends Pick<
-    Branch,
-    | 'eventAt'
-    | 'recordAt'
-    | 'summaryAt'
-    | 'snapshotAt'
-    | 'isRoutineAt'
-    | 'externalEvents'
-    | 'stepsAfter'
-    | 'isScriptOver'
-  > {
-  /** Describes the event in the current vocabulary. */
-  readonly narrationAt: (eventIndex: number) => EventNarration | undefined;
-  /** The event at which a slide begins; undefined if the branch has not reached it. */
-  getSlideEventIndex(slide: number): number | undefined;
-  /** Whether the user made this event happen, and not the script or the simulation. */
-  isDeparture(eventIndex: number): boolean;
-  getCaptionedBranch(): CaptionedBranch;
-  /** The run and the current branch's path, as needed for sharing. */
-  getCurrentRun(): { readonly run: Run; readonly path: RunPath };
-  /** The cursor's event index. During a replay, that is where the cursor will be afterwards. */
-  getCursor(): number;
-}
-
 export interface EventSearchActions {
   /** See `parseEventQuery` for the syntax. */
   ask(text: string): void;
@@ -154,7 +110,7 @@ export function createSession(
   const record: CurrentBranchReader = {
     eventAt: (eventIndex) => branch().eventAt(eventIndex),
     recordAt: (eventIndex) => branch().recordAt(eventIndex),
-    summaryAt: (eventIndex) => branch().summaryAt(eventIndex),
+    summaryAt: (eventIndex) => getEventSummary(branch(), eventIndex),
     narrationAt: core.narrationAt,
     snapshotAt: (eventIndex) => branch().snapshotAt(eventIndex),
     getSlideEventIndex: (slide) => branch().slideEventIndexes[slide],
@@ -213,7 +169,7 @@ export function createSession(
       dismissToast: () => store.setState({ toast: null }),
     },
     open,
-    openRunPath: loader.open,
+    openRunPath: loader.openRunPath,
     isPartlyLoaded: loader.isPartlyLoaded,
     onReplace: core.onReplace,
     keepRun: loader.keepRun,
@@ -221,7 +177,7 @@ export function createSession(
       const { round } = store.getState().lookBack;
       const isOtherSlot = round && selection && 'seq' in selection && selection.seq !== round.slot;
       if (isOtherSlot) lookAt({ round: null });
-      store.setState({ selection, focus: core.getFocus(selection) });
+      store.setState({ selection, currentSlot: core.getCurrentSlot(selection) });
     },
     hover(hover) {
       if (!isSameTarget(hover, store.getState().hover)) store.setState({ hover });
@@ -245,23 +201,6 @@ export function createSession(
       options.storage.save(preferences);
     },
   };
-}
-
-function toCaptionedBranch(branch: Branch): CaptionedBranch {
-  const { run, slides, slideEventIndexes, questionEventIndexes, idAt } = branch;
-  const captioned = slideEventIndexes.flatMap((eventIndex, i) => {
-    const order = slides[i]?.step ?? -1;
-    const step = run.scenario.script[order];
-    if (step?.verb !== 'say') return [];
-    // A caption's expectation holds only for the script's own run.
-    const { expect: _claim, ...say } = step.arg;
-    return [{ ...say, order, eventIndex }];
-  });
-  const questions = branch.questions.flatMap(({ step: order, ...ask }, i) => {
-    const eventIndex = questionEventIndexes[i];
-    return eventIndex === undefined ? [] : [{ ...ask, order, eventIndex }];
-  });
-  return { run, slides: captioned, questions, idAt };
 }
 
 function createBranchActions({ branchManager, moveCursor, show }: SessionCore): BranchActions {

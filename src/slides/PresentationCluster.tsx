@@ -11,19 +11,19 @@ import { useTransitionFrame } from '../page/hooks/useTransition';
 import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
-import { getMessageFateAt } from '../session/indexes/runTrace';
+import {
+  emphasizeOverlap,
+  resolveSlideHighlight,
+  type SlideHighlight,
+} from '../session/facts/slideHighlight';
+import { getMessageFateAt } from '../session/history/runTrace';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import {
   getCurrentPhase,
   getPhaseProgress,
   type SlideTransition,
 } from '../session/lesson/slideTransition';
-import { getPresentationMessageName } from '../session/queries/presentationViews';
-import {
-  emphasizeOverlap,
-  resolveSlideHighlight,
-  type SlideHighlight,
-} from '../session/queries/slideHighlight';
+import { getPresentationMessageName } from '../session/views/presentationViews';
 import { findEnvelope } from '../sim/world';
 import { ClusterDiagram } from '../ui/diagrams/cluster/ClusterDiagram';
 import type { ClusterTarget, MessageMotion } from '../ui/diagrams/cluster/model';

@@ -2,9 +2,9 @@ import { type ReactNode, useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
 import { buildSlotVotesModel } from '../page/slotVotesModel';
+import { getSlotVotes } from '../session/facts/slotVotes';
 import { showsChosen } from '../session/lesson/slideOptions';
-import { getProtocolLabels } from '../session/narration/protocolLabels';
-import { getSlotVotes } from '../session/queries/slotVotes';
+import { getProtocolLabels } from '../session/snapshot/protocolLabels';
 import { VotesDiagram } from '../ui/diagrams/votes/VotesDiagram';
 import type { SlideDisplay } from './useSlideDisplay';
 

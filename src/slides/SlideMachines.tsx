@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
 import { MachineStrip } from '../panels/state-machines/MachineStrip';
-import type { CurrentBranchReader } from '../session/session';
-import type { SessionState } from '../session/state';
+import type { CurrentBranchReader } from '../session/state/currentBranchReader';
+import type { SessionState } from '../session/state/state';
 import { type Address, parseAddress } from '../sim/address';
 import type { SlideDisplay } from './useSlideDisplay';
 

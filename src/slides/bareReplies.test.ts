@@ -7,8 +7,8 @@ import {
   getSlideState,
 } from '../screens/presentation/lecture/thumbnailSessions';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
-import { getPresentationMessageName } from '../session/queries/presentationViews';
+import { DEFAULT_PREFERENCES } from '../session/state/preferences';
+import { getPresentationMessageName } from '../session/views/presentationViews';
 import { toPlainText } from '../ui/diagrams/cluster/Line';
 import { getText } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { isLeading } from '../cluster/serverQueries';
 import { isClerk } from '../protocol-api/clerkCalls';
 import { matchesMessage } from '../scenario/stepEvents';
-import { getHighestSlot, getLogCell, getServerData } from '../session/queries/logCells';
+import { getHighestSlot, getLogCell, getServerData } from '../session/snapshot/logCells';
 import { formatAddress } from '../sim/address';
 import { RUNS } from './courseTimelines.testkit';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS, getTextsAfter, type NumberedLesson } from '../scenario/course/course';
-import { getQuestions, getQuestionsBetween } from '../session/lesson/questions';
+import { getQuestions, getQuestionsBetween } from '../session/history/questions';
+import { getSlides } from '../session/history/slides';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
-import { getSlides } from '../session/lesson/slides';
 
 const MAX_CHANGES = 40;
 

@@ -4,10 +4,10 @@ import type { Emphasis } from '../diagram-models/timeline/timelineStyle';
 import { isClerk } from '../protocol-api/clerkCalls';
 import type { MessagePattern } from '../scenario/format';
 import { matchesMessage } from '../scenario/stepEvents';
-import { getMessageFateAt, type TracedMessage } from '../session/indexes/runTrace';
-import { isRoutine } from '../session/indexes/traceSelections';
+import { isRoutine } from '../session/facts/traceSelections';
+import { getMessageFateAt, type TracedMessage } from '../session/history/runTrace';
 import type { SlideOptions } from '../session/lesson/slideOptions';
-import { getMessageSlot } from '../session/narration/messageTitles';
+import { getMessageSlot } from '../session/snapshot/messageTitles';
 
 export interface TimelineSlide extends TimelineSource {
   readonly options: SlideOptions;
@@ -89,7 +89,7 @@ function isSentToCrashedServer(
   { to, sentEventIndex }: TracedMessage,
   { trace }: TimelineSource,
 ): boolean {
-  const last = trace.marks.findLast(
+  const last = trace.notables.findLast(
     ({ server, kind, eventIndex }) =>
       server === to && eventIndex < sentEventIndex && (kind === 'crash' || kind === 'restart'),
   );

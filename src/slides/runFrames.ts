@@ -2,13 +2,13 @@ import type { TimelineSource } from '../diagram-models/timeline/buildTimelineMod
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
+import { resolveSlideHighlight, type SlideHighlight } from '../session/facts/slideHighlight';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
 import {
   resolveSlideOptions,
   type SlideOptions,
   type SlideStop,
 } from '../session/lesson/slideOptions';
-import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
 import { findStepAfterSlide } from './slideTimeline';
 
 /** What the timeline of one slide or question is built from. */

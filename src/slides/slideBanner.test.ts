@@ -3,7 +3,7 @@ import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
 import type { Scenario } from '../scenario/format';
 import { createRun, type Snapshot } from '../scenario/run';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
+import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { canViolate, getSlideBanner, type SlideBanner } from './slideBanner';
 
 const load = (id: string): Scenario => getBundledScenarios('.').load(`${id}.json`);

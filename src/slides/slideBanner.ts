@@ -6,11 +6,11 @@ import { VIOLATION_TITLES, type Violation } from '../protocol-api/properties/pro
 import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
+import { getValueBadge } from '../session/facts/valueBadges';
 import { getRunOutline } from '../session/lesson/runOutline';
-import { getProtocolLabels } from '../session/narration/protocolLabels';
-import { nameConflictingValues, summarizeViolation } from '../session/narration/violationSummaries';
-import type { Preferences } from '../session/preferences';
-import { getValueBadge } from '../session/queries/valueBadges';
+import { nameConflictingValues, summarizeViolation } from '../session/sentences/violationSummaries';
+import { getProtocolLabels } from '../session/snapshot/protocolLabels';
+import type { Preferences } from '../session/state/preferences';
 
 export interface SlideBanner {
   readonly kind: Violation['kind'];

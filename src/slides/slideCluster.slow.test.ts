@@ -5,13 +5,13 @@ import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
 import { decodeScenario, type Scenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
+import { emphasizeOverlap, resolveSlideHighlight } from '../session/facts/slideHighlight';
+import { getSlides } from '../session/history/slides';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
-import { getSlides } from '../session/lesson/slides';
-import { getProtocolLabels } from '../session/narration/protocolLabels';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
-import { getPresentationMessageName } from '../session/queries/presentationViews';
-import { getServerView } from '../session/queries/serverView';
-import { emphasizeOverlap, resolveSlideHighlight } from '../session/queries/slideHighlight';
+import { getProtocolLabels } from '../session/snapshot/protocolLabels';
+import { getServerView } from '../session/snapshot/serverView';
+import { DEFAULT_PREFERENCES } from '../session/state/preferences';
+import { getPresentationMessageName } from '../session/views/presentationViews';
 import { toPlainText } from '../ui/diagrams/cluster/Line';
 import { layoutNodes } from '../ui/diagrams/cluster/layoutNodes';
 import { layoutScene } from '../ui/diagrams/cluster/layoutScene';
@@ -26,7 +26,7 @@ function showSlide(
 ) {
   const scenario = typeof lesson === 'string' ? loadBundled(lesson) : lesson;
   const { store, record } = createThumbnailSession(scenario, number - 1, DEFAULT_PREFERENCES);
-  const { snapshot, trace, eventIndex, focus, preferences } = store.getState();
+  const { snapshot, trace, eventIndex, currentSlot, preferences } = store.getState();
   const options = { ...resolveSlideOptions(scenario, { slide: number - 1 }), ...overrides };
   const highlight = resolveSlideHighlight(snapshot, options.point, trace.messages);
   const step = { trace, from: record.getSlideEventIndex(number - 2) ?? -1, to: eventIndex };
@@ -35,7 +35,7 @@ function showSlide(
   const model = buildClusterModel({
     scenario,
     snapshot,
-    slot: highlight?.seq ?? focus,
+    slot: highlight?.seq ?? currentSlot,
     slide: options,
     preferences,
     messages: shown,

@@ -6,12 +6,12 @@ import {
 } from '../diagram-models/timeline/columnTimeline';
 import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import { matchesMessage } from '../scenario/stepEvents';
-import { choosePicture } from '../session/explanation/choosePicture';
-import { findLatestContest, findReply } from '../session/explanation/contest';
-import { getMessageFateAt, type TracedMessage } from '../session/indexes/runTrace';
+import { choosePicture } from '../session/facts/choosePicture';
+import { findLatestContest, findReply } from '../session/facts/contest';
+import type { SlideHighlight } from '../session/facts/slideHighlight';
+import { getMessageFateAt, type TracedMessage } from '../session/history/runTrace';
 import { type SlideOptions, showsChosen } from '../session/lesson/slideOptions';
-import { getHighestSlot } from '../session/queries/logCells';
-import type { SlideHighlight } from '../session/queries/slideHighlight';
+import { getHighestSlot } from '../session/snapshot/logCells';
 import type { Address } from '../sim/address';
 import type { Column, ColumnMark } from '../ui/diagrams/columns/model';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';

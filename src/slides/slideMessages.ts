@@ -3,9 +3,9 @@ import { getMessageCategory } from '../cluster/messages';
 import { type DrawnMessage, getPendingMessages } from '../diagram-models/cluster/messageModels';
 import type { Snapshot } from '../scenario/run';
 import { matchesMessage } from '../scenario/stepEvents';
-import type { RunTrace, TracedMessage } from '../session/indexes/runTrace';
+import type { RunTrace, TracedMessage } from '../session/history/runTrace';
 import type { SlideOptions } from '../session/lesson/slideOptions';
-import { isHeartbeat } from '../session/narration/messageTitles';
+import { isHeartbeat } from '../session/snapshot/messageTitles';
 import type { Address } from '../sim/address';
 import { findEnvelope, findServer } from '../sim/world';
 

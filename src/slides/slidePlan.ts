@@ -2,11 +2,11 @@ import type { TimelineSource } from '../diagram-models/timeline/buildTimelineMod
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
-import type { Branch } from '../session/branches/branch';
+import { resolveSlideHighlight, type SlideHighlight } from '../session/facts/slideHighlight';
+import type { Branch } from '../session/history/branch';
+import { getSlides, type Slide } from '../session/history/slides';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
-import { getSlides, type Slide } from '../session/lesson/slides';
-import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';
 

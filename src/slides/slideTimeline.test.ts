@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { decodeScenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
+import { resolveSlideHighlight } from '../session/facts/slideHighlight';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
-import { resolveSlideHighlight } from '../session/queries/slideHighlight';
+import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { getText } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 

@@ -10,18 +10,18 @@ import { toColumnSource } from '../diagram-models/timeline/columnTimeline';
 import { getRoundPhases } from '../diagram-models/timeline/roundPhases';
 import type { Emphasis, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
 import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
-import { isRoutineMark } from '../paxos/presenter';
+import { isRoutineKind } from '../paxos/presenter';
 import { isClerk } from '../protocol-api/clerkCalls';
 import { matchesMessage } from '../scenario/stepEvents';
-import type { TracedMessage } from '../session/indexes/runTrace';
-import { isRoutine } from '../session/indexes/traceSelections';
+import type { SlideHighlight } from '../session/facts/slideHighlight';
+import { isRoutine } from '../session/facts/traceSelections';
+import type { TracedMessage } from '../session/history/runTrace';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { hidesCalls, showsChosen } from '../session/lesson/slideOptions';
-import { getMessageSlot } from '../session/narration/messageTitles';
-import { getProtocolLabels } from '../session/narration/protocolLabels';
-import { getHighestSlot } from '../session/queries/logCells';
-import type { SlideHighlight } from '../session/queries/slideHighlight';
-import type { SessionState } from '../session/state';
+import { getHighestSlot } from '../session/snapshot/logCells';
+import { getMessageSlot } from '../session/snapshot/messageTitles';
+import { getProtocolLabels } from '../session/snapshot/protocolLabels';
+import type { SessionState } from '../session/state/state';
 import { findEnvelope, findServer } from '../sim/world';
 import type {
   NoteKind,
@@ -133,8 +133,8 @@ export function buildSlideTimeline(
 
   // An effect is sent after its cause, so going backwards follows whole chains.
   const effects = new Set(
-    trace.marks.flatMap(({ kind, eventIndex: step }) =>
-      step <= eventIndex && !isRoutineMark(kind) ? step : [],
+    trace.notables.flatMap(({ kind, eventIndex: step }) =>
+      step <= eventIndex && !isRoutineKind(kind) ? step : [],
     ),
   );
   const drawn = new Map<number, Emphasis>();

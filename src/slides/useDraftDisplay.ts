@@ -7,8 +7,8 @@ import { recordAsScenario } from '../scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '../scenario/sharing/replay';
 import { type EditedLesson, resolveDraftOptions } from '../session/drafts/draftDrawing';
 import { type DraftStop, isSameSlidePosition } from '../session/drafts/lessonDraft';
+import { resolveSlideHighlight } from '../session/facts/slideHighlight';
 import { getRunOutline, type RunOutline } from '../session/lesson/runOutline';
-import { resolveSlideHighlight } from '../session/queries/slideHighlight';
 import type { SlideDisplay } from './useSlideDisplay';
 
 /** A slide or question as it will be drawn, with the edits that are not in the script yet. */
@@ -29,7 +29,7 @@ export function useDraftDisplay(
   const scenario = useSession((state) => state.scenario);
   const atCursor = useSession((state) => state.snapshot);
   const traced = useSession(({ trace }) => trace.messages);
-  const focus = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   // A question may come some events after its slide.
   const snapshot = useMemo(
     () => (stop.eventIndex !== slide.eventIndex && record.snapshotAt(stop.eventIndex)) || atCursor,
@@ -46,7 +46,7 @@ export function useDraftDisplay(
     () => resolveSlideHighlight(snapshot, options.point, traced),
     [snapshot, options.point, traced],
   );
-  const display = { options, spotlight, seq: spotlight?.seq ?? focus };
+  const display = { options, spotlight, seq: spotlight?.seq ?? currentSlot };
   return { edited, stop, index, snapshot, display };
 }
 

@@ -3,7 +3,7 @@ import type { TimelineSource } from '../diagram-models/timeline/buildTimelineMod
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useDownload } from '../page/hooks/useDownload';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
-import { findRoundEnd } from '../session/explanation/openRound';
+import { findRoundEnd } from '../session/facts/openRound';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import type { TimelineTarget } from '../ui/diagrams/timeline/findTarget';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import type { Snapshot } from '../scenario/run';
-import type { TracedMessage } from '../session/indexes/runTrace';
+import { resolveSlideHighlight, type SlideHighlight } from '../session/facts/slideHighlight';
+import type { TracedMessage } from '../session/history/runTrace';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
-import { isHeartbeat } from '../session/narration/messageTitles';
-import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
+import { isHeartbeat } from '../session/snapshot/messageTitles';
 
 /** The settings for drawing the current slide's diagrams. */
 export interface SlideDisplay {
@@ -28,7 +28,7 @@ export function useSlideOptions(): SlideOptions {
 export function useSlideDisplay(): SlideDisplay {
   const options = useSlideOptions();
   const snapshot = useSession((state) => state.snapshot);
-  const focus = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   // Events after a slide's own can outdate what it points at.
   const point = useSession(({ lesson }) =>
     lesson.isAtSlideStart || lesson.question?.point || lesson.leftAtEvent !== null
@@ -43,7 +43,7 @@ export function useSlideDisplay(): SlideDisplay {
       ? getWhatIfHighlight(highlight, snapshot, traced, leftAtEvent)
       : highlight;
   }, [snapshot, point, traced, leftAtEvent]);
-  return { options, spotlight, seq: spotlight?.seq ?? focus };
+  return { options, spotlight, seq: spotlight?.seq ?? currentSlot };
 }
 
 /**

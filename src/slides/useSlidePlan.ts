@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import type { SlideOptions } from '../session/lesson/slideOptions';
-import { getForecast } from '../session/playback/forecast';
+import { getForecast } from '../session/views/forecast';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlidePlan, buildWhatIfPlan, findLastSlideOfPlan } from './slidePlan';
 

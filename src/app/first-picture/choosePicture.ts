@@ -1,5 +1,5 @@
 import { repairHash } from '../../scenario/sharing/link/repairHash';
-import { DEFAULT_PREFERENCES, type Preferences } from '../../session/preferences';
+import { DEFAULT_PREFERENCES, type Preferences } from '../../session/state/preferences';
 
 /** What the browser has stored from earlier visits. */
 export interface StoredState {

@@ -3,8 +3,8 @@ import { SaveRunButton } from '../../page/components/SaveRunButton';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import { isPageReachable } from '../../page/scenarios/bundledFiles';
-import { findViolation } from '../../session/queries/violations';
-import type { Problem as Trouble } from '../../session/state';
+import { findViolation } from '../../session/snapshot/violations';
+import type { Problem as Trouble } from '../../session/state/state';
 import './notices.css';
 
 /**

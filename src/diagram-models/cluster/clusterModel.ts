@@ -14,18 +14,18 @@ import { getProtocol } from '../../protocols/registry';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
+import { getValueBadge } from '../../session/facts/valueBadges';
+import { isOwnRun } from '../../session/history/slides';
 import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
-import { isOwnRun } from '../../session/lesson/slides';
-import { getMessageLabel } from '../../session/narration/messageLabel';
-import { sharesBallotAcrossSlots } from '../../session/narration/messageTitles';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getMessageLabel } from '../../session/sentences/messageLabel';
 import {
   nameConflictingValues,
   summarizeViolation,
-} from '../../session/narration/violationSummaries';
-import type { Preferences } from '../../session/preferences';
-import { getServerView } from '../../session/queries/serverView';
-import { getValueBadge } from '../../session/queries/valueBadges';
+} from '../../session/sentences/violationSummaries';
+import { sharesBallotAcrossSlots } from '../../session/snapshot/messageTitles';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getServerView } from '../../session/snapshot/serverView';
+import type { Preferences } from '../../session/state/preferences';
 import { type Address, formatAddress } from '../../sim/address';
 import { toPlainText } from '../../ui/diagrams/cluster/Line';
 import type {

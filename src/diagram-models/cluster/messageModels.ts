@@ -1,8 +1,8 @@
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { ClusterMessage } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
-import type { TracedMessage } from '../../session/indexes/runTrace';
-import type { EventLookup } from '../../session/queries/highlight';
+import type { EventLookup } from '../../session/facts/highlight';
+import type { TracedMessage } from '../../session/history/runTrace';
 import { type Envelope, isHeld } from '../../sim/world';
 import type { MessageModel } from '../../ui/diagrams/cluster/model';
 

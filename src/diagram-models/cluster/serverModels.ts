@@ -11,8 +11,8 @@ import type {
 } from '../../paxos/viewModels';
 import type { BallotVotes } from '../../protocol-api/historyVariables';
 import type { Violation } from '../../protocol-api/properties/property';
-import { getNamedServer } from '../../session/narration/violationSummaries';
-import type { ValueBadge } from '../../session/queries/valueBadges';
+import type { ValueBadge } from '../../session/facts/valueBadges';
+import { getNamedServer } from '../../session/sentences/violationSummaries';
 import { type Address, formatAddress } from '../../sim/address';
 import type { CardRow, ServerModel, TextPart } from '../../ui/diagrams/cluster/model';
 

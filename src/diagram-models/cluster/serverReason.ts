@@ -2,7 +2,7 @@ import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatList } from '../../paxos/ruleText';
 import type { ServerView } from '../../paxos/viewModels';
-import { formatValueLabel } from '../../session/queries/valueBadges';
+import { formatValueLabel } from '../../session/facts/valueBadges';
 import { formatAddress } from '../../sim/address';
 
 /** What a server's card shows, in one sentence. A small card leaves some of it out. */

@@ -1,21 +1,21 @@
 import { describeMessage } from '../../cluster/presenters';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { NO_OP } from '../../paxos/value';
-import type { Contest, ContestBallot } from '../../session/explanation/contest';
+import type { Contest, ContestBallot } from '../../session/facts/contest';
 import {
   type DecisionsEntry,
   getPhaseHistory,
   type PhaseEntry,
   type PhaseHistoryEntry,
-} from '../../session/explanation/phaseHistory';
+} from '../../session/facts/phaseHistory';
 import {
   type AcceptorResponse,
   type BallotPhase,
   findDecidingVote,
-} from '../../session/explanation/phases';
-import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
-import { countSlotEvents, type DecisionEvent } from '../../session/indexes/slotTrace';
-import { formatValueLabel } from '../../session/queries/valueBadges';
+} from '../../session/facts/phases';
+import { formatValueLabel } from '../../session/facts/valueBadges';
+import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { countSlotEvents, type DecisionEvent } from '../../session/history/slotTrace';
 import { formatAddress } from '../../sim/address';
 import type {
   Column,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { buildPicture, openRun } from '../../session/explanation/clicks.testkit';
+import { buildPicture, openRun } from '../../session/facts/clicks.testkit';
 import { getText } from '../../ui/diagrams/timeline/model';
 
 const listCatchUps = (run, picture) =>

@@ -1,10 +1,10 @@
 import { deepStrictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { boxesOverlap } from '../../lib/geometry';
-import { layOut, listClicks } from '../../session/explanation/clicks.testkit';
-import { findFalseMilestoneSentences } from '../../session/narration/claims/milestones.testkit';
-import { findFalseSentences, observeRun } from '../../session/narration/claims/outcome.testkit';
-import { findOutcome } from '../../session/narration/outcome';
+import { layOut, listClicks } from '../../session/facts/clicks.testkit';
+import { findFalseMilestoneSentences } from '../../session/sentences/claims/milestones.testkit';
+import { findFalseSentences, observeRun } from '../../session/sentences/claims/outcome.testkit';
+import { findOutcome } from '../../session/views/findOutcome';
 import { getMarkTarget } from '../../ui/diagrams/columns/findColumnTarget';
 import { findTarget } from '../../ui/diagrams/timeline/findTarget';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';

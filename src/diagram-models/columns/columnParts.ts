@@ -1,16 +1,16 @@
 import { describeMessage } from '../../cluster/presenters';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
-import type { StandingChange } from '../../session/explanation/slotHistory';
-import type { TracedMessage } from '../../session/indexes/runTrace';
+import type { StandingChange } from '../../session/facts/slotHistory';
+import { listMessagesSentAt } from '../../session/facts/traceSelections';
+import type { TracedMessage } from '../../session/history/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
   NetworkEvent,
   ServerStanding,
   StatusEvent,
-} from '../../session/indexes/slotTrace';
-import { listMessagesSentAt } from '../../session/indexes/traceSelections';
+} from '../../session/history/slotTrace';
 import { formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnMessage, Stretch } from '../../ui/diagrams/columns/model';
 import type { LabelPart } from '../../ui/diagrams/timeline/model';

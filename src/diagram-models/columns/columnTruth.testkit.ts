@@ -2,7 +2,7 @@ import { deepStrictEqual, strictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { getValueBadge } from '../../session/facts/valueBadges';
 import { isLinkCut } from '../../sim/links';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { buildBallotsTimeline, toColumnSource } from '../timeline/columnTimeline';
@@ -79,7 +79,7 @@ export function checkProgress(source, columns) {
 /** A proposal is in progress only while its proposer runs, has not learned the result, and has not stepped down. */
 function checkProposer({ snapshot, trace, eventIndex }, { name, proposer, slot }) {
   const { learned } = getSlotFacts(snapshot.facts, slot);
-  const latestRole = trace.marks.findLast(
+  const latestRole = trace.notables.findLast(
     (mark) =>
       mark.server === proposer &&
       mark.eventIndex <= eventIndex &&

@@ -1,7 +1,7 @@
 import { describeMessage } from '../../cluster/presenters';
 import { keyedHash, randomIntBetween } from '../../lib/random';
-import { openRun } from '../../session/explanation/clicks.testkit';
-import { getLeaders } from '../../session/narration/requestOutlook';
+import { openRun } from '../../session/facts/clicks.testkit';
+import { getLeaders } from '../../session/snapshot/requestOutlook';
 
 /**
  * Improvises a demo by phase: two or three proposers in one instance, or a leader that is replaced

@@ -8,13 +8,9 @@ import { formatList, formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
-import { findContest } from '../../session/explanation/contest';
-import {
-  type AcceptorResponse,
-  findDecidingVote,
-  listPhases,
-} from '../../session/explanation/phases';
-import { getCause } from '../../session/explanation/recentEvents';
+import { findContest } from '../../session/facts/contest';
+import { type AcceptorResponse, findDecidingVote, listPhases } from '../../session/facts/phases';
+import { getCause } from '../../session/facts/recentEvents';
 import {
   type CatchUpEntry,
   type DecidedEntry,
@@ -24,23 +20,23 @@ import {
   type RefusedEntry,
   type SlotHistory,
   type UnfinishedEntry,
-} from '../../session/explanation/slotHistory';
-import { createAppendOnlyIndex, getItemsAt } from '../../session/indexes/appendOnlyIndex';
+} from '../../session/facts/slotHistory';
+import { isRoutine } from '../../session/facts/traceSelections';
+import { formatValueLabel } from '../../session/facts/valueBadges';
+import { createAppendOnlyIndex, getItemsAt } from '../../session/history/appendOnlyIndex';
 import {
   getMessageFateAt,
+  type NotableEvent,
   type TracedMessage,
-  type TraceMark,
-} from '../../session/indexes/runTrace';
+} from '../../session/history/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
   ProposalEvent,
   ServerStanding,
   SlotEvent,
-} from '../../session/indexes/slotTrace';
-import { isRoutine } from '../../session/indexes/traceSelections';
-import { isCrashed } from '../../session/playback/visibleChanges';
-import { formatValueLabel } from '../../session/queries/valueBadges';
+} from '../../session/history/slotTrace';
+import { isCrashed } from '../../session/history/visibleChanges';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../../ui/diagrams/columns/model';
 import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
@@ -90,7 +86,7 @@ const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
   message.kind === 'reply' ? `${to} ${message.id}` : null,
 );
 
-const MARK_BISECTOR = bisector((mark: TraceMark) => mark.eventIndex);
+const MARK_BISECTOR = bisector((mark: NotableEvent) => mark.eventIndex);
 
 /** A column for each instance of the run, for each catch-up, and for each fault. */
 export function buildInstanceColumns(source: ColumnSource, options: InstanceOptions): ColumnsModel {
@@ -201,10 +197,10 @@ export function getColumn(
 /** A leader runs phase 1 once for all slots, so its ballot heads the column in which it takes over. */
 function withElection({ trace }: ColumnSource, column: Column, event: SlotEvent): Column {
   if (event.kind !== 'lead') return column;
-  const { marks } = trace;
-  const first = MARK_BISECTOR.left(marks, event.eventIndex);
-  const end = MARK_BISECTOR.right(marks, event.eventIndex);
-  const ballot = marks.slice(first, end).find(({ kind }) => kind === 'lead')?.ballot;
+  const { notables } = trace;
+  const first = MARK_BISECTOR.left(notables, event.eventIndex);
+  const end = MARK_BISECTOR.right(notables, event.eventIndex);
+  const ballot = notables.slice(first, end).find(({ kind }) => kind === 'lead')?.ballot;
   if (!ballot) return column;
   const text = formatBallot(ballot);
   return {

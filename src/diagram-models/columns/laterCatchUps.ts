@@ -1,6 +1,6 @@
 /* The columns stand left of a round's arrows, so what happens after it began cannot be one of them. */
 
-import type { SlotEvent } from '../../session/indexes/slotTrace';
+import type { SlotEvent } from '../../session/history/slotTrace';
 import { microsToMs } from '../../sim/time';
 import type { Column, ColumnsModel } from '../../ui/diagrams/columns/model';
 import type { TimelineNote } from '../../ui/diagrams/timeline/model';

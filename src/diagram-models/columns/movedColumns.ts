@@ -1,5 +1,5 @@
-import { type Contest, listLosers } from '../../session/explanation/contest';
-import { getSlotHistory, type HistoryEntry } from '../../session/explanation/slotHistory';
+import { type Contest, listLosers } from '../../session/facts/contest';
+import { getSlotHistory, type HistoryEntry } from '../../session/facts/slotHistory';
 import type { Column, ColumnsModel } from '../../ui/diagrams/columns/model';
 import type { ColumnSource } from './columnParts';
 import { getColumn } from './instanceColumns';

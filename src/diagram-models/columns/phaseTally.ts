@@ -2,14 +2,14 @@ import { greatest, sort } from 'd3-array';
 import { isProposing, isProposingInSlot } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
 import { getProtocol } from '../../protocols/registry';
-import type { Contest } from '../../session/explanation/contest';
+import type { Contest } from '../../session/facts/contest';
 import {
   type AcceptorResponse,
   type BallotPhase,
   isCountedPromise,
   isVote,
-} from '../../session/explanation/phases';
-import { countSlotEvents } from '../../session/indexes/slotTrace';
+} from '../../session/facts/phases';
+import { countSlotEvents } from '../../session/history/slotTrace';
 import { formatAddress } from '../../sim/address';
 import type { Tally } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from '../timeline/buildTimelineModel';

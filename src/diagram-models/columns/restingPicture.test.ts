@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
-import { choosePicture } from '../../session/explanation/choosePicture';
-import { buildPicture, layOut, openRun } from '../../session/explanation/clicks.testkit';
-import { getLeaders } from '../../session/narration/requestOutlook';
+import { choosePicture } from '../../session/facts/choosePicture';
+import { buildPicture, layOut, openRun } from '../../session/facts/clicks.testkit';
+import { getLeaders } from '../../session/snapshot/requestOutlook';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { checkLayouts } from './columnChecks.testkit';
@@ -69,7 +69,7 @@ test('a proposal in a forgotten instance is drawn as ignored, and is the current
   start(run, 2, 'Z');
   run.rest();
   expect(listNames(run.layout()).at(-1)).toBe('Instance 0, ignored: Z, proposed by S2');
-  expect(run.state().focus).toBe(0);
+  expect(run.state().currentSlot).toBe(0);
 });
 
 test('a PMMC proposal that has lost its slot is drawn', () => {

@@ -2,13 +2,13 @@
 
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
-import { movePosition } from '../../session/explanation/longCatchUps';
+import { movePosition } from '../../session/facts/longCatchUps';
 import {
   getSlotHistory,
   type HistoryEntry,
   type HistorySource,
-} from '../../session/explanation/slotHistory';
-import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
+} from '../../session/facts/slotHistory';
+import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
 import type { Column, ColumnsModel } from '../../ui/diagrams/columns/model';
 
 /** How far the columns beside a round look back. That is more than the arrows ever leave room for. */

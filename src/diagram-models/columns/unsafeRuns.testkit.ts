@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import { getProtocol } from '../../protocols/registry';
-import { openRun } from '../../session/explanation/clicks.testkit';
+import { openRun } from '../../session/facts/clicks.testkit';
 
 /** Two clients race under one bug or none, while messages are dropped and held, and servers lose their disks. */
 export function playUnsafeRun(protocol, seed, onStop, peers = seed % 4 === 3 ? 5 : 3) {

@@ -4,13 +4,13 @@ import { COURSE_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import { decodeScenario } from '../../scenario/format/decode';
 import { encodeScenario } from '../../scenario/format/encode';
 import { getSlideState } from '../../screens/presentation/lecture/thumbnailSessions';
+import { getSlides } from '../../session/history/slides';
 import {
   type LogPart,
   resolveSlideOptions,
   type SlideOptions,
 } from '../../session/lesson/slideOptions';
-import { getSlides } from '../../session/lesson/slides';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { getCellText } from '../../ui/diagrams/log/model';
 import { measureLog } from '../../ui/diagrams/log/sizes';
 import { buildLessonLog } from './buildLessonLog';

@@ -10,8 +10,8 @@ import {
   type SlideOptions,
   showsChosen,
 } from '../../session/lesson/slideOptions';
-import { getLogCell } from '../../session/queries/logCells';
-import { getLogProgress } from '../../session/queries/logMarkers';
+import { getLogCell } from '../../session/snapshot/logCells';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
@@ -171,7 +171,7 @@ const ROW_PARTS: readonly (string | undefined)[] = ['store', 'done', 'applied'];
 
 function getSlideHighlights(
   targets: readonly ScriptHighlightTarget[],
-  focusedSlot: number,
+  currentSlot: number,
   previous: Snapshot | undefined,
 ): LogHighlights {
   const ofServer = (server: Address) =>
@@ -192,7 +192,7 @@ function getSlideHighlights(
   }
   return {
     isQuiet,
-    focusedSlot,
+    currentSlot,
     cell: (server, slot) => mark(ofServer(server).some(({ seq }) => seq === slot)),
     part: (server, name) =>
       mark(ofServer(server).some(({ part, from }) => part === name && (name !== 'heard' || !from))),

@@ -1,7 +1,7 @@
 import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { LogCellState } from '../../paxos/viewModels';
-import { formatValueLabel } from '../../session/queries/valueBadges';
+import { formatValueLabel } from '../../session/facts/valueBadges';
 import { formatAddress } from '../../sim/address';
 import type { LogCell } from '../../ui/diagrams/log/model';
 

@@ -8,10 +8,10 @@ import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Value } from '../../paxos/value';
 import { abbreviateServers } from '../../paxos/valueLabels';
 import type { LogCellState, LogRowView } from '../../paxos/viewModels';
-import type { ConfigurationChange } from '../../session/queries/configurations';
-import { formatLogCellLabel, getLogCell, getServerData } from '../../session/queries/logCells';
-import { getProposalWindow } from '../../session/queries/logMarkers';
-import { formatValueLabel, getValueBadge } from '../../session/queries/valueBadges';
+import { formatValueLabel, getValueBadge } from '../../session/facts/valueBadges';
+import type { ConfigurationChange } from '../../session/snapshot/configurations';
+import { formatLogCellLabel, getLogCell, getServerData } from '../../session/snapshot/logCells';
+import { getProposalWindow } from '../../session/snapshot/logMarkers';
 import type { Address } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import type { LogCell, LogChosen, LogColumn } from '../../ui/diagrams/log/model';
@@ -37,7 +37,7 @@ export function buildLogColumn(
     accessibleName: `${labels.Position} ${slot}${change ? `, ${change.description}` : ''}`,
     members: membership ? formatAcceptors(membership) : undefined,
     isChange: change !== undefined,
-    isFocused: slot === highlights.focusedSlot,
+    isFocused: slot === highlights.currentSlot,
     isSelected: highlights.isSelected?.(null, slot),
     highlight: highlights.column?.(slot),
     ...(source.showsChosen && { chosen: buildChosen(source, slot) }),

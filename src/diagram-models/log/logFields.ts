@@ -7,7 +7,7 @@ import {
   formatLogMarkerLabel,
   getLogMarkers,
   getProposalWindow,
-} from '../../session/queries/logMarkers';
+} from '../../session/snapshot/logMarkers';
 import { formatAddress } from '../../sim/address';
 import type { LogField, LogFieldValue } from '../../ui/diagrams/log/model';
 import { SPACE } from '../../ui/diagrams/log/sizes';

@@ -4,10 +4,10 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { LogRowView, ServerRole } from '../../paxos/viewModels';
 import type { ClusterSettings } from '../../protocol-api/settings';
 import type { Snapshot } from '../../scenario/run';
-import { getLatestConfiguration } from '../../session/queries/configurations';
-import { getLogProgress } from '../../session/queries/logMarkers';
-import { getServerRoles } from '../../session/queries/serverRoles';
-import { getServerContext } from '../../session/queries/serverView';
+import { getLatestConfiguration } from '../../session/snapshot/configurations';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
+import { getServerRoles } from '../../session/snapshot/serverRoles';
+import { getServerContext } from '../../session/snapshot/serverView';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 

@@ -79,5 +79,5 @@ export interface LogHighlights {
   /** Whether what one server has heard from another is pointed at. */
   heard?(server: Address, from: Address): boolean;
   isSelected?(server: Address | null, slot: number | null): boolean;
-  readonly focusedSlot?: number | undefined;
+  readonly currentSlot?: number | undefined;
 }

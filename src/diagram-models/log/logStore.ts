@@ -6,7 +6,7 @@ import { decodeOperation } from '../../paxos/kv';
 import { applyOperation, EMPTY_KV_STATE, type KvDatabase, lookUpKey } from '../../paxos/kv/store';
 import type { LogRowView } from '../../paxos/viewModels';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { getValueBadge } from '../../session/facts/valueBadges';
 import { formatAddress } from '../../sim/address';
 import type { LogFieldEntry, LogFieldValue, LogSubcolumn } from '../../ui/diagrams/log/model';
 import { getKeyWidth } from '../../ui/diagrams/log/storeField';

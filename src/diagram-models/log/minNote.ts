@@ -1,9 +1,9 @@
 import { getProtocol } from '../../protocols/registry';
-import { findHolderFact, findMinReason } from '../../session/explanation/minFacts';
-import { hasBusyClient } from '../../session/playback/visibleChanges';
-import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
-import { getLogProgress } from '../../session/queries/logMarkers';
-import { findMinStanding, listHolders, type MinStanding } from '../../session/queries/minStanding';
+import { findHolderFact, findMinReason } from '../../session/facts/minFacts';
+import { hasBusyClient } from '../../session/history/visibleChanges';
+import { getHighestSlot, getLogCell } from '../../session/snapshot/logCells';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
+import { findMinStanding, listHolders, type MinStanding } from '../../session/snapshot/minStanding';
 import type { Address } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import { formatFact, formatFactSentence } from './logNotes';

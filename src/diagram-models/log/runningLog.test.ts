@@ -9,10 +9,10 @@ import {
 } from '../../cluster/serverQueries';
 import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
-import { buildPicture, FILTER, layOut, openRun } from '../../session/explanation/clicks.testkit';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
-import { formatValueLabel } from '../../session/queries/valueBadges';
+import { buildPicture, FILTER, layOut, openRun } from '../../session/facts/clicks.testkit';
+import { formatValueLabel } from '../../session/facts/valueBadges';
 import { createTestSession } from '../../session/session.testkit';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { fitNotes } from '../../ui/diagrams/log/fitNotes';
 import { layoutSharedLog } from '../../ui/diagrams/log/layout';
 import { placeLabels } from '../../ui/diagrams/log/placeLabels';

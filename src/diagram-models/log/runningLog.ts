@@ -2,11 +2,11 @@
 
 import { clamp } from '../../lib/geometry';
 import { getProtocol } from '../../protocols/registry';
-import { getRequestedAt } from '../../session/explanation/openRound';
-import type { HistorySource } from '../../session/explanation/slotHistory';
-import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
-import type { PictureName } from '../../session/pictures';
-import { getHighestSlot } from '../../session/queries/logCells';
+import { getRequestedAt } from '../../session/facts/openRound';
+import type { PictureName } from '../../session/facts/pictures';
+import type { HistorySource } from '../../session/facts/slotHistory';
+import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
+import { getHighestSlot } from '../../session/snapshot/logCells';
 import { USUAL_KEYS } from '../../ui/diagrams/log/layout';
 import type { LogGridModel } from '../../ui/diagrams/log/model';
 import { FOLD_WIDTH, GAP, type LogMeasures, measureLog } from '../../ui/diagrams/log/sizes';

@@ -11,9 +11,9 @@ import {
 import { formatList } from '../../paxos/ruleText';
 import type { LogRowView } from '../../paxos/viewModels';
 import type { Snapshot } from '../../scenario/run';
-import { getHighestSlot, getServerData } from '../../session/queries/logCells';
-import { getLogProgress } from '../../session/queries/logMarkers';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { getValueBadge } from '../../session/facts/valueBadges';
+import { getHighestSlot, getServerData } from '../../session/snapshot/logCells';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import { formatSession } from './logFields';

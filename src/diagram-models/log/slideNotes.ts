@@ -1,6 +1,6 @@
 /* The notes under the log that only slides have. */
 
-import { findMinFormula } from '../../session/explanation/minFacts';
+import { findMinFormula } from '../../session/facts/minFacts';
 import type { LogColumn, LogNote, LogRow } from '../../ui/diagrams/log/model';
 import { formatFact } from './logNotes';
 import type { LogSource } from './logSource';

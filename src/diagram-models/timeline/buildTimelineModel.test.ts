@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { decodeScenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
-import { createRunTraceBuilder } from '../../session/indexes/runTrace';
+import { createRunTraceBuilder } from '../../session/history/runTrace';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { buildTimelineModel, type TimelineSource } from './buildTimelineModel';
 

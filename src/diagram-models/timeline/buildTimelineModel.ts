@@ -5,15 +5,15 @@ import type { VocabularyName } from '../../paxos/vocabulary';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import type { BranchRecords } from '../../session/indexes/branchRecords';
-import type { RunTrace, TracedMessage } from '../../session/indexes/runTrace';
 import {
   listMessagesSentAt,
   matchesFilter,
   type TimelineFilter,
-} from '../../session/indexes/traceSelections';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
-import { getHighestSlot } from '../../session/queries/logCells';
+} from '../../session/facts/traceSelections';
+import type { BranchRecords } from '../../session/history/branchRecords';
+import type { RunTrace, TracedMessage } from '../../session/history/runTrace';
+import { getHighestSlot } from '../../session/snapshot/logCells';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import type {
@@ -204,17 +204,17 @@ function buildArrow(
 
 /** Whether this reply, within the focus, let its receiver lead, propose or decide. */
 function completesMajority(
-  { trace, marks, focusStep }: Timeline,
+  { trace, notables, focusStep }: Timeline,
   { category, status, sent, end }: TimelineArrow,
 ): boolean {
   const isAgreement = category === 'promise' || category === 'accepted';
   if (!isAgreement || status !== 'delivered' || sent.step < focusStep) return false;
   const next =
     category === 'promise'
-      ? { mark: 'lead', message: 'accept' }
-      : { mark: 'decide', message: 'decided' };
+      ? { notable: 'lead', message: 'accept' }
+      : { notable: 'decide', message: 'decided' };
   return (
-    marks.some(({ kind, eventIndex }) => eventIndex === end.step && kind === next.mark) ||
+    notables.some(({ kind, eventIndex }) => eventIndex === end.step && kind === next.notable) ||
     listMessagesSentAt(trace, end.step).some(
       ({ message }) => getMessageCategory(message) === next.message,
     )
@@ -268,14 +268,18 @@ function buildNotes(
   arrows: readonly TimelineArrow[],
   waits: readonly TimelineWait[],
 ): TimelineNote[] {
-  const { records, snapshot, options, style, focusStep, drawn, marks, pinned } = timeline;
+  const { records, snapshot, options, style, focusStep, drawn, notables, pinned } = timeline;
   const { lastStep, filter, notedSlot = filter.slot } = options;
   const quiet =
     style.notesEverything && options.focusStep !== undefined
       ? range(Math.max(focusStep, lastStep - MAX_DESCRIBED_STEPS / 2), lastStep + 1)
       : [];
   const steps = [
-    ...new Set([...getArrowSteps(arrows), ...marks.map((mark) => mark.eventIndex), ...quiet]),
+    ...new Set([
+      ...getArrowSteps(arrows),
+      ...notables.map((notable) => notable.eventIndex),
+      ...quiet,
+    ]),
   ]
     .filter((step) => Number.isInteger(step) && timeline.isInWindow(step))
     .sort((a, b) => a - b);
@@ -307,7 +311,7 @@ function buildNotes(
     records,
     steps: steps.length <= MAX_DESCRIBED_STEPS ? steps.filter(hasCause) : [],
     arrows: arrows.filter(({ id }) => !reduced.some((one) => one.id === id)),
-    marks: marks.filter(
+    notables: notables.filter(
       ({ kind, server, seq, eventIndex: step }) =>
         (notedSlot === null || seq === null || seq === notedSlot) &&
         (kind === 'lead' || !expiries.has(step)) &&
@@ -342,7 +346,7 @@ function buildSpans(timeline: Timeline): TimelineModel['spans'] {
     at: { ...getMoment(firstStep), step: firstStep - 1 },
     snapshot: getSnapshot(firstStep - 1),
   };
-  return getSpans(start, timeline.marks, changes, getMoment).filter(
+  return getSpans(start, timeline.notables, changes, getMoment).filter(
     ({ kind }) => showsCalls || kind !== 'calling',
   );
 }

@@ -1,12 +1,8 @@
-import {
-  findContest,
-  findContestWithElections,
-  listDecisions,
-} from '../../session/explanation/contest';
-import { findRoundEnd } from '../../session/explanation/openRound';
-import type { SlotEvent } from '../../session/indexes/slotTrace';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
-import { getHighestSlot } from '../../session/queries/logCells';
+import { findContest, findContestWithElections, listDecisions } from '../../session/facts/contest';
+import { findRoundEnd } from '../../session/facts/openRound';
+import type { SlotEvent } from '../../session/history/slotTrace';
+import { getHighestSlot } from '../../session/snapshot/logCells';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { formatAddress } from '../../sim/address';
 import type { ColumnsModel } from '../../ui/diagrams/columns/model';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';

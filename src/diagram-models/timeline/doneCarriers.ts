@@ -1,13 +1,13 @@
 import { bisector } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
-import type { TraceMark } from '../../session/indexes/runTrace';
-import { getMessageEndedAt } from '../../session/indexes/traceSelections';
-import type { MilestonePart } from '../../session/playback/milestoneParts';
-import { getLogProgress } from '../../session/queries/logMarkers';
-import { type CarriedDone, findCarriedDone } from '../../session/queries/minStanding';
+import { getMessageEndedAt } from '../../session/facts/traceSelections';
+import type { NotableEvent } from '../../session/history/runTrace';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
+import { type CarriedDone, findCarriedDone } from '../../session/snapshot/minStanding';
+import type { MilestonePart } from '../../session/stops/milestoneParts';
 import type { TimelineSource } from './buildTimelineModel';
 
-const MARK_BISECTOR = bisector((mark: TraceMark) => mark.eventIndex);
+const MARK_BISECTOR = bisector((notable: NotableEvent) => notable.eventIndex);
 
 /**
  * The messages whose labels say which Done they carried: those that the caption is about, or else
@@ -42,11 +42,11 @@ function findProposersMove(
     .map((id) => trace.messages[id - 1])
     .find((one) => one && getMessageCategory(one.message) === 'prepare');
   if (!prepare) return [];
-  const { marks } = trace;
-  const move = marks
+  const { notables } = trace;
+  const move = notables
     .slice(
-      MARK_BISECTOR.right(marks, prepare.sentEventIndex),
-      MARK_BISECTOR.right(marks, eventIndex),
+      MARK_BISECTOR.right(notables, prepare.sentEventIndex),
+      MARK_BISECTOR.right(notables, eventIndex),
     )
     .findLast(({ kind, server }) => kind === 'forget' && server === prepare.from);
   return move ? [move.eventIndex] : [];

@@ -3,7 +3,7 @@ import { describeMessage } from '../../cluster/presenters';
 import { isSameBallot } from '../../paxos/ballot';
 import { NO_OP } from '../../paxos/value';
 import type { Snapshot } from '../../scenario/run';
-import type { TracedMessage } from '../../session/indexes/runTrace';
+import type { TracedMessage } from '../../session/history/runTrace';
 import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
 import type { Label, TimelineArrow } from '../../ui/diagrams/timeline/model';
 

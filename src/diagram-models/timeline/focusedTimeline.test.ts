@@ -5,9 +5,9 @@ import {
   getExperiments,
   playExperiment,
 } from '../../session/experiments/experiments';
-import { choosePicture } from '../../session/explanation/choosePicture';
-import { explainRun } from '../../session/explanation/explainRun';
-import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
+import { choosePicture } from '../../session/facts/choosePicture';
+import { explainRun } from '../../session/facts/explainRun';
+import { resolveSlideHighlight } from '../../session/facts/slideHighlight';
 import { createSandboxScenario, openNewRun } from '../../session/sandbox/newRun';
 import { createTestSession } from '../../session/session.testkit';
 import { formatAddress } from '../../sim/address';
@@ -242,12 +242,12 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
   test.each(cases)('%s with %i servers rests on what its caption names', (title, peers) => {
     const run = open(protocol, peers);
     const options = run.experiment(title);
-    const { lesson, focus, snapshot, trace } = run.state();
+    const { lesson, currentSlot, snapshot, trace } = run.state();
     for (const target of lesson.point.filter((one) => 'sent' in one))
       expect(
         resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
       ).toBeGreaterThan(0);
-    expect(lesson.point).toContainEqual({ chosen: focus });
+    expect(lesson.point).toContainEqual({ chosen: currentSlot });
     const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: 'b=2' }[title[0]];
     expect(lesson.text).toContain(`**${value}**`);
     const { picture, contestedSlot } = choosePicture(run.state());
@@ -256,7 +256,7 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
       const drawn = isBallots
         ? buildBallotsTimeline(run.source(), contestedSlot)
         : buildInstancesTimeline(run.source());
-      expect(contestedSlot).toBe(isBallots ? focus : null);
+      expect(contestedSlot).toBe(isBallots ? currentSlot : null);
       expect(JSON.stringify(drawn.columns)).toContain(`"${value}"`);
       return;
     }

@@ -1,19 +1,19 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
-import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
-import { isNotableForgetting } from '../../session/explanation/minFacts';
-import { findLaterSlot } from '../../session/explanation/openRound';
-import { prefer } from '../../session/explanation/rounds';
-import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
-import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
-import { comparesRequests, isExperiment, isManualExperiment } from '../../session/lesson/slides';
-import { getMessageSlot, isHeartbeat } from '../../session/narration/messageTitles';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
-import type { MilestonePart } from '../../session/playback/milestoneParts';
-import type { Milestone } from '../../session/playback/milestones';
-import { isRunning } from '../../session/playback/visibleChanges';
-import { getHighestSlot } from '../../session/queries/logCells';
-import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
+import { explainRun, type RunExplanation } from '../../session/facts/explainRun';
+import { isNotableForgetting } from '../../session/facts/minFacts';
+import { findLaterSlot } from '../../session/facts/openRound';
+import { prefer } from '../../session/facts/rounds';
+import { resolveSlideHighlight } from '../../session/facts/slideHighlight';
+import { getMessageEndedAt, type TimelineFilter } from '../../session/facts/traceSelections';
+import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { comparesRequests, isExperiment, isManualExperiment } from '../../session/history/slides';
+import { isRunning } from '../../session/history/visibleChanges';
+import { getHighestSlot } from '../../session/snapshot/logCells';
+import { getMessageSlot, isHeartbeat } from '../../session/snapshot/messageTitles';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import type { MilestonePart } from '../../session/stops/milestoneParts';
+import type { Milestone } from '../../session/stops/milestones';
 import type { Address } from '../../sim/address';
 import type { Label, NoteKind, TimelineModel } from '../../ui/diagrams/timeline/model';
 import { countNotableEntries } from '../columns/routineColumns';
@@ -125,7 +125,7 @@ export function buildFocusedTimeline(
     MAX_MESSAGES_PER_SERVER[clicks.length > 0 ? 'withFault' : 'plain'] *
     snapshot.world.nodes.length;
   const landmarks = new Set(zoom === 0 ? findLandmarks(seen) : []);
-  const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
+  const hasNewLeader = explanation.notables.some(({ kind }) => kind === 'lead');
   const awaited = findAwaitedTimeout(source);
   const { delivered, untouched } = findScriptedFates(source, options);
   const timeline = {

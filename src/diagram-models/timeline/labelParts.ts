@@ -2,7 +2,7 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
 import { shortenEntryLabel } from '../../paxos/valueLabels';
 import type { Scenario } from '../../scenario/format';
-import { getValueBadge, type ValueBadge } from '../../session/queries/valueBadges';
+import { getValueBadge, type ValueBadge } from '../../session/facts/valueBadges';
 import type { Label, LabelPart, Moment } from '../../ui/diagrams/timeline/model';
 import { DEFAULT_STYLE, type TimelineStyle } from './timelineStyle';
 

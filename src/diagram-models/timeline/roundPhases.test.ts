@@ -3,14 +3,9 @@ import { boxesOverlap } from '../../lib/geometry';
 import { formatBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import {
-  buildPicture,
-  layOut,
-  listClicks,
-  openRun,
-} from '../../session/explanation/clicks.testkit';
-import { getHighestSlot } from '../../session/queries/logCells';
-import { getServerView } from '../../session/queries/serverView';
+import { buildPicture, layOut, listClicks, openRun } from '../../session/facts/clicks.testkit';
+import { getHighestSlot } from '../../session/snapshot/logCells';
+import { getServerView } from '../../session/snapshot/serverView';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { getTokenBox, placeTokens } from '../../ui/diagrams/timeline/placeTokens';
 

@@ -1,9 +1,9 @@
 import { getMessageCategory } from '../../cluster/messages';
 import { formatBallot } from '../../paxos/ballot';
 import { NO_OP } from '../../paxos/value';
-import { type Contest, findContest, findElection } from '../../session/explanation/contest';
-import { type BallotPhase, listPhases } from '../../session/explanation/phases';
-import type { TracedMessage } from '../../session/indexes/runTrace';
+import { type Contest, findContest, findElection } from '../../session/facts/contest';
+import { type BallotPhase, listPhases } from '../../session/facts/phases';
+import type { TracedMessage } from '../../session/history/runTrace';
 import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../ui/diagrams/timeline/model';
 import { type ColumnSource, getChip } from '../columns/columnParts';
 import { explainBallotName, findHigherBallot, getPhaseTally } from '../columns/phaseTally';

@@ -1,9 +1,9 @@
 import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import { countRequests, findRoundStart } from '../../session/explanation/openRound';
-import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
-import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
-import { getHighestSlot } from '../../session/queries/logCells';
+import { countRequests, findRoundStart } from '../../session/facts/openRound';
+import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
+import { getHighestSlot } from '../../session/snapshot/logCells';
 import { microsToMs } from '../../sim/time';
 import type { Stretch } from '../../ui/diagrams/columns/model';
 import type { Moment, TimelineModel, TimelineSpan } from '../../ui/diagrams/timeline/model';

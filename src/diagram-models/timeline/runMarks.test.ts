@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { openRun } from '../../session/explanation/clicks.testkit';
+import { openRun } from '../../session/facts/clicks.testkit';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { buildFocusedTimeline } from './focusedTimeline';

@@ -5,11 +5,12 @@ import { clamp } from '../../lib/geometry';
 import { renderPhrase, toPhrase } from '../../paxos/phrase';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { ClusterEvent } from '../../protocol-api/world';
-import { groupFaults } from '../../session/explanation/faults';
-import { type Action, isRepair } from '../../session/explanation/recentEvents';
-import type { BranchRecords } from '../../session/indexes/branchRecords';
-import type { RunTrace, TracedRequest } from '../../session/indexes/runTrace';
-import { describeFault } from '../../session/narration/faultWords';
+import { groupFaults } from '../../session/facts/faults';
+import { isRepair } from '../../session/facts/recentEvents';
+import type { BranchRecords } from '../../session/history/branchRecords';
+import type { Action } from '../../session/history/externalEvents';
+import type { RunTrace, TracedRequest } from '../../session/history/runTrace';
+import { describeFault } from '../../session/sentences/faultWords';
 import { formatAddress } from '../../sim/address';
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 

@@ -1,9 +1,9 @@
 import { getMainViolationPerStep } from '../../check/mainViolation';
 import { renderPhrase } from '../../paxos/phrase';
 import { VIOLATION_TITLES } from '../../protocol-api/properties/property';
-import { describeBugChange } from '../../session/narration/bugLabels';
-import { summarizeViolation } from '../../session/narration/violationSummaries';
-import { getPropertyStatement } from '../../session/queries/violations';
+import { describeBugChange } from '../../session/sentences/bugLabels';
+import { summarizeViolation } from '../../session/sentences/violationSummaries';
+import { getPropertyStatement } from '../../session/snapshot/violations';
 import type { Moment, TimelineMarker } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
 

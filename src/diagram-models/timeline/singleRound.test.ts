@@ -1,11 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import {
-  buildPicture,
-  layOut,
-  listClicks,
-  openRun,
-} from '../../session/explanation/clicks.testkit';
+import { buildPicture, layOut, listClicks, openRun } from '../../session/facts/clicks.testkit';
 import {
   getBoxDistance,
   getPointDistance,

@@ -13,7 +13,7 @@ import type { KvRuleFacts } from '../../paxos/kv/ruleFacts';
 import type { LogProgress, MessageCategory } from '../../paxos/viewModels';
 import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
-import { getLogProgress } from '../../session/queries/logMarkers';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
 import type { Explanation } from '../../sim/actor';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Label, LabelPart, NoteKind, TimelineArrow } from '../../ui/diagrams/timeline/model';

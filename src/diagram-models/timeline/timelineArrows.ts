@@ -3,14 +3,14 @@ import { describeMessage, getPayloadFields } from '../../cluster/presenters';
 import { encodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
 import type { Value } from '../../paxos/value';
-import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
-import { getMessageEndedAt } from '../../session/indexes/traceSelections';
-import { getMessageLabel } from '../../session/narration/messageLabel';
+import { getMessageEndedAt } from '../../session/facts/traceSelections';
+import { formatValueLabel } from '../../session/facts/valueBadges';
+import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { getMessageLabel } from '../../session/sentences/messageLabel';
 import {
   getMessageAccessibleName,
   getMessageTitleWithRoute,
-} from '../../session/narration/messageTitles';
-import { formatValueLabel } from '../../session/queries/valueBadges';
+} from '../../session/snapshot/messageTitles';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import { omitParts } from '../../ui/diagrams/timeline/labelRequests';

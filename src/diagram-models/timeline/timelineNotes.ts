@@ -1,8 +1,8 @@
 import { group } from 'd3-array';
 import { formatBallot } from '../../paxos/ballot';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import type { BranchRecords } from '../../session/indexes/branchRecords';
-import type { TraceMark } from '../../session/indexes/runTrace';
+import type { BranchRecords } from '../../session/history/branchRecords';
+import type { NotableEvent } from '../../session/history/runTrace';
 import type { Address } from '../../sim/address';
 import type {
   Importance,
@@ -20,7 +20,7 @@ export interface NoteSource {
   /** The events whose changes are described. */
   readonly steps: readonly number[];
   readonly arrows: readonly TimelineArrow[];
-  readonly marks: readonly TraceMark[];
+  readonly notables: readonly NotableEvent[];
   /** Leaves out changes to other slots. */
   readonly slot: number | null;
   readonly focusStep: number;
@@ -41,7 +41,7 @@ const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
 
 /** What happened at the servers. Of the past, only crashes, leaders and chosen values are noted. */
 export function getNotes(
-  { records, steps, arrows, marks, slot, focusStep }: NoteSource,
+  { records, steps, arrows, notables, slot, focusStep }: NoteSource,
   context: LabelContext,
 ): TimelineNote[] {
   const notes = new Map<string, TimelineNote>();
@@ -79,8 +79,8 @@ export function getNotes(
       importance: importance ?? 'minor',
     });
   }
-  for (const mark of marks.slice(-MAX_DESCRIBED_STEPS))
-    add(mark.server, mark.eventIndex, describeMark(mark));
+  for (const notable of notables.slice(-MAX_DESCRIBED_STEPS))
+    add(notable.server, notable.eventIndex, describeNotable(notable));
   const sentByStep = group(arrows, ({ sent }) => sent.step);
   const endedByStep = new Map(arrows.map((arrow) => [arrow.end.step, arrow]));
   for (const step of steps) {
@@ -118,11 +118,11 @@ const countParts = (
       .flatMap(({ kind, text }) => (kind === wanted ? text : [])),
   ).size;
 
-/** The marks that are not evident from a change of state. */
-function describeMark({ kind, ballot }: TraceMark): readonly NoteLine[] {
+/** The notable events that are not evident from a change of state. */
+function describeNotable({ kind, ballot }: NotableEvent): readonly NoteLine[] {
   const status = (label: Label): NoteLine => ({ kind: 'status', label, past: label });
   const action = (label: Label): NoteLine => ({ ...status(label), isEvidence: true });
-  const lines: Partial<Record<TraceMark['kind'], NoteLine>> = {
+  const lines: Partial<Record<NotableEvent['kind'], NoteLine>> = {
     crash: { ...action(createLabel(['crashed'], 'fault')), kind: 'crash' },
     restart: action(createLabel(['restarted'], 'strong')),
     pause: action(createLabel(['paused'], 'fault')),

@@ -2,8 +2,8 @@ import { formatBallot } from '../../paxos/ballot';
 import type { ClusterEvent } from '../../protocol-api/world';
 import { getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import type { TraceMark } from '../../session/indexes/runTrace';
-import { getCutOffByPartition } from '../../session/queries/cutOff';
+import type { NotableEvent } from '../../session/history/runTrace';
+import { getCutOffByPartition } from '../../session/snapshot/cutOff';
 import { type Address, formatAddress } from '../../sim/address';
 import type { CutLink } from '../../sim/world';
 import type { Moment, TimelineSpan } from '../../ui/diagrams/timeline/model';
@@ -15,12 +15,12 @@ interface WorldState {
 
 /**
  * The periods in which servers lead, are down or are cut off, and in which clients wait for a reply.
- * @param start the state before the first of `marks` and `changes`
+ * @param start the state before the first of `notables` and `changes`
  * @param changes the states after the events of the network and of the clients
  */
 export function getSpans(
   start: WorldState,
-  marks: readonly TraceMark[],
+  notables: readonly NotableEvent[],
   changes: readonly WorldState[],
   getMoment: (step: number) => Moment,
 ): TimelineSpan[] {
@@ -43,7 +43,7 @@ export function getSpans(
     if (campaign?.leads)
       begin(address, 'leading', start.at, `leader ${formatBallot(campaign.ballot)}`);
   }
-  for (const { kind, server, eventIndex, ballot = null } of marks) {
+  for (const { kind, server, eventIndex, ballot = null } of notables) {
     const at = getMoment(eventIndex);
     if (kind === 'crash' || kind === 'stepDown' || kind === 'elect') end(server, 'leading', at);
     if (kind === 'crash' || kind === 'resume') end(server, 'paused', at);

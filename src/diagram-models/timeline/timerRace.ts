@@ -4,8 +4,8 @@ import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../p
 import { formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import type { TracedMessage } from '../../session/indexes/runTrace';
-import { countSlotEvents, type SlotEvent } from '../../session/indexes/slotTrace';
+import type { TracedMessage } from '../../session/history/runTrace';
+import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
 import type { Column } from '../../ui/diagrams/columns/model';
 import { type ColumnSource, getChip } from '../columns/columnParts';
 
@@ -94,8 +94,8 @@ export function findTimerRace(
 /** The ballots with which servers have become leader since that event. */
 function listElected({ trace, eventIndex }: ColumnSource, start: number): readonly Ballot[] {
   const countUpTo = (at: number): number =>
-    binarySearchFirst(trace.marks.length, (i) => (trace.marks[i]?.eventIndex ?? 0) > at);
-  return trace.marks
+    binarySearchFirst(trace.notables.length, (i) => (trace.notables[i]?.eventIndex ?? 0) > at);
+  return trace.notables
     .slice(countUpTo(start - 1), countUpTo(eventIndex))
     .flatMap(({ kind, ballot }) => (kind === 'lead' && ballot ? ballot : []));
 }

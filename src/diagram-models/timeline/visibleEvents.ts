@@ -1,7 +1,7 @@
 import { getMessageCategory } from '../../cluster/messages';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import type { RunTrace, TracedMessage } from '../../session/indexes/runTrace';
+import type { EventLookup } from '../../session/facts/highlight';
 import {
   concernsSlot,
   getMessageEndedAt,
@@ -9,8 +9,8 @@ import {
   matchesFilter,
   select,
   type TimelineFilter,
-} from '../../session/indexes/traceSelections';
-import type { EventLookup } from '../../session/queries/highlight';
+} from '../../session/facts/traceSelections';
+import type { RunTrace, TracedMessage } from '../../session/history/runTrace';
 
 /** The event `count` matching messages after (or, if negative, before) `step`; null past the last. */
 export function findStepAfterMessages(
@@ -49,7 +49,7 @@ const MAX_DRAWN = 300;
 /** How far back to look for the arrival of messages that were sent before the window. */
 const MAX_SCANNED_EVENTS = 400;
 
-/** The messages and marks to draw. A routine message is among them if it led to one of the others. */
+/** The messages and notable events to draw. A routine message is among them if it led to one of the others. */
 export function getVisibleEvents(
   trace: RunTrace,
   eventAt: EventLookup,
@@ -58,24 +58,28 @@ export function getVisibleEvents(
 ) {
   const selected = select(trace, filter);
   const { lastStep, messageCount } = window;
-  const [messageEnd, markEnd] = [selected.messages, selected.marks].map((items) =>
+  const [messageEnd, markEnd] = [selected.messages, selected.notables].map((items) =>
     items.countUpTo(lastStep),
   ) as [number, number];
   const firstStep = Math.max(
     window.firstStep ?? 0,
     selected.messages.at(messageEnd - messageCount)?.sentEventIndex ?? 0,
-    selected.marks.at(markEnd - 2 * messageCount)?.eventIndex ?? 0,
+    selected.notables.at(markEnd - 2 * messageCount)?.eventIndex ?? 0,
   );
   const messageStart = selected.messages.countUpTo(firstStep - 1);
   const messages = new Set(selected.messages.sample(messageStart, messageEnd, MAX_DRAWN));
-  const marks = selected.marks.sample(selected.marks.countUpTo(firstStep - 1), markEnd, Infinity);
+  const notables = selected.notables.sample(
+    selected.notables.countUpTo(firstStep - 1),
+    markEnd,
+    Infinity,
+  );
   const isSampled = messages.size < messageEnd - messageStart;
 
   const getEndedAt = (step: number) => getMessageEndedAt(trace, eventAt, step);
   if (!isSampled) {
     const effects = [
       ...[...messages].map(({ sentEventIndex }) => sentEventIndex),
-      ...marks.slice(-MAX_DRAWN).map(({ eventIndex }) => eventIndex),
+      ...notables.slice(-MAX_DRAWN).map(({ eventIndex }) => eventIndex),
     ];
     for (const cause of effects.map(getEndedAt))
       if (cause && (isRoutine(cause) || concernsSlot(cause, filter.slot))) messages.add(cause);
@@ -92,7 +96,7 @@ export function getVisibleEvents(
     );
   const sentInWindow = countSentBy(lastStep) - countSentBy(firstStep - 1);
   const drawn = [...messages].filter(({ sentEventIndex }) => sentEventIndex >= firstStep).length;
-  return { firstStep, messages, marks, isSampled, hasHidden: drawn < sentInWindow };
+  return { firstStep, messages, notables, isSampled, hasHidden: drawn < sentInWindow };
 }
 
 /** The routine messages without which a drawn one would seem unanswered, or a client patient. */

@@ -10,7 +10,7 @@ import {
   type MessageKind,
   type MessagePurpose,
   type RunCounters,
-} from '../../session/indexes/counters';
+} from '../../session/facts/counters';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
 
 const PURPOSES: readonly { readonly purpose: MessagePurpose; readonly title: string }[] = [

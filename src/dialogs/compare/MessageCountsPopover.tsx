@@ -2,7 +2,7 @@ import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { formatThousands } from '../../paxos/ruleText';
-import type { RunCounters } from '../../session/indexes/counters';
+import type { RunCounters } from '../../session/facts/counters';
 import { Counter } from './Counter';
 import '../../ui/menu.css';
 import './messageCountsPopover.css';

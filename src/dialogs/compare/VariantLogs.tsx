@@ -1,6 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { getValueBadge } from '../../session/facts/valueBadges';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,

@@ -1,8 +1,8 @@
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { getProtocol } from '../../session/narration/protocolLabels';
 import type { ComparedVariant, ComparisonResult } from '../../session/sandbox/compareProtocols';
 import { canRunWithProtocol } from '../../session/sandbox/switchProtocol';
+import { getProtocol } from '../../session/snapshot/protocolLabels';
 import { formatMs } from '../../ui/formatMs';
 import type { BarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useDownload } from '../../page/hooks/useDownload';
 import { useSessionPart } from '../../page/hooks/useSession';
-import type { OpenDialog } from '../../session/state';
+import type { OpenDialog } from '../../session/state/state';
 import { BreakpointForm } from './BreakpointForm';
 import { DoneForm } from './DoneForm';
 import { NetworkConditionsForm } from './NetworkConditionsForm';

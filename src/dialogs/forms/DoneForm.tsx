@@ -8,7 +8,7 @@ import { callDone } from './serverCalls';
 /** Calls Done(instance) on one server, or on all running servers. */
 export function DoneForm({ server }: { server: number }) {
   const session = usePageSession();
-  const focus = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   const nodes = useSession((state) => state.snapshot.world.nodes);
   const [error, setError] = useState<string | null>(null);
   const up = nodes.filter(({ status }) => status === 'up').map(({ address }) => address);
@@ -34,7 +34,13 @@ export function DoneForm({ server }: { server: number }) {
       <ServerSelect server={server} />
       <label>
         Instance
-        <input name="seq" inputMode="numeric" defaultValue={focus} autoComplete="off" data-focus />
+        <input
+          name="seq"
+          inputMode="numeric"
+          defaultValue={currentSlot}
+          autoComplete="off"
+          data-focus
+        />
       </label>
       <div className="form-side-choice">
         <label>

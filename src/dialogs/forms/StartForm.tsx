@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from 'react';
 import { withPerform } from '../../page/clicks/clickActions';
 import { usePageSession } from '../../page/hooks/useSession';
-import type { ProposalDialog } from '../../session/state';
+import type { ProposalDialog } from '../../session/state/state';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { ServerSelect } from './ServerSelect';

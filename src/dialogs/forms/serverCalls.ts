@@ -3,8 +3,8 @@ import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import type { MembershipConfiguration } from '../../protocol-api/protocol';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
-import { getHighestSlot } from '../../session/queries/logCells';
 import type { Session } from '../../session/session';
+import { getHighestSlot } from '../../session/snapshot/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 
 /** The same limit as in scenario files. */

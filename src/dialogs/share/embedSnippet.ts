@@ -3,8 +3,8 @@ import { hasDetails } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
 import { getDrawingUrlOptions } from '../../page/url/urlOptions';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
-import { getDrawing, getShownPicture } from '../../session/lookBack';
-import { isRunSlide } from '../../session/playlist/playlistSlides';
+import { isRunSlide } from '../../session/lesson/playlistSlides';
+import { getDrawing, getShownPicture } from '../../session/state/lookBack';
 
 /** Something that can be embedded. */
 export interface EmbedChoice {

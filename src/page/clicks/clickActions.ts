@@ -1,10 +1,11 @@
 import { createContext } from 'react';
 import { phrase } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
-import type { TracedMessage } from '../../session/indexes/runTrace';
-import { formatRoute, getPlainMessageTitle } from '../../session/narration/messageTitles';
-import type { PerformAction } from '../../session/sandbox/userActions';
-import type { CurrentBranchReader, Session } from '../../session/session';
+import type { TracedMessage } from '../../session/history/runTrace';
+import type { PerformAction } from '../../session/playback/userActions';
+import type { Session } from '../../session/session';
+import { formatRoute, getPlainMessageTitle } from '../../session/snapshot/messageTitles';
+import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../commands/clusterCommands';

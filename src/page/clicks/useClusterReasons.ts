@@ -1,8 +1,8 @@
 import { useCallback } from 'react';
 import { explainServer } from '../../diagram-models/cluster/serverReason';
-import { explainMessage } from '../../session/narration/pointingReasons';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
-import { getServerView } from '../../session/queries/serverView';
+import { explainMessage } from '../../session/sentences/pointingReasons';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getServerView } from '../../session/snapshot/serverView';
 import type { ClusterTarget } from '../../ui/diagrams/cluster/model';
 import { useSession, useSessionPart } from '../hooks/useSession';
 

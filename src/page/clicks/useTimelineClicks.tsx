@@ -1,7 +1,7 @@
 import { useContext } from 'react';
 import { clamp } from '../../lib/geometry';
-import { getMessageFateAt } from '../../session/indexes/runTrace';
-import { explainEvent, explainMessage } from '../../session/narration/pointingReasons';
+import { getMessageFateAt } from '../../session/history/runTrace';
+import { explainEvent, explainMessage } from '../../session/sentences/pointingReasons';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import type { TimelineClickProps } from '../../ui/diagrams/timeline/Timeline';

@@ -1,6 +1,6 @@
-import type { TracedMessage } from '../../session/indexes/runTrace';
-import { getEventServer } from '../../session/queries/eventServer';
+import type { TracedMessage } from '../../session/history/runTrace';
 import type { Session } from '../../session/session';
+import { getEventServer } from '../../session/views/eventServer';
 import { type Address, formatAddress } from '../../sim/address';
 import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../commands/clusterCommands';
 import type { Command } from '../commands/command';

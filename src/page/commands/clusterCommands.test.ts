@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { callPropose } from '../../dialogs/forms/serverCalls';
 import { decodeScenario } from '../../scenario/format';
-import { playToEnd } from '../../session/branches/branch.testkit';
-import { openRun } from '../../session/explanation/clicks.testkit';
-import { getActiveLeaders } from '../../session/queries/leaderView';
+import { openRun } from '../../session/facts/clicks.testkit';
+import { playToEnd } from '../../session/history/branch.testkit';
 import { createTestSession } from '../../session/session.testkit';
+import { getActiveLeaders } from '../../session/snapshot/leaderView';
 import { SANDBOX_CLICKS } from '../clicks/clickActions';
 import { SERVER_COMMANDS } from './clusterCommands';
 

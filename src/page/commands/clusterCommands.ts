@@ -4,11 +4,11 @@ import type { ServerCall } from '../../protocol-api/protocol';
 import type { ClusterCall, ClusterMessage } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { getPlainMessageTitle } from '../../session/narration/messageTitles';
-import { getLeaderView } from '../../session/queries/leaderView';
-import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import { canExpandRoles, toggleExpandedServer } from '../../session/sandbox/expandRoles';
 import type { Session } from '../../session/session';
+import { getLeaderView } from '../../session/snapshot/leaderView';
+import { getPlainMessageTitle } from '../../session/snapshot/messageTitles';
+import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 import { type Address, formatAddress } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { isLinkCut } from '../../sim/links';
@@ -236,9 +236,9 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
     isEnabled: (snapshot, server) =>
       isUp(snapshot, server) && retriesOf(snapshot, server).length > 0,
     perform(session, server) {
-      const { snapshot, focus } = session.store.getState();
+      const { snapshot, currentSlot } = session.store.getState();
       const retries = retriesOf(snapshot, server);
-      const timer = retries.find((name) => name === `${RETRY}${focus}`) ?? retries[0] ?? '';
+      const timer = retries.find((name) => name === `${RETRY}${currentSlot}`) ?? retries[0] ?? '';
       const description = `The retry timer of ${formatAddress(server)} for instance ${timer.slice(RETRY.length)} fires.`;
       session.actions.perform({ type: 'fire', node: server, timer }, description);
     },

@@ -1,5 +1,5 @@
 import type { Snapshot } from '../../scenario/run';
-import type { SteppingMode } from '../../session/lesson/slides';
+import type { SteppingMode } from '../../session/history/slides';
 import type { Session } from '../../session/session';
 
 /**

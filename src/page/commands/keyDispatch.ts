@@ -1,5 +1,5 @@
-import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { Session } from '../../session/session';
+import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 import {
   MESSAGE_COMMANDS,
   NETWORK_COMMANDS,

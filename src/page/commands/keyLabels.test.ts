@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_PREFERENCES } from '../../session/preferences';
+import { DEFAULT_PREFERENCES } from '../../session/state/preferences';
 import { MESSAGE_COMMANDS, NETWORK_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
 import { formatCommandTooltip } from './keyLabels';
 import { getPageCommand, PAGE_COMMANDS } from './pageCommands';

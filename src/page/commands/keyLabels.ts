@@ -1,5 +1,5 @@
-import type { SteppingMode } from '../../session/lesson/slides';
-import type { Preferences } from '../../session/preferences';
+import type { SteppingMode } from '../../session/history/slides';
+import type { Preferences } from '../../session/state/preferences';
 import { type Command, getCommandKeys, isCharacterKey } from './command';
 
 export type LabelledCommand = Pick<Command<never>, 'label' | 'keys'>;

@@ -1,12 +1,12 @@
-import { isLesson } from '../../session/lesson/slides';
-import { getProtocol } from '../../session/narration/protocolLabels';
+import { isLesson } from '../../session/history/slides';
 import { NOTHING_WILL_CHANGE } from '../../session/playback/playback';
 import {
   canExpandRoles,
   getDefaultServer,
   getExpandedServer,
 } from '../../session/sandbox/expandRoles';
-import type { SessionState } from '../../session/state';
+import { getProtocol } from '../../session/snapshot/protocolLabels';
+import type { SessionState } from '../../session/state/state';
 import { type LayoutStore, openEditor, type PanelName, setMaximizedPanel } from '../layout';
 import type { Command } from './command';
 

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
-import { describeLoneDecision } from '../../session/narration/describeLoneDecision';
-import { describeProgressObstacle } from '../../session/narration/obstacles';
+import { describeLoneDecision } from '../../session/sentences/describeLoneDecision';
+import { describeProgressObstacle } from '../../session/snapshot/obstacles';
 import { SLIDE_CLICKS } from '../clicks/clickActions';
 
 function whatIfIn({ session, state }) {

@@ -1,7 +1,7 @@
 import { type ReactElement, useMemo } from 'react';
-import { findHoldUp, findWipedServers } from '../../session/narration/holdUp';
+import { applyRemedy } from '../../session/playback/userActions';
 import { openNewRun } from '../../session/sandbox/newRun';
-import { applyRemedy } from '../../session/sandbox/remedies';
+import { findHoldUp, findWipedServers } from '../../session/sentences/holdUp';
 import { usePageSession, useSession } from '../hooks/useSession';
 import './holdUpLine.css';
 

@@ -1,6 +1,6 @@
 import { type CSSProperties, useRef, useState } from 'react';
 import { getMainViolationPerStep } from '../../check/mainViolation';
-import { getForecast } from '../../session/playback/forecast';
+import { getForecast } from '../../session/views/forecast';
 import { useSession, useSessionPart } from '../hooks/useSession';
 import { useBranchViolations } from '../hooks/useViolations';
 import { RunMarks } from './RunMarks';

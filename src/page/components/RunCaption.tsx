@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getSlotFacts } from '../../check/recordFacts';
-import { countRequests } from '../../session/explanation/openRound';
+import { countRequests } from '../../session/facts/openRound';
 import { useSession } from '../hooks/useSession';
 import { ValueText } from './ValueText';
 
@@ -17,7 +17,7 @@ export function RunCaption({ text }: { readonly text: string }): ReactElement {
     }),
   );
   const proposed = useSession(
-    ({ snapshot, focus }) => getSlotFacts(snapshot.facts, focus).proposed,
+    ({ snapshot, currentSlot }) => getSlotFacts(snapshot.facts, currentSlot).proposed,
   );
   return <ValueText text={text} values={[...requests.map(({ value }) => value), ...proposed]} />;
 }

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { Fragment, useMemo } from 'react';
 import { layoutRunMarks } from '../../diagram-models/timeline/runMarks';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { getValueBadge } from '../../session/facts/valueBadges';
 import { useElementSize } from '../../ui/useElementSize';
 import { usePageSession, useSession } from '../hooks/useSession';
 import '../../ui/badges.css';

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import { findValueMentions } from '../../session/queries/valueMentions';
+import { findValueMentions } from '../../session/views/valueMentions';
 import { ValueChip } from '../../ui/ValueChip';
 import { useSession } from '../hooks/useSession';
 

@@ -1,12 +1,12 @@
 import { sum } from 'd3-array';
 import { listTexts, type NumberedLesson } from '../../scenario/course/course';
-import { getQuestionsBetween, getQuestionsToAsk } from '../../session/lesson/questions';
-import { getSlides } from '../../session/lesson/slides';
+import { getQuestionsBetween, getQuestionsToAsk } from '../../session/history/questions';
+import { getSlides } from '../../session/history/slides';
 import {
   countFigureSteps,
   isRunSlide,
   type LoadedSlide,
-} from '../../session/playlist/playlistSlides';
+} from '../../session/lesson/playlistSlides';
 import type { CatalogueEntry } from '../scenarios/loadScenario';
 
 /** The lessons for a reader who has no lab to do, by number. */

@@ -1,6 +1,6 @@
 import type { NumberedLesson } from '../../scenario/course/course';
 import { TOUR_ID } from '../../scenario/course/tour';
-import type { PlaylistStore } from '../../session/playlist/playlistPlayer';
+import type { PlaylistStore } from '../../session/lesson/playlistPlayer';
 import type { Session } from '../../session/session';
 import { layoutLocalStorage } from '../browser';
 import type { LayoutStore } from '../layout';

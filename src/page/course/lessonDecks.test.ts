@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS } from '../../scenario/course/course';
-import { getFigureStep } from '../../session/playlist/playlistPlayer';
+import { getFigureStep } from '../../session/lesson/playlistPlayer';
 import { fakeHistory } from '../browser.testkit';
 import { parseUrlOptions } from '../url/urlHash';
 import { getLessonProgress, readProgressText, resetProgress } from './courseProgress';

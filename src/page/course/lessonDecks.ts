@@ -10,14 +10,14 @@ import type { SlideText } from '../../scenario/course/types';
 import type { Scenario } from '../../scenario/format';
 import { encodePlaylist } from '../../scenario/format/playlist';
 import { digestScenario } from '../../scenario/sharing/digests';
-import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
+import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
 import {
   getLessonRecapSlide,
   getLessonTitleSlide,
   getScenarioSlides,
   isRunSlide,
   type LoadedSlide,
-} from '../../session/playlist/playlistSlides';
+} from '../../session/lesson/playlistSlides';
 import type { PageOptions } from '../pageSession';
 
 type LoadScenario = PageOptions['loadScenario'];

@@ -1,11 +1,11 @@
 import { isJsonEqual } from '../../lib/json';
 import { listDeckVersions } from '../../scenario/course/course';
-import type { LoadedPlaylist } from '../../session/playlist/playlistPlayer';
+import type { LoadedPlaylist } from '../../session/lesson/playlistPlayer';
 import {
   getScenarioSlides,
   isRunSlide,
   type LoadedSlide,
-} from '../../session/playlist/playlistSlides';
+} from '../../session/lesson/playlistSlides';
 import type { PageSession } from '../pageSession';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
 import { createDeck } from './lessonDecks';

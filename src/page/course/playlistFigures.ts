@@ -3,7 +3,7 @@ import { COURSE_LESSONS, listTexts } from '../../scenario/course/course';
 import { TOUR } from '../../scenario/course/tour';
 import type { FigureName } from '../../scenario/course/types';
 import type { TextEntry } from '../../scenario/format/playlist';
-import type { TextSlide } from '../../session/playlist/playlistSlides';
+import type { TextSlide } from '../../session/lesson/playlistSlides';
 
 /** Older playlists have no `figure` key. These are the digests of their headings and texts. */
 const FIGURES_BY_WORDING: ReadonlyMap<string, FigureName> = new Map([

@@ -1,9 +1,9 @@
-import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
+import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
 import {
   parseSavedPlaylist,
   type SavedPlaylist,
   toSavedPlaylist,
-} from '../../session/playlist/savedPlaylist';
+} from '../../session/lesson/savedPlaylist';
 import { layoutLocalStorage } from '../browser';
 
 const KEY = 'progress.playlist';

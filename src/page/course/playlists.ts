@@ -10,16 +10,16 @@ import {
 } from '../../scenario/format/playlist';
 import { findScenarioError } from '../../scenario/run';
 import { digestScenario } from '../../scenario/sharing/digests';
-import { getDefaultSteppingMode } from '../../session/lesson/slides';
-import type { ActivePlaylist, LoadedPlaylist } from '../../session/playlist/playlistPlayer';
+import { getDefaultSteppingMode } from '../../session/history/slides';
+import type { ActivePlaylist, LoadedPlaylist } from '../../session/lesson/playlistPlayer';
 import {
   getLessonRecapSlide,
   getLessonTitleSlide,
   getScenarioSlides,
   isRunSlide,
   type LoadedSlide,
-} from '../../session/playlist/playlistSlides';
-import type { Problem } from '../../session/state';
+} from '../../session/lesson/playlistSlides';
+import type { Problem } from '../../session/state/state';
 import type { PageSession } from '../pageSession';
 import type { ScenarioLoadResult } from '../scenarios/loadScenario';
 import { createPlace } from '../url/place';

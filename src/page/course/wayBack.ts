@@ -1,6 +1,6 @@
 import { findLesson } from '../../scenario/course/course';
-import { isOwnRun } from '../../session/lesson/slides';
-import { isRunSlide } from '../../session/playlist/playlistSlides';
+import { isOwnRun } from '../../session/history/slides';
+import { isRunSlide } from '../../session/lesson/playlistSlides';
 import type { LivePlace, StoredPlace } from '../url/place';
 
 type Place = LivePlace | StoredPlace;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { looksLikePlaylist } from '../../session/playlist/playlistPlayer';
+import { looksLikePlaylist } from '../../session/lesson/playlistPlayer';
 
 const PREFIX = 'paxoscope.draft.';
 

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { isSlidePending } from '../../session/playlist/playlistPlayer';
-import { isRunSlide, startsNewRun, type TextSlide } from '../../session/playlist/playlistSlides';
+import { isSlidePending } from '../../session/lesson/playlistPlayer';
+import { isRunSlide, startsNewRun, type TextSlide } from '../../session/lesson/playlistSlides';
 import { useSession, useSessionPart } from './useSession';
 
 interface DeckSlide {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { findNextStop } from '../../session/playback/stops';
+import { findNextStop } from '../../session/stops/stops';
 import { usePageSession, useSession } from './useSession';
 
 /** Whether the run is at its last stop, so that there is no next phase. */

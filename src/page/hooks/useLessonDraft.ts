@@ -13,8 +13,6 @@ import {
 } from '../../session/drafts/editDraft';
 import {
   comparePositions,
-  type DraftQuestion,
-  type DraftSlide,
   type DraftStop,
   getDraftForBranch,
   getDraftQuestions,
@@ -23,7 +21,8 @@ import {
   isDraftQuestion,
   isSameSlidePosition,
 } from '../../session/drafts/lessonDraft';
-import { removeStaleHighlights } from '../../session/queries/editHighlights';
+import type { DraftQuestion, DraftSlide } from '../../session/history/captionedBranch';
+import { removeStaleHighlights } from '../../session/views/editHighlights';
 import { usePageSession, useSession } from './useSession';
 
 /**

@@ -2,7 +2,7 @@ import { createContext, useContext, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { VirtualClock } from '../../session/playback/clock';
 import type { SessionToRender } from '../../session/playback/renderScheduler';
-import type { SessionState } from '../../session/state';
+import type { SessionState } from '../../session/state/state';
 import type { Micros } from '../../sim/time';
 import { hasDetails } from '../layout';
 import type { DiagramSession, PageSession } from '../pageSession';

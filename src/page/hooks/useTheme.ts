@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react';
-import type { Preferences } from '../../session/preferences';
+import type { Preferences } from '../../session/state/preferences';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { useSession } from './useSession';
 

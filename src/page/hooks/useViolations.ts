@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { getMainViolation, getMainViolationPerStep } from '../../check/mainViolation';
 import type { PropertyKind } from '../../protocol-api/properties/property';
-import type { Violation } from '../../session/queries/safety';
+import type { Violation } from '../../session/views/safety';
 import { useSession, useSessionPart } from './useSession';
 
 /** All violations on the current branch, before and after the cursor, in time order. */

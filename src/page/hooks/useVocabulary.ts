@@ -2,8 +2,8 @@ import type { PhraseOrString } from '../../paxos/phrase';
 import { renderPhrase } from '../../paxos/phrase';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { ProtocolTraits } from '../../protocol-api/protocol';
-import { getProtocol, getProtocolLabels } from '../../session/narration/protocolLabels';
-import type { CurrentBranchReader } from '../../session/session';
+import { getProtocol, getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import { useSession, useSessionPart } from './useSession';
 
 /** The current protocol's terms in the selected vocabulary. */

@@ -29,9 +29,9 @@ import { loadProgress } from '../../screens/practice/progress';
 import { openEmbed } from '../../screens/presentation/embed/openEmbed';
 import { getActionGroups } from '../../screens/presentation/exercise/availableActions';
 import { getDraftSlides } from '../../session/drafts/lessonDraft';
-import { buildPicture } from '../../session/explanation/clicks.testkit';
+import { buildPicture } from '../../session/facts/clicks.testkit';
 import { resolveSlideOptions } from '../../session/lesson/slideOptions';
-import { getLogCell } from '../../session/queries/logCells';
+import { getLogCell } from '../../session/snapshot/logCells';
 import { browserLayoutStorage, browserPreferenceStorage } from '../browser';
 import { fakeDrafts } from '../browser.testkit';
 import { findPlaceToContinue } from '../course/coursePlace';
@@ -311,7 +311,7 @@ describe('the opened column that 0d532ec0 stored', () => {
     eventIndex: openedColumn.event,
     problem: null,
     picture: 'instances',
-    focus: 1,
+    currentSlot: 1,
     lookBack: { round: { slot: 1, lastStep: 48 }, showsMessages: true },
   };
 

@@ -8,7 +8,7 @@ import addedInDb9fe73e from '../../../fixtures/releases/db9fe73e/lessons.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { openEmbed } from '../../screens/presentation/embed/openEmbed';
-import { isRunSlide } from '../../session/playlist/playlistSlides';
+import { isRunSlide } from '../../session/lesson/playlistSlides';
 import { openPlaylistText } from '../course/playlists';
 
 const STILL = { prefersReducedMotion: () => true };

@@ -12,8 +12,8 @@ import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
-import { getShownPicture } from '../../session/lookBack';
-import { getCaption } from '../../session/narration/caption';
+import { getShownPicture } from '../../session/state/lookBack';
+import { getCaption } from '../../session/views/caption';
 import { microsToMs } from '../../sim/time';
 
 const released = [
@@ -81,23 +81,23 @@ test('the links of 0d532ec0 without Details keep their subjects and speeds', asy
   const opened = [];
   for (const { link } of from0d532ec0.filter((one) => one.link?.startsWith('view=sandbox'))) {
     const { session, state } = await openTestPage(link);
-    const { focus, speed } = state();
-    opened.push({ focus, speed, caption: getCaption(state(), session.record) });
+    const { currentSlot, speed } = state();
+    opened.push({ currentSlot, speed, caption: getCaption(state(), session.record) });
   }
   expect(opened).toEqual([
-    { focus: 0, speed: 0.01, caption: expect.stringContaining('b=y') },
-    { focus: 0, speed: 0.01, caption: expect.stringContaining('no-op') },
-    { focus: 3, speed: 0.01, caption: expect.stringContaining('d=4') },
-    { focus: 2, speed: 0.01, caption: expect.stringContaining('b=2') },
-    { focus: 1, speed: 0.01, caption: expect.stringContaining('a+=y') },
-    { focus: 1, speed: 0.005, caption: expect.stringContaining('a=x') },
+    { currentSlot: 0, speed: 0.01, caption: expect.stringContaining('b=y') },
+    { currentSlot: 0, speed: 0.01, caption: expect.stringContaining('no-op') },
+    { currentSlot: 3, speed: 0.01, caption: expect.stringContaining('d=4') },
+    { currentSlot: 2, speed: 0.01, caption: expect.stringContaining('b=2') },
+    { currentSlot: 1, speed: 0.01, caption: expect.stringContaining('a+=y') },
+    { currentSlot: 1, speed: 0.005, caption: expect.stringContaining('a=x') },
   ]);
 });
 
 test.each(roundLinks)('a link keeps its round: $what', async ({ hash, picture, event }) => {
   const { state } = await openTestPage(hash.slice(1));
   const slot = hash.includes('round=latest') ? 2 : 1;
-  expect(state()).toMatchObject({ eventIndex: event, focus: slot, problem: null });
+  expect(state()).toMatchObject({ eventIndex: event, currentSlot: slot, problem: null });
   expect(getShownPicture(state(), false)).toBe(picture.toLowerCase());
 });
 

@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { isJsonEqual } from '../../lib/json';
 import type { EncodedLink } from '../../scenario/sharing/link/codec';
 import type { Session } from '../../session/session';
-import type { SessionState } from '../../session/state';
+import type { SessionState } from '../../session/state/state';
 import type { SavedSessionStorage } from '../pageSession';
 import { getRunPosition, type RunPosition } from '../url/place';
 

@@ -8,7 +8,7 @@ import {
 } from '../../scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '../../scenario/sharing/replay';
 import { getDraftNarration, type LessonDraft } from '../../session/drafts/lessonDraft';
-import { narrateEvent } from '../../session/narration/narrator';
+import { narrateEvent } from '../../session/sentences/narrator';
 import type { Session } from '../../session/session';
 
 type RecordingMetadata = Omit<RecordingOptions, 'narration' | 'replacesNarration'>;

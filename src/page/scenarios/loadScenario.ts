@@ -3,7 +3,7 @@ import { SCENARIO_ID } from '../../scenario/format/limits';
 import { formatParseError } from '../../scenario/format/parseError';
 import { findScenarioError } from '../../scenario/run';
 import { digestRun, digestScenario, shortenDigest } from '../../scenario/sharing/digests';
-import type { Problem } from '../../session/state';
+import type { Problem } from '../../session/state/state';
 
 export type { CatalogueEntry };
 

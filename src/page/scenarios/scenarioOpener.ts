@@ -1,9 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../scenario/format';
-import { looksLikePlaylist } from '../../session/playlist/playlistPlayer';
+import { looksLikePlaylist } from '../../session/lesson/playlistPlayer';
 import { createSandboxScenario } from '../../session/sandbox/newRun';
 import type { Session } from '../../session/session';
-import type { Problem } from '../../session/state';
+import type { Problem } from '../../session/state/state';
 import type { ImportedContent, ScenarioActions } from '../pageSession';
 import type { UrlOptions } from '../url/urlHash';
 import { type CatalogueEntry, loadScenarioFromText, type ScenarioLoadResult } from './loadScenario';

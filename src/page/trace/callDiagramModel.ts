@@ -1,6 +1,6 @@
 import { shortenText } from '../../lib/shortenText';
 import type { HistoryOperation, LinearizationPoint } from '../../protocol-api/callHistory';
-import type { CallView } from '../../session/queries/linearizabilityView';
+import type { CallView } from '../../session/views/linearizabilityView';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 
 export interface CallDiagramModel {

@@ -4,7 +4,7 @@ import {
 } from '../../check/linearizability/check';
 import { formatThousands } from '../../paxos/ruleText';
 import type { HistoryOperation, LinearizationPoint } from '../../protocol-api/callHistory';
-import type { Problem } from '../../session/state';
+import type { Problem } from '../../session/state/state';
 import { parseHistory } from '../../trace-import/histories/parseHistory';
 import { buildCallDiagram, type CallDiagramModel, formatCall } from './callDiagramModel';
 

@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClusterSettings } from '../../scenario/format';
-import { isOwnRun } from '../../session/lesson/slides';
-import { getDrawing } from '../../session/lookBack';
-import { type SavedPlaylist, toSavedPlaylist } from '../../session/playlist/savedPlaylist';
+import { isOwnRun } from '../../session/history/slides';
+import { type SavedPlaylist, toSavedPlaylist } from '../../session/lesson/savedPlaylist';
+import { getDrawing } from '../../session/state/lookBack';
 import { afterLeaving, type WayBack } from '../course/wayBack';
 import type { PageView } from '../layout';
 import { getRunId, UNKNOWN_RUN_ID } from '../saving/runIds';

@@ -1,9 +1,9 @@
 import { isJsonEqual } from '../../lib/json';
 import type { Run } from '../../scenario/run';
-import { isOwnRun } from '../../session/lesson/slides';
-import { isScriptCaption } from '../../session/narration/caption';
-import type { Preferences } from '../../session/preferences';
+import { isOwnRun } from '../../session/history/slides';
 import type { Session } from '../../session/session';
+import type { Preferences } from '../../session/state/preferences';
+import { isScriptCaption } from '../../session/views/caption';
 import { type DeckSources, findDeckOfPlace, openDeck } from '../course/openDeck';
 import { isPlaylistDraft } from '../drafts/draftStorage';
 import { lessonColumns, type PageView } from '../layout';

@@ -1,8 +1,8 @@
 import type { LinkError } from '../../scenario/sharing/link/codec';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
-import { getDrawing } from '../../session/lookBack';
-import { type ActivePlaylist, getFigureStep } from '../../session/playlist/playlistPlayer';
-import { isRunSlide } from '../../session/playlist/playlistSlides';
+import { type ActivePlaylist, getFigureStep } from '../../session/lesson/playlistPlayer';
+import { isRunSlide } from '../../session/lesson/playlistSlides';
+import { getDrawing } from '../../session/state/lookBack';
 import { serializePlaylist } from '../course/playlists';
 import type { PageSession } from '../pageSession';
 import { MAX_HASH_LENGTH } from './urlHash';

@@ -10,9 +10,9 @@ import {
   resolveLinkScenario,
 } from '../../scenario/sharing/link/sharedRun';
 import { MAX_RUN_EVENTS } from '../../scenario/sharing/replay';
-import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { Session } from '../../session/session';
-import type { Problem } from '../../session/state';
+import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
+import type { Problem } from '../../session/state/state';
 import { decodeEarlierRuns } from '../saving/earlierRuns';
 import { setRunId } from '../saving/runIds';
 import type { ScenarioLoadResult } from '../scenarios/loadScenario';

@@ -6,7 +6,7 @@ import {
   parsePictureName,
   parseRound,
   type ShownRound,
-} from '../../session/pictures';
+} from '../../session/facts/pictures';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
 import {
   PAGE_VIEWS,

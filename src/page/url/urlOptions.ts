@@ -1,7 +1,7 @@
 import { isJsonEqual } from '../../lib/json';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings } from '../../scenario/format';
-import { type Drawing, formatRound } from '../../session/pictures';
+import { type Drawing, formatRound } from '../../session/facts/pictures';
 import type { PageLayout, PageView } from '../layout';
 import { parseUrlOptions, splitHashOptions, type UrlOptions } from './urlHash';
 

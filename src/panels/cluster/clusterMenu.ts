@@ -7,7 +7,7 @@ import type { Command } from '../../page/commands/command';
 import { type DirectedLink, LINK_COMMANDS } from '../../page/commands/linkCommands';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
-import { getMessageTitleWithRoute } from '../../session/narration/messageTitles';
+import { getMessageTitleWithRoute } from '../../session/snapshot/messageTitles';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import type { ClusterMenuTarget } from '../../ui/diagrams/cluster/menuTarget';

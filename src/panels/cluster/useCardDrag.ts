@@ -1,8 +1,8 @@
 import { type DOMAttributes, type PointerEvent, useRef, useState } from 'react';
 import type { Point } from '../../lib/geometry';
 import { usePageSession } from '../../page/hooks/useSession';
-import { getPartitionGroups } from '../../session/queries/partitionGroups';
 import { partitionNetwork } from '../../session/sandbox/partitionActions';
+import { getPartitionGroups } from '../../session/snapshot/partitionGroups';
 import { type Address, formatAddress } from '../../sim/address';
 import { distance } from '../../ui/diagrams/cluster/geometry';
 import { type DragZone, getDragZone, getPartitionAfterDrag } from './dragPartition';

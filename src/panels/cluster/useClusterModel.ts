@@ -10,12 +10,12 @@ import { useRenderClock, useSession, useSessionPart } from '../../page/hooks/use
 import { decodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
-import { explainRun } from '../../session/explanation/explainRun';
-import { getMessageAccessibleName, isHeartbeat } from '../../session/narration/messageTitles';
-import { isCrashed } from '../../session/playback/visibleChanges';
-import { getLogProgress } from '../../session/queries/logMarkers';
-import { getServerRoles } from '../../session/queries/serverRoles';
-import type { SessionState } from '../../session/state';
+import { explainRun } from '../../session/facts/explainRun';
+import { isCrashed } from '../../session/history/visibleChanges';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
+import { getMessageAccessibleName, isHeartbeat } from '../../session/snapshot/messageTitles';
+import { getServerRoles } from '../../session/snapshot/serverRoles';
+import type { SessionState } from '../../session/state/state';
 import type { ClusterModel, MessageMotion } from '../../ui/diagrams/cluster/model';
 import { createProgressAtTime } from './messageProgress';
 
@@ -26,7 +26,7 @@ export function useClusterModel(isBrief = false): ClusterModel {
   const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
   const trace = useSession((state) => state.trace);
-  const slot = useSession((state) => state.focus);
+  const slot = useSession((state) => state.currentSlot);
   const preferences = useSession((state) => state.preferences);
   const isSelected = useSession(
     ({ selection }) => selection !== null && selection.kind !== 'server',

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { formatBreakpoint } from '../../session/playback/breakpoints';
+import { formatBreakpoint } from '../../session/state/breakpoints';
 
 /** A chip for each breakpoint. Clicking a chip removes the breakpoint. */
 export function BreakpointList() {

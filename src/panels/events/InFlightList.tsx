@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { useSession } from '../../page/hooks/useSession';
-import { isHeartbeat } from '../../session/narration/messageTitles';
+import { isHeartbeat } from '../../session/snapshot/messageTitles';
 import { InFlightRow } from './InFlightRow';
 import { listMessagesInFlight } from './messagesInFlight';
 

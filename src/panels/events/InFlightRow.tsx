@@ -9,8 +9,8 @@ import {
   getMessageSlot,
   getMessageTitle,
   isHeartbeat,
-} from '../../session/narration/messageTitles';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
+} from '../../session/snapshot/messageTitles';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { formatAddress } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 import { microsToMs } from '../../sim/time';

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
-import { getBugTitles } from '../../session/narration/bugLabels';
+import { getBugTitles } from '../../session/sentences/bugLabels';
 import { describeProofSize } from './describeSearch';
 import { SearchButton } from './SearchButton';
 import { SearchOutcome } from './SearchOutcome';

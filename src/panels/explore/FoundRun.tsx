@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { ClusterEvent } from '../../protocol-api/world';
-import { narrateSummary } from '../../session/narration/narrator';
+import { narrateSummary } from '../../session/sentences/narrator';
 import type { OpenedRun, SearchQuery } from './exploreController';
 import { getExploreController } from './getExploreController';
 import { useExplorer } from './useExplorer';

@@ -19,8 +19,8 @@ import {
 } from '../../scenario/explore/scope';
 import { foundNoTransitions, isSearchableEvent } from '../../scenario/explore/startingPoints';
 import type { SearchProgress, SearchResult } from '../../scenario/explore/types';
-import { formatQuotedBugTitles } from '../../session/narration/bugLabels';
-import { summarizeViolation } from '../../session/narration/violationSummaries';
+import { formatQuotedBugTitles } from '../../session/sentences/bugLabels';
+import { summarizeViolation } from '../../session/sentences/violationSummaries';
 import type { AlternativeSearch, SearchQuery } from './exploreController';
 
 /** A search result as shown to the user. */

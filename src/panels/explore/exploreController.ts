@@ -20,7 +20,7 @@ import type {
 } from '../../scenario/explore/types';
 import type { Condition } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import type { EventSummary } from '../../session/narration/eventSummary';
+import type { EventSummary } from '../../session/sentences/eventSummary';
 import type { Session } from '../../session/session';
 import { describeOpenedRun, getFoundBranchName } from './describeSearch';
 import {

@@ -5,7 +5,7 @@ import {
 } from '../../scenario/explore/startingPoints';
 import type { ExploreRequest, SearchBounds } from '../../scenario/explore/types';
 import type { Run, Snapshot } from '../../scenario/run';
-import type { HistoryPoint } from '../../session/branches/branchManager';
+import type { HistoryPoint } from '../../session/history/branchManager';
 import type { Session } from '../../session/session';
 import { ROOT_SNAPSHOT_ID } from '../../sim/history';
 

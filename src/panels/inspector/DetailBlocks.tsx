@@ -8,8 +8,8 @@ import type {
   TableBlock,
   TextBlock,
 } from '../../paxos/detailBlocks';
-import type { ServerSlot } from '../../session/queries/inspector';
-import { getReplicaViews } from '../../session/queries/keyValue';
+import { getReplicaViews } from '../../session/snapshot/keyValue';
+import type { ServerSlot } from '../../session/views/inspector';
 import { type Address, formatAddress } from '../../sim/address';
 import { SlotLists } from './SlotLists';
 

@@ -1,8 +1,8 @@
 import { getPseudocode } from '../../cluster/pseudocode';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useNarrationLookup } from '../../page/hooks/useVocabulary';
-import { getRuleRole } from '../../session/indexes/branchRecords';
-import { getEventServer } from '../../session/queries/eventServer';
+import { getRuleRole } from '../../session/history/branchRecords';
+import { getEventServer } from '../../session/views/eventServer';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { MessageLink } from './MessageLink';

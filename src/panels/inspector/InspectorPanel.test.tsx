@@ -7,7 +7,7 @@ import {
   STEP_SLOT_1_DECIDED,
   STEP_SLOT_2_DECIDED,
   TAKEOVER_SCRIPT,
-} from '../../session/indexes/takeoverScripts.testkit';
+} from '../../session/facts/takeoverScripts.testkit';
 import { InspectorPanel } from './InspectorPanel';
 
 const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });

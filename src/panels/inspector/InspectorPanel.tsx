@@ -1,6 +1,6 @@
 import { Panel } from '../../page/components/Panel';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { getInspectorSubject } from '../../session/queries/inspector';
+import { getInspectorSubject } from '../../session/views/inspector';
 import { SelectionInspector } from './SelectionInspector';
 import { ServerInspector } from './ServerInspector';
 import { usePickedRole } from './usePickedRole';
@@ -11,9 +11,14 @@ export function InspectorPanel() {
   const record = useSessionPart('record');
   const selection = useSession((state) => state.selection);
   const eventIndex = useSession((state) => state.eventIndex);
-  const focus = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   const trace = useSession((state) => state.trace);
-  const subject = getInspectorSubject(selection, { eventIndex, focus, trace, records: record });
+  const subject = getInspectorSubject(selection, {
+    eventIndex,
+    currentSlot,
+    trace,
+    records: record,
+  });
   const following = subject.kind === 'server' && subject.following;
   return (
     <Panel name="Inspector" tools={<FollowControl following={following} />}>

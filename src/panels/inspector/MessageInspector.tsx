@@ -4,8 +4,8 @@ import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
-import { getMessageSlot, getMessageTitle } from '../../session/narration/messageTitles';
+import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { getMessageSlot, getMessageTitle } from '../../session/snapshot/messageTitles';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
@@ -25,7 +25,7 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
   const session = usePageSession();
   const eventIndex = useSession((state) => state.eventIndex);
   const snapshot = useSession((state) => state.snapshot);
-  const focus = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   const terms = useProtocolTerms();
   const text = usePhraseFormatter();
   const { causes } = useHighlights().selection;
@@ -62,7 +62,7 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
             </dd>
           </div>
         )}
-        {getMessageFields(message.message, terms, focus).map(([name, value]) => (
+        {getMessageFields(message.message, terms, currentSlot).map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd className="mono">{value}</dd>

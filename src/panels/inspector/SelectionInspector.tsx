@@ -1,4 +1,4 @@
-import type { InspectorSubject } from '../../session/queries/inspector';
+import type { InspectorSubject } from '../../session/views/inspector';
 import { EventInspector } from './EventInspector';
 import { MessageInspector } from './MessageInspector';
 import { SlotInspector } from './SlotInspector';

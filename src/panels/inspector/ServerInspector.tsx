@@ -2,7 +2,7 @@ import { type ReactElement, useState } from 'react';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { inspectServer, type ServerSlot } from '../../session/queries/inspector';
+import { inspectServer, type ServerSlot } from '../../session/views/inspector';
 import { formatAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { ActionButtons } from './ActionButtons';

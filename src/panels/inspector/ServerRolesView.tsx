@@ -16,7 +16,7 @@ import { majoritySize } from '../../paxos/quorum';
 import { pluralize } from '../../paxos/ruleText';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import { getServerState } from '../../protocol-api/world';
-import { getLeaderView } from '../../session/queries/leaderView';
+import { getLeaderView } from '../../session/snapshot/leaderView';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import './serverRolesView.css';
@@ -28,7 +28,7 @@ const bringIntoView = (element: HTMLElement | null) =>
 /** Shows one server's replica, leader and acceptor separately. */
 export function ServerRolesView({ server }: { readonly server: Address }) {
   const snapshot = useSession((state) => state.snapshot);
-  const slot = useSession((state) => state.focus);
+  const slot = useSession((state) => state.currentSlot);
   const fold = useCommand('fold');
   const { unfolding } = getPresenter(snapshot.protocol);
   const state = getServerState(snapshot.world, server);

@@ -12,7 +12,7 @@ import {
   getServersThatDecided,
   getSlotFacts,
   type SlotFacts,
-} from '../../session/queries/inspector';
+} from '../../session/views/inspector';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { SelectionLink } from './SelectionLink';

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react';
 import type { NamedSlotList, SlotListsBlock } from '../../paxos/detailBlocks';
-import type { ServerSlot } from '../../session/queries/inspector';
+import type { ServerSlot } from '../../session/views/inspector';
 import { SelectionLink } from './SelectionLink';
 
 /** A server's state in the notation of the CS 505 lecture slides. */
@@ -38,12 +38,16 @@ function Line({ name, children }: { name: string; children: ReactNode }) {
 /** Renders a map such as {2 → (B, 1.S2), … and 7 more}. Each entry links to its slot. */
 function SlotEntries({ list, subject }: { list: NamedSlotList; subject: ServerSlot }) {
   const { entries, earlier, later, state = 'asked', cleared = 0 } = list;
-  const { server, seq: focus } = subject;
+  const { server, seq: currentSlot } = subject;
   const parts: ReactNode[] = [
     ...(cleared > 0 ? [<i key="cleared">{cleared === 1 ? '1' : `1–${cleared}`} cleared</i>] : []),
     ...(earlier > 0 ? [<i key="earlier">… {earlier} more</i>] : []),
     ...entries.map(([slot, entry]) => (
-      <span key={slot} className="slots-entry" data-state={slot === focus ? state : undefined}>
+      <span
+        key={slot}
+        className="slots-entry"
+        data-state={slot === currentSlot ? state : undefined}
+      >
         <SelectionLink target={{ kind: 'cell', server, seq: slot }}>
           {slot} → {entry}
         </SelectionLink>

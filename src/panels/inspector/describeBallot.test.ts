@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { getSlotVotes } from '../../session/queries/slotVotes';
+import { getSlotVotes } from '../../session/facts/slotVotes';
 import { createTestSession } from '../../session/session.testkit';
 import { describeBallot } from './describeBallot';
 

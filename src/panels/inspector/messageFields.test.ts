@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { IntMap } from '../../lib/intMap';
 import type { Vote } from '../../paxos/vote';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { describeFate, getMessageFields } from './messageFields';
 
 const ballot = { round: 2, server: 3 };
 const envelope = { seq: 0, done: -1 };
 
-const factsOf = (message: Parameters<typeof getMessageFields>[0], focus?: number) =>
-  getMessageFields(message, getProtocolLabels('multi'), focus);
+const factsOf = (message: Parameters<typeof getMessageFields>[0], currentSlot?: number) =>
+  getMessageFields(message, getProtocolLabels('multi'), currentSlot);
 
 test('a promise shows the vote it reports', () => {
   const vote = { ballot: { round: 1, server: 1 }, value: 'x' };

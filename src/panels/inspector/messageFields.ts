@@ -4,16 +4,16 @@ import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { MessageField } from '../../paxos/viewModels';
 import type { ClusterMessage } from '../../protocol-api/world';
-import type { TracedMessage } from '../../session/indexes/runTrace';
+import type { TracedMessage } from '../../session/history/runTrace';
 
-/** A message's ballot and payload. Long slot maps are cut to the slots around `focus`. */
+/** A message's ballot and payload. Long slot maps are cut to the slots around `currentSlot`. */
 export function getMessageFields(
   message: ClusterMessage,
   terms: ProtocolLabels,
-  focus = 0,
+  currentSlot = 0,
 ): readonly MessageField[] {
   const ballot = getMessageBallot(message);
-  const payload = getPayloadFields(message, terms, focus);
+  const payload = getPayloadFields(message, terms, currentSlot);
   return ballot ? [['ballot', formatBallot(ballot)], ...payload] : payload;
 }
 

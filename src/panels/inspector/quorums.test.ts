@@ -3,14 +3,14 @@ import { renderPhrase } from '../../paxos/phrase';
 import type { QuorumMember } from '../../protocols/protocolInspector';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { type Branch, createBranch } from '../../session/branches/branch';
-import type { TracedMessage } from '../../session/indexes/runTrace';
+import { getHighlight } from '../../session/facts/highlight';
 import {
   CATCH_UP_SCRIPT,
   LATE_REJECTION_SCRIPT,
-} from '../../session/indexes/takeoverScripts.testkit';
-import { getMessageAccessibleName } from '../../session/narration/messageTitles';
-import { getHighlight } from '../../session/queries/highlight';
+} from '../../session/facts/takeoverScripts.testkit';
+import { type Branch, createBranch } from '../../session/history/branch';
+import type { TracedMessage } from '../../session/history/runTrace';
+import { getMessageAccessibleName } from '../../session/snapshot/messageTitles';
 import { getMessageEvidence } from './quorums';
 
 function played(cluster: object, script: readonly unknown[], max = 3000): Branch {

@@ -3,9 +3,9 @@ import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useS
 import { encodeOperation } from '../../paxos/kv/operation';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import type { Snapshot } from '../../scenario/run';
-import { getRequestedAt } from '../../session/explanation/openRound';
-import { formatClerkCall } from '../../session/queries/keyValue';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { getRequestedAt } from '../../session/facts/openRound';
+import { getValueBadge } from '../../session/facts/valueBadges';
+import { formatClerkCall } from '../../session/snapshot/keyValue';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import { ValueChip } from '../../ui/ValueChip';

@@ -3,7 +3,7 @@ import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
-import type { RequestOptions } from '../../session/sandbox/requestOptions';
+import type { RequestOptions } from '../../session/state/requestOptions';
 import { formatAddress } from '../../sim/address';
 import { Menu, MenuHeading, MenuItem } from '../../ui/Menu';
 import { useRequestOptions } from './useRequestOptions';

@@ -1,7 +1,7 @@
 import { MAX_CLERKS } from '../../scenario/format/limits';
-import { getDrawing } from '../../session/lookBack';
-import { inheritValueStyles } from '../../session/queries/valueBadges';
+import { inheritValueStyles } from '../../session/facts/valueBadges';
 import type { Session } from '../../session/session';
+import { getDrawing } from '../../session/state/lookBack';
 
 /**
  * A cluster's clients are fixed when its run begins. So this replays every branch on a

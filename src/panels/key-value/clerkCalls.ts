@@ -1,8 +1,8 @@
 import { sum } from 'd3-array';
 import { encodeOperation, formatOperation, type OperationKind } from '../../paxos/kv';
-import { listServersToTry, type RequestOptions } from '../../session/sandbox/requestOptions';
 import type { Session } from '../../session/session';
-import type { SessionState } from '../../session/state';
+import { listServersToTry, type RequestOptions } from '../../session/state/requestOptions';
+import type { SessionState } from '../../session/state/state';
 import { type Address, formatAddress } from '../../sim/address';
 
 const MAX_TEXT_LENGTH = 200;

@@ -3,8 +3,8 @@ import { isPaxosMessage } from '../../cluster/messages';
 import { decodeOperation, type KvOperation } from '../../paxos/kv';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import type { Snapshot } from '../../scenario/run';
-import type { RunTrace } from '../../session/indexes/runTrace';
-import type { SelectionTarget } from '../../session/queries/selectionTarget';
+import type { RunTrace } from '../../session/history/runTrace';
+import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 
 interface RunContext {
   readonly snapshot: Snapshot;

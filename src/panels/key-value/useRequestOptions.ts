@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { usePageSession } from '../../page/hooks/useSession';
-import { getPossibleOptions, type RequestOptions } from '../../session/sandbox/requestOptions';
+import { getPossibleOptions, type RequestOptions } from '../../session/state/requestOptions';
 
 /** How requests are sent in the sandbox, with or without Details, and in Present. */
 export function useRequestOptions(): readonly [RequestOptions, (options: RequestOptions) => void] {

@@ -1,8 +1,8 @@
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import type { OperationKind, QueuedCall } from '../../paxos/kv';
-import { generateValue } from '../../session/sandbox/generateRequest';
-import { getPossibleOptions, listServersToTry } from '../../session/sandbox/requestOptions';
+import { generateValue } from '../../session/playback/generateRequest';
 import type { Session } from '../../session/session';
+import { getPossibleOptions, listServersToTry } from '../../session/state/requestOptions';
 import { type Address, formatAddress } from '../../sim/address';
 
 /** The number of calls, their rate and the number of distinct keys. */

@@ -9,11 +9,11 @@ import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import type { PictureName } from '../../session/pictures';
+import { getLogCellKey, type Highlight } from '../../session/facts/highlight';
+import type { PictureName } from '../../session/facts/pictures';
 import { getApparentSpeed } from '../../session/playback/apparentSpeed';
-import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
-import { getHighestSlot } from '../../session/queries/logCells';
-import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
+import { getHighestSlot } from '../../session/snapshot/logCells';
+import { isSameTarget, type SelectionTarget } from '../../session/snapshot/selectionTarget';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { LogMeasures } from '../../ui/diagrams/log/sizes';
@@ -95,8 +95,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const labels = useProtocolTerms();
   const highlights = useLogHighlights();
   // Scroll to what was selected in another view.
-  const revealColumn = useSession(({ selection, focus }) =>
-    selection && selection.kind !== 'server' ? focus - labels.first : null,
+  const revealColumn = useSession(({ selection, currentSlot }) =>
+    selection && selection.kind !== 'server' ? currentSlot - labels.first : null,
   );
   const model = useMemo(
     () =>
@@ -111,15 +111,15 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       }),
     [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed, isHalted],
   );
-  const focusedSlot = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
     // A selected slot is revealed only once, so that Newest can leave it.
-    const focus = revealColumn === null ? focusedSlot - labels.first : newest;
+    const column = revealColumn === null ? currentSlot - labels.first : newest;
     // The end of the log comes first with Details open, or if a reconfiguration takes effect there.
     const followsEnd = isDetailed || newest + labels.first > getHighestSlot(snapshot);
-    return [...(followsEnd ? [newest] : []), ...listKeptColumns(model, focus)];
-  }, [model, snapshot, labels, focusedSlot, revealColumn, isDetailed]);
+    return [...(followsEnd ? [newest] : []), ...listKeptColumns(model, column)];
+  }, [model, snapshot, labels, currentSlot, revealColumn, isDetailed]);
   const actions = useMemo<LogGridActions>(
     () => ({
       onSelect(target) {
@@ -164,18 +164,18 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
 function useLogHighlights(): LogHighlights {
   const { hover, selection } = useHighlights();
   const selected = useSession((state) => state.selection);
-  const focusedSlot = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   return useMemo(() => {
     const find = (isIn: (highlight: Highlight) => boolean): LogHighlight | undefined =>
       isIn(hover) ? 'hover' : isIn(selection) ? 'selection' : undefined;
     return {
-      focusedSlot,
+      currentSlot,
       cell: (server, slot) => find(({ cells }) => cells.has(getLogCellKey(server, slot))),
       column: (slot) => find(({ instances }) => instances.has(slot)),
       row: (server) => find(({ servers }) => servers.has(server)),
       isSelected: (row, slot) => isSameTarget(selected, toSelectionTarget({ row, slot })),
     };
-  }, [hover, selection, selected, focusedSlot]);
+  }, [hover, selection, selected, currentSlot]);
 }
 
 function toSelectionTarget(target: LogTarget | null): SelectionTarget | null {

@@ -17,7 +17,7 @@ export function ExplainValueButton(): ReactElement {
     <button
       type="button"
       className="button button-link log-why"
-      onClick={() => explainSlot(session, session.store.getState().focus)}
+      onClick={() => explainSlot(session, session.store.getState().currentSlot)}
     >
       Why this value?
     </button>

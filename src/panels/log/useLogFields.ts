@@ -2,8 +2,8 @@ import { useShallow } from 'zustand/react/shallow';
 import type { LogFieldId } from '../../diagram-models/log/logSource';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
-import { getConfigurationChanges } from '../../session/queries/configurations';
-import type { SessionState } from '../../session/state';
+import { getConfigurationChanges } from '../../session/snapshot/configurations';
+import type { SessionState } from '../../session/state/state';
 
 /** A cause comes before its result: Done, and then Min. */
 const ALL_FIELDS: readonly LogFieldId[] = [

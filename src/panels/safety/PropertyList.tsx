@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
-import { getSafetyView, type ReachabilityView } from '../../session/queries/safety';
+import { getSafetyView, type ReachabilityView } from '../../session/views/safety';
 import { EventLink } from './EventLink';
 import { PropertyRow } from './PropertyRow';
 import { PropertyStatusIcon } from './PropertyStatusIcon';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { VIOLATION_TITLES } from '../../protocol-api/properties/property';
-import type { PropertyView } from '../../session/queries/safety';
+import type { PropertyView } from '../../session/views/safety';
 import { EventLink } from './EventLink';
 import { PropertyStatusIcon } from './PropertyStatusIcon';
 import { ViolationProofDetails } from './ViolationProofDetails';

@@ -1,4 +1,4 @@
-import type { PropertyView } from '../../session/queries/safety';
+import type { PropertyView } from '../../session/views/safety';
 
 /**
  * The states differ by shape: a ticked disc (holds), an outlined triangle (a broken rule), a filled

@@ -3,7 +3,7 @@ import { act as reactAct } from 'react';
 import { describe, expect, test, vi } from 'vitest';
 import { ProblemAlert } from '../../app/notices/ProblemAlert';
 import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
-import { SMALL_QUORUM_CLUSTER, TWO_DECISIONS_SCRIPT } from '../../session/queries/safety.testkit';
+import { SMALL_QUORUM_CLUSTER, TWO_DECISIONS_SCRIPT } from '../../session/views/safety.testkit';
 import { SafetyPanel } from './SafetyPanel';
 
 const row = (page: HTMLElement, id: string) =>

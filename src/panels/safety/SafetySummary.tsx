@@ -3,7 +3,7 @@ import { useNextViolation } from '../../page/hooks/useViolations';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import { VIOLATION_TITLES } from '../../protocol-api/properties/property';
-import type { SafetyView } from '../../session/queries/safety';
+import type { SafetyView } from '../../session/views/safety';
 import { EventLink } from './EventLink';
 import { PropertyStatusIcon } from './PropertyStatusIcon';
 

@@ -7,8 +7,8 @@ import {
   useProtocolTerms,
 } from '../../page/hooks/useVocabulary';
 import { showShortestRun } from '../../page/safetyPanelStore';
-import { getProofView, type ProofQuorumView } from '../../session/queries/violationProof';
-import { findViolation } from '../../session/queries/violations';
+import { getProofView, type ProofQuorumView } from '../../session/facts/violationProof';
+import { findViolation } from '../../session/snapshot/violations';
 import { formatAddress } from '../../sim/address';
 import { MessageLink } from '../inspector/MessageLink';
 import { SelectionLink } from '../inspector/SelectionLink';

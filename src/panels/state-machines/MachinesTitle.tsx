@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useSession } from '../../page/hooks/useSession';
-import type { ServerSlot } from '../../session/queries/inspector';
+import type { ServerSlot } from '../../session/views/inspector';
 import { type Address, formatAddress } from '../../sim/address';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { memoByValue } from '../../ui/memoByValue';

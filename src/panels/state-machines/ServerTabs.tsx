@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
-import type { ServerSlot } from '../../session/queries/inspector';
+import type { ServerSlot } from '../../session/views/inspector';
 import { type Address, formatAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { memoByValue } from '../../ui/memoByValue';

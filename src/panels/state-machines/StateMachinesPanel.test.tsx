@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
 import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
-import { STEP_S3_LEADS, TAKEOVER_SCRIPT } from '../../session/indexes/takeoverScripts.testkit';
+import { STEP_S3_LEADS, TAKEOVER_SCRIPT } from '../../session/facts/takeoverScripts.testkit';
 import { StateMachinesPanel } from './StateMachinesPanel';
 
 const deliver = (from: string, to: string, kind: string) => ({ deliver: { from, to, kind } });

@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
-import type { StripRole } from '../../session/queries/stripRoles';
+import type { StripRole } from '../../session/views/stripRoles';
 import { StateRow } from '../inspector/roles/StateRow';
 import { formatRole } from '../inspector/roles/statechartLabels';
 import { estimateRowWidth, MAX_ROOMY_ROLES, trimToUsualPath } from './stripRow';

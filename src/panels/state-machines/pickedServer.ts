@@ -1,5 +1,5 @@
 import { usePageSession } from '../../page/hooks/useSession';
-import type { SessionState } from '../../session/state';
+import type { SessionState } from '../../session/state/state';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 
@@ -14,8 +14,8 @@ export function usePickServer(): (server: Address | null) => void {
   const { store, select } = usePageSession();
   return function pick(server) {
     if (server === null) return select(null);
-    const { selection, focus } = store.getState();
+    const { selection, currentSlot } = store.getState();
     const keepsSlot = selection?.kind === 'cell' || selection?.kind === 'instance';
-    select(keepsSlot ? { kind: 'cell', server, seq: focus } : { kind: 'server', server });
+    select(keepsSlot ? { kind: 'cell', server, seq: currentSlot } : { kind: 'server', server });
   };
 }

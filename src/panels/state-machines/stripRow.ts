@@ -1,5 +1,5 @@
-import type { RoleView } from '../../session/queries/roleViews';
-import type { StripRole } from '../../session/queries/stripRoles';
+import type { RoleView } from '../../session/views/roleViews';
+import type { StripRole } from '../../session/views/stripRoles';
 import { formatState } from '../inspector/roles/statechartLabels';
 
 /** The row has room for the usual path only, so any other state borrows a place from its end. */

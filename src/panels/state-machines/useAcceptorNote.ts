@@ -1,4 +1,4 @@
-import type { StripSubject } from '../../session/queries/stripSubject';
+import type { StripSubject } from '../../session/views/stripSubject';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import './acceptorNote.css';
 

@@ -1,6 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
-import type { StripRole } from '../../session/queries/stripRoles';
-import type { StripSubject } from '../../session/queries/stripSubject';
+import type { StripRole } from '../../session/views/stripRoles';
+import type { StripSubject } from '../../session/views/stripSubject';
 import { keepActingRoles } from './stripRow';
 import { useStripRoles } from './useStripRoles';
 

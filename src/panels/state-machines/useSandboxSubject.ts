@@ -1,5 +1,5 @@
 import { useSession } from '../../page/hooks/useSession';
-import type { StripSubject } from '../../session/queries/stripSubject';
+import type { StripSubject } from '../../session/views/stripSubject';
 import { getPickedServer } from './pickedServer';
 import { useCaptionSubject } from './useCaptionSubject';
 
@@ -7,6 +7,6 @@ import { useCaptionSubject } from './useCaptionSubject';
 export function useSandboxSubject(): StripSubject {
   const followed = useCaptionSubject();
   const picked = useSession(getPickedServer);
-  const focus = useSession((state) => state.focus);
-  return picked === null ? followed : { ...followed, server: picked, seq: focus };
+  const currentSlot = useSession((state) => state.currentSlot);
+  return picked === null ? followed : { ...followed, server: picked, seq: currentSlot };
 }

@@ -4,7 +4,7 @@ import { PanelMenu } from '../../page/components/Panel';
 import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { capitalize } from '../../paxos/protocolLabels';
-import { getHighestSlot } from '../../session/queries/logCells';
+import { getHighestSlot } from '../../session/snapshot/logCells';
 import { MenuItem } from '../../ui/Menu';
 import { PictureSwitch } from './PictureSwitch';
 import { useShownPicture } from './useShownPicture';
@@ -110,9 +110,9 @@ function PictureMenuItems({ view }: { readonly view: TimelineView }): ReactEleme
 function SlotFilter({ view }: { readonly view: TimelineView }): ReactElement {
   const { position, first } = useProtocolTerms();
   const highest = useSession(({ snapshot }) => getHighestSlot(snapshot));
-  const focus = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   const latest = Array.from({ length: MAX_LISTED_SLOTS }, (_, i) => highest - i);
-  const slots = [...new Set([...latest, focus, view.slot ?? focus])]
+  const slots = [...new Set([...latest, currentSlot, view.slot ?? currentSlot])]
     .filter((slot) => slot >= first)
     .sort((a, b) => a - b);
   return (

@@ -1,5 +1,5 @@
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import type { PictureName } from '../../session/pictures';
+import type { PictureName } from '../../session/facts/pictures';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import type { TimelineAction } from '../../ui/diagrams/timeline/useTimelinePointer';
 import type { TimelineView } from './useTimelineView';

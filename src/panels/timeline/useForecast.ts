@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { isExperiment } from '../../session/lesson/slides';
-import { type Forecast, getForecast } from '../../session/playback/forecast';
-import { SANDBOX_SPEED } from '../../session/sandbox/newRun';
+import { isExperiment } from '../../session/history/slides';
+import { SANDBOX_SPEED } from '../../session/stops/busySpeed';
+import { type Forecast, getForecast } from '../../session/views/forecast';
 
 /** At a higher speed, a request is over before anyone could follow it. */
 const MAX_FORECAST_SPEED = 5 * SANDBOX_SPEED;

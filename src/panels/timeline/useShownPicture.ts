@@ -1,6 +1,6 @@
 import { useHasDetails, useSession } from '../../page/hooks/useSession';
-import { getAskedPicture, getShownPicture } from '../../session/lookBack';
-import type { PictureName } from '../../session/pictures';
+import type { PictureName } from '../../session/facts/pictures';
+import { getAskedPicture, getShownPicture } from '../../session/state/lookBack';
 
 /** The picture that the user chose, or else the product's choice. */
 export function useShownPicture(offersCluster: boolean): PictureName {

@@ -9,9 +9,9 @@ import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
-import { findCurrentSlot } from '../../session/explanation/currentSlot';
-import { isManualExperiment } from '../../session/lesson/slides';
-import type { PictureName } from '../../session/pictures';
+import { findCurrentSlot } from '../../session/facts/currentSlot';
+import type { PictureName } from '../../session/facts/pictures';
+import { isManualExperiment } from '../../session/history/slides';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { useForecast } from './useForecast';
 import { useTimelinePlan } from './useTimelinePlan';

@@ -7,9 +7,9 @@ import {
 } from '../../diagram-models/timeline/focusedTimeline';
 import { useSession } from '../../page/hooks/useSession';
 import type { Scenario } from '../../scenario/format';
-import { findRoundEnd } from '../../session/explanation/openRound';
-import { comparesRequests, getSlides } from '../../session/lesson/slides';
-import type { Forecast } from '../../session/playback/forecast';
+import { findRoundEnd } from '../../session/facts/openRound';
+import { comparesRequests, getSlides } from '../../session/history/slides';
+import type { Forecast } from '../../session/views/forecast';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 
 /** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */

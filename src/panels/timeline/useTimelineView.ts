@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import { findStepAfterMessages } from '../../diagram-models/timeline/visibleEvents';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { findRoundEnd } from '../../session/explanation/openRound';
-import type { TimelineFilter } from '../../session/indexes/traceSelections';
-import { FOLLOWING, isLookingBack } from '../../session/lookBack';
+import { findRoundEnd } from '../../session/facts/openRound';
+import type { TimelineFilter } from '../../session/facts/traceSelections';
+import { FOLLOWING, isLookingBack } from '../../session/state/lookBack';
 import type { Spacing } from '../../ui/diagrams/timeline/layout';
 
 interface ViewState {

@@ -8,7 +8,7 @@ import { selectionTargetSchema } from '../../page/url/sessionLink';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { decodeRunLink } from '../../scenario/sharing/link/codec';
 import { resolveLinkScenario } from '../../scenario/sharing/link/sharedRun';
-import type { DraftQuestion } from '../../session/drafts/lessonDraft';
+import type { DraftQuestion } from '../../session/history/captionedBranch';
 import { resolveSlideOptions } from '../../session/lesson/slideOptions';
 import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
 

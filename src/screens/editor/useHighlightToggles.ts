@@ -7,7 +7,7 @@ import {
   type HighlightableTarget,
   isTargetHighlighted,
   toggleHighlightTarget,
-} from '../../session/queries/editHighlights';
+} from '../../session/views/editHighlights';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 
 /** Click actions that add an item to the highlights of a slide or question, or remove it. */

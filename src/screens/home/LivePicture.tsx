@@ -16,7 +16,7 @@ import { useColumnClicks } from '../../panels/timeline/useColumnClicks';
 import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
 import { useTimelineView } from '../../panels/timeline/useTimelineView';
-import { choosePicture } from '../../session/explanation/choosePicture';
+import { choosePicture } from '../../session/facts/choosePicture';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
 import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
@@ -137,7 +137,7 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
 function LiveLog({ rows }: RowsProps): ReactElement {
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
-  const focus = useSession((state) => state.focus);
+  const currentSlot = useSession((state) => state.currentSlot);
   const isPlaying = useSession((state) => state.playing);
   const labels = useProtocolTerms();
   const model = useMemo(
@@ -150,7 +150,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         model={model}
         density="compact"
         rows={rows}
-        keptColumns={listKeptColumns(model, focus - labels.first)}
+        keptColumns={listKeptColumns(model, currentSlot - labels.first)}
         pace={isPlaying ? 'watched' : 'still'}
         folds
         showsTitle

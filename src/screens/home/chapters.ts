@@ -1,8 +1,8 @@
 import type { OperationKind } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
-import { countRequests } from '../../session/explanation/openRound';
-import type { SlotEvent } from '../../session/indexes/slotTrace';
-import type { SessionState } from '../../session/state';
+import { countRequests } from '../../session/facts/openRound';
+import type { SlotEvent } from '../../session/history/slotTrace';
+import type { SessionState } from '../../session/state/state';
 
 /** The requests that Home's client sends in turn. Each gets a different colour. */
 export const REQUESTS: readonly (readonly [OperationKind, key: string, value: string])[] = [

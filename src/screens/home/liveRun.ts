@@ -1,16 +1,17 @@
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { getCaption } from '../../session/narration/caption';
-import { findClusterObstacle } from '../../session/narration/obstacles';
 import type { FrameScheduler } from '../../session/playback/clock';
 import { getReadingMs } from '../../session/playback/readingTime';
-import { isAtRest } from '../../session/playback/rest';
-import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
-import { createSandboxScenario, SANDBOX_SPEED } from '../../session/sandbox/newRun';
-import type { PerformAction } from '../../session/sandbox/userActions';
+import type { PerformAction } from '../../session/playback/userActions';
+import { createSandboxScenario } from '../../session/sandbox/newRun';
 import { createSession, type Session } from '../../session/session';
-import type { SessionState } from '../../session/state';
+import { getHighestSlot, getLogCell } from '../../session/snapshot/logCells';
+import { findClusterObstacle } from '../../session/snapshot/obstacles';
+import type { SessionState } from '../../session/state/state';
+import { SANDBOX_SPEED } from '../../session/stops/busySpeed';
+import { isAtRest } from '../../session/stops/rest';
+import { getCaption } from '../../session/views/caption';
 import { type Address, formatAddress } from '../../sim/address';
 import { findFilmPosition, INTERRUPTED_REQUEST, REQUESTS } from './chapters';
 

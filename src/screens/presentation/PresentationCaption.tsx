@@ -6,7 +6,7 @@ import { useAttempt } from '../../page/hooks/useAttempt';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { formatList } from '../../paxos/ruleText';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import { describeProgressObstacle } from '../../session/narration/obstacles';
+import { describeProgressObstacle } from '../../session/snapshot/obstacles';
 import { useEventNarration } from './useEventNarration';
 
 /**

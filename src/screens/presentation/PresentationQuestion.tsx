@@ -8,7 +8,7 @@ import {
   getAnsweredQuestionsAtSlide,
   type QuizAnswer,
   type QuizQuestion,
-} from '../../session/lesson/questions';
+} from '../../session/history/questions';
 import './presentationQuestion.css';
 
 /**

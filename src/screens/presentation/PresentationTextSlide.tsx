@@ -3,7 +3,7 @@ import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { findLessonPractice } from '../../page/url/practiceLink';
 import { findLesson, type NumberedLesson } from '../../scenario/course/course';
-import type { TextSlide } from '../../session/playlist/playlistSlides';
+import type { TextSlide } from '../../session/lesson/playlistSlides';
 import { LessonPicture } from '../../ui/LessonPicture';
 import { TextSlideBody } from './lecture/TextSlideBody';
 import './presentationTextSlide.css';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { formatChapter } from '../../scenario/course/tour';
-import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
+import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
 import { isTourDeck } from './isTourDeck';
 import './presentationNext.css';
 

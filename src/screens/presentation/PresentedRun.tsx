@@ -7,7 +7,7 @@ import { RunCaption } from '../../page/components/RunCaption';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
 import { BareTimelineAndLog } from '../../panels/timeline/TimelineAndLogPanel';
-import { getCaption, isScriptCaption } from '../../session/narration/caption';
+import { getCaption, isScriptCaption } from '../../session/views/caption';
 import { PresentedMachines } from './PresentedMachines';
 
 export { RunControls } from './RunControls';

@@ -1,5 +1,5 @@
-import type { QuizQuestion } from '../../session/lesson/questions';
-import type { Slide } from '../../session/lesson/slides';
+import type { QuizQuestion } from '../../session/history/questions';
+import type { Slide } from '../../session/history/slides';
 
 // Heights are in em of the caption's font.
 

@@ -1,5 +1,5 @@
 import { TOUR_ID } from '../../scenario/course/tour';
-import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
+import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
 
 /** Whether the playlist is the tour, or the part of it that an embed shows. */
 export const isTourDeck = (playlist: ActivePlaylist | null): boolean =>

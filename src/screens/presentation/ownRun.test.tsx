@@ -8,8 +8,8 @@ import {
   getExperiments,
   playExperiment,
 } from '../../session/experiments/experiments';
-import { getCaption } from '../../session/narration/caption';
 import { createSandboxScenario } from '../../session/sandbox/newRun';
+import { getCaption } from '../../session/views/caption';
 import { Presentation } from './Presentation';
 
 async function presentPut(open: (session) => void, crashed: readonly number[] = []) {

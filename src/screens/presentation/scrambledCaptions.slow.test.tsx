@@ -5,8 +5,8 @@ import { expect, test, vi } from 'vitest';
 import { renderWithSession } from '../../page/renderPage.testkit';
 import { COURSE_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import type { Scenario, Step } from '../../scenario/format';
-import { getQuestions } from '../../session/lesson/questions';
-import { getSlides } from '../../session/lesson/slides';
+import { getQuestions } from '../../session/history/questions';
+import { getSlides } from '../../session/history/slides';
 import { Presentation } from './Presentation';
 
 const rot13 = (text: string): string =>

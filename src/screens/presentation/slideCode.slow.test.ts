@@ -3,8 +3,8 @@ import { openTestPage } from '../../app/createPageSession.testkit';
 import { getExecutedLines, type RolePseudocode } from '../../paxos/pseudocode';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { ALGORITHM } from '../../scenario/course/paxosRules';
+import { getSlides } from '../../session/history/slides';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
-import { getSlides } from '../../session/lesson/slides';
 import { findLatestStep, getSlideCode, isRoutineStep } from './slideCode';
 
 /** What fits one column of a 1280×720 screen at 20 px. */

@@ -10,11 +10,11 @@ import {
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { getFiredRules } from '../../session/indexes/branchRecords';
+import { getFiredRules } from '../../session/history/branchRecords';
+import type { LessonPosition } from '../../session/history/slides';
+import { findLastChange } from '../../session/history/visibleChanges';
 import { type LogPart, resolveSlideOptions } from '../../session/lesson/slideOptions';
-import type { LessonPosition } from '../../session/lesson/slides';
-import { findLastChange } from '../../session/playback/visibleChanges';
-import type { CurrentBranchReader } from '../../session/session';
+import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import type { Address } from '../../sim/address';
 
 /** The roles that are shown together. */

@@ -1,7 +1,7 @@
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import { describeLoneDecision } from '../../session/narration/describeLoneDecision';
-import { narrateForPresentation } from '../../session/queries/presentationViews';
+import { describeLoneDecision } from '../../session/sentences/describeLoneDecision';
+import { narrateForPresentation } from '../../session/views/presentationViews';
 
 /** The last event, in the words of the course. */
 export function useEventNarration(): string {

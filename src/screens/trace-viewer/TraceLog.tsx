@@ -1,6 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import {
   getImportedCellKey,
   getImportedLogCells,

@@ -11,7 +11,7 @@ import {
 } from '../../page/trace/savedPatterns';
 import type { OpenedTrace, TraceInput, UnrecognizedLog } from '../../page/trace/traceState';
 import type { JobOptions } from '../../page/trace/workerChecker';
-import type { Problem } from '../../session/state';
+import type { Problem } from '../../session/state/state';
 import type { CheckOptions } from '../../trace-import/checkFiles';
 import type { FileKind } from '../../trace-import/input/fileKind';
 import type { TextFile } from '../../trace-import/lines/logEntries';

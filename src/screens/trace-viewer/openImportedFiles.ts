@@ -1,7 +1,7 @@
 import type { PageSession } from '../../page/pageSession';
 import { saveFilePatterns, saveRecentPatterns } from '../../page/trace/savedPatterns';
 import type { ImportedContent, TraceInput } from '../../page/trace/traceState';
-import type { Problem } from '../../session/state';
+import type { Problem } from '../../session/state/state';
 import { SlowPatternError } from '../../trace-import/lines/slowPattern';
 import {
   checkInput,

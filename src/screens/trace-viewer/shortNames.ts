@@ -1,5 +1,5 @@
 import { compareBallots } from '../../paxos/ballot';
-import { BADGE_STYLE_COUNT } from '../../session/queries/valueBadges';
+import { BADGE_STYLE_COUNT } from '../../session/facts/valueBadges';
 import {
   formatImportedBallot,
   type ImportedBallot,

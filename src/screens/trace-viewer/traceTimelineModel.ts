@@ -1,7 +1,7 @@
 import { createLabel, getSlotPart } from '../../diagram-models/timeline/labelParts';
 import { renderPhrase } from '../../paxos/phrase';
 import type { MessageCategory } from '../../paxos/viewModels';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import {
   ANONYMOUS_PROPOSER,
   formatLineReference,

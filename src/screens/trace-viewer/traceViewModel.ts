@@ -1,7 +1,7 @@
 import { truncateLongValue } from '../../diagram-models/log/truncateLongValue';
 import { isSameBallot } from '../../paxos/ballot';
 import { joinPhrases, type Phrase, type PhraseOrString, phrase } from '../../paxos/phrase';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import {
   mentionBallot,
   mentionValue,

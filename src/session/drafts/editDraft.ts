@@ -1,9 +1,11 @@
+import type {
+  CaptionedBranch,
+  DraftPosition,
+  DraftQuestion,
+  DraftSlide,
+} from '../history/captionedBranch';
 import {
-  type CaptionedBranch,
   comparePositions,
-  type DraftPosition,
-  type DraftQuestion,
-  type DraftSlide,
   type Edit,
   getDraftForBranch,
   getDraftQuestions,

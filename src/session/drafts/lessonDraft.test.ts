@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '../../scenario/cluster.testkit';
+import type { DraftSlide } from '../history/captionedBranch';
 import { createTestSession } from '../session.testkit';
 import { createEmptySlide, moveDraftSlide, removeDraftSlide, setDraftSlide } from './editDraft';
-import { type DraftSlide, getDraftSlides, hasDraftEdits, type LessonDraft } from './lessonDraft';
+import { getDraftSlides, hasDraftEdits, type LessonDraft } from './lessonDraft';
 
 const ask = { question: 'Q', options: ['a', 'b'], answer: 0, because: 'So.' };
 

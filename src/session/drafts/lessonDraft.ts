@@ -1,15 +1,12 @@
 import type { Run } from '../../scenario/run';
-import type { RecordedCaption, RecordedQuestion } from '../../scenario/sharing/record/scriptWriter';
 import type { SnapshotId } from '../../sim/history';
+import type {
+  CaptionedBranch,
+  DraftPosition,
+  DraftQuestion,
+  DraftSlide,
+} from '../history/captionedBranch';
 
-/** `order` sorts the slides and questions at the same event index. */
-export interface DraftPosition {
-  readonly eventIndex: number;
-  readonly order: number;
-}
-
-export type DraftSlide = RecordedCaption & DraftPosition;
-export type DraftQuestion = RecordedQuestion & DraftPosition;
 export type DraftStop = DraftSlide | DraftQuestion;
 
 export const isDraftQuestion = (stop: DraftStop): stop is DraftQuestion => 'question' in stop;
@@ -33,15 +30,6 @@ export interface LessonDraft {
  * snapshots, not event indexes, so they follow their branch when the user switches or undoes.
  */
 export type Edit<T extends DraftPosition> = T & { readonly snapshot: SnapshotId };
-
-/** The current branch, as the lesson editor sees it. */
-export interface CaptionedBranch {
-  readonly run: Run;
-  /** The script's own slides on this branch. */
-  readonly slides: readonly DraftSlide[];
-  readonly questions: readonly DraftQuestion[];
-  idAt(eventIndex: number): SnapshotId | undefined;
-}
 
 /** Returns an empty draft if `draft` is null or belongs to another run. */
 export const getDraftForBranch = (

@@ -1,8 +1,9 @@
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
-import { createNewRun, createSandboxScenario, SANDBOX_SPEED } from '../sandbox/newRun';
+import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
 import type { Session } from '../session';
+import { SANDBOX_SPEED } from '../stops/busySpeed';
 import {
   withBlockableGarbageCollection,
   writeBlockedGarbageCollection,

@@ -4,7 +4,7 @@ import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
 import type { Condition, PeerName, ScriptHighlightTarget } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
-import { getActiveLeaders } from '../queries/leaderView';
+import { getActiveLeaders } from '../snapshot/leaderView';
 import { decidingRound, sent } from './points';
 import { beginningWith, encodeFirstPut, type ScriptBuilder } from './scriptBuilder';
 

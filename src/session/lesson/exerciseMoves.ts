@@ -8,10 +8,10 @@ import {
 import type { ClusterEvent, ClusterOutcome, ServerData } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import { findEnvelope } from '../../sim/world';
-import type { Branch, BranchStep } from '../branches/branch';
-import { isHeartbeat } from '../narration/messageTitles';
-import { getStep, isCrashed } from '../playback/visibleChanges';
-import { isRoutineHeartbeat } from '../queries/heartbeats';
+import type { Branch, BranchStep } from '../history/branch';
+import { getStep, isCrashed } from '../history/visibleChanges';
+import { isRoutineHeartbeat } from '../snapshot/heartbeats';
+import { isHeartbeat } from '../snapshot/messageTitles';
 
 /** Whether an exercise stops at this event. Retries that reach nobody go on forever, so it stops only at the first of a series. */
 export function isExerciseMove(branch: Branch, eventIndex: number): boolean {

@@ -13,8 +13,8 @@ import type { Snapshot } from '../../scenario/run';
 import type { UntimedClusterEvent } from '../../scenario/sharing/deviations';
 import type { SnapshotId } from '../../sim/history';
 import { getManualEventTime } from '../../sim/manualEventTime';
-import type { Branch } from '../branches/branch';
-import type { SessionCore } from '../sessionCore';
+import type { Branch } from '../history/branch';
+import type { SessionCore } from '../playback/sessionCore';
 import { isExerciseMove } from './exerciseMoves';
 
 /** The part of an exercise's state that does not follow from the run. */

@@ -1,6 +1,6 @@
+import type { QuizQuestion } from '../history/questions';
+import type { LessonPosition } from '../history/slides';
 import type { ExerciseUiState } from './exercisePlayer';
-import type { QuizQuestion } from './questions';
-import type { LessonPosition } from './slides';
 
 /** Everything that decides what Next, Back and Escape do. */
 export interface LessonSituation {

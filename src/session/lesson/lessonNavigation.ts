@@ -1,8 +1,8 @@
 import type { Snapshot } from '../../scenario/run';
+import type { QuizQuestion } from '../history/questions';
+import { findPreviousSlide, type RequestedStop, type SteppingMode } from '../history/slides';
 import { playToEnd, playUntilReached } from '../playback/moves';
-import type { SessionCore } from '../sessionCore';
-import type { QuizQuestion } from './questions';
-import { findPreviousSlide, type RequestedStop, type SteppingMode } from './slides';
+import type { SessionCore } from '../playback/sessionCore';
 
 /** Moves the cursor between slides. */
 export interface LessonNavigation {

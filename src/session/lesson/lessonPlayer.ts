@@ -1,14 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../scenario/format';
+import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../history/questions';
+import { isOwnRun } from '../history/slides';
 import { playToEnd } from '../playback/moves';
 import type { PlaybackControls } from '../playback/playback';
-import {
-  createPlaylistCursor,
-  getPlaylistSituation,
-  type PlaylistCursor,
-} from '../playlist/playlistPlayer';
-import { countFigureSteps } from '../playlist/playlistSlides';
-import type { SessionCore } from '../sessionCore';
+import type { SessionCore } from '../playback/sessionCore';
 import type { ExercisePlayer } from './exercisePlayer';
 import {
   getLessonMove,
@@ -19,8 +15,8 @@ import {
 } from './lessonMoves';
 import type { LessonNavigation } from './lessonNavigation';
 import { findQuestionAhead, findQuestionBehind, getExerciseSituation } from './lessonSituation';
-import type { QuizAnswer, QuizAnswers, QuizQuestion } from './questions';
-import { isOwnRun } from './slides';
+import { createPlaylistCursor, getPlaylistSituation, type PlaylistCursor } from './playlistPlayer';
+import { countFigureSteps } from './playlistSlides';
 import { createSlideshow } from './slideshow';
 import { createTransitionPlayer, type TransitionPlayer } from './slideTransition';
 import { createWhatIfController, type WhatIfController } from './whatIf';

@@ -1,16 +1,16 @@
-import type { Branch } from '../branches/branch';
-import type { ActivePlaylist } from '../playlist/playlistPlayer';
-import { isRunSlide } from '../playlist/playlistSlides';
-import type { SessionState } from '../state';
-import type { ExercisePlayer } from './exercisePlayer';
-import type { LessonSituation } from './lessonMoves';
+import type { Branch } from '../history/branch';
 import {
   getQuestionsBetween,
   getQuestionsToAsk,
   type QuizAnswers,
   type QuizQuestion,
-} from './questions';
-import { getSlides } from './slides';
+} from '../history/questions';
+import { getSlides } from '../history/slides';
+import type { SessionState } from '../state/state';
+import type { ExercisePlayer } from './exercisePlayer';
+import type { LessonSituation } from './lessonMoves';
+import type { ActivePlaylist } from './playlistPlayer';
+import { isRunSlide } from './playlistSlides';
 
 function getQuestionsAfter(
   { scenario, preferences }: SessionState,

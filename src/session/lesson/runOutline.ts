@@ -5,10 +5,10 @@ import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Scenario, Step } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import { getProtocolLabels } from '../narration/protocolLabels';
-import { getConfigurationChanges } from '../queries/configurations';
-import { getHighestSlot, getLogCell } from '../queries/logCells';
-import { getLogProgress, getProposalWindow } from '../queries/logMarkers';
+import { getConfigurationChanges } from '../snapshot/configurations';
+import { getHighestSlot, getLogCell } from '../snapshot/logCells';
+import { getLogProgress, getProposalWindow } from '../snapshot/logMarkers';
+import { getProtocolLabels } from '../snapshot/protocolLabels';
 
 /** What happens in a run up to its last slide or question, so that its diagrams can keep one shape. */
 export interface RunOutline {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
-import { getQuestions } from './questions';
+import { getQuestions } from '../history/questions';
 import { resolveSlideOptions, type SlideOptions } from './slideOptions';
 
 const say = (keys: object = {}): object => ({ say: { text: 'A slide.', ...keys } });

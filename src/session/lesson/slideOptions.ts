@@ -9,10 +9,10 @@ import type {
   ScriptHighlightTarget,
 } from '../../scenario/format';
 import { LOG_PART_NAMES, type LogPartName } from '../../scenario/format/types';
-import type { TimelinePicture } from '../pictures';
-import { getQuestions, type QuizQuestion } from './questions';
+import type { TimelinePicture } from '../facts/pictures';
+import { getQuestions, type QuizQuestion } from '../history/questions';
+import { getSlides, type Slide } from '../history/slides';
 import { getRunOutline, type RunOutline } from './runOutline';
-import { getSlides, type Slide } from './slides';
 
 export type SlideDiagram = 'cluster' | 'timeline' | 'log' | 'votes';
 

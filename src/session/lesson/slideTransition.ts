@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Branch } from '../branches/branch';
-import { isHeartbeat } from '../narration/messageTitles';
-import type { SessionCore } from '../sessionCore';
-import type { LessonPosition } from './slides';
+import type { Branch } from '../history/branch';
+import type { LessonPosition } from '../history/slides';
+import type { SessionCore } from '../playback/sessionCore';
+import { isHeartbeat } from '../snapshot/messageTitles';
 
 /**
  * Half of one hop, which covers the events after `from` up to `to`. While `arriving`, the messages

@@ -1,5 +1,5 @@
-import type { SessionCore } from '../sessionCore';
-import type { LessonPosition } from './slides';
+import type { LessonPosition } from '../history/slides';
+import type { SessionCore } from '../playback/sessionCore';
 import type { TransitionPlayer } from './slideTransition';
 
 interface Presenter extends Pick<TransitionPlayer, 'transition'> {

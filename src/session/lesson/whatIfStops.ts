@@ -1,12 +1,12 @@
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import type { Branch } from '../branches/branch';
-import { isAction } from '../branches/externalEvents';
-import { describeLoneDecision } from '../narration/describeLoneDecision';
-import { describeProgressObstacle } from '../narration/obstacles';
-import { hasPart, isRetry } from '../playback/milestones';
-import { getStopsUntilRest } from '../playback/rest';
-import type { Stop } from '../playback/stops';
-import { cursorAt, type RunCursor } from '../playback/visibleChanges';
+import type { Branch } from '../history/branch';
+import { isAction } from '../history/externalEvents';
+import { cursorAt, type RunCursor } from '../history/visibleChanges';
+import { describeLoneDecision } from '../sentences/describeLoneDecision';
+import { describeProgressObstacle } from '../snapshot/obstacles';
+import { hasPart, isRetry } from '../stops/milestones';
+import { getStopsUntilRest } from '../stops/rest';
+import type { Stop } from '../stops/stops';
 import { isLeftover } from './exerciseMoves';
 
 /** Bounds the simulation of a what-if in which something new happens for ever. */

@@ -1,7 +1,7 @@
-import { isExperiment } from '../lesson/slides';
-import { SANDBOX_SPEED } from '../sandbox/newRun';
-import type { SessionState } from '../state';
-import { isClockRunning } from './playerMachine';
+import { isExperiment } from '../history/slides';
+import { isClockRunning } from '../state/playerMachine';
+import type { SessionState } from '../state/state';
+import { SANDBOX_SPEED } from '../stops/busySpeed';
 
 /**
  * The speed by which a diagram decides whether its motion can be followed; 0 while the clock stands.

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { isRoutineMessage } from '../../cluster/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
-import { getFollowedProposer } from '../queries/followedProposer';
-import { getLogCell } from '../queries/logCells';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
-import { DEFAULT_POLICY } from './playerMachine';
+import { getFollowedProposer } from '../snapshot/followedProposer';
+import { getLogCell } from '../snapshot/logCells';
+import { DEFAULT_POLICY } from '../state/playerMachine';
 import { createReader, getReadingMs } from './readingTime';
 
 const ANSWER = /^C1 gets a reply from S\d: a=x is answered\.$/;
@@ -164,7 +164,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.select(selection);
     put();
     playOut();
-    expect(state()).toMatchObject({ selection: null, focus: first + 1 });
+    expect(state()).toMatchObject({ selection: null, currentSlot: first + 1 });
   });
 });
 

@@ -1,22 +1,21 @@
 import { type Micros, msToMicros } from '../../sim/time';
-import type { Branch } from '../branches/branch';
-import { isExperiment } from '../lesson/slides';
-import { SANDBOX_SPEED } from '../sandbox/newRun';
-import type { CaptionTopic, SessionState } from '../state';
-import { getBusySpeed } from './busySpeed';
-import { MAX_WAIT_MS } from './leg';
-import { createMilestonePacer } from './milestonePacer';
-import type { Milestone } from './milestones';
-import { isMilestone, isScriptMilestone } from './milestones';
-import { findIdleClient } from './requestSender';
-import { findStopToPlay } from './rest';
+import type { Branch } from '../history/branch';
+import { isExperiment } from '../history/slides';
 import {
   findNextChange,
   hasBusyClient,
   hasMessageInFlight,
   isRunning,
   type UpcomingChange,
-} from './visibleChanges';
+} from '../history/visibleChanges';
+import type { CaptionTopic, SessionState } from '../state/state';
+import { getBusySpeed, SANDBOX_SPEED } from '../stops/busySpeed';
+import type { Milestone } from '../stops/milestones';
+import { isMilestone, isScriptMilestone } from '../stops/milestones';
+import { findStopToPlay } from '../stops/rest';
+import { MAX_WAIT_MS } from './leg';
+import { createMilestonePacer } from './milestonePacer';
+import { findIdleClient } from './requestSender';
 
 /** Slows down a message under the pointer, so that it can be clicked. */
 const HOVER_SPEED_FACTOR = 0.15;

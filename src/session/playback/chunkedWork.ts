@@ -1,5 +1,6 @@
-import type { SessionCore } from '../sessionCore';
+import type { WorkProgress } from '../state/state';
 import type { FrameScheduler } from './clock';
+import type { SessionCore } from './sessionCore';
 
 /** The work budget per frame, after which the page renders and handles input. */
 const CHUNK_MS = 12;
@@ -14,15 +15,6 @@ export function startTimeBudget(
 ): () => boolean {
   const end = now() + milliseconds;
   return () => now() < end;
-}
-
-/** Progress of work that spans several frames. */
-export interface WorkProgress {
-  /** For example, "Going to the end". */
-  readonly label: string;
-  /** The event reached, and the last event if known. */
-  readonly event: number;
-  readonly last: number | null;
 }
 
 interface ChunkedTask {

@@ -1,7 +1,8 @@
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import type { Branch } from '../branches/branch';
-import { getProtocolLabels } from '../narration/protocolLabels';
-import { type Breakpoint, findMatchingBreakpoint, formatBreakpoint } from './breakpoints';
+import type { Branch } from '../history/branch';
+import { getEventSummary } from '../sentences/eventSummary';
+import { getProtocolLabels } from '../snapshot/protocolLabels';
+import { type Breakpoint, findMatchingBreakpoint, formatBreakpoint } from '../state/breakpoints';
 import { startTimeBudget } from './chunkedWork';
 import type { FrameScheduler } from './clock';
 import {
@@ -99,7 +100,7 @@ function getStopReason(
     outcome,
     // Lazy, because few conditions need it and it costs as much as the event itself.
     get summary() {
-      return branch.summaryAt(eventIndex);
+      return getEventSummary(branch, eventIndex);
     },
   };
   const ownReason = 'condition' in goal ? goal.condition.describeIfMet(step) : null;
@@ -119,7 +120,7 @@ export function describeBreakpointHit(
     eventIndex,
     event,
     trace,
-    summary: branch.summaryAt(eventIndex),
+    summary: getEventSummary(branch, eventIndex),
   });
   if (!met) return null;
   return phrase`Stopped at ${formatPosition(branch)}: breakpoint “${formatBreakpoint(met, getProtocolLabels(snapshot.protocol))}”.`;

@@ -11,9 +11,9 @@ import { isRoutineMessage } from '../../cluster/presenters';
 import type { ClusterWorld } from '../../protocol-api/world';
 import { type Micros, microsToMs } from '../../sim/time';
 import { findServer } from '../../sim/world';
-import type { BranchStep } from '../branches/branch';
-import { SANDBOX_SPEED } from '../sandbox/newRun';
-import { leavesNotableMark } from './visibleChanges';
+import type { BranchStep } from '../history/branch';
+import { isNewsworthy } from '../history/visibleChanges';
+import { SANDBOX_SPEED } from '../stops/busySpeed';
 
 /** How virtual time passes on the way to the next stop. */
 export interface Leg {
@@ -90,5 +90,5 @@ function findEffectiveMessage({ outcome }: BranchStep): number[] {
   const { ended, posted } = outcome;
   if (!ended || getMessageCategory(ended.wire.message) === 'ack') return [];
   const sendsDrawnMessage = posted.some(({ wire }) => !isRoutineMessage(wire.message));
-  return sendsDrawnMessage || leavesNotableMark(outcome) ? [ended.wire.id] : [];
+  return sendsDrawnMessage || isNewsworthy(outcome) ? [ended.wire.id] : [];
 }

@@ -1,19 +1,19 @@
 import type { Run } from '../../scenario/run';
 import type { Micros } from '../../sim/time';
-import type { Branch, BranchStep } from '../branches/branch';
-import type { CaptionTopic } from '../state';
-import { type Leg, planLeg } from './leg';
-import type { Milestone, MilestoneFinder } from './milestones';
+import type { Branch, BranchStep } from '../history/branch';
+import { getStep } from '../history/visibleChanges';
+import type { CaptionTopic } from '../state/state';
+import type { Milestone, MilestoneFinder } from '../stops/milestones';
 import {
   createMilestoneFinder,
   fallTogether,
   hasPart,
   isMilestone,
   resumeMilestones,
-} from './milestones';
+} from '../stops/milestones';
+import { findStopToPlay } from '../stops/rest';
+import { type Leg, planLeg } from './leg';
 import { createReader } from './readingTime';
-import { findStopToPlay } from './rest';
-import { getStep } from './visibleChanges';
 
 /** Follows the milestones that autoplay passes, and spreads the way to the next over the time that the caption needs. */
 export interface MilestonePacer {

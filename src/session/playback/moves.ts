@@ -1,10 +1,10 @@
 import type { Snapshot } from '../../scenario/run';
-import type { Branch } from '../branches/branch';
-import type { RequestedStop } from '../lesson/slides';
-import type { SessionCore } from '../sessionCore';
+import type { Branch } from '../history/branch';
+import type { RequestedStop } from '../history/slides';
+import type { Stop } from '../stops/stops';
 import { runInFrameChunks } from './chunkedWork';
 import { getRunLimitWarning } from './runLimits';
-import type { Stop } from './stops';
+import type { SessionCore } from './sessionCore';
 /**
  * Moves the cursor to a stop, and shows its caption.
  * @param stop null for the start of the run

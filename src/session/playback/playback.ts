@@ -1,30 +1,30 @@
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { msToMicros } from '../../sim/time';
-import type { TracedRequest } from '../indexes/runTrace';
-import { simulateFirstElection } from '../sandbox/firstElection';
-import type { SessionCore } from '../sessionCore';
-import type { CaptionTopic } from '../state';
-import { createAutoplayPacer } from './autoplayPacer';
-import { type Breakpoint, isSameBreakpoint } from './breakpoints';
-import { runInFrameChunks, startTimeBudget } from './chunkedWork';
-import { createGoalRunner, describeBreakpointHit } from './goalRunner';
-import { resumeMilestones } from './milestones';
-import { advanceTo, describeIdleRun, goToStop, playToEnd, playUntilReached } from './moves';
-import { createPlaybackLoop } from './playbackLoop';
+import type { TracedRequest } from '../history/runTrace';
+import { cursorAt, findLastChange, findNextChange } from '../history/visibleChanges';
+import { type Breakpoint, isSameBreakpoint } from '../state/breakpoints';
 import {
   isAutoplayOn,
   isClockRunning,
   type PlaybackPolicy,
   type PlayerState,
-} from './playerMachine';
+} from '../state/playerMachine';
+import type { CaptionTopic } from '../state/state';
+import { resumeMilestones } from '../stops/milestones';
+import { findStopToPlay, getStopsUntilRest } from '../stops/rest';
+import type { Stop } from '../stops/stops';
+import { findCurrentStop, findNextStop, findPreviousStop, getStops } from '../stops/stops';
+import { createAutoplayPacer } from './autoplayPacer';
+import { runInFrameChunks, startTimeBudget } from './chunkedWork';
+import { simulateFirstElection } from './firstElection';
+import { createGoalRunner, describeBreakpointHit } from './goalRunner';
+import { advanceTo, describeIdleRun, goToStop, playToEnd, playUntilReached } from './moves';
+import { createPlaybackLoop } from './playbackLoop';
 import { createRequestSender } from './requestSender';
-import { findStopToPlay, getStopsUntilRest } from './rest';
 import type { RunGoal } from './runGoal';
 import { getRunLimitWarning } from './runLimits';
-import type { Stop } from './stops';
-import { findCurrentStop, findNextStop, findPreviousStop, getStops } from './stops';
-import { cursorAt, findLastChange, findNextChange } from './visibleChanges';
+import type { SessionCore } from './sessionCore';
 
 export interface PlaybackControls {
   play(): void;

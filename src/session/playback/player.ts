@@ -1,6 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { createRoleStepper } from '../../sim/stepper';
-import type { SessionState } from '../state';
 import {
   DEFAULT_POLICY,
   isClockRunning,
@@ -8,7 +7,8 @@ import {
   type PlayerEvent,
   type PlayerState,
   playerMachine,
-} from './playerMachine';
+} from '../state/playerMachine';
+import type { SessionState } from '../state/state';
 
 /** The running player machine. Nothing else writes `player` or `playing` in the session's store. */
 export interface Player {

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { SessionState } from '../state';
+import type { SessionState } from '../state/state';
 import { getApparentSpeed } from './apparentSpeed';
 import { createVirtualClock, type FrameScheduler, type VirtualClock } from './clock';
 

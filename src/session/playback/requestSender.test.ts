@@ -4,13 +4,13 @@ import type { ClusterCall } from '../../protocol-api/world';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
 import type { UntimedEvent } from '../../sim/events';
-import { getSlotHistory } from '../explanation/slotHistory';
-import { getShownPicture } from '../lookBack';
-import { getReplicaViews } from '../queries/keyValue';
-import { getHighestMin } from '../queries/logMarkers';
-import { getCaptionSubject } from '../queries/stripSubject';
+import { getSlotHistory } from '../facts/slotHistory';
 import type { NewRunOptions } from '../sandbox/newRun';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
+import { getReplicaViews } from '../snapshot/keyValue';
+import { getHighestMin } from '../snapshot/logMarkers';
+import { getShownPicture } from '../state/lookBack';
+import { getCaptionSubject } from '../views/stripSubject';
 
 const FRAMES_PER_SECOND = 20;
 

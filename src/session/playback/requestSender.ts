@@ -1,8 +1,8 @@
 import type { ClusterWorld } from '../../protocol-api/world';
 import type { Address } from '../../sim/address';
-import { generateRequest } from '../sandbox/generateRequest';
-import { getPossibleOptions, listServersToTry } from '../sandbox/requestOptions';
-import type { SessionCore } from '../sessionCore';
+import { getPossibleOptions, listServersToTry } from '../state/requestOptions';
+import { generateRequest } from './generateRequest';
+import type { SessionCore } from './sessionCore';
 
 /** A page that is left alone must not grow its run for ever. */
 const MAX_REQUESTS = 200;

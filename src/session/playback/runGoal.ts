@@ -4,9 +4,9 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import { type Micros, microsToMs } from '../../sim/time';
-import type { EventSummary } from '../narration/eventSummary';
-import { getProtocolLabels } from '../narration/protocolLabels';
-import { describeViolation } from '../narration/violationSummaries';
+import type { EventSummary } from '../sentences/eventSummary';
+import { describeViolation } from '../sentences/violationSummaries';
+import { getProtocolLabels } from '../snapshot/protocolLabels';
 
 /** One event with its outcome and the snapshots before and after. */
 export interface StopCheckContext {

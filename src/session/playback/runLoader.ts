@@ -1,14 +1,34 @@
+import type { Scenario } from '../../scenario/format/types';
 import { type ReplayEnd, type RunPath, replayRunPath } from '../../scenario/sharing/replay';
-import type { Branch } from '../branches/branch';
-import type { Session } from '../session';
-import type { SessionCore } from '../sessionCore';
+import type { Branch } from '../history/branch';
+import type { EarlierRun } from '../history/branchManager';
+import type { SelectionTarget } from '../snapshot/selectionTarget';
 import { runInFrameChunks } from './chunkedWork';
+import type { SessionCore } from './sessionCore';
 
-type StoredRun = Parameters<Session['openRunPath']>;
+type StoredRun = Parameters<RunLoader['openRunPath']>;
 
 /** Opens stored runs by replaying them, and keeps hold of the whole run until that is complete. */
-export interface RunLoader extends Pick<Session, 'isPartlyLoaded' | 'keepRun'> {
-  readonly open: Session['openRunPath'];
+export interface RunLoader {
+  /**
+   * Opens a scenario and replays a run in chunks, so that the page stays responsive.
+   * Something else may be opened meanwhile, so a caller must check that the run is still the open
+   * one before it goes on.
+   * @param earlierRuns the run's saved undo history
+   * @returns why the replay ended early; null if it completed or the run was replaced
+   */
+  openRunPath(
+    scenario: Scenario,
+    id: string | null,
+    path: RunPath,
+    eventIndex: number,
+    selection: SelectionTarget | null,
+    earlierRuns?: readonly EarlierRun[],
+  ): Promise<string | null>;
+  /** The run is only the beginning of a stored one, so it must not be saved in that one's place. */
+  isPartlyLoaded(): boolean;
+  /** @returns a function that reopens the current run, with its branches and undo history */
+  keepRun(): () => void;
   /** The current branch. During a replay, that includes the events still to come. */
   getPath(): RunPath;
   getCursor(): number;
@@ -73,7 +93,7 @@ export function createRunLoader(core: SessionCore): RunLoader {
   }
 
   return {
-    open,
+    openRunPath: open,
     isPartlyLoaded,
     keepRun() {
       const whole = unfinished.get(core.branch());

@@ -16,10 +16,10 @@ import { getServerState } from '../../protocol-api/world';
 import { getProtocol, getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import { describeFact } from '../narration/factWords';
-import { toSentence } from '../narration/joinClauses';
-import { describeSummaryItem } from '../narration/narrator';
-import { getProtocolLabels } from '../narration/protocolLabels';
+import { describeFact } from '../sentences/factWords';
+import { toSentence } from '../sentences/joinClauses';
+import { describeSummaryItem } from '../sentences/narrator';
+import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal';
 
 const always = () => true;

@@ -5,8 +5,8 @@ import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { msToMicros } from '../../sim/time';
-import { type Branch, createBranch } from '../branches/branch';
-import { messagesPerCommand } from '../indexes/counters';
+import { messagesPerCommand } from '../facts/counters';
+import { type Branch, createBranch } from '../history/branch';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,

@@ -10,9 +10,9 @@ import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import { ImpossibleEvent } from '../../sim/events';
 import type { Micros } from '../../sim/time';
-import { getCountersAt, type RunCounters } from '../indexes/counters';
-import { createRunTraceBuilder, type RunTrace } from '../indexes/runTrace';
-import { getChosenLog, getFirstElectionTime, getRoleActivity } from '../queries/roleActivity';
+import { getCountersAt, type RunCounters } from '../facts/counters';
+import { createRunTraceBuilder, type RunTrace } from '../history/runTrace';
+import { getChosenLog, getFirstElectionTime, getRoleActivity } from '../views/roleActivity';
 import { withProtocol } from './switchProtocol';
 import { translateEventToProtocol } from './translateEvent';
 

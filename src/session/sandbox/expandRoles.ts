@@ -1,9 +1,9 @@
 import { getPresenter } from '../../cluster/presenters';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import { getActiveLeaders } from '../queries/leaderView';
 import type { Session } from '../session';
-import type { SessionState } from '../state';
+import { getActiveLeaders } from '../snapshot/leaderView';
+import type { SessionState } from '../state/state';
 
 export const canExpandRoles = ({ protocol }: Pick<Snapshot, 'protocol'>): boolean =>
   getPresenter(protocol).unfolding !== undefined;

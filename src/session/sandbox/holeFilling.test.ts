@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { createExperimentScenario, getExperiments } from '../experiments/experiments';
-import { getLogCell } from '../queries/logCells';
 import { createTestSession } from '../session.testkit';
+import { getLogCell } from '../snapshot/logCells';
 import { fillHole, type Hole, planHoleFill } from './holeFilling';
 
 describe.each(PROTOCOL_NAMES)('%s', (protocol) => {

@@ -8,8 +8,8 @@ import type { Run, Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { getManualEventTime } from '../../sim/manualEventTime';
-import { getLogCell } from '../queries/logCells';
 import type { Session } from '../session';
+import { getLogCell } from '../snapshot/logCells';
 
 export interface Hole {
   readonly server: Address;

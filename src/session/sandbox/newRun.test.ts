@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { decodeScenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
-import { getActiveLeaders } from '../queries/leaderView';
 import { createTestSession } from '../session.testkit';
+import { getActiveLeaders } from '../snapshot/leaderView';
 import { createEmptyScenario, createSandboxScenario, openNewRun } from './newRun';
 import { openTestSandbox } from './sandbox.testkit';
 
@@ -31,7 +31,7 @@ describe.each(['multi', 'pmmc'] as const)('a new run under %s', (protocol) => {
       expect(caption()).toContain(`S${getActiveLeaders(snapshot)} has been elected leader. Press`);
       put();
       playOut();
-      const later = state().trace.marks.filter(({ eventIndex }) => eventIndex > elected);
+      const later = state().trace.notables.filter(({ eventIndex }) => eventIndex > elected);
       expect(later.map(({ kind }) => kind).join()).not.toMatch(/elect|stepDown/);
       expect(state().snapshot.facts.calls[0].tries).toHaveLength(1);
     },

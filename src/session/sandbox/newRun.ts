@@ -1,14 +1,15 @@
 import { isJsonEqual } from '../../lib/json';
 import { LATEST_EDITION } from '../../paxos/edition';
 import type { PreemptionPolicy } from '../../paxos/preemption';
-import { pluralize } from '../../paxos/ruleText';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { applyClusterDefaults, type RawCluster } from '../../scenario/format/clusterSchema';
 import { formatAddress } from '../../sim/address';
-import { isExperiment } from '../lesson/slides';
+import { isExperiment } from '../history/slides';
+import { describeCluster } from '../sentences/describeCluster';
 import type { Session } from '../session';
+import { SANDBOX_SPEED } from '../stops/busySpeed';
 
 export const SERVER_COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -61,8 +62,6 @@ export function createEmptyScenario({
     origin: [],
   };
 }
-
-export const SANDBOX_SPEED = 0.01;
 
 /** Every message takes equally long, so that a round looks as it does in a textbook. */
 const EVEN_DELAY = [10, 10] as const;
@@ -148,12 +147,4 @@ function rolesWithSpares(spare: number, peers: number) {
     formatAddress(i + 1),
   );
   return { leaders: members, acceptors: members };
-}
-
-export function describeCluster({
-  peers,
-  clerks,
-}: Pick<NewRunOptions, 'peers' | 'clerks'>): string {
-  if (clerks === 0) return `${pluralize(peers, 'server')}, and nothing has happened yet.`;
-  return `${peers === 1 ? 'One server keeps' : `${peers} servers replicate`} a key/value store.`;
 }

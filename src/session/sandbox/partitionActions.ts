@@ -2,8 +2,8 @@ import { isLeading } from '../../cluster/serverQueries';
 import type { ClusterWorld } from '../../protocol-api/world';
 import { type Address, formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
-import { getPartitionGroups } from '../queries/partitionGroups';
 import type { Session } from '../session';
+import { getPartitionGroups } from '../snapshot/partitionGroups';
 
 /** The side number of each server, in order; all 0 if there is no partition. */
 function getPartitionSides(world: ClusterWorld): readonly number[] {

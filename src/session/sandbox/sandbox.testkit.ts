@@ -1,6 +1,6 @@
-import { getCaption } from '../narration/caption';
-import { DEFAULT_POLICY } from '../playback/playerMachine';
 import { createTestSession } from '../session.testkit';
+import { DEFAULT_POLICY } from '../state/playerMachine';
+import { getCaption } from '../views/caption';
 import { createSandboxScenario, type NewRunOptions, openNewRun } from './newRun';
 
 const FRAME_MS = 50;

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import type { Snapshot } from '../../../scenario/run';
-import type { BranchView } from '../../../session/branches/branchManager';
+import type { BranchView } from '../../../session/history/branchManager';
 import type { Session } from '../../../session/session';
 import { formatMs } from '../../../ui/formatMs';
 import { BranchCostTable } from './BranchCostTable';

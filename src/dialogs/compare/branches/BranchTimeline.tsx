@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { buildTimelineModel } from '../../../diagram-models/timeline/buildTimelineModel';
 import { useSession } from '../../../page/hooks/useSession';
-import type { TracedMessage } from '../../../session/indexes/runTrace';
+import type { TracedMessage } from '../../../session/history/runTrace';
 import { microsToMs } from '../../../sim/time';
 import type { TimelineMarker } from '../../../ui/diagrams/timeline/model';
 import { Timeline } from '../../../ui/diagrams/timeline/Timeline';

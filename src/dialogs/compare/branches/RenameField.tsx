@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { MAX_BRANCH_NAME_LENGTH } from '../../../session/branches/branchTree';
+import { MAX_BRANCH_NAME_LENGTH } from '../../../session/history/branchTree';
 
 interface RenameFieldProps {
   readonly name: string;

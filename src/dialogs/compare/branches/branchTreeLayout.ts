@@ -1,4 +1,4 @@
-import type { BranchView } from '../../../session/branches/branchManager';
+import type { BranchView } from '../../../session/history/branchManager';
 
 /** One branch in the tree drawing. `from` and `to` are fractions of the longest branch. */
 interface BranchLine {

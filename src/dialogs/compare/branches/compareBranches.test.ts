@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '../../../scenario/cluster.testkit';
-import type { BranchReader } from '../../../session/branches/branch';
-import { playToEnd } from '../../../session/branches/branch.testkit';
-import { TAKEOVER_SCRIPT } from '../../../session/indexes/takeoverScripts.testkit';
+import { TAKEOVER_SCRIPT } from '../../../session/facts/takeoverScripts.testkit';
+import type { BranchReader } from '../../../session/history/branch';
+import { playToEnd } from '../../../session/history/branch.testkit';
 import { createTestSession } from '../../../session/session.testkit';
 import {
   compareReplicas,

@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import { useCommand } from '../../../page/hooks/useCommand';
 import { useSession } from '../../../page/hooks/useSession';
 import { useNarrationLookup, useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import type { ServerSlot } from '../../../session/queries/inspector';
+import type { ServerSlot } from '../../../session/views/inspector';
 import { formatAddress } from '../../../sim/address';
 import { Dialog } from '../../../ui/Dialog';
 import { RoleCode } from './RoleCode';

@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from 'react';
-import type { RoleView } from '../../../session/queries/roleViews';
+import type { RoleView } from '../../../session/views/roleViews';
 import { Statechart } from './Statechart';
 import { TransitionList } from './TransitionList';
 import './pseudocode.css';

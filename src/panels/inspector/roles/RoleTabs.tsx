@@ -7,9 +7,9 @@ import {
   getFiredRules,
   getRoleInstance,
   getRuleRole,
-} from '../../../session/indexes/branchRecords';
-import { findLastActiveRole, type ServerSlot } from '../../../session/queries/inspector';
-import type { RoleView } from '../../../session/queries/roleViews';
+} from '../../../session/history/branchRecords';
+import { findLastActiveRole, type ServerSlot } from '../../../session/views/inspector';
+import type { RoleView } from '../../../session/views/roleViews';
 import { getTabPanelProps, TabBar } from '../../../ui/TabBar';
 import { formatRole } from './statechartLabels';
 import { useRoleViews } from './useRoleViews';

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactElement } from 'react';
-import type { RoleChart, RoleView } from '../../../session/queries/roleViews';
-import type { StatechartTransition } from '../../../session/queries/statecharts';
+import type { RoleChart, RoleView } from '../../../session/views/roleViews';
+import type { StatechartTransition } from '../../../session/views/statecharts';
 import {
   formatActions,
   formatGuard,

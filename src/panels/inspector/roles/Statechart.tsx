@@ -5,7 +5,7 @@ import {
   type SVGProps,
   useMemo,
 } from 'react';
-import type { RoleView } from '../../../session/queries/roleViews';
+import type { RoleView } from '../../../session/views/roleViews';
 import { getChartBounds } from './chartBounds';
 import { LABEL_LINE_HEIGHT, placeEdgeLabels } from './edgeLabels';
 import { formatMachineEvent, formatMove, formatState, formatTransition } from './statechartLabels';

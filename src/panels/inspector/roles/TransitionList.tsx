@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { RoleView } from '../../../session/queries/roleViews';
+import type { RoleView } from '../../../session/views/roleViews';
 import { formatState, formatTransition } from './statechartLabels';
 import { useChartText } from './useChartText';
 import { useScrollToCurrent } from './useScrollToCurrent';

@@ -1,5 +1,5 @@
 import { capitalize } from '../../../paxos/protocolLabels';
-import type { StatechartTransition } from '../../../session/queries/statecharts';
+import type { StatechartTransition } from '../../../session/views/statecharts';
 
 // Role names are part of rule ids, and state names of digests, so unclear ones get a label here.
 

@@ -3,7 +3,7 @@ import {
   getReachableTransitions,
   getStatecharts,
   type Statechart,
-} from '../../../session/queries/statecharts';
+} from '../../../session/views/statecharts';
 import { placeEdgeLabels } from './edgeLabels';
 import { layoutStatechart, STATE_NODE_SIZE } from './statechartLayout';
 

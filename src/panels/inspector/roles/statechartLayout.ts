@@ -1,7 +1,7 @@
 import type { Point } from '../../../lib/geometry';
 import type { GridPosition, StatechartGrid } from '../../../protocols/roleStatecharts';
-import type { RoleChart } from '../../../session/queries/roleViews';
-import type { Statechart, StatechartTransition } from '../../../session/queries/statecharts';
+import type { RoleChart } from '../../../session/views/roleViews';
+import type { Statechart, StatechartTransition } from '../../../session/views/statecharts';
 
 /** `x` and `y` are the state's centre. */
 export interface StatechartNode extends Point {

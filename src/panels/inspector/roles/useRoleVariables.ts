@@ -1,8 +1,8 @@
 import { useSessionPart } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import type { ServerSlot } from '../../../session/queries/inspector';
-import { describeRoleVariables } from '../../../session/queries/roleVariables';
-import { getServerView } from '../../../session/queries/serverView';
+import { getServerView } from '../../../session/snapshot/serverView';
+import type { ServerSlot } from '../../../session/views/inspector';
+import { describeRoleVariables } from '../../../session/views/roleVariables';
 
 /** Returns a function that states the values of a role's variables just after the event. */
 export function useRoleVariables(

@@ -1,6 +1,6 @@
 import { useSessionPart } from '../../../page/hooks/useSession';
-import type { ServerSlot } from '../../../session/queries/inspector';
-import { getRoleViews, type RoleView } from '../../../session/queries/roleViews';
+import type { ServerSlot } from '../../../session/views/inspector';
+import { getRoleViews, type RoleView } from '../../../session/views/roleViews';
 
 /** A server's state machines just after an event of the current branch. */
 export function useRoleViews(subject: ServerSlot, eventIndex: number): readonly RoleView[] {

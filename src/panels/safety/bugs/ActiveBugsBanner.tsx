@@ -3,7 +3,7 @@ import { usePageSession, useSession } from '../../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../../page/hooks/useVocabulary';
 import { showSafetyTab } from '../../../page/safetyPanelStore';
 import { toPhrase } from '../../../paxos/phrase';
-import { getBugTitles } from '../../../session/narration/bugLabels';
+import { getBugTitles } from '../../../session/sentences/bugLabels';
 import { disableAllBugs, setBugEnabled } from './toggleBugs';
 import './activeBugsBanner.css';
 

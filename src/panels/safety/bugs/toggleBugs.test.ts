@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { CatalogueEntry } from '../../../page/scenarios/loadScenario';
 import { renderPhrase } from '../../../paxos/phrase';
 import { scenario } from '../../../scenario/cluster.testkit';
-import { describeBugChange, getBugTitles } from '../../../session/narration/bugLabels';
+import { describeBugChange, getBugTitles } from '../../../session/sentences/bugLabels';
 import { createTestSession } from '../../../session/session.testkit';
 import { getBugListingGroups } from './bugListings';
 import { setBugEnabled } from './toggleBugs';

@@ -1,5 +1,5 @@
 import { type PhraseOrString, phrase } from '../../../paxos/phrase';
-import { formatQuotedBugTitles } from '../../../session/narration/bugLabels';
+import { formatQuotedBugTitles } from '../../../session/sentences/bugLabels';
 import type { Session } from '../../../session/session';
 
 type SessionActions = Pick<Session, 'store' | 'actions'>;

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
 import { formatThousands } from '../../../paxos/ruleText';
-import type { CallView, TimedCall } from '../../../session/queries/linearizabilityView';
+import type { CallView, TimedCall } from '../../../session/views/linearizabilityView';
 import type { Address } from '../../../sim/address';
 import { formatAddress } from '../../../sim/address';
 import { microsToMs } from '../../../sim/time';

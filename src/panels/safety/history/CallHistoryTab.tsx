@@ -1,10 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { createKeyHistoryChecker, type KeyHistory } from '../../../session/indexes/keyHistories';
-import {
-  type CallView,
-  getLinearizabilityView,
-} from '../../../session/queries/linearizabilityView';
+import { createKeyHistoryChecker, type KeyHistory } from '../../../session/facts/keyHistories';
+import { type CallView, getLinearizabilityView } from '../../../session/views/linearizabilityView';
 import type { Address } from '../../../sim/address';
 import { useHighlightedCall } from '../../key-value/useHighlightedCall';
 import { PropertyStatusIcon } from '../PropertyStatusIcon';

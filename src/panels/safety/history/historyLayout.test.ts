@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CallView } from '../../../session/queries/linearizabilityView';
+import type { CallView } from '../../../session/views/linearizabilityView';
 import { layoutHistory } from './historyLayout';
 
 /** A client call. `number` is its position in the linearization. */

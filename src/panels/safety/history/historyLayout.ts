@@ -1,4 +1,4 @@
-import type { CallView } from '../../../session/queries/linearizabilityView';
+import type { CallView } from '../../../session/views/linearizabilityView';
 import type { Address } from '../../../sim/address';
 import type { Micros } from '../../../sim/time';
 import { getMonospaceWidth } from '../../../ui/diagrams/textWidth';

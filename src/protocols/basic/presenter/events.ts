@@ -7,7 +7,7 @@ import { getEventInstance } from '../adapter/getEventInstance';
 import type { BasicTypes } from './types';
 
 export const eventPresenter: EventPresenter<BasicTypes> = {
-  marks: {
+  notables: {
     'proposer.start': 'start',
     'proposer.retry': 'retry',
     'learner.learn': 'decide',

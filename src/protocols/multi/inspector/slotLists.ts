@@ -9,11 +9,14 @@ import {
 import { getSlotView } from '../presenter/leader';
 import type { MultiTypes } from '../presenter/types';
 
-export function getSlotLists(server: ServerContext<MultiTypes>, focus: number): ServerSlotLists {
+export function getSlotLists(
+  server: ServerContext<MultiTypes>,
+  currentSlot: number,
+): ServerSlotLists {
   const { state, data } = server;
   const proposals = getSlotEntries(state?.leader.context.proposals);
   const listProposals = (all: readonly SlotEntry<unknown>[]): SlotList<ProposalView> => {
-    const list = getEntriesAroundSlot(all, focus);
+    const list = getEntriesAroundSlot(all, currentSlot);
     const entries = list.entries.map(
       ([slot]) => [slot, getSlotView(server, slot).proposal as ProposalView] as const,
     );
@@ -22,7 +25,7 @@ export function getSlotLists(server: ServerContext<MultiTypes>, focus: number): 
   return {
     proposals: listProposals(proposals),
     votes: listProposals(proposals.filter(([, { votes }]) => votes.length > 0)),
-    accepted: getEntriesAroundSlot(getSlotEntries(data?.acceptor.context.accepted), focus),
-    log: getEntriesAroundSlot(getSlotEntries(data?.learner.context.decided), focus),
+    accepted: getEntriesAroundSlot(getSlotEntries(data?.acceptor.context.accepted), currentSlot),
+    log: getEntriesAroundSlot(getSlotEntries(data?.learner.context.decided), currentSlot),
   };
 }

@@ -5,7 +5,7 @@ import { getSlotEntries } from '../../../paxos/slotLists';
 import type { MultiServer } from '..';
 
 /** Shows the counted promises as a scout, and the votes of each open slot as a commander. */
-export function getExpandedRoles(server: MultiServer, focus: number): ExpandedRoles {
+export function getExpandedRoles(server: MultiServer, currentSlot: number): ExpandedRoles {
   const { leader, learner, acceptor, servers } = server;
   const { ballot, proposals, reports } = leader.context;
   const { decided, cleared, executed } = learner.context;
@@ -25,7 +25,7 @@ export function getExpandedRoles(server: MultiServer, focus: number): ExpandedRo
     })),
     acceptor: {
       promised: acceptor.context.ballot,
-      vote: getAt(acceptor.context.accepted, focus) ?? null,
+      vote: getAt(acceptor.context.accepted, currentSlot) ?? null,
       storedVotes: acceptor.context.accepted.size,
     },
   };

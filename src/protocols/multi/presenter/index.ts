@@ -60,7 +60,7 @@ export const multiPresenter: Presenter<MultiTypes> = {
   },
 
   events: {
-    marks: {
+    notables: {
       'leader.miss': 'missedHeartbeat',
       'leader.dropRequest': 'droppedRequest',
       'leader.elect': 'elect',

@@ -87,21 +87,21 @@ function describeWithoutLog(message: ReadMessage): MessageView {
 export function getMessageFields(
   message: ReadMessage,
   labels: ProtocolLabels,
-  focus: number,
+  currentSlot: number,
 ): readonly MessageField[] {
-  const fields = getFieldsWithoutLog(message, labels, focus);
+  const fields = getFieldsWithoutLog(message, labels, currentSlot);
   const log = getAttachedLog(message);
   if (!log) return fields;
   return [
     ...fields,
-    ['attached log', formatCourseSlotMap(getSlotEntries(log), focus, formatShortEntry)],
+    ['attached log', formatCourseSlotMap(getSlotEntries(log), currentSlot, formatShortEntry)],
   ];
 }
 
 function getFieldsWithoutLog(
   message: ReadMessage,
   { promised, accepted, decided, applied }: ProtocolLabels,
-  focus: number,
+  currentSlot: number,
 ): readonly MessageField[] {
   if ('isBare' in message) return [[promised, formatBallot(message.promised)]];
   switch (message.kind) {
@@ -114,11 +114,11 @@ function getFieldsWithoutLog(
             ['answer', `${promised}, for every slot`],
             [
               accepted,
-              formatCourseSlotMap(getSlotEntries(message.accepted), focus, formatCourseVote),
+              formatCourseSlotMap(getSlotEntries(message.accepted), currentSlot, formatCourseVote),
             ],
             [
               decided,
-              formatCourseSlotMap(getSlotEntries(message.decided), focus, formatShortEntry),
+              formatCourseSlotMap(getSlotEntries(message.decided), currentSlot, formatShortEntry),
             ],
             ['garbage-collected up to', upTo(message.cleared)],
           ];
@@ -153,7 +153,7 @@ function getFieldsWithoutLog(
       ];
     case 'decision': {
       const values = message.values.map((value, i) => [message.first + i, value] as const);
-      return [[decided, formatCourseSlotMap(values, focus, formatShortEntry)]];
+      return [[decided, formatCourseSlotMap(values, currentSlot, formatShortEntry)]];
     }
   }
 }

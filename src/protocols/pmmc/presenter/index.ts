@@ -25,7 +25,7 @@ export const pmmcPresenter: Presenter<PmmcTypes> = {
   log: logPresenter,
 
   events: {
-    marks: {
+    notables: {
       'leader.sendScouts': 'elect',
       'leader.active': 'lead',
       'leader.preempted': 'stepDown',

@@ -70,7 +70,7 @@ export function describeMessage(message: PmmcMessage): MessageView {
 export function getMessageFields(
   message: PmmcMessage,
   { promised, accepted, decided, applied }: ProtocolLabels,
-  focus: number,
+  currentSlot: number,
 ): readonly MessageField[] {
   switch (message.kind) {
     case 'propose':
@@ -88,7 +88,7 @@ export function getMessageFields(
             ['answer', `${promised}, for every slot`],
             [
               accepted,
-              formatCourseSlotMap(getSlotEntries(message.accepted), focus, formatCourseVote),
+              formatCourseSlotMap(getSlotEntries(message.accepted), currentSlot, formatCourseVote),
             ],
           ];
     case 'p2a':
@@ -102,13 +102,16 @@ export function getMessageFields(
       ];
     case 'adopted':
       return [
-        [accepted, formatCourseSlotMap(getSlotEntries(message.pvalues), focus, formatCourseVote)],
+        [
+          accepted,
+          formatCourseSlotMap(getSlotEntries(message.pvalues), currentSlot, formatCourseVote),
+        ],
       ];
     case 'preempted':
       return [['says', 'a higher ballot is in use']];
     case 'decision': {
       const values = message.values.map((value, i) => [message.first + i, value] as const);
-      return [[decided, formatCourseSlotMap(values, focus, formatShortEntry)]];
+      return [[decided, formatCourseSlotMap(values, currentSlot, formatShortEntry)]];
     }
     case 'pong':
       return [['says', 'alive']];

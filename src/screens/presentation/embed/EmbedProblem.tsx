@@ -1,5 +1,5 @@
 import { getFullPageHash } from '../../../page/url/embedOptions';
-import type { Problem } from '../../../session/state';
+import type { Problem } from '../../../session/state/state';
 import { EmbedLink } from './EmbedLink';
 
 /** Takes the place of an embed whose address is wrong. */

@@ -3,7 +3,7 @@ import { openTestPage } from '../../../app/createPageSession.testkit';
 import { createEmbedSnippet, getEmbedChoices } from '../../../dialogs/share/embedSnippet';
 import { getFullPageHash, getSlidesOption } from '../../../page/url/embedOptions';
 import { COURSE_LESSONS } from '../../../scenario/course/course';
-import { isRunSlide } from '../../../session/playlist/playlistSlides';
+import { isRunSlide } from '../../../session/lesson/playlistSlides';
 import { createDeckNavigation } from './deckNavigation';
 import { openEmbed } from './openEmbed';
 

@@ -1,9 +1,9 @@
 import { enterNamedDeck, getCurrentPlaylist, startPlaylist } from '../../../page/course/playlists';
 import type { PageSession } from '../../../page/pageSession';
 import { parseSlideRange } from '../../../page/url/embedOptions';
-import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
-import { isRunSlide } from '../../../session/playlist/playlistSlides';
-import type { Problem } from '../../../session/state';
+import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
+import { isRunSlide } from '../../../session/lesson/playlistSlides';
+import type { Problem } from '../../../session/state/state';
 
 /**
  * Limits a newly opened page to the embedded slides.

@@ -3,7 +3,7 @@ import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { formatActionCount } from '../../../scenario/exercise/attempt';
 import type { DeadEnd } from '../../../scenario/exercise/findDeadEnd';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
-import { narrateForPresentation } from '../../../session/queries/presentationViews';
+import { narrateForPresentation } from '../../../session/views/presentationViews';
 import { ExerciseButton } from './ExerciseButton';
 
 interface ExerciseVerdictProps {

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../../page/hooks/useSession';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
-import { hasFollowingSlide } from '../../../session/playlist/playlistPlayer';
+import { hasFollowingSlide } from '../../../session/lesson/playlistPlayer';
 import { ExerciseButton } from './ExerciseButton';
 
 /** Shown after one press of Next. The key names are those that a clicker sends. */

@@ -3,7 +3,7 @@ import { usePageSession } from '../../../page/hooks/useSession';
 import { type DeadEnd, findDeadEnd } from '../../../scenario/exercise/findDeadEnd';
 import type { Snapshot } from '../../../scenario/run';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
-import { getProtocolLabels } from '../../../session/narration/protocolLabels';
+import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
 
 /** Why the attempt can no longer be won. The click is drawn first, because a search can take a moment. */
 export function useDeadEnd(current: Attempt): DeadEnd | null {

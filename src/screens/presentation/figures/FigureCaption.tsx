@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { TextWithTerms } from '../../../dialogs/help/TextWithTerms';
-import type { TextSlide } from '../../../session/playlist/playlistSlides';
+import type { TextSlide } from '../../../session/lesson/playlistSlides';
 import './figureCaption.css';
 
 /** The caption above a fixed figure, laid out like that of a run. */

@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { useDownload } from '../../../page/hooks/useDownload';
 import { useSessionPart } from '../../../page/hooks/useSession';
 import type { FigureName } from '../../../scenario/course/types';
-import { getFigureStep } from '../../../session/playlist/playlistPlayer';
-import { isRunSlide } from '../../../session/playlist/playlistSlides';
+import { getFigureStep } from '../../../session/lesson/playlistPlayer';
+import { isRunSlide } from '../../../session/lesson/playlistSlides';
 
 interface FigureSlideProps {
   readonly figure: FigureName | undefined;

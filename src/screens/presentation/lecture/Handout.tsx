@@ -1,13 +1,9 @@
 import { formatList } from '../../../paxos/ruleText';
 import { formatActionCount } from '../../../scenario/exercise/attempt';
 import type { ActionVerb, Challenge } from '../../../scenario/format/types';
-import type { QuizQuestion } from '../../../session/lesson/questions';
-import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
-import {
-  isRunSlide,
-  type LoadedSlide,
-  startsNewRun,
-} from '../../../session/playlist/playlistSlides';
+import type { QuizQuestion } from '../../../session/history/questions';
+import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
+import { isRunSlide, type LoadedSlide, startsNewRun } from '../../../session/lesson/playlistSlides';
 import { LessonTextScope, SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getExercisesAtSlide, getQuestionsAfterSlide, getSpeakerNotes } from './slideExtras';
 import { TextSlideBody } from './TextSlideBody';

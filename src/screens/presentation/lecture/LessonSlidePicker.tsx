@@ -7,8 +7,8 @@ import { isPlaylistDraft } from '../../../page/drafts/draftStorage';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../../page/url/initialView';
 import { findLesson } from '../../../scenario/course/course';
-import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
-import { isRunSlide, type LoadedSlide } from '../../../session/playlist/playlistSlides';
+import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
+import { isRunSlide, type LoadedSlide } from '../../../session/lesson/playlistSlides';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 
 /** Tells a draft's id from a scenario's. */

@@ -14,8 +14,8 @@ import { serializePlaylist } from '../../../page/course/playlists';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../scenario/format/limits';
 import { decodePlaylist, MAX_PLAYLIST_SLIDES } from '../../../scenario/format/playlist';
-import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
-import { isRunSlide, startsNewRun, type TextSlide } from '../../../session/playlist/playlistSlides';
+import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
+import { isRunSlide, startsNewRun, type TextSlide } from '../../../session/lesson/playlistSlides';
 import { LessonSlidePicker } from './LessonSlidePicker';
 import { PlaylistSelectionBar } from './PlaylistSelectionBar';
 import {

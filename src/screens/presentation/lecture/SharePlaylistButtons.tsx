@@ -7,7 +7,7 @@ import { createExportFileName } from '../../../page/saving/sessionExport';
 import { getPageUrl } from '../../../page/url/pageUrl';
 import { createPlaylistHash } from '../../../page/url/urlHash';
 import { encodePlaylistLink } from '../../../scenario/sharing/link/playlistLink';
-import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
+import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
 import { copyText } from '../../../ui/copyText';
 import { downloadFile } from '../../../ui/downloadFile';
 

@@ -7,8 +7,8 @@ import {
 } from '../../../page/commands/presentationCommands';
 import { estimatePlaylistMinutes, LENGTH_METHOD } from '../../../page/course/courseLength';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
-import { startsNewRun } from '../../../session/playlist/playlistSlides';
+import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
+import { startsNewRun } from '../../../session/lesson/playlistSlides';
 import { Dialog } from '../../../ui/Dialog';
 import { PlaylistEditor } from './PlaylistEditor';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { renderWithSession } from '../../../page/renderPage.testkit';
 import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
-import { getSlides } from '../../../session/lesson/slides';
+import { getSlides } from '../../../session/history/slides';
 import { SlideThumbnail } from './SlideThumbnail';
 
 /** Between them, these have all four diagrams. */

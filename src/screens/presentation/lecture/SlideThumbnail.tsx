@@ -2,12 +2,12 @@ import { type CSSProperties, memo, type ReactNode, useMemo } from 'react';
 import { RichText } from '../../../page/components/RichText';
 import { SessionProvider, useSession } from '../../../page/hooks/useSession';
 import type { Snapshot } from '../../../scenario/run';
-import type { SlideOptions } from '../../../session/lesson/slideOptions';
 import {
   isRunSlide,
   type LoadedSlide,
   type RunSlide,
-} from '../../../session/playlist/playlistSlides';
+} from '../../../session/lesson/playlistSlides';
+import type { SlideOptions } from '../../../session/lesson/slideOptions';
 import { SlideFigure } from '../../../slides/SlideFigure';
 import { IdeaMark, NewRunMark } from '../../../slides/SlideMarks';
 import { useSlideDisplay, useSlideOptions } from '../../../slides/useSlideDisplay';

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { parseTextBlocks, splitAtSubheadings } from '../../../lib/textBlocks';
 import { RichText } from '../../../page/components/RichText';
 import { COURSE_LESSONS, findLesson, formatPartTitle } from '../../../scenario/course/course';
-import type { TextSlide } from '../../../session/playlist/playlistSlides';
+import type { TextSlide } from '../../../session/lesson/playlistSlides';
 import './textSlide.css';
 
 interface TextSlideBodyProps {

@@ -1,5 +1,5 @@
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../scenario/format/limits';
-import type { TextSlide } from '../../../session/playlist/playlistSlides';
+import type { TextSlide } from '../../../session/lesson/playlistSlides';
 
 interface TextSlideFieldsProps {
   readonly slide: TextSlide;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { COURSE_LESSONS, formatLessonTitle } from '../../../scenario/course/course';
-import { getLessonRecapSlide, getLessonTitleSlide } from '../../../session/playlist/playlistSlides';
+import { getLessonRecapSlide, getLessonTitleSlide } from '../../../session/lesson/playlistSlides';
 import { getSlidesBeforeEdit, groupByLesson, moveSlides, recordEdit } from './playlistEdits';
 
 const text = { kind: 'text', heading: '', text: 'Own' } as const;

@@ -1,5 +1,5 @@
 import { findLesson, formatLessonTitle } from '../../../scenario/course/course';
-import { isRunSlide, type LoadedSlide } from '../../../session/playlist/playlistSlides';
+import { isRunSlide, type LoadedSlide } from '../../../session/lesson/playlistSlides';
 
 export type Slides = readonly LoadedSlide[];
 

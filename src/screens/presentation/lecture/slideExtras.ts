@@ -3,10 +3,10 @@ import {
   getQuestions,
   getQuestionsBetween,
   type QuizQuestion,
-} from '../../../session/lesson/questions';
-import { getSlides } from '../../../session/lesson/slides';
-import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
-import { isRunSlide, type LoadedSlide } from '../../../session/playlist/playlistSlides';
+} from '../../../session/history/questions';
+import { getSlides } from '../../../session/history/slides';
+import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
+import { isRunSlide, type LoadedSlide } from '../../../session/lesson/playlistSlides';
 
 /** The questions after a slide, provided that the playlist continues with the same lesson. */
 export function getQuestionsAfterSlide(

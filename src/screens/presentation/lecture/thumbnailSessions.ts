@@ -2,9 +2,9 @@ import { createStore } from 'zustand/vanilla';
 import type { DiagramSession } from '../../../page/pageSession';
 import type { Scenario } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
-import { DEFAULT_PREFERENCES, type Preferences } from '../../../session/preferences';
 import { createSession, type Session } from '../../../session/session';
-import type { SessionState } from '../../../session/state';
+import { DEFAULT_PREFERENCES, type Preferences } from '../../../session/state/preferences';
+import type { SessionState } from '../../../session/state/state';
 
 interface CachedLesson {
   readonly session: Session;

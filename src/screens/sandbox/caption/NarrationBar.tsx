@@ -3,8 +3,8 @@ import { HoldUpLine } from '../../../page/components/HoldUpLine';
 import { RichText } from '../../../page/components/RichText';
 import { RunCaption } from '../../../page/components/RunCaption';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { getCaption, isScriptCaption } from '../../../session/narration/caption';
-import type { SessionState } from '../../../session/state';
+import type { SessionState } from '../../../session/state/state';
+import { getCaption, isScriptCaption } from '../../../session/views/caption';
 
 /** One sentence on what just happened and why, below whatever holds up a request. Also announced to screen readers. */
 export function NarrationBar(): ReactElement {

@@ -1,6 +1,6 @@
 import type { RefObject } from 'react';
 import { useSession } from '../../../page/hooks/useSession';
-import type { SessionState } from '../../../session/state';
+import type { SessionState } from '../../../session/state/state';
 import { useElementSize } from '../../../ui/useElementSize';
 import { useTextScale } from '../layout/useScreenShape';
 import { fitPicture, type PictureFit } from './fitPicture';

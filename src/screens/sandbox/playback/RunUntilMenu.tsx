@@ -1,8 +1,8 @@
 import { ChevronDown } from 'lucide-react';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import { formatBreakpoint } from '../../../session/playback/breakpoints';
 import { STOP_CONDITIONS } from '../../../session/playback/stopConditions';
+import { formatBreakpoint } from '../../../session/state/breakpoints';
 import { Menu, MenuHeading, MenuItem } from '../../../ui/Menu';
 
 /**

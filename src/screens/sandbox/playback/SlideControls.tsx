@@ -1,7 +1,7 @@
 import { Captions, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { getRunSlideAt } from '../../../session/playlist/playlistSlides';
+import { getRunSlideAt } from '../../../session/lesson/playlistSlides';
 import { PlaybackButton } from './PlaybackButton';
 
 /** As wide as a digit. Pads the slide number, so that the layout does not shift. */

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../../page/hooks/useVocabulary';
 import { getShownPanels, PANEL_NAMES, setPanelVisible } from '../../../page/layout';
-import type { Preferences } from '../../../session/preferences';
+import type { Preferences } from '../../../session/state/preferences';
 import { Dialog } from '../../../ui/Dialog';
 
 const THEMES: Readonly<Record<Preferences['theme'], string>> = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../session/explanation/clicks.testkit';
+import { openRun } from '../../../session/facts/clicks.testkit';
 import { findTarget } from './findTarget';
 
 test.each(['basic', 'multi', 'pmmc'])(

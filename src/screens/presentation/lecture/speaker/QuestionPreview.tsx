@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react';
-import type { QuizQuestion } from '../../../../session/lesson/questions';
-import type { LoadedSlide } from '../../../../session/playlist/playlistSlides';
+import type { QuizQuestion } from '../../../../session/history/questions';
+import type { LoadedSlide } from '../../../../session/lesson/playlistSlides';
 import { LessonTextScope } from '../SlideThumbnail';
 
 interface QuestionPreviewProps {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { type LoadedSlide, startsNewRun } from '../../../../session/playlist/playlistSlides';
+import { type LoadedSlide, startsNewRun } from '../../../../session/lesson/playlistSlides';
 import { SlideText } from '../SlideThumbnail';
 
 interface SlideListProps {

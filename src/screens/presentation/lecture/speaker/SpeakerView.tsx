@@ -4,8 +4,8 @@ import {
   type SpeakerCommandId,
 } from '../../../../page/commands/presentationCommands';
 import { formatList } from '../../../../paxos/ruleText';
-import type { LoadedPlaylist } from '../../../../session/playlist/playlistPlayer';
-import { type LoadedSlide, startsNewRun } from '../../../../session/playlist/playlistSlides';
+import type { LoadedPlaylist } from '../../../../session/lesson/playlistPlayer';
+import { type LoadedSlide, startsNewRun } from '../../../../session/lesson/playlistSlides';
 import { useWindowKeys } from '../../../../ui/useWindowKeys';
 import { LessonTextScope, SlideText, SlideThumbnail } from '../SlideThumbnail';
 import { getQuestionsAfterSlide, getSpeakerNotes } from '../slideExtras';

@@ -2,9 +2,9 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { ErrorBoundary } from '../../../../page/components/ErrorBoundary';
 import { SessionProvider } from '../../../../page/hooks/useSession';
 import { useApplyTheme } from '../../../../page/hooks/useTheme';
-import { getRunSlideAt } from '../../../../session/playlist/playlistSlides';
-import type { Preferences } from '../../../../session/preferences';
+import { getRunSlideAt } from '../../../../session/lesson/playlistSlides';
 import { createSandboxScenario } from '../../../../session/sandbox/newRun';
+import type { Preferences } from '../../../../session/state/preferences';
 import { createThumbnailSession } from '../thumbnailSessions';
 import { type SendSpeakerCommand, SpeakerView } from './SpeakerView';
 import {

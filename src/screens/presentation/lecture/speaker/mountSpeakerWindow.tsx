@@ -1,6 +1,6 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { Preferences } from '../../../../session/preferences';
+import type { Preferences } from '../../../../session/state/preferences';
 import { SpeakerWindow } from './SpeakerWindow';
 
 /** Renders the speaker window instead of the app. */

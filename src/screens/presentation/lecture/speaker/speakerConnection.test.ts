@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LoadedPlaylist } from '../../../../session/playlist/playlistPlayer';
+import type { LoadedPlaylist } from '../../../../session/lesson/playlistPlayer';
 import {
   applyPresentationMessage,
   createPing,

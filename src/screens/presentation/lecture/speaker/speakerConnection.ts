@@ -1,4 +1,4 @@
-import type { LoadedPlaylist } from '../../../../session/playlist/playlistPlayer';
+import type { LoadedPlaylist } from '../../../../session/lesson/playlistPlayer';
 import type {
   MessageFromPresentation,
   MessageFromSpeaker,

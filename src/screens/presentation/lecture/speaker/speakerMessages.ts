@@ -1,6 +1,6 @@
 import type { SpeakerCommandId } from '../../../../page/commands/presentationCommands';
 import type { Snapshot } from '../../../../scenario/run';
-import type { LoadedPlaylist } from '../../../../session/playlist/playlistPlayer';
+import type { LoadedPlaylist } from '../../../../session/lesson/playlistPlayer';
 
 /**
  * The current position in a lecture. The speaker window replays the same lessons, so it can draw

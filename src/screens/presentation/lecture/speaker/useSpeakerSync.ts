@@ -6,9 +6,9 @@ import {
 import { getCurrentPlaylist } from '../../../../page/course/playlists';
 import { usePageSession } from '../../../../page/hooks/useSession';
 import type { PageSession } from '../../../../page/pageSession';
-import { isOwnRun } from '../../../../session/lesson/slides';
-import { getCaption } from '../../../../session/narration/caption';
-import { getFigureStep } from '../../../../session/playlist/playlistPlayer';
+import { isOwnRun } from '../../../../session/history/slides';
+import { getFigureStep } from '../../../../session/lesson/playlistPlayer';
+import { getCaption } from '../../../../session/views/caption';
 import type {
   MessageFromPresentation,
   MessageFromSpeaker,

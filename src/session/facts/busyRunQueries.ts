@@ -1,0 +1,56 @@
+/* What the captions of Keep sending need to know about the cluster and its recent past. */
+
+import { bisectRight, greatest } from 'd3-array';
+import { type Ballot, compareBallots } from '../../paxos/ballot';
+import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+import {
+  type ClusterStanding,
+  countSlotEvents,
+  type DecisionEvent,
+  type SlotEvent,
+} from '../history/slotTrace';
+import { getCutOffServers, isUp } from '../snapshot/obstacles';
+import { getLeaders } from '../snapshot/requestOutlook';
+import { countRequests } from './openRound';
+import type { RunSource } from './recentEvents';
+
+export const listServers = ({ world }: Snapshot): readonly Address[] =>
+  world.nodes.map(({ address }) => address);
+
+/** The servers that are up and can reach a majority. */
+export function listConnected(snapshot: Snapshot): readonly Address[] {
+  const up = listServers(snapshot).filter((server) => isUp(snapshot.world, server));
+  const cutOff = getCutOffServers(snapshot, up);
+  return up.filter((server) => !cutOff.includes(server));
+}
+
+/** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
+export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
+  const connected = listConnected(snapshot);
+  const leaders = getLeaders(snapshot.world).filter((server) => connected.includes(server));
+  const getBallot = (server: Address): Ballot | null =>
+    snapshot.facts.campaigns[server - 1]?.ballot ?? null;
+  return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
+}
+
+export const getStanding = ({ trace }: RunSource, eventIndex: number): ClusterStanding =>
+  (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
+
+/** The event of the latest fault or repair, or 0. */
+export const findLastAction = ({ trace, eventIndex }: RunSource): number =>
+  trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
+
+/** An event that lies about one whole request of each client back. */
+export function findRecentPast({ trace, eventIndex, snapshot }: RunSource): number {
+  const index = countRequests(trace, eventIndex) - snapshot.world.clerks.length - 1;
+  return trace.requests[index]?.eventIndex ?? 0;
+}
+
+export const listDecisionsSince = (
+  { trace, eventIndex }: RunSource,
+  since: number,
+): readonly DecisionEvent[] =>
+  trace.slotEvents
+    .slice(countSlotEvents(trace.slotEvents, since), countSlotEvents(trace.slotEvents, eventIndex))
+    .filter((event) => event.kind === 'decision');

@@ -1,0 +1,178 @@
+import { NO_OP } from '../../paxos/value';
+import { getProtocol } from '../../protocols/registry';
+import {
+  countSlotEvents,
+  type ProposalEvent,
+  type ServerStanding,
+  type SlotEvent,
+} from '../history/slotTrace';
+import { countRequests, findIgnoredProposal, getRequestedAt } from './openRound';
+import type { TimelinePicture } from './pictures';
+import type { RunSource } from './recentEvents';
+import { completesRecovery, listCatchUpProposals, MAX_SHORT_CATCH_UP } from './recovery';
+
+/** The picture that suits a run at its cursor. */
+export interface PictureChoice {
+  readonly picture: TimelinePicture;
+  /** For *Ballots*, the slot for which servers have competed. */
+  readonly contestedSlot: number | null;
+  /** The event of the latest request that began with nothing else running. */
+  readonly since: number;
+}
+
+type Verdict = Omit<PictureChoice, 'since'>;
+
+type Position = Omit<RunSource, 'records'>;
+
+/** The choice is read on every change of the session's state, and a snapshot determines it. */
+const CHOICES = new WeakMap<Position['snapshot'], PictureChoice>();
+const INSTANCES: Verdict = { picture: 'instances', contestedSlot: null };
+const MESSAGES: Verdict = { picture: 'messages', contestedSlot: null };
+/** Bounds the work in a stream of requests, of which some always overlap. */
+const MAX_SLOT_EVENTS = 200;
+
+/**
+ * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
+ * requests overlap in different slots, a server catches up on many, or several holes are filled.
+ * Whichever happens first decides,
+ * until a request begins with nothing else running. After a change, the picture stays until the next
+ * request, fault or repair, and a workload keeps one picture throughout. A request that would stay on
+ * *Messages* ends on *Instances* if it completes a recovery, if it is ignored and so has no messages,
+ * or if it is the user's own proposal and is decided out of order.
+ */
+export function choosePicture(position: Position): PictureChoice {
+  const choice = CHOICES.get(position.snapshot) ?? scanSlotEvents(position);
+  CHOICES.set(position.snapshot, choice);
+  return choice;
+}
+
+function scanSlotEvents(position: Position): PictureChoice {
+  const { trace, eventIndex } = position;
+  const end = countSlotEvents(trace.slotEvents, eventIndex);
+  const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
+  let choice = MESSAGES;
+  let since = 0;
+  let changedAt = -1;
+  /** The proposals in slots that no server has decided yet. */
+  let undecided: ProposalEvent[] = [];
+  /** Those of them whose proposer has not crashed since. */
+  let running: ProposalEvent[] = [];
+  /** The proposals since the latest request, decided or not. */
+  let latest: ProposalEvent[] = [];
+  let holesFilledInRow = 0;
+  let requestCount = countRequests(trace, (events[0]?.eventIndex ?? 0) - 1);
+
+  function changeTo(next: Verdict, at: number): void {
+    const hasActedSince =
+      getRequestedAt(trace, at) > changedAt ||
+      trace.actions.some((one) => one > changedAt && one <= at);
+    // Of two changes at one event, only the second is ever seen.
+    const mayChange = hasActedSince || at === changedAt;
+    if (next === choice || !mayChange) return;
+    choice = next;
+    changedAt = at;
+  }
+
+  function passRequestsUpTo(at: number): void {
+    const count = countRequests(trace, at);
+    if (count > requestCount && running.length === 0) {
+      since = trace.requests[requestCount]?.eventIndex ?? since;
+      // The slots that a crashed server has left open are about to become holes.
+      const hasOpenSlots = new Set(undecided.map(({ slot }) => slot)).size > 1;
+      if (choice !== INSTANCES || !hasOpenSlots) changeTo(MESSAGES, since);
+    }
+    if (count > requestCount) latest = [];
+    requestCount = count;
+  }
+  const isUsers = (proposal: ProposalEvent): boolean =>
+    trace.requests[requestCount - 1]?.eventIndex === proposal.eventIndex;
+
+  for (const event of events) {
+    passRequestsUpTo(event.eventIndex);
+    if (event.kind === 'crash') running = running.filter(({ server }) => server !== event.server);
+    // A server that comes back afterwards is a new subject, which arrows show best.
+    if (isReturn(event) && undecided.length === 0 && choice.picture === 'ballots')
+      changeTo(MESSAGES, event.eventIndex);
+    if (choice === MESSAGES && isInLongCatchUp(event, position))
+      changeTo(INSTANCES, event.eventIndex);
+    if (event.kind === 'decision') {
+      const own = running.find(({ slot, value }) => slot === event.slot && value === event.value);
+      const isOutOfOrder = own && own.value !== NO_OP && isUsers(own) && isInHole(own);
+      if (event.isFirst) holesFilledInRow = isInHole(event) ? holesFilledInRow + 1 : 0;
+      const fillsAnotherHole = event.isFirst && holesFilledInRow > 1;
+      if ((isOutOfOrder || fillsAnotherHole) && choice === MESSAGES)
+        changeTo(INSTANCES, event.eventIndex);
+      undecided = undecided.filter(({ slot }) => slot !== event.slot);
+      running = running.filter(({ slot }) => slot !== event.slot);
+    }
+    if (event.kind !== 'proposal') continue;
+    if (event.isRedundant) {
+      // A server that is behind runs into decided slots all the time, but the user's own proposal there is a rival.
+      const earlier = events.filter((other) => other.kind === 'proposal');
+      if (isUsers(event) && choice === MESSAGES)
+        changeTo(
+          judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), [], []),
+          event.eventIndex,
+        );
+      continue;
+    }
+    // A client that loses patience with a server that is catching up starts no contest.
+    const isRetry =
+      undecided.some(({ value }) => value === event.value) &&
+      listCatchUpProposals({ ...position, eventIndex: event.eventIndex }).length > 1;
+    if (choice === MESSAGES && !isRetry)
+      changeTo(judgeProposal(event, undecided, running, latest), event.eventIndex);
+    undecided.push(event);
+    running.push(event);
+    latest.push(event);
+  }
+  passRequestsUpTo(eventIndex);
+  if (trace.requests[requestCount - 1]?.isInWorkload) {
+    const mayOverlap = position.snapshot.world.clerks.length > 1;
+    return { ...(mayOverlap ? INSTANCES : MESSAGES), since };
+  }
+  const hasChanged = changedAt >= since;
+  const isSummedUp =
+    (!hasChanged && completesRecovery(position, events)) ||
+    (running.length === 0 && findIgnoredProposal(position) !== undefined);
+  return { ...(choice === MESSAGES && isSummedUp ? INSTANCES : choice), since };
+}
+
+const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind === 'resume';
+
+/** The rounds of a long catch-up pass too quickly for arrows, and together they are one column. */
+function isInLongCatchUp(event: SlotEvent, { snapshot }: Position): boolean {
+  const isLearned = event.kind === 'decision' && !event.isFirst;
+  // A new leader proposes in decided slots too, although it may have missed nothing.
+  const isAskedFor =
+    event.kind === 'proposal' && event.isRedundant && !getProtocol(snapshot.protocol).hasLeader;
+  if (!isLearned && !isAskedFor) return false;
+  const { servers } = event.after;
+  const { lastDecided, holes } = servers[event.server - 1] as ServerStanding;
+  const holeCount = holes ? holes[1] - holes[0] + 1 : 0;
+  const lag = Math.max(...servers.map((one) => one.lastDecided)) - lastDecided;
+  return holeCount + lag + (isLearned ? 1 : 0) > MAX_SHORT_CATCH_UP;
+}
+
+const isInHole = ({ slot, after }: Pick<ProposalEvent, 'slot' | 'after'>): boolean =>
+  after.servers.some(({ lastDecided }) => lastDecided > slot);
+
+function judgeProposal(
+  proposal: ProposalEvent,
+  earlier: readonly ProposalEvent[],
+  running: readonly ProposalEvent[],
+  latest: readonly ProposalEvent[],
+): Verdict {
+  const { slot, server, value } = proposal;
+  if (isInHole(proposal)) return MESSAGES;
+  // A no-op competes only with a proposer that is still trying. Otherwise it merely tidies up.
+  const rivals = value === NO_OP ? running.filter((other) => other.value !== NO_OP) : earlier;
+  const hasRival = rivals.some((other) => other.slot === slot && other.server !== server);
+  if (hasRival) return { picture: 'ballots', contestedSlot: slot };
+  if (value === NO_OP) return MESSAGES;
+  // In PMMC, a request that has lost its slot waits at its replica, so it has no running proposal.
+  const overlaps = [...running, ...latest].some(
+    (other) => other.slot !== slot && other.value !== value && other.value !== NO_OP,
+  );
+  return overlaps ? INSTANCES : MESSAGES;
+}

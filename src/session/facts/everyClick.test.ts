@@ -1,0 +1,191 @@
+import { describe, expect, test } from 'vitest';
+import { getSlotFacts } from '../../check/recordFacts';
+import { keyedHash, randomIntBetween } from '../../lib/random';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { formatAddress } from '../../sim/address';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { findNextChange } from '../history/visibleChanges';
+import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
+import { describeMilestone } from '../sentences/describeMilestone';
+import { listClicks, openRun } from './clicks.testkit';
+
+/** The fast tier checks every so-manyth click. */
+const SAMPLE = 71;
+
+function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
+  function click() {
+    const run = openRun({ protocol, peers });
+    run.call();
+    run.step(steps);
+    run.act(event);
+    return run;
+  }
+  const run = click();
+  const clickedAt = run.state().eventIndex;
+  expect(run.rest()).toBe(true);
+  const caption = run.caption();
+  const { snapshot, trace } = run.state();
+  const { labels, model, columns, phases } = run.layout();
+  const inView = columns?.columns.map(({ column }) => column) ?? [];
+  const texts = labels.map(({ request }) => getText(request.rows));
+  const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${[...inView.map(({ name }) => name), ...texts].join(' | ')}]`;
+
+  const name = formatAddress(event.node ?? trace.messages[event.wire - 1].from);
+  expect(caption, about).toMatch(
+    new RegExp(`^(The leader )?${name}( crashed|’s [^.]+ was dropped)`),
+  );
+  const observed = observeRun(run, () => undisturbedAt);
+  expect(findFalseSentences(caption, observed), about).toEqual([]);
+  expect(caption.includes('not delayed'), about).toBe(
+    snapshot.facts.calls[0].returnedAt === undisturbedAt,
+  );
+  expect(caption.split(' ').length, about).toBeLessThanOrEqual(28);
+
+  const byPhase = click();
+  for (const { topic } of byPhase.goByPhase())
+    if (typeof topic === 'object')
+      expect(describeMilestone(topic, 'papers').split(' ').length, about).toBeLessThanOrEqual(16);
+  expect(byPhase.caption(), `by phase, ${about}`).toBe(caption);
+  const stepped = click();
+  while (findNextChange({ ...stepped.session.record, ...stepped.state() }, true))
+    stepped.session.playback.stepToChange();
+  expect(stepped.caption(), `by step, ${about}`).toBe(caption);
+  const { eventIndex } = run.state();
+  for (const to of [0, eventIndex]) run.session.playback.seek(to);
+  expect([run.state().captionTopic, run.caption()], `by seeking, ${about}`).toEqual([
+    'event',
+    caption,
+  ]);
+
+  const isClick = ({ request: { kind, arrow, note } }) =>
+    event.wire
+      ? kind === 'drop' && arrow.id === event.wire
+      : note?.kinds.includes('crash') && note.at.step === clickedAt;
+  const isClickInColumn = ({ firstStep, notables }) =>
+    notables.some(({ kind, message }) =>
+      event.wire
+        ? kind === 'lost' && message.id === event.wire
+        : kind === 'fault' && firstStep === clickedAt,
+    );
+  expect(labels.some(isClick) || inView.some(isClickInColumn), about).toBe(true);
+
+  // The picture says that a=x was chosen, and by whom.
+  const choices = [0, 1, 2].flatMap((slot) => getSlotFacts(snapshot.facts, slot).chosen);
+  const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
+  const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
+  const starred = inView.find(({ footer = [] }) => getText([footer]) === '★ chosen');
+  const decided = inView.find(({ name }) =>
+    /^Instance \d: a=x, proposed by .* decided at/.test(name),
+  );
+  if (starred)
+    expect(
+      starred.notables.flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
+      about,
+    ).toEqual(expect.arrayContaining(first.acceptors));
+  else if (!decided && texts.includes('★')) {
+    const majorities = phases
+      .filter(({ phase }) => phase.tally.value?.text === 'a=x')
+      .map(({ phase }) =>
+        phase.tally.dots.flatMap(({ place, isLate }) => (isLate ? [] : place + 1)).sort(),
+      );
+    expect(majorities, about).toContainEqual(first.acceptors.toSorted());
+  } else if (!decided)
+    expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen by ${voters}`));
+
+  const adopting = ['proposer.adoptHighest', 'leader.adopt', 'leader.respect'];
+  const hasAdopted = observed.steps.some(({ explanations }) =>
+    explanations.some(({ rule }) => adopting.includes(rule)),
+  );
+  if (hasAdopted && model.hasOnlyColumns)
+    expect(inView.map(({ name }) => name).join('|'), about).toContain('adopts a=x');
+  else if (hasAdopted) expect(texts.join('|'), about).toMatch(/(promise [^|]*|own vote )a=x/);
+}
+
+describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protocol, peers])))(
+  'during a Put in %s with %i servers, the caption and the timeline explain',
+  (protocol, peers) => {
+    test('a sample of the drops and crashes', () => {
+      const clicks = listClicks(protocol, peers).filter((_, i) => i % SAMPLE === peers);
+      expect(clicks).not.toEqual([]);
+      clicks.forEach(checkClick);
+    });
+
+    test('every drop and crash', { tags: ['slow'] }, () =>
+      listClicks(protocol, peers).forEach(checkClick),
+    );
+  },
+);
+
+/** Sends requests from two clients, with faults and repairs at random moments. Returns the captions at rest. */
+function improvise(protocol, seed) {
+  let draws = 0;
+  const pick = (count) => randomIntBetween(keyedHash(seed, draws++), 0, count - 1);
+  const peers = pick(3) === 0 ? 5 : 3;
+  const run = openRun({ protocol, peers, clerks: 2 });
+  const captions = [];
+  function click() {
+    const { nodes, wires, cuts } = run.state().snapshot.world;
+    const { address: node, status } = nodes[pick(peers)];
+    const others = nodes.map(({ address }) => address).filter((one) => one !== node);
+    const kind = pick(12);
+    const link = { from: others[pick(peers - 1)], to: node };
+    const isCut = cuts.some(({ from, to }) => from === link.from && to === link.to);
+    if (kind < 3 && wires.length > 0) run.act({ type: 'drop', wire: wires[pick(wires.length)].id });
+    else if (status === 'paused') run.act({ type: 'resume', node });
+    else if (kind < 7) run.act({ type: status === 'up' ? 'crash' : 'restart', node });
+    else if (kind === 7)
+      run.act(cuts.length > 0 ? { type: 'heal' } : { type: 'partition', groups: [[node], others] });
+    else if (kind === 8 && status === 'up') run.act({ type: 'pause', node });
+    else if (kind < 11) run.act({ type: isCut ? 'mend' : 'cut', link });
+    // Several actions on one server.
+    else
+      for (const type of status === 'up' ? ['crash', 'restart'] : ['restart', 'crash'])
+        run.act({ type, node });
+  }
+  if (pick(4) === 0) {
+    const delay = 20 + pick(60);
+    run.act({
+      type: 'weather',
+      weather: { ...run.state().snapshot.world.weather, delay: [delay, delay] },
+    });
+  }
+  for (let round = 0; round < 4; round++) {
+    const isWaiting = run
+      .state()
+      .snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null);
+    if (!isWaiting && pick(4) > 0) run.call(0, ['put', 'append'][pick(2)], `x${round}`);
+    if (!isWaiting && pick(3) === 0) run.call(1, 'put', `y${round}`);
+    let before = null;
+    for (let clicks = 1 + pick(3); clicks > 0; clicks--) {
+      run.step(pick(4 * peers));
+      before ??= run.state().snapshot;
+      click();
+    }
+    if (!run.rest(40)) continue;
+    function getUndisturbedAt() {
+      const { run: simulator } = run.session.record.getCurrentRun();
+      let snapshot = before;
+      while (snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null))
+        snapshot = simulator.step(snapshot, simulator.next(snapshot)).state;
+      return Math.max(...snapshot.facts.calls.map(({ returnedAt }) => returnedAt));
+    }
+    const caption = run.caption();
+    // Without a fault the caption is the answer's own, which the tests of the rules check.
+    if (/^C\d gets a reply/.test(caption) && run.state().trace.actions.length === 0) continue;
+    expect(
+      findFalseSentences(caption, observeRun(run, getUndisturbedAt)),
+      `seed ${seed}, round ${round}: ${caption}`,
+    ).toEqual([]);
+    captions.push(caption);
+  }
+  return captions;
+}
+
+describe.each(PROTOCOL_NAMES)('with several requests, clients and faults in %s', (protocol) => {
+  function check(seeds) {
+    const captions = Array.from({ length: seeds }, (_, seed) => improvise(protocol, seed)).flat();
+    expect(captions.length).toBeGreaterThan(seeds);
+  }
+  test('the captions of a few runs are true', () => check(1));
+  test('the captions of many runs are true', { tags: ['slow'] }, () => check(60));
+});

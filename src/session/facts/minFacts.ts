@@ -1,0 +1,158 @@
+import { bisectRight } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
+import { getProtocol } from '../../protocols/registry';
+import type { Run, Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+import type { BranchStep } from '../history/branch';
+import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
+import {
+  findCarriedDone,
+  findMinStanding,
+  listHolders,
+  type MinStanding,
+} from '../snapshot/minStanding';
+import { choosePicture } from './choosePicture';
+import type { ExplainedRun } from './explainRun';
+import type { Forgetting, HolderFact, MinFormula, MinReason, MinWait, MovingDone } from './facts';
+import { isRepair } from './recentEvents';
+
+type MinSource = ExplainedRun & { readonly run: Run };
+
+const MAX_EVENTS_SINCE_REPAIR = 1000;
+
+/** Whether a move of Min to this slot is the run's first, or frees the slots that a hold-up has kept. */
+export function isNotableForgetting({ before }: BranchStep, min: number): boolean {
+  const earlier = getHighestMin(before);
+  return earlier === getProtocol(before.protocol).first || min > earlier + 1;
+}
+
+/** @param steps in each of them, a server has moved its Min to this slot */
+export function findForgetting(steps: readonly BranchStep[], min: number): Forgetting {
+  const step = steps[0] as BranchStep;
+  const servers = [...new Set(steps.map(({ outcome }) => outcome.node ?? 0))];
+  const { hasLeader } = getProtocol(step.before.protocol);
+  // With a bug, a server may forget for another reason.
+  const hasBug = (step.before.world.broken ?? []).length > 0;
+  const hasCause = !hasLeader && !hasBug && isNotableForgetting(step, min);
+  return {
+    kind: 'forgetting',
+    servers: servers.toSorted((a, b) => a - b),
+    from: getLogProgress(step.before, step.outcome.node ?? 0).firstKept,
+    min,
+    cause: hasCause ? findMovingDone(step, min) : null,
+  };
+}
+
+function findMovingDone({ outcome, before, after }: BranchStep, min: number): MovingDone {
+  const server = outcome.node ?? 0;
+  const wire = outcome.ended?.wire;
+  const carried = wire && findCarriedDone(wire.message, min);
+  const wasLastToFinish = (getLogProgress(before, server).done ?? -1) < min - 1;
+  if (!carried || wasLastToFinish)
+    return { done: getLogProgress(after, server).done ?? -1, carrier: null };
+  const { done, isRelayed } = carried;
+  const category = getMessageCategory(wire.message);
+  return { done, carrier: { from: wire.from, category, isRelayed } };
+}
+
+/**
+ * Null if a leader has cleared nothing yet, or has done so on its predecessor's word.
+ * @param stuck the holders that are more than a moment behind
+ */
+export function findMinReason(
+  snapshot: Snapshot,
+  standing: MinStanding,
+  stuck: readonly Address[],
+): MinReason | null {
+  const { observer, min, lowestHeard } = standing;
+  if (stuck.length > 0) return { kind: 'holdersStuck', observer, min, holders: stuck };
+  const { first, hasLeader } = getProtocol(snapshot.protocol);
+  const holders = standing.holders.map(({ server }) => server);
+  const view = { observer, min, holders };
+  if (hasLeader) {
+    if (holders.length > 0) return { kind: 'slotKept', ...view };
+    return min > first && min === lowestHeard + 1 ? { kind: 'allCleared', ...view } : null;
+  }
+  if (min === first) return { kind: 'noDoneHeard', ...view };
+  // The bars of servers that have gone further would seem to contradict a sentence on the lowest Done.
+  const [done = -1, other] = new Set(
+    holders.map((one) => getLogProgress(snapshot, one).done ?? -1),
+  );
+  const areAllFurther = other === undefined && done > lowestHeard;
+  return areAllFurther
+    ? { kind: 'newerDoneUnheard', done, ...view }
+    : { kind: 'lowestDone', ...view };
+}
+
+export function findMinFormula({ protocol }: Snapshot, standing: MinStanding): MinFormula {
+  const { observer, min } = standing;
+  const holders = standing.holders.map(({ server }) => server);
+  const hasHeardAll = min > getProtocol(protocol).first;
+  const lowestHeard = hasHeardAll ? standing.lowestHeard : null;
+  return { kind: 'minFormula', observer, min, holders, lowestHeard };
+}
+
+/** Returns null unless a fault makes this server hold Min back. */
+export function findHolderFact(
+  snapshot: Snapshot,
+  standing: MinStanding,
+  server: Address,
+): HolderFact | null {
+  if (!listHolders(standing, 'fault').includes(server)) return null;
+  const { min, lowestHeard } = standing;
+  const { first, hasLeader } = getProtocol(snapshot.protocol);
+  const { applied, done } = getLogProgress(snapshot, server);
+  const progress = (hasLeader ? applied : done) ?? -1;
+  if (progress < min) return { kind: 'holderBehind' };
+  return { kind: 'holderUnheard', lastHeard: lowestHeard < first ? null : lowestHeard };
+}
+
+/** What the user's faults and repairs have done to Min; null if nothing. */
+export const findMinWait = (source: MinSource): MinWait | null =>
+  findReleasedMin(source) ?? findHeldMin(source);
+
+/** The servers that hold up garbage collection by being down or cut off, unless it waits for others too. */
+function findAbsentHolders({ run }: MinSource, snapshot: Snapshot): readonly Address[] {
+  const standing = findMinStanding(snapshot, run.scenario.cluster);
+  if (!standing || standing.isObserverCutOff) return [];
+  const absent = listHolders(standing, 'fault');
+  // A leader hears from its other followers at the next heartbeat, just after the client's answer.
+  const holdAlone =
+    getProtocol(snapshot.protocol).hasLeader || absent.length === standing.holders.length;
+  return holdAlone ? absent : [];
+}
+
+/** Each server has its own Min, so the fact says whose it means. Null without holders. */
+function toMinWait(
+  { run, snapshot }: MinSource,
+  kind: MinWait['kind'],
+  holders: readonly Address[],
+): MinWait | null {
+  if (holders.length === 0) return null;
+  const observer = findMinStanding(snapshot, run.scenario.cluster, holders)?.observer ?? 1;
+  return { kind, observer, min: getLogProgress(snapshot, observer).firstKept, holders };
+}
+
+function findHeldMin(source: MinSource): MinWait | null {
+  const { snapshot, request } = source;
+  const hasEnded = request !== undefined && Number.isFinite(request.endedAt);
+  return hasEnded ? toMinWait(source, 'minHeld', findAbsentHolders(source, snapshot)) : null;
+}
+
+/** Only the first move after the repair is news, and the one that completes the recovery. */
+function findReleasedMin(source: MinSource): MinWait | null {
+  const { records, trace, snapshot, eventIndex, firstStep } = source;
+  const repairedAt = trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
+  const event = records.eventAt(repairedAt);
+  const isRecent = eventIndex - repairedAt <= MAX_EVENTS_SINCE_REPAIR;
+  if (!event || !isRecent || !isRepair({ event, message: undefined })) return null;
+  const [broken, start] = [repairedAt, firstStep].map((at) =>
+    records.snapshotAt(Math.max(0, at - 1)),
+  );
+  if (!broken || !start) return null;
+  const [from, to] = [getHighestMin(broken), getHighestMin(snapshot)];
+  const isSummedUp = choosePicture({ trace, eventIndex, snapshot }).picture === 'instances';
+  const isNews = getHighestMin(start) === from || (isSummedUp && to > getHighestMin(start));
+  if (to <= from || !isNews) return null;
+  return toMinWait(source, 'minReleased', findAbsentHolders(source, broken));
+}

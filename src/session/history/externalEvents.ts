@@ -1,0 +1,70 @@
+import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
+import type { Snapshot } from '../../scenario/run';
+import { getManualEventTime } from '../../sim/manualEventTime';
+import type { CutLink } from '../../sim/world';
+import { findEnvelope, getNode, isHeld } from '../../sim/world';
+import type { BranchStep } from './branch';
+import type { TracedMessage } from './runTrace';
+
+/** Whether the event comes from a script or the user rather than from the simulation itself. */
+export function isExternalEvent(event: ClusterEvent, world: ClusterWorld): boolean {
+  switch (event.type) {
+    case 'wait':
+      return false;
+    case 'deliver': {
+      const due = findEnvelope(world, event.wire)?.at ?? 0;
+      return world.delivery === 'manual' || isHeld(world, event.wire) || due > event.at;
+    }
+    case 'fire': {
+      const { node, timer } = event;
+      const due = world.timers.find((one) => one.node === node && one.name === timer)?.at ?? 0;
+      return world.delivery === 'manual' || due > event.at;
+    }
+    default:
+      return true;
+  }
+}
+
+/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
+export function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
+  const statusOf = (address: number) => getNode(world, address).status;
+  const [oldest] = world.wires
+    .filter(({ to }) => statusOf(to) !== 'paused')
+    .toSorted((a, b) => a.id - b.id);
+  const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
+  if (oldest) {
+    const delivery = { type: 'deliver', wire: oldest.id } as const;
+    return { ...delivery, at: getManualEventTime(world, delivery) };
+  }
+  if (!timer) return null;
+  // If the clock stood still, a short periodic timer would always come before an election timeout.
+  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
+}
+
+/**
+ * Whether somebody made the event happen. With manual delivery that is true of every event, until
+ * the user leaves the lesson: from then on its messages arrive in turn.
+ */
+export function isAction({
+  event,
+  before,
+  hasLeftLesson,
+}: Pick<BranchStep, 'event' | 'before' | 'hasLeftLesson'>): boolean {
+  if (!isExternalEvent(event, before.world)) return false;
+  const deliversInTurn = hasLeftLesson && before.world.delivery === 'manual';
+  const due = deliversInTurn ? nextManualEvent(before) : null;
+  if (event.type === 'deliver' && due?.type === 'deliver') return event.wire !== due.wire;
+  if (event.type === 'fire' && due?.type === 'fire')
+    return event.node !== due.node || event.timer !== due.timer;
+  return true;
+}
+
+/** A fault or repair that the user or a script made. */
+export interface Action {
+  readonly eventIndex: number;
+  readonly event: ClusterEvent;
+  /** The message that was dropped, held, released or duplicated. */
+  readonly message: TracedMessage | undefined;
+  /** For a repair of the network, the links that were cut until then. */
+  readonly cuts?: readonly CutLink[] | undefined;
+}

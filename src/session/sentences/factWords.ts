@@ -1,0 +1,210 @@
+import { formatBallot } from '../../paxos/ballot';
+import {
+  joinPhrases,
+  type PhraseOrString,
+  phrase,
+  renderPhrase,
+  toPhrase,
+} from '../../paxos/phrase';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
+import type { Vote } from '../../paxos/vote';
+import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import { type Address, formatAddress } from '../../sim/address';
+import type { Fact, Forgetting, MovingDone, SlotValue } from '../facts/facts';
+import { isOrAre } from '../snapshot/obstacles';
+import { getProtocolLabels } from '../snapshot/protocolLabels';
+import { nameValue } from './nameValue';
+
+const MAX_NAMED_SERVERS = 3;
+
+interface Terms extends ProtocolLabels {
+  /** With a leader, servers garbage-collect and have no Min. */
+  readonly hasLeader: boolean;
+}
+
+type FactWords = {
+  readonly [Kind in Fact['kind']]: (fact: Fact & { kind: Kind }, terms: Terms) => PhraseOrString;
+};
+
+/** One clause for each kind of fact, without a full stop. */
+const FACT_WORDS: FactWords = {
+  forgetting: (fact, terms) =>
+    terms.hasLeader ? describeCollection(fact, terms) : describeMovedMin(fact, terms),
+  minHeld: ({ observer, min, holders }, { hasLeader }) =>
+    hasLeader
+      ? describeHolders(holders)
+      : `${formatAddress(observer)}’s Min stays at ${min} without a new Done from ${formatServers(holders)}`,
+  minReleased: ({ observer, min, holders }, { hasLeader }) => {
+    const reason = `now that ${formatServers(holders)} ${isOrAre(holders.length)} back`;
+    return hasLeader
+      ? phrase`garbage collection goes on, ${reason}`
+      : `${formatAddress(observer)}’s Min has moved to ${min}, ${reason}`;
+  },
+  collectionHeld: ({ holders }) => describeHolders(holders),
+  holdersStuck: ({ observer, min, holders }, terms) =>
+    `${describeHolders(holders)}: ${formatAddress(observer)} has not heard ${nameProgress(min, terms)} from ${holders.length === 1 ? 'it' : 'them'}`,
+  progressAwaited: ({ observer, min, holders }, terms) => {
+    const name = formatAddress(observer);
+    const subject = terms.hasLeader ? `${name}’s clearing` : `${name}’s Min`;
+    const awaited = holders.length > 0 ? nameOrCount(holders) : 'every server';
+    return `${subject} waits for ${nameProgress(min, terms)} from ${awaited}`;
+  },
+  slotKept: ({ observer, min, holders }, terms) =>
+    `${formatAddress(observer)} keeps ${terms.position} ${min}: it has not heard ${nameProgress(min, terms)} from ${nameOrCount(holders)}`,
+  allCleared: ({ observer, min }, { position, forgotten, applied }) =>
+    `${formatAddress(observer)} has ${forgotten} up to ${position} ${min - 1}, which every replica has ${applied}`,
+  noDoneHeard: ({ observer, min, holders }) =>
+    `${formatAddress(observer)}’s Min is ${min}: it has heard no Done from ${holders.length > 0 ? nameOrCount(holders) : 'any server'} yet`,
+  lowestDone: ({ observer, min, holders }) =>
+    `${formatAddress(observer)}’s Min is ${min - 1} + 1: the lowest Done that it has heard is ${min - 1}, from ${holders.length > 0 ? nameOrCount(holders) : 'every server'}`,
+  newerDoneUnheard: ({ observer, min, holders, done }) =>
+    `${formatAddress(observer)}’s Min is ${min - 1} + 1: it last heard Done ${min - 1} from ${nameOrCount(holders)}, whose Done ${done} has not reached it yet`,
+  minFormula: ({ observer, min, holders, lowestHeard }) => {
+    const result = `${formatAddress(observer)}’s Min = ${min}`;
+    if (lowestHeard !== null) return `${result}: lowest Done heard (${lowestHeard}) + 1`;
+    const origin = holders.length > 0 ? ` from ${formatServers(holders)}` : '';
+    return `${result}: no Done heard${origin}`;
+  },
+  // These two follow the label of the server's bar in the log.
+  holderBehind: (_fact, { hasLeader }) => (hasLeader ? 'holds clearing back' : 'holds Min back'),
+  holderUnheard: ({ lastHeard }) =>
+    lastHeard === null ? 'but not heard' : `but last heard as ${lastHeard}`,
+
+  holes: ({ slots }, terms) => describeHoles(slots, terms),
+  newHoles: ({ slots, later }, terms) =>
+    phrase`${describeHoles(slots, terms)}, because ${terms.position} ${later} is decided first`,
+  ownHole: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} has a hole in ${position} ${slot}`,
+  undecided: ({ slots }, terms) =>
+    phrase`${toPhrase(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
+  holeAwaited: ({ servers, slot }, { position }) =>
+    `${formatServers(servers)} ${isOrAre(servers.length)} waiting for the hole in ${position} ${slot}`,
+  applyingBlocked: ({ slot }, { position }) =>
+    phrase`applying waits at the hole in ${position} ${slot}`,
+  proposingNoOp: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} proposes a no-op for the hole in ${position} ${slot}`,
+  fillingHole: ({ slot }, { position }) => phrase`a no-op fills a hole in ${position} ${slot}`,
+  fillingOwnHole: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} catches up and fills its hole in ${position} ${slot}`,
+  ownHoleFilled: ({ server, slot }, { position }) =>
+    `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
+  filledHoles: ({ slots, lost }, terms) => {
+    const filling = slots.length === 1 ? 'a no-op filled the hole' : 'no-ops filled the holes';
+    const origin = lost === null ? '' : ` that ${formatValue(lost)} left`;
+    return phrase`${toPhrase(filling)}${origin} in ${formatSlots(slots, terms)}`;
+  },
+  decided: ({ entries }, terms) => describeEntries(entries, phrase`was decided`, terms),
+  recovered: (entry, terms) => describeEntries([entry], 'was adopted', terms),
+  unblocked: ({ slot, value }, { position }) =>
+    phrase`${formatValue(value)} could then be applied in ${position} ${slot}`,
+  unnoticedChoices: ({ entries }, terms) =>
+    phrase`${describeEntries(entries, phrase`is chosen`, terms)} although no server knows it`,
+  displaced: ({ slot, value }, { position }) =>
+    phrase`${formatValue(value)} lost ${position} ${slot - 1} but was decided in ${position} ${slot}`,
+  duplicate: ({ value, slots, isApplied }, terms) => {
+    const again = slots.length === 1 ? ' again' : '';
+    const decided = phrase`${formatValue(value)} was decided${again} in ${formatSlots(slots, terms)}`;
+    return isApplied ? phrase`${decided} but applied only once` : decided;
+  },
+  learnedByProposing: ({ server, value, slots }, terms) =>
+    `${formatAddress(server)} was behind, so it first tried ${formatValue(value)} in ${formatSlots(slots, terms)} and learned ${slots.length === 1 ? 'its value' : 'their values'}`,
+
+  adopting: ({ proposer, value, slot }, { position }) =>
+    phrase`${formatAddress(proposer)} must propose ${nameValue(value)}, which was already accepted in ${position} ${slot}`,
+  adopted: ({ proposer, value, reporter, wasChosen }) => {
+    const duty = `had to propose it${wasChosen ? ' again' : ''}`;
+    return reporter === null
+      ? `${formatAddress(proposer)} had itself accepted ${formatValue(value)}, so it ${duty}`
+      : `${formatAddress(reporter)}’s promise reported ${formatValue(value)}, so ${formatAddress(proposer)} ${duty}`;
+  },
+  adoptedInstead: ({ proposer, vote }) =>
+    `${formatAddress(proposer)} had to adopt ${formatValue(vote.value)} from ${formatBallot(vote.ballot)}`,
+  highestVote: ({ proposer, highest, beaten }) =>
+    `${describeHigherVote(highest, beaten)}, so ${formatAddress(proposer)} must propose ${formatValue(highest.value)}`,
+  takeover: ({ leader, adopted, filled }, { position }) => {
+    const count = (slots: readonly number[]): string =>
+      slots.length === 1 ? `${position} ${slots[0]}` : `${slots.length} ${position}s`;
+    const [first, second] = adopted;
+    const votes = first && !second ? renderPhrase(nameValue(first.value)) : 'earlier votes';
+    const deeds = ['is elected'];
+    if (first) deeds.push(`adopts ${votes} in ${count(adopted.map(({ slot }) => slot))}`);
+    if (filled.length > 0) deeds.push(`fills ${count(filled)} with a no-op`);
+    return `${formatAddress(leader)} ${formatList(deeds)}`;
+  },
+};
+
+export function describeFact(
+  fact: Fact,
+  protocol: Snapshot['protocol'],
+  labels: ProtocolLabels = getProtocolLabels(protocol),
+): PhraseOrString {
+  const { hasLeader } = getProtocol(protocol);
+  // TypeScript cannot tell that the entry for a fact's kind takes that fact.
+  const describe = FACT_WORDS[fact.kind] as (fact: Fact, terms: Terms) => PhraseOrString;
+  return describe(fact, { ...labels, hasLeader });
+}
+
+const describeHolders = (holders: readonly Address[]): string =>
+  `${formatServers(holders)} ${isOrAre(holders.length)} holding up garbage collection`;
+
+const nameProgress = (slot: number, { hasLeader, applied }: Terms): string =>
+  hasLeader ? `“${applied} ${slot}”` : `Done ${slot}`;
+
+const nameOrCount = (servers: readonly Address[]): string =>
+  servers.length > MAX_NAMED_SERVERS ? `${servers.length} servers` : formatServers(servers);
+
+export const describeHigherVote = (highest: Vote, beaten: Vote): string =>
+  `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
+
+/** "slot 1", "slots 1 and 3" or "slots 1 to 4 and 6". */
+function formatSlots(slots: readonly number[], { position }: Terms): string {
+  const runs: number[][] = [];
+  for (const slot of slots) {
+    if (runs.at(-1)?.at(-1) === slot - 1) runs.at(-1)?.push(slot);
+    else runs.push([slot]);
+  }
+  const names = runs.flatMap((run) =>
+    run.length > 2 ? `${run[0]} to ${run.at(-1)}` : run.map(String),
+  );
+  return `${position}${slots.length > 1 ? 's' : ''} ${formatList(names)}`;
+}
+
+/** "X was decided in slot 1 and Y in slot 2". */
+function describeEntries(
+  entries: readonly SlotValue[],
+  verb: PhraseOrString,
+  { position }: Terms,
+): PhraseOrString {
+  const parts = entries.map(
+    ({ slot, value }, index) =>
+      phrase`${formatValue(value)}${index === 0 ? phrase` ${verb}` : ''} in ${position} ${slot}`,
+  );
+  const last = parts.pop() ?? '';
+  return parts.length > 0 ? phrase`${joinPhrases(parts)} and ${last}` : last;
+}
+
+const describeHoles = (slots: readonly number[], terms: Terms): PhraseOrString =>
+  phrase`${toPhrase(formatSlots(slots, terms))} ${slots.length === 1 ? 'is a hole' : 'are holes'}`;
+
+function describeCollection({ servers, min }: Forgetting, { position }: Terms): string {
+  const verb = servers.length === 1 ? 'garbage-collects' : 'garbage-collect';
+  return `${formatServers(servers)} ${verb} up to ${position} ${min - 1}`;
+}
+
+/** Without a leader, only the first server whose Min moves is news. */
+function describeMovedMin({ servers, from, min, cause }: Forgetting, { position }: Terms): string {
+  const server = formatAddress(servers[0] ?? 0);
+  const slots = from === min - 1 ? `${position} ${from}` : `${position}s ${from}–${min - 1}`;
+  if (!cause) return `${server}’s Min moves to ${min}, so it forgets ${slots}`;
+  const whose = cause.carrier ? `${server}’s` : 'its';
+  return `${describeDone(server, cause)}, so ${whose} Min moves to ${min}: it forgets ${slots}`;
+}
+
+function describeDone(server: string, { done, carrier }: MovingDone): string {
+  if (!carrier) return `${server} reaches Done ${done}`;
+  const { from, category, isRelayed } = carrier;
+  const noun = ['prepare', 'promise', 'accept'].includes(category) ? category : 'message';
+  return `${formatAddress(from)}’s ${noun} ${isRelayed ? 'relays' : 'brings'} Done ${done}`;
+}

@@ -1,0 +1,111 @@
+import { renderPhrase } from '../../paxos/phrase';
+import { formatServers } from '../../paxos/ruleText';
+import { getProtocol } from '../../protocols/registry';
+import { formatAddress } from '../../sim/address';
+import { isExperiment } from '../history/slides';
+import { findLastChange } from '../history/visibleChanges';
+import { describeBusyCluster } from '../sentences/describeBusyCluster';
+import { describeCluster } from '../sentences/describeCluster';
+import { describeHighestVote } from '../sentences/describeContest';
+import { describeFold } from '../sentences/describeFold';
+import { describeMilestone } from '../sentences/describeMilestone';
+import { describeOpenedRound } from '../sentences/describeOpenedRound';
+import { getFollowedProposer } from '../snapshot/followedProposer';
+import { getLeaders } from '../snapshot/requestOutlook';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+import { isAutoplayOn } from '../state/playerMachine';
+import type { SessionState } from '../state/state';
+import { hasPart, isScriptMilestone } from '../stops/milestones';
+import { findOutcome } from './findOutcome';
+
+/**
+ * Whether the caption is the script's. It describes the script's own run, so it ends with the user's
+ * first action. It gives way to an experiment's next stop and, except in a lesson, to single steps.
+ */
+export function isScriptCaption(state: SessionState, record: CurrentBranchReader): boolean {
+  const { lesson, playing, player, eventIndex, captionTopic, scenario } = state;
+  if (lesson.text === null || lesson.leftAtSlide !== null || state.lookBack.round) return false;
+  if (lesson.stepping === 'beats' || lesson.isAtSlideStart || player === 'resting') return true;
+  const saidAt = record.getSlideEventIndex(lesson.slide) ?? 0;
+  if (isExperiment(scenario)) {
+    const hasConcluded = lesson.slide === lesson.slides - 1;
+    // The last caption of a bug's run tells the harm, also if the wrong answer has yet to arrive.
+    const isHarm = typeof captionTopic === 'object' && hasPart(captionTopic, 'violation');
+    if (hasConcluded && (playing || captionTopic === 'outcome' || isHarm)) return true;
+    if (typeof captionTopic === 'object') return isScriptMilestone(captionTopic, saidAt);
+  }
+  return playing || findLastChange(record, eventIndex) <= saidAt;
+}
+
+/**
+ * The sentence above the sandbox's diagrams.
+ * @param describesRoutine whether a heartbeat that the user has stepped to gets its own sentence
+ */
+export function getCaption(
+  state: SessionState,
+  record: CurrentBranchReader,
+  describesRoutine = false,
+): string {
+  if (isScriptCaption(state, record)) return state.lesson.text ?? '';
+  return describeTopic(state, record, describesRoutine) ?? introduceRun(state);
+}
+
+/** The hint is not part of a new run's summary, which is also shown where there are no such buttons. */
+function introduceRun({ scenario, scenarioId, snapshot, currentSlot }: SessionState): string {
+  const { script, cluster, summary, title } = scenario;
+  if (scenarioId !== null || script.length > 0) return summary ?? title;
+  const leader = formatAddress(getFollowedProposer(snapshot, currentSlot));
+  const leaders = getLeaders(snapshot.world);
+  const elected =
+    leaders.length > 1
+      ? `${formatServers(leaders)} each believe that they lead. `
+      : leaders.length > 0
+        ? `${leader} has been elected leader. `
+        : '';
+  const about = describeCluster(cluster);
+  if (cluster.clerks > 0) return `${about} ${elected}Press Put, Append or Get to send a request.`;
+  if (elected) return `${elected}Choose Propose… in its menu. Then press Play.`;
+  return getProtocol(cluster.protocol).hasLeader
+    ? `${about} Press Play until a server leads. Choose Propose… at a server.`
+    : `${about} Choose Propose… at a server. Then press Play.`;
+}
+
+function describeTopic(
+  state: SessionState,
+  record: CurrentBranchReader,
+  describesRoutine: boolean,
+): string | undefined {
+  const { captionTopic, player, eventIndex, narration, preferences } = state;
+  const { round } = state.lookBack;
+  if (round)
+    return renderPhrase(describeOpenedRound(round, state.snapshot, record), preferences.words);
+  if (state.keepsSending && isAutoplayOn(player))
+    return renderPhrase(
+      describeBusyCluster({ ...state, records: record }, state.speed),
+      preferences.words,
+    );
+  if (captionTopic === 'newRun') return undefined;
+  const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
+  if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
+  const fold = typeof captionTopic === 'object' ? describeFold(captionTopic) : undefined;
+  if (fold) return fold;
+  const outcome = findOutcome(state, record);
+  if (outcome) return renderPhrase(outcome, preferences.words);
+  if (typeof captionTopic === 'object')
+    return (
+      describeHighestVote(captionTopic, { ...state, records: record }) ??
+      describeMilestone(captionTopic, preferences.words)
+    );
+  const releases = countReleases(record, eventIndex);
+  if (releases > 1) return `${releases} held messages are released and in flight again.`;
+  if (isStepped) return narration?.headline;
+  // Heartbeats, polls and retransmissions do not replace the last real change.
+  return record.narrationAt(findLastChange(record, eventIndex))?.headline;
+}
+
+/** How many messages were released in a row up to this event, as one click on “Release them” does. */
+function countReleases(record: CurrentBranchReader, eventIndex: number): number {
+  let count = 0;
+  while (record.eventAt(eventIndex - count)?.type === 'release') count++;
+  return count;
+}

@@ -1,0 +1,75 @@
+import type { PhraseOrString } from '../../paxos/phrase';
+import type { Snapshot } from '../../scenario/run';
+import { explainRun } from '../facts/explainRun';
+import { findIgnoredProposal } from '../facts/openRound';
+import {
+  findLastChange,
+  hasBusyClient,
+  hasMessageInFlight,
+  isCollection,
+  isRunning,
+} from '../history/visibleChanges';
+import { describeHarm } from '../sentences/describeHarm';
+import { describeBallotReuse, describeResult, getResultEvent } from '../sentences/outcome';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+import type { SessionState } from '../state/state';
+import { hasPart } from '../stops/milestones';
+import { isAtRest } from '../stops/rest';
+
+/** The caption is read on every change of the session's state. */
+const OUTCOMES = new WeakMap<Snapshot, { readonly text: PhraseOrString | null }>();
+
+const RESTS = new WeakMap<Snapshot, boolean>();
+
+/**
+ * What came of the run, if the cursor is where a request ends or where the run rests. That depends
+ * only on the run up to the cursor, however the user got there.
+ */
+export function findOutcome(
+  state: SessionState,
+  records: CurrentBranchReader,
+): PhraseOrString | null {
+  const { trace, eventIndex, snapshot, captionTopic } = state;
+  const milestone = typeof captionTopic === 'object' ? captionTopic : null;
+  // A follower's hole may open as the client gets its answer, and the outcome would not mention it.
+  if (hasPart(milestone, 'answered') && hasPart(milestone, 'hole')) return null;
+  const hasReturned = (index: number): boolean =>
+    records.recordAt(index)?.explanations.some(({ rule }) => rule === 'clerk.return') ?? false;
+  const isAtAnswer =
+    hasReturned(milestone?.eventIndex ?? eventIndex) && !hasBusyClient(snapshot.world);
+  const mayRest =
+    !hasMessageInFlight(snapshot.world, (to) => isRunning(snapshot.world, to)) ||
+    records.eventAt(eventIndex)?.type === 'fire';
+  const isKnown = isAtAnswer || captionTopic === 'outcome';
+  if (!isKnown && (!mayRest || eventIndex === 0)) return null;
+
+  const explanation = explainRun({ trace, records, eventIndex, snapshot });
+  const violations = snapshot.violations.filter(({ step }) => step >= explanation.firstStep);
+  const harm = violations.find(({ kind }) => kind === 'outcome');
+  if (violations.length > 0 && !harm) return null;
+  // A run that nobody has touched is described event by event.
+  if (!isKnown && trace.actions.length === 0 && explanation.requests.length === 0) return null;
+  const changedAt = findLastChange(records, eventIndex);
+  const [event, outcome] = [records.eventAt(changedAt), records.recordAt(changedAt)];
+  // Garbage collection is played only when the user asks for it.
+  if (event && outcome && isCollection(event, outcome)) return null;
+  if (!isKnown) {
+    // Routine events change nothing, so one look ahead serves them all.
+    const changed = records.snapshotAt(changedAt) ?? snapshot;
+    const rests = RESTS.get(changed) ?? isAtRest({ ...records, eventIndex, length: eventIndex });
+    RESTS.set(changed, rests);
+    if (!rests) return null;
+  }
+  // What the servers did afterwards is beside the point.
+  if (harm) return describeHarm(harm, snapshot);
+  const { run } = records.getCurrentRun();
+  const source = { ...explanation, trace, records, eventIndex, snapshot, run };
+  const ignored = findIgnoredProposal(source);
+  if (ignored) return records.narrationAt(ignored.eventIndex)?.headline ?? null;
+  const known = OUTCOMES.get(snapshot) ?? { text: describeResult(source) };
+  OUTCOMES.set(snapshot, known);
+  if (known.text) return known.text;
+  const result = records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;
+  const reuse = describeBallotReuse(source);
+  return result && reuse ? `${result} ${reuse}` : result;
+}

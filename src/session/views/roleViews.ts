@@ -1,0 +1,102 @@
+import { getPresenter } from '../../cluster/presenters';
+import { getRoleStatecharts } from '../../cluster/statecharts';
+import { getServerState, type ServerState } from '../../protocol-api/world';
+import type { Run } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+import { type ObservedTransition, observeTransitions } from '../../sim/stepper';
+import type { BranchRecords } from '../history/branchRecords';
+import type { ServerSlot } from './inspector';
+import {
+  findChartTransition,
+  getReachableTransitions,
+  getStatecharts,
+  type Statechart,
+  type StatechartTransition,
+} from './statecharts';
+
+/** A role's chart, and the part of it that a run's settings can reach. */
+export interface RoleChart {
+  readonly chart: Statechart;
+  readonly used: ReadonlySet<StatechartTransition>;
+  /** The reachable states, the usual path first. */
+  readonly states: readonly string[];
+}
+
+/** One role of one server, just after an event. */
+export interface RoleView {
+  readonly machine: RoleChart;
+  /** Null if the server is down or runs no such machine. */
+  readonly state: string | null;
+  /** Which of several machines it is, or why there is none. */
+  readonly note: string | null;
+  /** The transitions taken in the event, in order. */
+  readonly taken: readonly StatechartTransition[];
+  /** The last of them that changed the state, or else the first that had an effect. */
+  readonly main: StatechartTransition | null;
+}
+
+export interface RoleCursor {
+  readonly run: Run;
+  readonly records: BranchRecords;
+  readonly eventIndex: number;
+}
+
+/** Has the same roles in the same order for every server and event of a run. */
+export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): readonly RoleView[] {
+  const statecharts = getRoleStatecharts(cursor.run.initial.protocol);
+  const { state, transitions } = repeatEvent(server, cursor);
+  return getRoleCharts(cursor.run).map((machine) => {
+    if (!state) return { machine, state: null, note: 'crashed', taken: [], main: null };
+    const { chart } = machine;
+    const own = transitions.filter(({ machineId }) => machineId === chart.machineId);
+    const status = statecharts.getRoleStatus(chart.role, state, seq, own);
+    const main =
+      status.taken.findLast(({ before, after }) => before.value !== after.value) ??
+      status.taken.find(({ hasEffects }) => hasEffects) ??
+      status.taken.at(-1);
+    return {
+      machine,
+      state: status.state,
+      note: status.note ?? null,
+      taken: status.taken.flatMap(({ transition }) => findChartTransition(chart, transition) ?? []),
+      main: (main && findChartTransition(chart, main.transition)) ?? null,
+    };
+  });
+}
+
+/** The server's state after the event, and the transitions that its machines took in it. */
+function repeatEvent(
+  server: Address,
+  { run, records, eventIndex }: RoleCursor,
+): { state: ServerState | null; transitions: readonly ObservedTransition[] } {
+  const event = records.eventAt(eventIndex);
+  const before =
+    records.recordAt(eventIndex)?.node === server && records.snapshotAt(eventIndex - 1);
+  if (!event || !before) {
+    // A throttled view can ask for an event of a run that has just been replaced.
+    const { world } = records.snapshotAt(eventIndex) ?? run.initial;
+    return { state: getServerState(world, server), transitions: [] };
+  }
+  // Passing known violations skips the safety checks.
+  const { result, transitions } = observeTransitions(() => run.step(before, event, []));
+  return { state: getServerState(result.state.world, server), transitions };
+}
+
+const chartsByRun = new WeakMap<Run, readonly RoleChart[]>();
+
+function getRoleCharts(run: Run): readonly RoleChart[] {
+  const known = chartsByRun.get(run);
+  if (known) return known;
+  const { cluster } = run.scenario;
+  const { hasRole } = getPresenter(cluster.protocol);
+  const charts = getStatecharts(cluster.protocol)
+    .filter(({ role }) => hasRole(role, cluster))
+    .map((chart): RoleChart => {
+      const used = getReachableTransitions(chart, cluster);
+      const reached = new Set([chart.initial, ...[...used].map(({ to }) => to)]);
+      const ordered = new Set([...Object.keys(chart.grid.states), ...chart.states]);
+      return { chart, used, states: [...ordered].filter((state) => reached.has(state)) };
+    });
+  chartsByRun.set(run, charts);
+  return charts;
+}
