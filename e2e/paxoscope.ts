@@ -63,10 +63,10 @@ export class Paxoscope {
     await this.page.clock.pauseAt((await this.page.evaluate(() => Date.now())) + 60_000);
   }
 
-  /** Waits for the panels, since the picture stays on the screen until they have been downloaded. */
+  /** Waits for the panel, which may have to be downloaded. */
   async openDetails(): Promise<void> {
     await this.button('Details').click();
-    await expect(this.page.locator('.sandbox-picture')).toHaveCount(0);
+    await expect(this.button('Close the panel')).toBeVisible();
   }
 
   /** Advances the stopped clock, one long frame at a time, until the element is shown. */
@@ -99,7 +99,7 @@ export class Paxoscope {
     return this.page.getByRole('radio', { name, exact: true });
   }
 
-  /** A message in flight in the cluster diagram. */
+  /** A message in flight in the cluster's list or picture. A click drops it. */
   message(name: string): Locator {
     return this.panel('Cluster').getByRole('button', { name, exact: true });
   }

@@ -5,7 +5,7 @@ import { preloadPart } from '../page/hooks/useDownload';
 import { usePageSession, useSessionPart } from '../page/hooks/useSession';
 import type { PageView } from '../page/layout';
 import { DownloadError, loadCode } from '../page/loadCode';
-import { loadPanelLayout } from '../screens/sandbox/loadPanelLayout';
+import { loadDetails } from '../screens/sandbox/loadDetails';
 import { useScreenArrival } from './useScreenArrival';
 
 // Each screen is a separate download. Everything that it needs to save a run is bundled with it.
@@ -40,7 +40,7 @@ const preloaded: Partial<Record<ScreenName, ComponentType>> = {};
 export function preloadView(view: PageView): void {
   const name = getScreenName(view);
   // The sandbox tries again and reports it, if its panels fail here.
-  const panels = view === 'bench' && preloadPart(loadPanelLayout).catch(() => {});
+  const panels = view === 'bench' && preloadPart(loadDetails).catch(() => {});
   const preload = Promise.all([LOADERS[name](), panels]).then(([screen]) => screen);
   preloads[name] = preload;
   preload.then(

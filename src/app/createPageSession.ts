@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { trackLessonProgress } from '../page/course/courseProgress';
 import { createLessonDecks } from '../page/course/lessonDecks';
 import { openPlaylistText } from '../page/course/playlists';
+import { DEFAULT_DETAILS, FULL_DETAILS } from '../page/details';
 import { createDrafts } from '../page/drafts/drafts';
 import { presentDraft } from '../page/drafts/recordDraft';
 import { rescueDrafts, rescuePlaylist } from '../page/drafts/rescueDrafts';
@@ -11,7 +12,7 @@ import {
   type LayoutStorage,
   type LayoutStore,
   type PageView,
-  showPanel,
+  showDetailsTab,
   syncLayoutWithLesson,
 } from '../page/layout';
 import { loadCode } from '../page/loadCode';
@@ -302,8 +303,7 @@ function adoptRestoredSession(
   }
   lastSession.save(run, getDetails(session, position, true));
   // A reload in the presentation needs no notice, since the lesson simply continues.
-  if (layout.getState().view === 'bench')
-    notices.showToast('Your last session was restored. To start over, open Share….');
+  if (layout.getState().view === 'bench') notices.showToast('Your last session was restored.');
 }
 
 function createPageLayout(
@@ -316,18 +316,15 @@ function createPageLayout(
     ...storage?.load(),
     columns: link.regions,
     full: link.full,
+    details: link.details ?? (view === 'bench' ? FULL_DETAILS : DEFAULT_DETAILS),
     practice: { problem: link.problem, table: link.table },
     view,
   });
   syncLayoutWithLesson(layout, session);
   followScreenPolicy(session, layout);
   continueLessonsInSandbox(session, layout);
-  layout.subscribe(({ hidden, front, areChartsFolded, view }, before) => {
-    const hasChanged =
-      hidden !== before.hidden ||
-      front !== before.front ||
-      areChartsFolded !== before.areChartsFolded;
-    if (hasChanged) storage?.save({ hidden, front, areChartsFolded });
+  layout.subscribe(({ areChartsFolded, view }, before) => {
+    if (areChartsFolded !== before.areChartsFolded) storage?.save({ areChartsFolded });
     storage?.saveView(view);
   });
   storage?.saveView(view);
@@ -336,8 +333,9 @@ function createPageLayout(
 
 function createPageSafetyStore(layout: LayoutStore): SafetyPanelStore {
   const safety = createSafetyPanelStore();
-  safety.subscribe(({ isRevealRequested }, before) => {
-    if (isRevealRequested && !before.isRevealRequested) showPanel(layout, 'Safety');
+  safety.subscribe(({ isRevealRequested, findShortest }, before) => {
+    if (isRevealRequested && !before.isRevealRequested)
+      showDetailsTab(layout, findShortest === null ? 'safety' : 'explore');
   });
   return safety;
 }

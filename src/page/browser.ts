@@ -95,27 +95,7 @@ export const layoutLocalStorage = {
   },
 };
 
-/** Treats invalid saved sizes as missing. */
-export const panelSizeStorage = {
-  ...layoutLocalStorage,
-  getItem(key: string): string | null {
-    const saved = layoutLocalStorage.getItem(key);
-    return saved !== null && areSizes(saved) ? saved : null;
-  },
-};
-
-function areSizes(text: string): boolean {
-  try {
-    const sizes: unknown = JSON.parse(text);
-    return typeof sizes === 'object' && sizes !== null && Object.values(sizes).every(isPerCent);
-  } catch {
-    return false;
-  }
-}
-
-const isPerCent = (size: unknown) => typeof size === 'number' && size > 0 && size <= 100;
-
-/** Saves which panels the user has hidden. */
+/** Saves the view, and whether the statecharts are folded. */
 export const browserLayoutStorage: LayoutStorage = {
   load: () => parseSavedLayout(layoutLocalStorage.getItem('regions')),
   save: (layout) => layoutLocalStorage.setItem('regions', JSON.stringify(layout)),

@@ -1,6 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Session } from '../session/session';
 import type { SessionState } from '../session/state/state';
+import type { DetailsSettings, PanelTab } from './details';
+import { FULL_DETAILS } from './details';
 import type { PracticeLink } from './url/practiceLink';
 
 export const PANEL_NAMES = [
@@ -16,13 +18,8 @@ export const PANEL_NAMES = [
 
 export type PanelName = (typeof PANEL_NAMES)[number];
 
-/** The panels that the sandbox shows only with Details open. */
-export const DETAIL_PANELS: readonly PanelName[] = ['Inspector', 'Events', 'Safety'];
-
-/** One panel, or several that share a cell as tabs. */
-export type PanelGroup = readonly PanelName[];
 /** Top to bottom. */
-export type PanelColumn = readonly PanelGroup[];
+export type PanelColumn = readonly PanelName[];
 
 export const PAGE_VIEWS = [
   'sandbox',
@@ -48,21 +45,12 @@ export interface PageLayout {
   readonly libraryMode: LibraryMode | null;
   /** Explicitly requested columns, left to right; null for the default. */
   readonly columns: readonly PanelColumn[] | null;
-  /** Panels that the user has hidden. */
-  readonly hidden: readonly PanelName[];
+  readonly details: DetailsSettings;
   /** The user has folded the statecharts of a tall window into the strip. */
   readonly areChartsFolded: boolean;
   /** The maximized panel. */
   readonly full: PanelName | null;
-  /**
-   * Most recently requested first. Of the panels in a group, the earliest in this list is shown.
-   */
-  readonly front: readonly PanelName[];
-  /**
-   * The side panel shows one of its panels at a time, at full height. A link to the 'bench' view
-   * shows them together instead, because browser scripts expect to find them.
-   */
-  readonly hasSideTabs: boolean;
+
   /** Set in an iframe: 'deck' once a slide deck has sent a command, and 'page' until then. */
   readonly embeddedIn: 'page' | 'deck' | null;
   readonly practice: PracticeLink;
@@ -73,18 +61,17 @@ export type LibraryMode = 'all' | 'course' | 'library';
 
 export type LayoutStore = StoreApi<PageLayout>;
 
-export type SavedLayout = Pick<PageLayout, 'hidden' | 'front' | 'areChartsFolded'>;
+export type SavedLayout = Pick<PageLayout, 'areChartsFolded'>;
 
 export const DEFAULT_LAYOUT: PageLayout = {
   view: 'bench',
   viewBehindEditor: 'sandbox',
   libraryMode: null,
   columns: null,
-  hidden: [],
+  details: FULL_DETAILS,
   areChartsFolded: false,
   full: null,
-  front: ['Cluster'],
-  hasSideTabs: false,
+
   embeddedIn: null,
   practice: { problem: null, table: null },
 };
@@ -100,76 +87,50 @@ export interface LayoutStorage {
 /** Accepts any version and ignores invalid parts. */
 export function parseSavedLayout(text: string | null): Partial<SavedLayout> {
   try {
-    const { hidden, front, areChartsFolded } = JSON.parse(text ?? '{}') as Record<string, unknown>;
-    return {
-      hidden: panelsIn(hidden),
-      front: [...panelsIn(front), ...DEFAULT_LAYOUT.front],
-      ...(areChartsFolded === true && { areChartsFolded }),
-    };
+    const { areChartsFolded } = JSON.parse(text ?? '{}') as Record<string, unknown>;
+    return areChartsFolded === true ? { areChartsFolded } : {};
   } catch {
     return {};
   }
-}
-
-function panelsIn(list: unknown): readonly PanelName[] {
-  return Array.isArray(list) ? PANEL_NAMES.filter((name) => list.includes(name)) : [];
 }
 
 export function createLayoutStore(first: Partial<PageLayout> = {}): LayoutStore {
   return createStore<PageLayout>(() => ({ ...DEFAULT_LAYOUT, ...first }));
 }
 
-/** The panels of the sandbox, unless one is maximized. Some of them may share a place as tabs. */
-export function getShownPanels(
-  { view, columns, hidden }: Pick<PageLayout, 'view' | 'columns' | 'hidden'>,
-  hasClerks: boolean,
-): readonly PanelName[] {
-  const offered = (
-    columns?.flat(2) ??
-    PANEL_NAMES.filter((panel) => view !== 'sandbox' || !DETAIL_PANELS.includes(panel))
-  ).filter((panel) => hasClerks || panel !== 'Key/value');
-  const shown = offered.filter((panel) => !hidden.includes(panel));
-  return shown.length > 0 ? shown : [offered[0] ?? 'Cluster'];
+/** The panels that a link, a slide or the key f has put in the picture's place; null for the picture. */
+export function getGridColumns({ columns, full }: PageLayout): readonly PanelColumn[] | null {
+  return full ? [[full]] : columns;
 }
 
-/**
- * Whether the sandbox is one picture with controls around it. Otherwise it consists of panels: with
- * Details open, and where a link, a slide or the user has chosen among them.
- */
-export function showsOnePicture({ view, columns, full, hidden }: PageLayout): boolean {
-  const isArranged = columns !== null || full !== null;
-  const hasBothDiagrams = !hidden.includes('Timeline') && !hidden.includes('Log');
-  return view === 'sandbox' && !isArranged && hasBothDiagrams;
+/** Whether the sandbox is one picture with controls around it, and not a grid of panels. */
+export function showsOnePicture(layout: PageLayout): boolean {
+  const isSandbox = layout.view === 'sandbox' || layout.view === 'bench';
+  return isSandbox && getGridColumns(layout) === null;
 }
 
-/**
- * Whether the dock sends the requests, and not the Key/value panel. Details leaves them in the dock,
- * but a link to the 'bench' view has the panel, because browser scripts expect it.
- */
-export function hasRequestsInDock(layout: PageLayout): boolean {
-  const isOpenedDetails = layout.view === 'bench' && layout.hasSideTabs;
-  const withoutDetails: PageLayout = isOpenedDetails ? { ...layout, view: 'sandbox' } : layout;
-  return showsOnePicture(withoutDetails) && !layout.hidden.includes('Key/value');
-}
+/** Whether the timeline and the log leave nothing out. */
+export const showsAllDetails = ({ view, details }: PageLayout): boolean =>
+  view === 'bench' && details.showsAll;
 
-/** The panel to show when only one of these fits. */
-export function getFrontPanel(
-  { front }: PageLayout,
-  panels: readonly PanelName[],
-): PanelName | undefined {
-  return front.find((panel) => panels.includes(panel)) ?? panels[0];
-}
-
+/** A grid that lacks this panel gives way to the picture. */
 export function showPanel(layout: LayoutStore, panel: PanelName): void {
-  layout.setState(({ view, full, hidden, front, columns, hasSideTabs }) => ({
-    hasSideTabs: hasSideTabs || view === 'sandbox',
-    view:
-      view === 'write' || (view === 'sandbox' && DETAIL_PANELS.includes(panel)) ? 'bench' : view,
+  layout.setState(({ full, columns }) => ({
     full: full && panel,
-    hidden: hidden.filter((other) => other !== panel),
-    front: [panel, ...front.filter((other) => other !== panel)],
-    columns: columns?.flat(2).includes(panel) ? columns : null,
+    columns: columns?.flat().includes(panel) ? columns : null,
   }));
+}
+
+export function updateDetails(layout: LayoutStore, change: Partial<DetailsSettings>): void {
+  layout.setState(({ details }) => ({ details: { ...details, ...change } }));
+}
+
+/** Opens Details at one of its panel's tabs. */
+export function showDetailsTab(layout: LayoutStore, tab: PanelTab): void {
+  updateDetails(layout, { tab });
+  showPanel(layout, tab === 'inspector' ? 'Inspector' : 'Safety');
+  const { view } = layout.getState();
+  if (view === 'sandbox' || view === 'write') layout.setState({ view: 'bench' });
 }
 
 /** Opens the editor on the current run. */
@@ -186,28 +147,13 @@ export function setMaximizedPanel(layout: LayoutStore, panel: PanelName | null):
   layout.setState({ full: panel });
 }
 
-/** At least one panel always stays visible. */
-export function setPanelVisible(layout: LayoutStore, panel: PanelName, visible: boolean): void {
-  if (visible) showPanel(layout, panel);
-  else
-    layout.setState(({ hidden, full }) => {
-      const away = [...hidden, panel];
-      if (PANEL_NAMES.every((name) => away.includes(name))) return {};
-      return { hidden: away, full: full === panel ? null : full };
-    });
-}
-
 /** Replaces the arrangement that a link or a slide asked for. */
 export function setDetailsOpen(layout: LayoutStore, isOpen: boolean): void {
-  layout.setState(({ hidden }) => ({
+  layout.setState(({ details }) => ({
     view: isOpen ? 'bench' : 'sandbox',
-    hasSideTabs: true,
     columns: null,
     full: null,
-    hidden:
-      isOpen && DETAIL_PANELS.every((panel) => hidden.includes(panel))
-        ? hidden.filter((panel) => !DETAIL_PANELS.includes(panel))
-        : hidden,
+    details: { ...details, showsAll: false },
   }));
 }
 
@@ -241,11 +187,11 @@ export function parsePanelColumns(text: string): readonly PanelColumn[] | null {
   const columns = text
     .split(';')
     .map((column) =>
-      column.split(',').flatMap((word): PanelGroup[] => {
+      column.split(',').flatMap((word): PanelName[] => {
         const panel = parsePanelName(word);
         if (!panel || known.has(panel)) return [];
         known.add(panel);
-        return [[panel]];
+        return [panel];
       }),
     )
     .filter((column) => column.length > 0);

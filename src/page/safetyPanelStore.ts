@@ -1,7 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 export interface SafetyPanelState {
-  readonly tab: string;
   /**
    * The property whose proof is expanded. It is visible only while that property is violated at the
    * cursor.
@@ -17,23 +16,17 @@ export type SafetyPanelStore = StoreApi<SafetyPanelState>;
 
 export function createSafetyPanelStore(): SafetyPanelStore {
   return createStore<SafetyPanelState>(() => ({
-    tab: 'properties',
     open: null,
     isRevealRequested: false,
     findShortest: null,
   }));
 }
 
-/** Also reveals the panel. */
-export function showSafetyTab(store: SafetyPanelStore, tab: 'bugs' | 'explore'): void {
-  store.setState({ tab, isRevealRequested: true, findShortest: null });
-}
-
 export function showShortestRun(store: SafetyPanelStore, property: string): void {
-  store.setState({ tab: 'explore', isRevealRequested: true, findShortest: property });
+  store.setState({ isRevealRequested: true, findShortest: property });
 }
 
 /** Also reveals the panel. */
 export function showViolationProof(store: SafetyPanelStore, property: string): void {
-  store.setState({ tab: 'properties', open: property, isRevealRequested: true });
+  store.setState({ findShortest: null, open: property, isRevealRequested: true });
 }

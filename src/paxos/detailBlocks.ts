@@ -6,7 +6,6 @@ export type DetailBlock =
   | NamedValuesBlock
   | TextBlock
   | TableBlock
-  | RegistersBlock
   | SlotListsBlock
   /** The state of the server's key/value service, which is the same in every protocol. */
   | { readonly kind: 'keyValue' };
@@ -50,13 +49,6 @@ export interface TableCell {
     | 'unfounded'
     | 'least'
     | undefined;
-}
-
-/** A few variables side by side. */
-export interface RegistersBlock {
-  readonly kind: 'registers';
-  readonly caption: string;
-  readonly registers: readonly (TableCell & { readonly name: string; readonly meaning: string })[];
 }
 
 /** Variables and slot maps in the notation of the CS 505 lecture slides. */

@@ -1,7 +1,30 @@
 import type { Edition } from './edition';
 import type { MachineSettings } from './roleMachine';
 
+/** Which of a step's values the Inspector writes beside a line. */
+export type LineValueKind =
+  | 'ballot > promised'
+  | 'ballot ≥ promised'
+  | 'ballot = promised'
+  | 'higher ballot'
+  | 'majority'
+  | 'counted'
+  | 'any vote'
+  | 'adopted vote'
+  | 'reported vote'
+  | 'rejection'
+  | 'ballot'
+  | 'value'
+  | 'vote'
+  | 'entry'
+  | 'sender'
+  | 'done'
+  | 'all applied'
+  | 'min'
+  | 'forgotten';
+
 interface LineOptions {
+  readonly shows?: LineValueKind;
   /** Set if the line applies only under this value of `preemption`, `sync` or `tellDone`. */
   readonly policy?: MachineSettings['preemption'] | 'logs' | 'all';
   /** Slides leave out details, and show garbage collection only in lessons about it. */

@@ -39,12 +39,12 @@ export interface InspectedServer<T extends ProtocolTypes> extends ServerContext<
 }
 
 export interface ServerInspection {
-  /** Shown above the tabs. */
+  /** Follows the blocks of every role. */
   readonly summary: readonly DetailBlock[];
   readonly roles: readonly RoleDetails[];
 }
 
-/** A tab. The blocks are shown above the role's pseudocode. */
+/** The blocks are shown below the role's pseudocode. */
 export interface RoleDetails {
   readonly role: string;
   readonly blocks: readonly DetailBlock[];

@@ -46,6 +46,7 @@ export interface Session extends Pick<RunLoader, 'openRunPath' | 'isPartlyLoaded
   /** Calls back just before the run is replaced. */
   onReplace(listener: () => void): void;
   select(target: SelectionTarget | null): void;
+  pickRole(role: string): void;
   hover(target: SelectionTarget | null): void;
   /** The choice lasts until another run is opened. */
   choosePicture(picture: PictureName | null): void;
@@ -177,8 +178,15 @@ export function createSession(
       const { round } = store.getState().lookBack;
       const isOtherSlot = round && selection && 'seq' in selection && selection.seq !== round.slot;
       if (isOtherSlot) lookAt({ round: null });
-      store.setState({ selection, currentSlot: core.getCurrentSlot(selection) });
+      // Going from server to server compares the same role.
+      const keepsRole = selection !== null && 'server' in selection;
+      store.setState({
+        ...(!keepsRole && { pickedRole: null }),
+        selection,
+        currentSlot: core.getCurrentSlot(selection),
+      });
     },
+    pickRole: (pickedRole) => store.setState({ pickedRole }),
     hover(hover) {
       if (!isSameTarget(hover, store.getState().hover)) store.setState({ hover });
     },

@@ -12,6 +12,8 @@ interface TabBarProps {
   readonly name: string;
   readonly tabs: readonly Tab[];
   readonly open: string;
+  /** A tab opens only when it is pressed, and not as soon as it has the focus. */
+  readonly isManual?: boolean;
   onOpen(id: string): void;
   /** Prefix for the ids of the tabs and their panel; see {@link getTabPanelProps}. */
   readonly prefix: string;
@@ -21,9 +23,14 @@ interface TabBarProps {
  * A tab list. Its panel is linked by id instead of `Tabs.Content`, because a panel header can hold
  * two tab lists, and nested Radix roots would capture each other's tabs.
  */
-export function TabBar({ name, tabs, open, onOpen, prefix }: TabBarProps) {
+export function TabBar({ name, tabs, open, isManual = false, onOpen, prefix }: TabBarProps) {
   return (
-    <Tabs.Root asChild value={open} onValueChange={onOpen}>
+    <Tabs.Root
+      asChild
+      value={open}
+      activationMode={isManual ? 'manual' : 'automatic'}
+      onValueChange={onOpen}
+    >
       <Tabs.List className="tab-bar" aria-label={name}>
         {tabs.map(({ id, label }) => (
           <Tabs.Trigger

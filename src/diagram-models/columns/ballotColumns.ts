@@ -58,6 +58,8 @@ export interface BallotOptions {
   readonly hidesOrigins?: boolean;
   /** Marks a proposal that is the first departure from the protocol. A slide's caption tells that itself. */
   readonly marksBrokenRule?: boolean;
+  /** The phase that this event belongs to is tinted, instead of those in progress. */
+  readonly describedEvent?: number | undefined;
   isHidden?(message: TracedMessage): boolean;
 }
 
@@ -94,7 +96,10 @@ export function buildBallotColumns(
       ? getPhaseColumn(context, entry, position)
       : getDecisionColumn(context, entry);
   });
-  const columns = all.filter((column) => column !== null);
+  const described = all[entries.findLastIndex((entry) => hasEvent(entry, options.describedEvent))];
+  const columns = all
+    .filter((column) => column !== null)
+    .map((column) => (described ? { ...column, isTinted: column === described } : column));
   /** A slide may hide a whole column, which moves those after it. */
   const move = (position: number): number =>
     position - all.filter((column, at) => column === null && at <= position).length;
@@ -118,6 +123,17 @@ export function buildBallotColumns(
     pannedBy: options.pannedBy,
     key: getKey(context, columns, stretches),
   };
+}
+
+function hasEvent(entry: PhaseHistoryEntry, at: number | undefined): boolean {
+  if (entry.kind !== 'phase' || at === undefined) return false;
+  const isStart = entry.origin === null && entry.phase.startedAt === at;
+  return (
+    isStart ||
+    entry.responses.some(
+      ({ eventIndex, reply }) => eventIndex === at || reply?.endEventIndex === at,
+    )
+  );
 }
 
 /** Names only the symbols that are in the picture. */

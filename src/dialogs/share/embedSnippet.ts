@@ -1,5 +1,5 @@
 import { getCurrentPlaylist, serializePlaylist } from '../../page/course/playlists';
-import { hasDetails } from '../../page/layout';
+import { showsAllDetails } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
 import { getDrawingUrlOptions } from '../../page/url/urlOptions';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
@@ -22,7 +22,7 @@ export async function getEmbedChoices(page: PageSession): Promise<readonly Embed
   const { title } = state.scenario;
   const { picture, round } = getDrawing(state);
   // An embed has no Details, and might choose another picture, so the product's choice is named too.
-  const shown = getShownPicture(state, hasDetails(page.layout.getState()));
+  const shown = getShownPicture(state, showsAllDetails(page.layout.getState()));
   const drawing = { picture: picture ?? shown, round };
   const link = await page.sharing.share();
   const runLink = link.ok ? link.text : null;

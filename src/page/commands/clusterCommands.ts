@@ -13,7 +13,7 @@ import { type Address, formatAddress } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { isLinkCut } from '../../sim/links';
 import { type Envelope, findEnvelope, findServer, isHeld } from '../../sim/world';
-import { showPanel } from '../layout';
+import { showDetailsTab } from '../layout';
 import type { PageSession } from '../pageSession';
 import type { Command } from './command';
 
@@ -347,7 +347,7 @@ export const SELECT_COMMAND: Command<SelectionTarget> = {
     session.select(target);
     if (!isPageSession(session)) return;
     const { view } = session.layout.getState();
-    if (view === 'sandbox' || view === 'bench') showPanel(session.layout, 'Inspector');
+    if (view === 'sandbox' || view === 'bench') showDetailsTab(session.layout, 'inspector');
   },
 };
 

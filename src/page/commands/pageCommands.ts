@@ -7,7 +7,14 @@ import {
 } from '../../session/sandbox/expandRoles';
 import { getProtocol } from '../../session/snapshot/protocolLabels';
 import type { SessionState } from '../../session/state/state';
-import { type LayoutStore, openEditor, type PanelName, setMaximizedPanel } from '../layout';
+import {
+  type LayoutStore,
+  openEditor,
+  type PanelName,
+  setDetailsOpen,
+  setMaximizedPanel,
+  showsOnePicture,
+} from '../layout';
 import type { Command } from './command';
 
 /** The panel layout and the focused panel. */
@@ -275,6 +282,21 @@ const COMMANDS = [
     perform({ lesson, notices }) {
       lesson.setSteppingMode('events');
       notices.showToast('The keys now step by events. “Step by slides” returns to the lesson.');
+    },
+  },
+  {
+    id: 'close-details',
+    label: 'Close Details',
+    hint: 'Close Details',
+    keys: { events: 'Escape', beats: '' },
+    isEnabled: (state, { layout }) =>
+      layout.getState().view === 'bench' &&
+      showsOnePicture(layout.getState()) &&
+      !isAnythingOpen(state),
+    perform({ select }, { layout }) {
+      setDetailsOpen(layout, false);
+      // The control that ends a selection closes with the panel.
+      select(null);
     },
   },
   {

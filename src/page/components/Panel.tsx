@@ -21,6 +21,8 @@ interface PanelProps {
   readonly tools?: ReactNode;
   /** The panel cannot be maximized. */
   readonly fixed?: boolean;
+  /** False if its content is a region of that name already. */
+  readonly isRegion?: boolean;
   readonly children: ReactNode;
 }
 
@@ -30,13 +32,14 @@ export function Panel({
   subtitle,
   tools,
   fixed = false,
+  isRegion = true,
   children,
 }: PanelProps) {
   const tabs = useContext(PanelTabsContext);
   const isBare = useContext(BarePanelsContext);
   const panel = fixed ? undefined : parsePanelName(name);
   return (
-    <section className="panel" aria-label={name} data-region={name}>
+    <section className="panel" aria-label={isRegion ? name : undefined} data-region={name}>
       {!isBare && (
         <header className="panel-head">
           <h2 className={tabs ? 'visually-hidden' : undefined}>

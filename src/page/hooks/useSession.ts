@@ -4,7 +4,7 @@ import type { VirtualClock } from '../../session/playback/clock';
 import type { SessionToRender } from '../../session/playback/renderScheduler';
 import type { SessionState } from '../../session/state/state';
 import type { Micros } from '../../sim/time';
-import { hasDetails } from '../layout';
+import { hasDetails, showsAllDetails } from '../layout';
 import type { DiagramSession, PageSession } from '../pageSession';
 
 const SessionContext = createContext<DiagramSession | null>(null);
@@ -67,3 +67,6 @@ export function useClockEffect(draw: (now: Micros) => void): void {
 
 /** Whether the sandbox has Details open. */
 export const useHasDetails = (): boolean => useStore(useSessionPart('layout'), hasDetails);
+
+export const useShowsAllDetails = (): boolean =>
+  useStore(useSessionPart('layout'), showsAllDetails);

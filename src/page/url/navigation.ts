@@ -23,6 +23,7 @@ import { getPracticeUrlOptions } from './practiceLink';
 import { parseUrlOptions, type UrlOptions } from './urlHash';
 import {
   createHash,
+  getDetailsUrlOptions,
   getDisplayUrlOptions,
   getDrawingUrlOptions,
   getScenarioUrlOptions,
@@ -129,7 +130,8 @@ export function createNavigation(options: NavigationOptions): Navigation {
       state.preferences.theme,
     );
     const drawing = showsRun(view) ? getDrawingUrlOptions(getDrawing(state)) : [];
-    return createHash(view, [...contentOptions(), ...display, ...drawing]);
+    const details = getDetailsUrlOptions(view, layout.getState().details);
+    return createHash(view, [...contentOptions(), ...display, ...drawing, ...details]);
   }
 
   function bookmark(view = layout.getState().view): Bookmark {
@@ -249,12 +251,18 @@ export function createNavigation(options: NavigationOptions): Navigation {
     else void openLocation(() => reopen(known));
   });
 
-  layout.subscribe(({ view }, before) => {
+  layout.subscribe(({ view, details }, before) => {
+    const staysInDetails = view === 'bench' && before.view === 'bench';
+    if (staysInDetails && details !== before.details)
+      replace(history.hash() && setHashView(history.hash(), view, details));
+  });
+
+  layout.subscribe(({ view, details }, before) => {
     if (view === before.view) return;
     const place = isSettled ? undefined : lastLeft;
     undoViewChange = async () => (place ? returnTo(place) : layout.setState({ view: before.view }));
     // A URL without a hash is left unchanged, because people bookmark it for the page itself.
-    const hash = history.hash() && setHashView(withoutSlide(history.hash()), view);
+    const hash = history.hash() && setHashView(withoutSlide(history.hash()), view, details);
     const keepsRun = showsOwnRun(before.view) && showsOwnRun(view);
     // However a slide is left, Back returns to it. Back also leaves the presentation of one's own run.
     const needsEntry = before.view === 'stage' || (view === 'stage' && keepsRun);

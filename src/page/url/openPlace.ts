@@ -5,6 +5,7 @@ import type { Session } from '../../session/session';
 import type { Preferences } from '../../session/state/preferences';
 import { isScriptCaption } from '../../session/views/caption';
 import { type DeckSources, findDeckOfPlace, openDeck } from '../course/openDeck';
+import { FULL_DETAILS } from '../details';
 import { isPlaylistDraft } from '../drafts/draftStorage';
 import { lessonColumns, type PageView } from '../layout';
 import type { PageOptions } from '../pageSession';
@@ -189,6 +190,9 @@ async function openNamedPlace(
       if (place.paused || view === 'stage' || !showsRun(view)) session.playback.pause();
       if (view !== 'check' && !isBareUrl(place)) imported.setState(null, true);
       if (place.view === 'practice') layout.setState({ practice: { problem, table } });
+      const asksForDetails = view === 'bench' && place.kind === 'link' && !isBareUrl(place);
+      if (place.details || asksForDetails)
+        layout.setState({ details: place.details ?? FULL_DETAILS });
       if (!isBareUrl(place)) layout.setState({ view, libraryMode: null });
     },
     hasRun: place.run !== null,

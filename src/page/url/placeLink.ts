@@ -6,7 +6,7 @@ import { getDrawing } from '../../session/state/lookBack';
 import { serializePlaylist } from '../course/playlists';
 import type { PageSession } from '../pageSession';
 import { MAX_HASH_LENGTH } from './urlHash';
-import { createHash, getDrawingUrlOptions } from './urlOptions';
+import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions';
 
 export type PlaceLink = { readonly ok: true; readonly hash: string } | LinkError;
 
@@ -18,7 +18,7 @@ export async function encodePlaceLink(
   page: PageSession,
   maxLength = MAX_HASH_LENGTH,
 ): Promise<PlaceLink> {
-  const { view } = page.layout.getState();
+  const { view, details } = page.layout.getState();
   const { lesson, selection, eventIndex } = page.store.getState();
   const shown = view === 'stage' ? page.order.getState() : null;
   const { deck, offset } = shown?.excerptOf ?? { deck: shown, offset: 0 };
@@ -34,6 +34,7 @@ export async function encodePlaceLink(
     const sharesEvent = page.record.getSlideEventIndex(lesson.slide - 1) === eventIndex;
     if (isAtSlide && sharesEvent) options.push(`slide=${lesson.slide + 1}`);
     options.push(...getDrawingUrlOptions(getDrawing(page.store.getState())));
+    options.push(...getDetailsUrlOptions(view, details));
     const linkView = view === 'stage' || view === 'bench' ? view : 'sandbox';
     return { ok: true, hash: createHash(linkView, options) };
   }

@@ -8,6 +8,8 @@ import {
   type ShownRound,
 } from '../../session/facts/pictures';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
+import type { DetailsSettings } from '../details';
+import { parseDetails } from '../details';
 import {
   PAGE_VIEWS,
   type PageView,
@@ -37,6 +39,8 @@ export interface UrlOptions {
   readonly round: ShownRound | null;
   /** `view=stage` opens the presentation, `view=sandbox` the sandbox, `view=bench` with Details. */
   readonly view: PageView | null;
+  /** `details=safety,events` says what is open with `view=bench`. */
+  readonly details: DetailsSettings | null;
   /** Disables autoplay. */
   readonly paused: boolean;
   /** Line rules for parsing logs. */
@@ -91,6 +95,7 @@ export function parseUrlOptions(hash: string): UrlOptions {
     view:
       PAGE_VIEWS.find((view) => view === parameters.get('view')) ??
       (['order', 'playlist', 'slide'].some((name) => parameters.has(name)) ? 'stage' : null),
+    details: parseDetails(parameters.get('details')),
     paused: parameters.has('paused'),
     lines: parameters.get('lines'),
     run: parameters.get('run'),

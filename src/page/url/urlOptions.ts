@@ -2,6 +2,8 @@ import { isJsonEqual } from '../../lib/json';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings } from '../../scenario/format';
 import { type Drawing, formatRound } from '../../session/facts/pictures';
+import type { DetailsSettings } from '../details';
+import { FULL_DETAILS, formatDetails } from '../details';
 import type { PageLayout, PageView } from '../layout';
 import { parseUrlOptions, splitHashOptions, type UrlOptions } from './urlHash';
 
@@ -57,12 +59,18 @@ export function setHashDrawing(hash: string, drawing: Drawing): string {
   return `#${[...others, ...getDrawingUrlOptions(drawing)].join('&')}`;
 }
 
+export function getDetailsUrlOptions(view: PageView, details: DetailsSettings): string[] {
+  const isImplied = view !== 'bench' || formatDetails(details) === formatDetails(FULL_DETAILS);
+  return isImplied ? [] : [`details=${formatDetails(details)}`];
+}
+
 /** The same URL hash with another view. */
-export const setHashView = (hash: string, view: PageView): string =>
-  createHash(
-    view,
-    splitHashOptions(hash).filter((option) => nameOf(option) !== 'view'),
+export function setHashView(hash: string, view: PageView, details = FULL_DETAILS): string {
+  const others = splitHashOptions(hash).filter(
+    (option) => !['view', 'details'].includes(nameOf(option)),
   );
+  return createHash(view, [...others, ...getDetailsUrlOptions(view, details)]);
+}
 
 /** The same URL hash, for whichever slide is shown. */
 export const withoutSlide = (hash: string): string =>

@@ -1,17 +1,12 @@
-import { type ButtonHTMLAttributes, useEffect } from 'react';
-import type { ClickAction } from '../../page/clicks/clickActions';
-import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
+import { useEffect } from 'react';
 import { useClusterReasons } from '../../page/clicks/useClusterReasons';
-import { normalizeKeyPress } from '../../page/commands/command';
-import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
+import { ContextMenuButton } from '../../page/components/ContextMenuButton';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
-import type { Snapshot } from '../../scenario/run';
-import type { Session } from '../../session/session';
+import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
 import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
-import type { ClusterTarget } from '../../ui/diagrams/cluster/model';
-import { ServerMenuButton } from './ServerMenuButton';
+import { findAction, getButtonProps } from './clusterButtons';
 import { useCardDrag } from './useCardDrag';
 import { useClusterModel, useMessageMotion } from './useClusterModel';
 import { useMessageFocusRecovery } from './useMessageFocusRecovery';
@@ -19,7 +14,7 @@ import { useMessageFocusRecovery } from './useMessageFocusRecovery';
 /** The sandbox's cluster diagram. A click drops a message, or crashes or restarts a server. */
 export function ClusterCanvas({ prefersDiscs }: { readonly prefersDiscs: boolean }) {
   const session = usePageSession();
-  const isBrief = !useHasDetails();
+  const isBrief = !useHasDetails() || prefersDiscs;
   const model = useClusterModel(isBrief);
   const motion = useMessageMotion();
   const { hover, selection } = useHighlights();
@@ -64,42 +59,12 @@ export function ClusterCanvas({ prefersDiscs }: { readonly prefersDiscs: boolean
           ...(target.kind === 'server' && drag.getHandlers(target.server)),
         })}
         renderControls={(target) =>
-          target.kind === 'server' && <ServerMenuButton server={target.server} />
+          target.kind === 'server' && (
+            <ContextMenuButton target={formatAddress(target.server)} className="card-menu" />
+          )
         }
       />
       {drag.hint && <p className="drag-hint">{drag.hint}</p>}
     </div>
   );
 }
-
-function getButtonProps(
-  session: Session,
-  target: ClusterTarget,
-): ButtonHTMLAttributes<HTMLElement> {
-  return {
-    onClick({ shiftKey, detail }) {
-      if (shiftKey) session.select(target);
-      // The second click of a double click would restart the server that the first one crashed.
-      else if (detail < 2) activate(session, target);
-    },
-    onKeyDown(event) {
-      if (target.kind === 'message' && ['Enter', 'Space'].includes(normalizeKeyPress(event) ?? ''))
-        activate(session, target);
-      else if (!handleKeyOnTarget(session, target, event)) return;
-      event.preventDefault();
-    },
-    onPointerEnter: () => session.hover(target),
-    onPointerLeave: () => session.hover(null),
-    onFocus: ({ currentTarget }) =>
-      currentTarget.matches(':focus-visible') && session.hover(target),
-    onBlur: () => session.hover(null),
-  };
-}
-
-const findAction = (snapshot: Snapshot, target: ClusterTarget): ClickAction | null =>
-  target.kind === 'message'
-    ? SANDBOX_CLICKS.atMessage(snapshot, target.id)
-    : SANDBOX_CLICKS.atServer(snapshot, target.server);
-
-const activate = (session: Session, target: ClusterTarget): void =>
-  findAction(session.store.getState().snapshot, target)?.perform(session);

@@ -1,15 +1,19 @@
 import { useStore } from 'zustand';
-import type { ExploreFormValues } from './exploreFormValues';
+import { useSession } from '../../page/hooks/useSession';
+import type { StartChoice } from './searchStarts';
+import { getDefaultStart } from './searchStarts';
 import { useExplorer } from './useExplorer';
 
-const STARTS: readonly { value: ExploreFormValues['from']; label: string }[] = [
+const STARTS: readonly { value: StartChoice; label: string }[] = [
   { value: 'here', label: 'The current event' },
+  { value: 'request', label: 'The latest request' },
   { value: 'beginning', label: 'The scenario’s beginning' },
 ];
 
 export function SearchStartFields() {
   const explorer = useExplorer();
-  const from = useStore(explorer.store, (state) => state.choices.from);
+  const defaultStart = useSession(getDefaultStart);
+  const from = useStore(explorer.store, (state) => state.choices.from) ?? defaultStart;
   return (
     <fieldset className="explore-radios explore-side">
       <legend>From</legend>

@@ -33,8 +33,8 @@ import {
 import { probeSearchStarts } from './probeSearchStarts';
 import {
   getAlternativeStarts,
-  getStartAtBeginning,
-  getStartAtCursor,
+  getDefaultStart,
+  getStart,
   getStartBeforeViolation,
   openProofScenario,
   type SearchStart,
@@ -192,8 +192,7 @@ export function createExploreController(
       return;
     }
     const { bounds, goal, prune } = read;
-    const start =
-      choices.from === 'here' ? getStartAtCursor(session) : getStartAtBeginning(session);
+    const start = getStart(session, choices.from ?? getDefaultStart(session.store.getState()));
     searchFrom(start, bounds, aimOf(goal), {
       shortest: choices.shortest,
       prune,

@@ -5,6 +5,7 @@ import type { ProofClusterSize } from '../../scenario/explore/proofs';
 import type { SearchBounds } from '../../scenario/explore/types';
 import type { ClusterSettings, Condition } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
+import type { StartChoice } from './searchStarts';
 
 /** The form field for one search bound. */
 export interface BoundField {
@@ -94,7 +95,8 @@ export type GoalKind = 'differ' | 'decided' | 'alone' | 'leads' | 'noLeader' | '
 
 /** Raw field values. */
 export interface ExploreFormValues {
-  readonly from: 'here' | 'beginning';
+  /** Null until the user chooses. */
+  readonly from: StartChoice | null;
   readonly aim: 'violation' | 'goal';
   readonly goal: GoalFormValues;
   /** A condition as JSON text; empty for none. */
@@ -153,7 +155,7 @@ export function getDefaultExploreForm({
   protocol,
 }: Pick<ClusterSettings, 'protocol'>): ExploreFormValues {
   return {
-    from: 'here',
+    from: null,
     aim: 'violation',
     goal: {
       kind: 'decided',

@@ -1,3 +1,4 @@
+import { isProposing } from '../../cluster/serverQueries';
 import type { ClusterEvent } from '../../protocol-api/world';
 import {
   findOtherStartingPoints,
@@ -5,8 +6,11 @@ import {
 } from '../../scenario/explore/startingPoints';
 import type { ExploreRequest, SearchBounds } from '../../scenario/explore/types';
 import type { Run, Snapshot } from '../../scenario/run';
+import { countRequests } from '../../session/facts/openRound';
 import type { HistoryPoint } from '../../session/history/branchManager';
+import { hasBusyClient, hasMessageInFlight } from '../../session/history/visibleChanges';
 import type { Session } from '../../session/session';
+import type { SessionState } from '../../session/state/state';
 import { ROOT_SNAPSHOT_ID } from '../../sim/history';
 
 /** The starting point of a search, and where to attach a run found from it. */
@@ -26,15 +30,30 @@ function startAt(session: Session, depth: number): SearchStart {
   return { place: session.actions.placeAt(depth), snapshot, leadUp: [], label };
 }
 
-export function getStartAtCursor(session: Session): SearchStart {
-  return startAt(session, session.store.getState().eventIndex);
+export type StartChoice = 'here' | 'request' | 'beginning';
+
+/** A search makes no requests itself, so where a run has come to rest it would have nothing to try. */
+export function getDefaultStart({ snapshot, trace, eventIndex }: SessionState): StartChoice {
+  const { world } = snapshot;
+  const hasProposer = world.nodes.some(({ state }) => state && isProposing(state));
+  if (hasMessageInFlight(world) || hasBusyClient(world) || hasProposer) return 'here';
+  if (countRequests(trace, eventIndex) > 0) return 'request';
+  return eventIndex === 0 ? 'beginning' : 'here';
+}
+
+export function getStart(session: Session, choice: StartChoice): SearchStart {
+  const { snapshot, trace, eventIndex } = session.store.getState();
+  if (choice === 'here') return startAt(session, eventIndex);
+  const request = trace.requests[countRequests(trace, eventIndex) - 1];
+  if (choice === 'beginning' || !request) return getStartAtBeginning(session);
+  return withBugs(startAt(session, request.eventIndex), snapshot.world.broken ?? []);
 }
 
 /**
  * Starts after the script's initial calls, because a search makes none itself. The currently
  * enabled bugs are enabled there too.
  */
-export function getStartAtBeginning(session: Session): SearchStart {
+function getStartAtBeginning(session: Session): SearchStart {
   const { run } = session.record.getCurrentRun();
   const { events, snapshots } = playWhile(run, run.initial, isSetupEvent);
   const snapshot = snapshots.at(-1) ?? run.initial;

@@ -1,13 +1,7 @@
 import { useMemo } from 'react';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
-import type {
-  DetailBlock,
-  Fact,
-  RegistersBlock,
-  TableBlock,
-  TextBlock,
-} from '../../paxos/detailBlocks';
+import type { DetailBlock, Fact, TableBlock, TextBlock } from '../../paxos/detailBlocks';
 import { getReplicaViews } from '../../session/snapshot/keyValue';
 import type { ServerSlot } from '../../session/views/inspector';
 import { type Address, formatAddress } from '../../sim/address';
@@ -29,10 +23,10 @@ function Block({ block, subject }: { block: DetailBlock; subject: ServerSlot }) 
   switch (block.kind) {
     case 'facts':
       return <Facts facts={block.facts} />;
+
     case 'table':
       return <ServerTable {...block} />;
-    case 'registers':
-      return <Registers {...block} />;
+
     case 'slotLists':
       return <SlotLists block={block} subject={subject} />;
     case 'keyValue':
@@ -58,7 +52,6 @@ function Paragraph({ kind, text, value }: TextBlock) {
   );
 }
 
-/** A long value is truncated, and shown in full in its tooltip. */
 function Facts({ facts }: { facts: readonly Fact[] }) {
   return (
     <dl className="facts">
@@ -66,7 +59,7 @@ function Facts({ facts }: { facts: readonly Fact[] }) {
         // biome-ignore lint/suspicious/noArrayIndexKey: names can repeat, and rows have no state
         <div key={i}>
           <dt>{name}</dt>
-          <dd title={typeof value === 'string' ? value : undefined}>{value}</dd>
+          <dd>{value}</dd>
         </div>
       ))}
     </dl>
@@ -97,32 +90,6 @@ function ServerTable({ columns, rows }: TableBlock) {
             ))}
           </tr>
         ))}
-      </tbody>
-    </table>
-  );
-}
-
-function Registers({ caption, registers }: RegistersBlock) {
-  return (
-    <table className="registers">
-      <caption className="visually-hidden">{caption}</caption>
-      <thead>
-        <tr>
-          {registers.map(({ name, meaning }) => (
-            <th key={name} scope="col" title={meaning}>
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        <tr>
-          {registers.map(({ name, text, tooltip, state }) => (
-            <td key={name} data-state={state} title={tooltip}>
-              {text}
-            </td>
-          ))}
-        </tr>
       </tbody>
     </table>
   );

@@ -1,13 +1,10 @@
-import { getPseudocode } from '../../cluster/pseudocode';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { useNarrationLookup } from '../../page/hooks/useVocabulary';
-import { getRuleRole } from '../../session/history/branchRecords';
+import { useNarrationLookup, useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getEventServer } from '../../session/views/eventServer';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { MessageLink } from './MessageLink';
-import { Pseudocode } from './roles/Pseudocode';
-import { formatRole } from './roles/statechartLabels';
+import { getMessageFields } from './messageFields';
 import { SelectionLink } from './SelectionLink';
 import { truncateList } from './truncateList';
 import { WhatIfButtons } from './WhatIfButtons';
@@ -17,7 +14,8 @@ export function EventInspector({ eventIndex }: { eventIndex: number }) {
   const session = usePageSession();
   const cursor = useSession((state) => state.eventIndex);
   const trace = useSession((state) => state.trace);
-  const protocol = useSession(({ snapshot }) => snapshot.protocol);
+  const terms = useProtocolTerms();
+  const isSelected = useSession(({ selection }) => selection?.kind === 'event');
   const event = session.record.eventAt(eventIndex);
   const narration = useNarrationLookup()(eventIndex);
   const record = session.record.recordAt(eventIndex);
@@ -28,10 +26,7 @@ export function EventInspector({ eventIndex }: { eventIndex: number }) {
     record?.posted.flatMap(({ wire: envelope }) => trace.messages[envelope.id - 1] ?? []) ?? [],
   );
   const details = truncateList(narration?.details ?? []);
-  const rules = record?.explanations.map(({ rule }) => rule) ?? [];
-  const groups = getPseudocode(protocol).filter(({ role }) =>
-    rules.some((rule) => getRuleRole(rule) === role),
-  );
+
   return (
     <>
       <h3 className="subject">
@@ -42,17 +37,18 @@ export function EventInspector({ eventIndex }: { eventIndex: number }) {
       {narration?.chosen && narration.chosen !== narration.headline && (
         <p className="chosen">★ {narration.chosen}</p>
       )}
-      <div className="actions">
-        <button
-          type="button"
-          className="button"
-          disabled={eventIndex === cursor}
-          onClick={() => session.playback.seek(eventIndex)}
-        >
-          Go to this event
-        </button>
-      </div>
-      <WhatIfButtons target={{ kind: 'event', depth: eventIndex }} />
+      {eventIndex !== cursor && (
+        <div className="actions">
+          <button
+            type="button"
+            className="button"
+            onClick={() => session.playback.seek(eventIndex)}
+          >
+            Go to this event
+          </button>
+        </div>
+      )}
+      {isSelected && <WhatIfButtons target={{ kind: 'event', depth: eventIndex }} />}
       <dl className="rows">
         {server !== null && (
           <div>
@@ -72,6 +68,13 @@ export function EventInspector({ eventIndex }: { eventIndex: number }) {
             </dd>
           </div>
         )}
+        {cause &&
+          getMessageFields(cause.message, terms).map(([name, value]) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd className="mono">{value}</dd>
+            </div>
+          ))}
       </dl>
       {narration &&
         (narration.details.length > 1 || narration.details[0]?.text !== narration.headline) && (
@@ -99,12 +102,6 @@ export function EventInspector({ eventIndex }: { eventIndex: number }) {
           <OverflowNote count={sent.more} />
         </>
       )}
-      {groups.map((group) => (
-        <section key={group.role}>
-          <h4>{formatRole(group.role)}</h4>
-          <Pseudocode group={group} rules={rules} />
-        </section>
-      ))}
     </>
   );
 }

@@ -1,54 +1,64 @@
+import type { ReactElement } from 'react';
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import { Panel } from '../../page/components/Panel';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { getInspectorSubject } from '../../session/views/inspector';
-import { SelectionInspector } from './SelectionInspector';
-import { ServerInspector } from './ServerInspector';
-import { usePickedRole } from './usePickedRole';
+import { useSubject } from '../../page/hooks/useSubject';
+import { getStatecharts } from '../../session/views/statecharts';
+import { useElementSize } from '../../ui/useElementSize';
+import { EventInspector } from './EventInspector';
+import { MessageInspector } from './MessageInspector';
+import { RoleStepView } from './RoleStepView';
+import { SlotInspector } from './SlotInspector';
+import { SubjectBar } from './SubjectBar';
 import './inspectorPanel.css';
+import './roleStep.css';
 
-/** Details of the selection or, if there is none, of the server that is currently active. */
-export function InspectorPanel() {
-  const record = useSessionPart('record');
+/** One step of one role: the one that the caption is about, unless the user has selected another. */
+export function InspectorPanel(): ReactElement {
+  const subject = useSubject();
   const selection = useSession((state) => state.selection);
-  const eventIndex = useSession((state) => state.eventIndex);
-  const currentSlot = useSession((state) => state.currentSlot);
   const trace = useSession((state) => state.trace);
-  const subject = getInspectorSubject(selection, {
-    eventIndex,
-    currentSlot,
-    trace,
-    records: record,
-  });
-  const following = subject.kind === 'server' && subject.following;
+  const wantsChart = useStore(useSessionPart('layout'), ({ details }) => details.showsChart);
+  const protocol = useSession(({ snapshot }) => snapshot.protocol);
+  const [scroller, { height }] = useElementSize<HTMLDivElement>();
+  const { server, seq, role, describedEvent } = subject;
+  const message = selection?.kind === 'message' ? trace.messages[selection.id - 1] : undefined;
+  const showsSlot = selection?.kind === 'instance';
+  const hasChart = !showsSlot && getStatecharts(protocol).some((chart) => chart.role === role);
+  const showsChart = hasChart && wantsChart;
+  const showsEvent = !message && !showsSlot && (role === null || selection?.kind === 'event');
+
+  // The answer is at the top, so another subject starts there. Asking the element would force a layout on every step.
+  const isScrolled = useRef(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: see above
+  useEffect(() => {
+    if (isScrolled.current) scroller.current?.scrollTo({ top: 0 });
+  }, [server, seq, role, selection, subject.isPinned || describedEvent]);
+
   return (
-    <Panel name="Inspector" tools={<FollowControl following={following} />}>
-      {/* Another slot starts at the top, where its votes are. */}
-      <div key={subject.kind === 'instance' ? subject.seq : null} className="inspector">
-        {subject.kind === 'server' ? (
-          <ServerInspector subject={subject} />
-        ) : (
-          <SelectionInspector subject={subject} />
+    <Panel name="Inspector">
+      <div
+        ref={scroller}
+        className="inspector"
+        data-tall={showsChart || showsSlot}
+        onScroll={({ currentTarget }) => {
+          isScrolled.current = currentTarget.scrollTop > 0;
+        }}
+      >
+        <SubjectBar
+          server={server}
+          role={showsSlot ? null : role}
+          isPinned={subject.isPinned}
+          hasChart={hasChart}
+        />
+        {showsSlot && <SlotInspector seq={seq} />}
+        {!showsSlot && role !== null && (
+          <RoleStepView subject={subject} role={role} showsChart={showsChart} height={height} />
         )}
+        {message && <MessageInspector key={message.id} message={message} />}
+        {showsEvent && describedEvent !== null && <EventInspector eventIndex={describedEvent} />}
       </div>
     </Panel>
-  );
-}
-
-function FollowControl({ following }: { following: boolean }) {
-  const select = useSessionPart('select');
-  const [picked, pick] = usePickedRole();
-  if (following && picked === null)
-    return <span className="inspector-source">following the run</span>;
-  return (
-    <button
-      type="button"
-      className="button button-link inspector-follow"
-      onClick={() => {
-        select(null);
-        pick(null);
-      }}
-    >
-      Follow the run
-    </button>
   );
 }

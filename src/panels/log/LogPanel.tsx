@@ -6,7 +6,7 @@ import { listKeptColumns, measureRunningLog } from '../../diagram-models/log/run
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getLogCellKey, type Highlight } from '../../session/facts/highlight';
@@ -132,15 +132,15 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     }),
     [session],
   );
+  const hasDetails = useHasDetails();
   const hovered = useSession(({ hover }) => (hover?.kind === 'cell' ? hover : null));
   const renderCellLabel = (server: number, seq: number): ReactNode => {
     const offer =
       hovered?.server === server && hovered.seq === seq && findCellOffer(snapshot, server, seq);
     return (
-      offer &&
-      !(isDetailed && offer !== 'fill') && (
+      offer && (
         <span className="click-label" aria-hidden="true">
-          {CELL_OFFER_LABELS[offer]}
+          {hasDetails && offer !== 'fill' ? 'inspect it' : CELL_OFFER_LABELS[offer]}
         </span>
       )
     );

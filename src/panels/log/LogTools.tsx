@@ -5,7 +5,7 @@ import type { LogFieldId } from '../../diagram-models/log/logSource';
 import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { showsOnePicture } from '../../page/layout';
+import { hasDetails, showsOnePicture } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
 import { restoreFocus } from '../../ui/focusTracking';
 import { MenuItem } from '../../ui/Menu';
@@ -47,11 +47,12 @@ export function LogFieldToggles(): ReactElement {
 }
 
 /**
- * Opens "Why this value?". The sandbox's picture has no inspector, so there it is a dialog. If the
+ * Opens "Why this value?". Without Details there is no inspector, so it is a dialog. If the
  * inspector takes the log's place, it takes the focus too.
  */
 export function explainSlot(session: PageSession, slot: number): void {
-  if (showsOnePicture(session.layout.getState())) {
+  const layout = session.layout.getState();
+  if (showsOnePicture(layout) && !hasDetails(layout)) {
     session.openForm({ kind: 'votes', slot });
     return;
   }

@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { LogFieldId } from '../../diagram-models/log/logSource';
 import { createKeptState } from '../../page/hooks/createKeptState';
-import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSession, useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
 import { getConfigurationChanges } from '../../session/snapshot/configurations';
 import type { SessionState } from '../../session/state/state';
 
@@ -26,7 +26,7 @@ export interface LogFieldChoice {
   readonly fields: readonly LogFieldId[];
   /** What the user has switched on or off. */
   readonly toggled: Partial<Record<LogFieldId, boolean>>;
-  /** Details is open, so fields count for more than slots. */
+  /** The address asks for all details, so fields count for more than slots. */
   readonly isDetailed: boolean;
   toggle(id: LogFieldId): void;
 }
@@ -34,7 +34,7 @@ export interface LogFieldChoice {
 /** The fields of the sandbox's log. */
 export function useLogFields(): LogFieldChoice {
   const [toggled, setToggled] = useToggled(useSessionPart('store'));
-  const isDetailed = useHasDetails();
+  const isDetailed = useShowsAllDetails();
   const isDefault = (id: LogFieldId, state: SessionState): boolean =>
     isDetailed ? DETAILED_FIELDS.includes(id) : BASIC_FIELDS.includes(id) || isTopic(id, state);
   const fields = useSession(

@@ -1,17 +1,14 @@
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSession } from '../../page/hooks/useSession';
 import { useNextViolation } from '../../page/hooks/useViolations';
-import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { showViolationProof } from '../../page/safetyPanelStore';
 import { VIOLATION_TITLES } from '../../protocol-api/properties/property';
 import type { SafetyView } from '../../session/views/safety';
 import { EventLink } from './EventLink';
 import { PropertyStatusIcon } from './PropertyStatusIcon';
 
-/** A sticky one-line verdict, followed by links to the proofs of any violations. */
+/** A sticky one-line verdict. */
 export function SafetySummary({ view }: { view: SafetyView }) {
-  const safety = useSessionPart('safety');
   const { broken, tested } = view;
-  const text = usePhraseFormatter();
+
   const nextViolation = useNextViolation();
   const state = broken.length > 0 ? 'broken' : tested > 0 ? 'holds' : 'untested';
   return (
@@ -22,20 +19,7 @@ export function SafetySummary({ view }: { view: SafetyView }) {
           {describeVerdict(view)}
         </p>
       </div>
-      {broken.length > 0 ? (
-        <ul className="safety-violated">
-          {broken.map(({ id, says, kind }) => (
-            <li key={id}>
-              <PropertyStatusIcon state="broken" kind={kind} />
-              <button type="button" className="link" onClick={() => showViolationProof(safety, id)}>
-                {text(says)}
-              </button>
-            </li>
-          ))}
-        </ul>
-      ) : (
-        <CoverageNote view={view} />
-      )}
+      {broken.length === 0 && <CoverageNote view={view} />}
       {nextViolation && (
         <p className="safety-hint">
           Later on this branch:{' '}

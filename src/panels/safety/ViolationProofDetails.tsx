@@ -70,9 +70,16 @@ export function ViolationProofDetails({ property }: { property: string }) {
         <button
           type="button"
           className="link"
-          onClick={() => session.safety.setState({ tab: 'history' })}
+          onClick={() =>
+            session.layout.setState(({ details }) => ({
+              view: 'bench',
+              columns: null,
+              full: null,
+              details: { ...details, drawer: 'requests' },
+            }))
+          }
         >
-          The {view.calls.length === 1 ? 'call' : `${view.calls.length} calls`}, in History
+          The {view.calls.length === 1 ? 'call' : `${view.calls.length} calls`}, in Requests
         </button>
       )}
       {messages.shown.length > 0 && (

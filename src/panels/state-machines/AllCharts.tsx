@@ -1,13 +1,13 @@
 import { ChevronsDown } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { useSubject } from '../../page/hooks/useSubject';
 import { formatRole } from '../inspector/roles/statechartLabels';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { LiveChart } from './LiveChart';
 import { MachinesTitle } from './MachinesTitle';
 import { MAX_ROOMY_ROLES } from './stripRow';
 import { useChartRoles } from './useChartRoles';
-import { useCodeDialog } from './useCodeDialog';
-import { useSandboxSubject } from './useSandboxSubject';
+import { useShowRole } from './useShowRole';
 
 interface AllChartsProps {
   /** Otherwise a server with many roles shows those that act, as in the strip. */
@@ -17,11 +17,11 @@ interface AllChartsProps {
 
 /** A server's statecharts side by side, in the strip's place. */
 export function AllCharts({ hasRoomForAll, onFold }: AllChartsProps): ReactElement {
-  const subject = useSandboxSubject();
+  const subject = useSubject();
   const { server, seq } = subject;
   const roles = useChartRoles(subject, hasRoomForAll);
   const getVariables = useRoleVariables(subject, subject.lastEvent);
-  const [dialog, openDialog] = useCodeDialog(seq);
+  const showRole = useShowRole();
   return (
     <section className="machine-strip all-charts" aria-label="State machines">
       <div className="all-charts-title">
@@ -41,7 +41,7 @@ export function AllCharts({ hasRoomForAll, onFold }: AllChartsProps): ReactEleme
                 type="button"
                 className="button button-link"
                 title="Show its pseudo-code"
-                onClick={() => openDialog({ server, role })}
+                onClick={() => showRole({ server, role }, 'code')}
               >
                 {formatRole(role)}
               </button>
@@ -49,7 +49,6 @@ export function AllCharts({ hasRoomForAll, onFold }: AllChartsProps): ReactEleme
           );
         })}
       </div>
-      {dialog}
     </section>
   );
 }

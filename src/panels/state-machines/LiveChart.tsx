@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 import { Statechart } from '../inspector/roles/Statechart';
+import { formatTakenTransition } from '../inspector/roles/statechartLabels';
 import { useChartText } from '../inspector/roles/useChartText';
 import type { ChartRole } from './useChartRoles';
 import './liveChart.css';
@@ -22,6 +23,9 @@ export function LiveChart({ view, variables, children }: LiveChartProps): ReactE
       <div className="live-chart-lines">
         {note && <p title={note}>{note}</p>}
         {view.reason && <p className="live-chart-reason">{text(view.reason.text)}</p>}
+        {view.main && (
+          <p className="live-chart-transition">{text(formatTakenTransition(view.main))}</p>
+        )}
       </div>
       <Statechart view={view} />
     </div>

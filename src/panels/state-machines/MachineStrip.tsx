@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { useDownload } from '../../page/hooks/useDownload';
-import type { StripSubject } from '../../session/views/stripSubject';
+import type { StripSubject } from '../../session/views/subject';
 import { type Address, formatAddress } from '../../sim/address';
 import { memoByValue } from '../../ui/memoByValue';
 import { StripRoles, StripSlot } from './StripRoles';

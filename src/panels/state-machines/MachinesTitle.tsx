@@ -1,12 +1,13 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { usePickServer } from '../../page/hooks/usePickServer';
 import { useSession } from '../../page/hooks/useSession';
 import type { ServerSlot } from '../../session/views/inspector';
+import { getPickedServer } from '../../session/views/subject';
 import { type Address, formatAddress } from '../../sim/address';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { memoByValue } from '../../ui/memoByValue';
-import { getPickedServer, usePickServer } from './pickedServer';
 import { StripSlot } from './StripRoles';
 
 /** Says whose machines the sandbox shows, with a menu to pick another server. */

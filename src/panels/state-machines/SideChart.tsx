@@ -1,24 +1,29 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useSubject } from '../../page/hooks/useSubject';
 import { formatAddress } from '../../sim/address';
 import { POPUP } from '../../ui/popups';
 import { useWindowKeys } from '../../ui/useWindowKeys';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { LiveChart } from './LiveChart';
 import { useChartRoles } from './useChartRoles';
-import { type ServerRole, useCodeDialog } from './useCodeDialog';
-import { useSandboxSubject } from './useSandboxSubject';
+import type { ServerRoleChoice } from './useShowRole';
+import { useShowRole } from './useShowRole';
 
-interface SideChartProps extends ServerRole {
+interface SideChartProps extends ServerRoleChoice {
   onClose(): void;
 }
 
-/** One role's statechart over the log, so that the timeline and the dock keep working. */
+/** On a phone the chart opens above the log, and so far from the strip. */
+const bringIntoView = (element: HTMLElement | null): void =>
+  void element?.scrollIntoView({ block: 'nearest' });
+
+/** One role's statechart in the panel's place. */
 export function SideChart({ server, role, onClose }: SideChartProps): ReactNode {
-  const subject = { ...useSandboxSubject(), server };
+  const subject = { ...useSubject(), server };
   const view = useChartRoles(subject).find(({ machine }) => machine.chart.role === role);
   const variables = useRoleVariables(subject, subject.lastEvent)(role);
-  const [dialog, openDialog] = useCodeDialog(subject.seq);
+  const showRole = useShowRole();
 
   function closeOnEscape(event: KeyboardEvent): void {
     if (event.key !== 'Escape' || document.querySelector(POPUP)) return;
@@ -30,13 +35,13 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
   if (!view) return null;
   const name = `${formatAddress(server)}’s ${role}`;
   return (
-    <section className="side-chart" aria-label={name}>
+    <section ref={bringIntoView} className="side-chart" aria-label={name}>
       <LiveChart view={view} variables={variables}>
         <b>{name}</b>
         <button
           type="button"
           className="button button-link"
-          onClick={() => openDialog({ server, role })}
+          onClick={() => showRole({ server, role }, 'code')}
         >
           Pseudo-code
         </button>
@@ -49,7 +54,6 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
           <X size={16} aria-hidden="true" />
         </button>
       </LiveChart>
-      {dialog}
     </section>
   );
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
-import type { StripSubject } from '../../session/views/stripSubject';
+import type { StripSubject } from '../../session/views/subject';
 import { formatAddress } from '../../sim/address';
 import { Dialog } from '../../ui/Dialog';
 import { RoleChart } from '../inspector/roles/RoleChart';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openTestSandbox } from '../../session/sandbox/sandbox.testkit';
 import { getStripRoles } from '../../session/views/stripRoles';
-import { getCaptionSubject } from '../../session/views/stripSubject';
+import { getCaptionSubject } from '../../session/views/subject';
 import { trimToUsualPath } from './stripRow';
 
 test.each(['basic', 'multi', 'pmmc'] as const)(

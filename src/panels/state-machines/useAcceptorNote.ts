@@ -1,4 +1,4 @@
-import type { StripSubject } from '../../session/views/stripSubject';
+import type { StripSubject } from '../../session/views/subject';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import './acceptorNote.css';
 

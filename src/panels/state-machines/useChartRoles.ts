@@ -1,6 +1,7 @@
 import { useSession } from '../../page/hooks/useSession';
 import type { StripRole } from '../../session/views/stripRoles';
-import type { StripSubject } from '../../session/views/stripSubject';
+import { noteIdleProposer } from '../../session/views/stripRoles';
+import type { StripSubject } from '../../session/views/subject';
 import { keepActingRoles } from './stripRow';
 import { useStripRoles } from './useStripRoles';
 
@@ -16,11 +17,12 @@ export interface ChartRole extends StripRole {
 export function useChartRoles(subject: StripSubject, hasRoomForAll = true): readonly ChartRole[] {
   // Looking further back repeats many events, which would slow a playing run down.
   const isPlaying = useSession((state) => state.playing);
+  const snapshot = useSession((state) => state.snapshot);
   const all = useStripRoles(subject);
   const current = hasRoomForAll ? all : keepActingRoles(all);
   const earlier = useStripRoles(isPlaying ? null : { ...subject, firstEvent: 1 });
   return current.map((role) => {
     const last = role.main ? undefined : earlier.find(({ machine }) => machine === role.machine);
-    return { ...(last ?? role), isEarlier: last !== undefined };
+    return { ...noteIdleProposer(last ?? role, snapshot, subject), isEarlier: last !== undefined };
   });
 }

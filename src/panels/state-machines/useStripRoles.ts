@@ -1,6 +1,6 @@
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { getStripRoles, type StripRole } from '../../session/views/stripRoles';
-import type { StripSubject } from '../../session/views/stripSubject';
+import type { StripSubject } from '../../session/views/subject';
 import { formatMachineEvent } from '../inspector/roles/statechartLabels';
 
 /** There are none without a subject. */

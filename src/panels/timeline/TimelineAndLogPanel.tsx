@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useContext } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
@@ -17,14 +17,14 @@ interface PictureProps {
 }
 
 /** The sandbox's main picture. Its two regions take turns to render while the run moves fast. */
-export function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
+function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
   // Columns have no clients' lanes, but keep their room, so that the servers stay where they are.
   const lanes = useSession(useShallow(getFocusedLanes));
   const picture = useShownPicture(false);
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
-  const isBare = useContext(BarePanelsContext);
+
   return (
-    <div className="timeline-and-log" data-bare={isBare}>
+    <div className="timeline-and-log">
       <TimelineWithLog
         lanes={lanes}
         serverCount={serverCount}
@@ -42,7 +42,7 @@ export function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
   );
 }
 
-/** The same picture without headings, for a screen that has the tools itself. */
+/** The timeline and the log without headings, side by side or one above the other. */
 export function BareTimelineAndLog({
   isStacked,
   overlay,

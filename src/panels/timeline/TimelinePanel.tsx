@@ -11,8 +11,10 @@ import {
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
 import { clamp } from '../../lib/geometry';
+import type { ClickAction, ClickActions } from '../../page/clicks/clickActions';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
+import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
@@ -23,6 +25,7 @@ import { showViolationProof } from '../../page/safetyPanelStore';
 import type { PictureName } from '../../session/facts/pictures';
 import { comparesRequests } from '../../session/history/slides';
 import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
+import { getSubject } from '../../session/views/subject';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { getTargetKey, type TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import { Timeline } from '../../ui/diagrams/timeline/Timeline';
@@ -35,7 +38,6 @@ import {
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { InvitationContext } from './invitationContext';
-import { TimelineToolbar } from './TimelineToolbar';
 import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
 import { useColumnClicks } from './useColumnClicks';
 import { useShownPicture } from './useShownPicture';
@@ -51,7 +53,16 @@ const HELP =
   'Shift with left or right pans, plus and minus zoom, and 0 shows the whole run.';
 
 /** With Details open, a click on the past selects it for the inspector. */
-const { atPastMessage: _past, atMoment: _moment, ...PRESENT_CLICKS } = SANDBOX_CLICKS;
+const DETAILS_CLICKS: ClickActions = {
+  ...SANDBOX_CLICKS,
+  atPastMessage: (_, { id }) => inspect('inspect it', { kind: 'message', id }),
+  atMoment: () => null,
+};
+
+const inspect = (label: string, target: SelectionTarget): ClickAction => ({
+  label,
+  perform: (session) => SELECT_COMMAND.perform(session, target),
+});
 
 const MIN_MESSAGES = 12;
 const MESSAGES_PER_KEY_PRESS = 3;
@@ -65,8 +76,8 @@ interface TimelinePanelProps {
 export function TimelinePanel({ rows }: TimelinePanelProps) {
   const view = useTimelineView();
   return (
-    <Panel name="Timeline" tools={<TimelineToolbar view={view} />}>
-      <ClickActionsContext value={useHasDetails() ? PRESENT_CLICKS : SANDBOX_CLICKS}>
+    <Panel name="Timeline">
+      <ClickActionsContext value={useHasDetails() ? DETAILS_CLICKS : SANDBOX_CLICKS}>
         <InteractiveTimeline view={view} rows={rows} />
       </ClickActionsContext>
     </Panel>
@@ -219,26 +230,17 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const isLesson = useSession(({ lesson }) => lesson.stepping === 'beats') && followsScript;
   // A timeline that stands above its log, as on a phone, has room for only one request.
   const showsWholeRun = rows !== undefined && followsScript && comparesRequests(source.scenario);
-  // With Details open, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = hasDetails || zoom < 1 || view.showsAllSlots || showsWholeRun;
+  // With all slots shown, or zoomed out, the room that the focus leaves goes to the past.
+  const showsPast = zoom < 1 || view.showsAllSlots || showsWholeRun;
   const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const showsAllSlots =
-    hasDetails ||
-    view.showsAllSlots ||
-    isLesson ||
-    showsWholeRun ||
-    zoom !== 1 ||
-    spacing === 'time';
+    view.showsAllSlots || isLesson || showsWholeRun || zoom !== 1 || spacing === 'time';
   // A column that the user has opened is shown as one round, whatever else is asked for.
   const closesRounds = !showsAllSlots || openSlot !== undefined;
   const isBusy = useSession(({ keepsSending }) => keepsSending);
   // A click on a number of the log shows only that slot's messages.
-  const onlySlot = hasDetails ? null : column;
   // A new filter would be given a new plan, so it must not change with the caption.
-  const slotFilter = useMemo(
-    () => ({ ...filter, slot: filter.slot ?? onlySlot }),
-    [filter, onlySlot],
-  );
+  const slotFilter = useMemo(() => ({ ...filter, slot: column }), [filter, column]);
   const options = useMemo(() => {
     const slide = point && at !== undefined ? { point, at } : null;
     const isPresent = lastStep === undefined;
@@ -270,8 +272,16 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     isBusy,
     openSlot,
   ]);
-  const slot = openedRound?.slot ?? filter.slot ?? column;
-  const model = useTimelineModel(source, { picture, slot, pannedBy, isBusy }, options);
+  const slot = openedRound?.slot ?? column;
+  const describedEvent =
+    useSession((state) =>
+      state.playing ? null : getSubject(state, session.record).describedEvent,
+    ) ?? undefined;
+  const model = useTimelineModel(
+    source,
+    { picture, slot, pannedBy, isBusy, describedEvent },
+    options,
+  );
   useEffect(() => {
     columnCount.current = model.columns?.columns.length ?? 0;
   });
@@ -297,8 +307,6 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     [hover, selection],
   );
 
-  const isEmpty = model.arrows.length + model.notes.length === 0 && !model.columns?.columns.length;
-
   function onStepClick(step: number | null): void {
     const violation = getMainViolation(
       source.snapshot.violations.filter((one) => one.step === step),
@@ -308,32 +316,29 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   }
 
   return (
-    <>
-      <Timeline
-        // Another run reuses the messages' ids, and its arrows must not slide in from this one's.
-        key={source.scenario.title}
-        model={model}
-        density="compact"
-        name={`Space-time diagram of ${source.snapshot.world.nodes.length} servers`}
-        description={HELP}
-        spacing={spacing}
-        zoom={zoom}
-        emphasized={emphasized}
-        rows={rows}
-        {...clicks}
-        getAction={getAction}
-        motion={motion}
-        onPoint={onPoint}
-        onArrowSelect={(id) => session.select({ kind: 'message', id })}
-        onStepClick={onStepClick}
-        onStepDoubleClick={(step) =>
-          hasDetails && session.playback.seek(Math.min(Math.floor(step), source.eventIndex))
-        }
-        onLeaveView={onPan}
-        renderOverlay={invitation?.render}
-      />
-      {isEmpty && hasDetails && <p className="timeline-empty">No messages to show yet.</p>}
-    </>
+    <Timeline
+      // Another run reuses the messages' ids, and its arrows must not slide in from this one's.
+      key={source.scenario.title}
+      model={model}
+      density="compact"
+      name={`Space-time diagram of ${source.snapshot.world.nodes.length} servers`}
+      description={HELP}
+      spacing={spacing}
+      zoom={zoom}
+      emphasized={emphasized}
+      rows={rows}
+      {...clicks}
+      getAction={getAction}
+      motion={motion}
+      onPoint={onPoint}
+      onArrowSelect={(id) => session.select({ kind: 'message', id })}
+      onStepClick={onStepClick}
+      onStepDoubleClick={(step) =>
+        hasDetails && session.playback.seek(Math.min(Math.floor(step), source.eventIndex))
+      }
+      onLeaveView={onPan}
+      renderOverlay={invitation?.render}
+    />
   );
 }
 

@@ -1,12 +1,12 @@
-import { useHasDetails, useSession } from '../../page/hooks/useSession';
+import { useSession, useShowsAllDetails } from '../../page/hooks/useSession';
 import type { PictureName } from '../../session/facts/pictures';
 import { getAskedPicture, getShownPicture } from '../../session/state/lookBack';
 
 /** The picture that the user chose, or else the product's choice. */
 export function useShownPicture(offersCluster: boolean): PictureName {
-  const hasDetails = useHasDetails();
+  const showsAll = useShowsAllDetails();
   return useSession((state) => {
     const showsCluster = offersCluster && getAskedPicture(state) === 'cluster';
-    return showsCluster ? 'cluster' : getShownPicture(state, hasDetails);
+    return showsCluster ? 'cluster' : getShownPicture(state, showsAll);
   });
 }

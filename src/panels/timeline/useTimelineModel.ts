@@ -22,6 +22,8 @@ export interface PictureOptions {
   /** The slot that the user has picked for *Ballots*. */
   readonly slot: number | null;
   readonly pannedBy: number;
+  /** The event that the user has stepped to or selected. */
+  readonly describedEvent?: number | undefined;
   /** Whether Keep sending is on. */
   readonly isBusy?: boolean;
 }
@@ -32,7 +34,7 @@ export interface PictureOptions {
  */
 export function useTimelineModel(
   present: TimelineSource,
-  { picture, slot, pannedBy, isBusy }: PictureOptions,
+  { picture, slot, pannedBy, isBusy, describedEvent }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const forecast = useForecast(present);
@@ -51,11 +53,12 @@ export function useTimelineModel(
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
       pannedBy,
+      describedEvent,
       followsLosers: true,
       marksBrokenRule: true,
       showsElections: isManualExperiment(source.scenario),
     });
-  }, [source, picture, slot, pannedBy, isBusy, messageOptions]);
+  }, [source, picture, slot, pannedBy, isBusy, describedEvent, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions, forecast);
   return useMemo(
     () => (plan ? { ...addPlannedArrows(source, model, plan, messageOptions), plan } : model),

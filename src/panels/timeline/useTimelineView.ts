@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import { findStepAfterMessages } from '../../diagram-models/timeline/visibleEvents';
 import { createKeptState } from '../../page/hooks/createKeptState';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSession, useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
+import { updateDetails } from '../../page/layout';
 import { findRoundEnd } from '../../session/facts/openRound';
 import type { TimelineFilter } from '../../session/facts/traceSelections';
 import { FOLLOWING, isLookingBack } from '../../session/state/lookBack';
@@ -11,7 +12,7 @@ interface ViewState {
   readonly spacing: Spacing;
   /** 0 shows the whole run. */
   readonly zoom: number;
-  readonly slot: number | null;
+
   /** *Messages* draws every slot as arrows, and none as columns. */
   readonly showsAllSlots: boolean;
 }
@@ -19,7 +20,7 @@ interface ViewState {
 const INITIAL_VIEW: ViewState = {
   spacing: 'even',
   zoom: 1,
-  slot: null,
+
   showsAllSlots: false,
 };
 /** Ends with 0, the whole run. */
@@ -40,15 +41,23 @@ export function useTimelineView() {
   const lookBack = useSession((state) => state.lookBack);
   const scenario = useSession((state) => state.scenario);
   const [view, update] = useViewState(scenario);
+  const layout = useSessionPart('layout');
+  const showsAllSlots = useShowsAllDetails() || view.showsAllSlots;
   const showsRoutine = useSession(({ preferences }) => preferences.heartbeats === 'full');
   const showsPolls = useSession(({ preferences }) => preferences.polls) && showsRoutine;
   const filter = useMemo<TimelineFilter>(
-    () => ({ slot: view.slot, showsRoutine, showsPolls }),
-    [view.slot, showsRoutine, showsPolls],
+    () => ({ slot: null, showsRoutine, showsPolls }),
+    [showsRoutine, showsPolls],
   );
   return {
     ...view,
     ...lookBack,
+    showsAllSlots,
+    toggleAllSlots(): void {
+      update({ showsAllSlots: !showsAllSlots });
+      updateDetails(layout, { showsAll: false });
+      showPicture('messages');
+    },
     filter,
     isFollowing: !isLookingBack(lookBack),
     update,

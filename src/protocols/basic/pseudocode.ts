@@ -23,6 +23,7 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         inFirstEdition: 'if already proposing: stop',
       }),
       line(1, 'pick a higher ballot that only I use', ROUND, {
+        shows: 'ballot',
         bugs: {
           'same-ballots': 'pick a higher ballot that others use too',
           'decides-alone': null,
@@ -33,6 +34,7 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         bugs: { 'skip-phase-1': null, 'decides-alone': null },
       }),
       line(1, 'wait for promises from a majority', ['proposer.countPromise', ...PHASE_2], {
+        shows: 'majority',
         bugs: {
           'small-quorum': 'wait for promises from a majority − 1',
           'skip-phase-1': null,
@@ -40,6 +42,7 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         },
       }),
       line(1, 'if any promise reports a vote:', PHASE_2, {
+        shows: 'any vote',
         bugs: {
           'keep-own-value': null,
           'skip-phase-1': 'if I have voted before:',
@@ -47,6 +50,7 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         },
       }),
       line(2, 'adopt the one with the highest ballot', ['proposer.adoptHighest'], {
+        shows: 'adopted vote',
         bugs: {
           'lowest-ballot-wins': 'adopt the one with the lowest ballot',
           'keep-own-value': null,
@@ -55,17 +59,22 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         },
       }),
       line(1, 'else: keep my own value', ['proposer.proposeOwn'], {
+        shows: 'value',
         bugs: {
           'keep-own-value': 'keep my own value, whatever is reported',
           'decides-alone': null,
         },
       }),
-      line(1, 'send accept(ballot, value) to all', PHASE_2, { bugs: { 'decides-alone': null } }),
+      line(1, 'send accept(ballot, value) to all', PHASE_2, {
+        shows: 'vote',
+        bugs: { 'decides-alone': null },
+      }),
       line(
         1,
         'wait for a majority to accept this ballot',
         ['proposer.countVote', 'proposer.decide'],
         {
+          shows: 'majority',
           bugs: {
             'small-quorum': 'wait for a majority − 1 to accept',
             'same-value-is-chosen': 'wait for a majority, over all ballots',
@@ -73,16 +82,20 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
           },
         },
       ),
-      line(1, 'decide, and send decided(value) to all', [
-        'proposer.decide',
-        'proposer.tellAgain',
-        'proposer.noteAnswer',
-      ]),
+      line(
+        1,
+        'decide, and send decided(value) to all',
+        ['proposer.decide', 'proposer.tellAgain', 'proposer.noteAnswer'],
+        { shows: 'value' },
+      ),
       line(
         0,
         'if either phase is rejected or times out:',
         ['proposer.noteRejection', 'proposer.loseRound', 'proposer.retry'],
-        { bugs: { 'decides-alone': null } },
+        {
+          shows: 'rejection',
+          bugs: { 'decides-alone': null },
+        },
       ),
       line(1, 'back off for a random time, then retry', ['proposer.loseRound', 'proposer.retry'], {
         bugs: { 'no-back-off': 'retry after a fixed, short time', 'decides-alone': null },
@@ -97,38 +110,45 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
     lines: [
       line(0, 'on prepare(ballot):', PREPARE),
       line(1, 'if ballot > promised:', PREPARE, {
+        shows: 'ballot > promised',
         bugs: { 'same-ballots': 'if ballot ≥ promised:' },
       }),
-      line(2, 'promised = ballot', ['acceptor.promise']),
+      line(2, 'promised = ballot', ['acceptor.promise'], { shows: 'ballot' }),
       line(2, 'write promised to disk', ['acceptor.promise'], {
         bugs: { 'amnesia-np': 'keep promised only in memory' },
       }),
       line(2, 'reply promise(ballot, accepted)', ['acceptor.promise'], {
+        shows: 'reported vote',
         bugs: {
           'one-register': 'report my vote under this new ballot',
           'hides-vote': 'report no vote',
         },
       }),
-      line(1, 'else: reply reject(ballot, promised)', ['acceptor.rejectPrepare']),
+      line(1, 'else: reply reject(ballot, promised)', ['acceptor.rejectPrepare'], {
+        shows: 'sender',
+      }),
       line(0, 'on accept(ballot, value):', ACCEPT),
       line(1, 'if ballot ≥ promised:', ACCEPT, {
+        shows: 'ballot ≥ promised',
         bugs: { 'no-promise-check': 'whatever I have promised:' },
       }),
       line(2, 'promised = ballot', ['acceptor.accept'], {
+        shows: 'ballot',
         bugs: {
           'accept-keeps-np': 'leave promised as it is',
           'no-promise-check': 'promised = ballot, if that is higher',
         },
       }),
-      line(2, 'accepted = (ballot, value)', ['acceptor.accept']),
+      line(2, 'accepted = (ballot, value)', ['acceptor.accept'], { shows: 'vote' }),
       line(2, 'write both to disk', ['acceptor.accept'], {
         bugs: {
           'amnesia-vote': 'write only promised to disk',
           'amnesia-np': 'write only accepted to disk',
         },
       }),
-      line(2, 'reply accepted(ballot)', ['acceptor.accept']),
+      line(2, 'reply accepted(ballot)', ['acceptor.accept'], { shows: 'sender' }),
       line(1, 'else: reply reject(ballot, promised)', ['acceptor.rejectAccept'], {
+        shows: 'sender',
         bugs: { 'no-promise-check': null },
       }),
     ],
@@ -137,7 +157,12 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
     role: 'learner',
     page: 'Paxos',
     lines: [
-      line(0, 'on decided(value): decide it, if undecided', ['learner.learn', 'learner.hearAgain']),
+      line(
+        0,
+        'on decided(value): decide it, if undecided',
+        ['learner.learn', 'learner.hearAgain'],
+        { shows: 'value' },
+      ),
     ],
   },
   {
@@ -151,17 +176,30 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         inFirstEdition: 'on Start(instance): propose',
       }),
       line(0, 'on Done(instance):', ['library.done'], GARBAGE_COLLECTION),
-      line(1, 'raise my Done to that instance', ['library.done'], GARBAGE_COLLECTION),
+      line(1, 'raise my Done to that instance', ['library.done'], {
+        ...GARBAGE_COLLECTION,
+        shows: 'done',
+      }),
       line(1, 'add it to every message that I send', ['library.done'], GARBAGE_COLLECTION),
       line(0, 'on any message:', HEAR_DONE, GARBAGE_COLLECTION),
-      line(1, 'remember its sender’s Done', ['library.hearDone'], GARBAGE_COLLECTION),
-      line(1, 'raise all to the lowest Done it relays', ['library.hearAllDone'], RELAYED_DONE),
+      line(1, 'remember its sender’s Done', ['library.hearDone'], {
+        ...GARBAGE_COLLECTION,
+        shows: 'done',
+      }),
+      line(1, 'raise all to the lowest Done it relays', ['library.hearAllDone'], {
+        ...RELAYED_DONE,
+        shows: 'done',
+      }),
       line(0, 'whenever a Done value rises:', ['library.forget'], GARBAGE_COLLECTION),
       line(1, 'Min = lowest Done of all servers + 1', ['library.forget'], {
+        shows: 'min',
         ...GARBAGE_COLLECTION,
         bugs: { 'forget-at-own-Done': 'Min = my own Done + 1' },
       }),
-      line(1, 'forget every instance below Min', ['library.forget'], GARBAGE_COLLECTION),
+      line(1, 'forget every instance below Min', ['library.forget'], {
+        ...GARBAGE_COLLECTION,
+        shows: 'forgotten',
+      }),
       line(
         0,
         'below Min: ignore Start, reject requests',

@@ -21,12 +21,20 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
     lines: [
       line(0, 'if two checks in a row find no heartbeat:', ['leader.miss', 'leader.elect']),
       line(1, 'ask all for a pre-vote', ['leader.askFirst'], PRE_VOTE),
-      line(1, 'go on if a majority hears no leader', ['leader.countUnled'], PRE_VOTE),
-      line(1, 'send prepare(a higher ballot) to all', ['leader.elect', 'leader.askAgain']),
-      line(1, 'wait for promises from a majority', ['leader.countPromise', 'leader.lead']),
+      line(1, 'go on if a majority hears no leader', ['leader.countUnled'], {
+        ...PRE_VOTE,
+        shows: 'majority',
+      }),
+      line(1, 'send prepare(a higher ballot) to all', ['leader.elect', 'leader.askAgain'], {
+        shows: 'ballot',
+      }),
+      line(1, 'wait for promises from a majority', ['leader.countPromise', 'leader.lead'], {
+        shows: 'majority',
+      }),
       line(1, 'ignore late and duplicate promises', ['leader.ignorePromise'], DETAIL),
       line(1, 'if I lack a forgotten slot: give up', ['leader.leaveLead'], DETAIL),
       line(1, 'per slot, adopt the highest-ballot vote', ['leader.adopt'], {
+        shows: 'adopted vote',
         bugs: { 'ignore-P1B': 'ignore the votes that they report' },
       }),
       line(1, 'fill each gap with a no-op', ['leader.fillGap'], {
@@ -38,19 +46,24 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
         'leader.fillGap',
       ]),
       line(0, 'on a command: drop it, unless I lead', REQUEST),
-      line(1, 'if new, send accept for the next free slot', [
-        'leader.propose',
-        'leader.proposeNothing',
-      ]),
+      line(
+        1,
+        'if new, send accept for the next free slot',
+        ['leader.propose', 'leader.proposeNothing'],
+        { shows: 'entry' },
+      ),
       line(0, 'on a reply to an accept:', [...VOTE, 'leader.ignoreVote']),
       line(1, 'count it only if it accepts my ballot', [...VOTE, 'leader.ignoreVote'], {
+        shows: 'counted',
         bugs: {
           'late-rejections': 'count it if it carries my ballot',
           'old-votes-count': 'count it if it accepts any ballot',
         },
       }),
-      line(1, 'with votes from a majority: decide', ['leader.decide']),
-      line(0, 'on a higher ballot: step down and follow', ['leader.follow', 'leader.stepDown']),
+      line(1, 'with votes from a majority: decide', ['leader.decide'], { shows: 'majority' }),
+      line(0, 'on a higher ballot: step down and follow', ['leader.follow', 'leader.stepDown'], {
+        shows: 'higher ballot',
+      }),
       line(0, 'while I lead, at every heartbeat:', ['leader.beat']),
       line(1, 'tell all which slots are decided', ['leader.beat']),
       line(1, 'resend whatever a server lacks', [
@@ -59,6 +72,7 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
         'leader.sendP1A',
       ]),
       line(1, 'tell all what every server has applied', ['leader.beat', 'leader.noteExecuted'], {
+        shows: 'all applied',
         ...GARBAGE_COLLECTION,
         bugs: { 'clear-at-majority': 'tell all what a majority has applied' },
       }),
@@ -72,20 +86,25 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
     legend: MESSAGE_NAMES,
     lines: [
       line(0, 'on prepare(ballot):', [...PROMISE, 'acceptor.refuseP1A']),
-      line(1, 'if ballot ≥ promised:', [...PROMISE, 'acceptor.refuseP1A']),
-      line(2, 'promised = ballot, for all slots', PROMISE),
-      line(2, 'reply promise(ballot, all my votes)', PROMISE),
-      line(1, 'else: reply reject(ballot, promised)', ['acceptor.refuseP1A']),
+      line(1, 'if ballot ≥ promised:', [...PROMISE, 'acceptor.refuseP1A'], {
+        shows: 'ballot ≥ promised',
+      }),
+      line(2, 'promised = ballot, for all slots', PROMISE, { shows: 'ballot' }),
+      line(2, 'reply promise(ballot, all my votes)', PROMISE, { shows: 'sender' }),
+      line(1, 'else: reply reject(ballot, promised)', ['acceptor.refuseP1A'], { shows: 'sender' }),
       line(0, 'on accept(ballot, slot, value):', [...ACCEPT, 'acceptor.ignoreCleared']),
       line(1, 'if the slot is forgotten: ignore it', ['acceptor.ignoreCleared'], DETAIL),
       line(1, 'if ballot = promised:', ACCEPT, {
+        shows: 'ballot = promised',
         bugs: { 'lower-ballot-accepted': 'whatever I have promised:' },
       }),
-      line(2, 'accepted[slot] = (ballot, value)', ['acceptor.vote']),
+      line(2, 'accepted[slot] = (ballot, value)', ['acceptor.vote'], { shows: 'vote' }),
       line(2, 'reply accepted(ballot, slot)', ['acceptor.vote'], {
+        shows: 'sender',
         bugs: { 'late-rejections': 'reply P2B(promised, slot)' },
       }),
       line(1, 'else: reply reject(ballot, slot, promised)', ['acceptor.refuseP2A'], {
+        shows: 'sender',
         bugs: {
           'late-rejections': 'else: reply P2B(promised, slot)',
           'lower-ballot-accepted': null,
@@ -100,13 +119,14 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
     lines: [
       line(0, 'attach my log to accepts and their replies', ['learner.attach'], LOGS),
       line(0, 'on a log: learn the decisions that I lack', ['learner.merge'], LOGS),
-      line(0, 'on learning a decision: put it in the log', ['learner.decide']),
+      line(0, 'on learning a decision: put it in the log', ['learner.decide'], { shows: 'entry' }),
       line(1, 'a leader’s “up to” decides only my votes', ['learner.decide'], DETAIL),
       line(2, 'in that leader’s ballot', ['learner.decide'], DETAIL),
       line(0, 'apply decided slots in order, up to a hole', ['learner.execute', 'learner.hole']),
       line(0, 'on heartbeat: reply how far I have applied', ['learner.report']),
       line(1, 'if I lack a forgotten slot: I am stuck', ['learner.lost'], DETAIL),
       line(0, 'forget the slots that every server applied', ['log.clear'], {
+        shows: 'forgotten',
         ...GARBAGE_COLLECTION,
         bugs: { 'clear-at-majority': 'forget the slots that a majority applied' },
       }),

@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useRef } from 'react';
+import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { HeaderTools } from '../../page/components/HeaderTools';
@@ -7,7 +7,9 @@ import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { usePageSession } from '../../page/hooks/useSession';
+import { setDetailsOpen } from '../../page/layout';
 import { ActiveBugsBanner } from '../../panels/safety/bugs/ActiveBugsBanner';
+import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { LessonEditor } from '../editor/LessonEditor';
 import { ActiveDialog } from './ActiveDialog';
@@ -16,10 +18,8 @@ import { EmbedHint } from './caption/EmbedHint';
 import { LessonCaption } from './caption/LessonCaption';
 import { NarrationBar } from './caption/NarrationBar';
 import { PrintLayout } from './layout/PrintLayout';
-import { loadPanelLayout } from './loadPanelLayout';
-import type { PictureFit } from './picture/fitPicture';
+import { loadDetails } from './loadDetails';
 import { SandboxPicture } from './picture/SandboxPicture';
-import { usePictureFit } from './picture/usePictureFit';
 import { PlaybackBar } from './playback/PlaybackBar';
 import { MoreMenu } from './toolbar/MoreMenu';
 import { Toolbar } from './toolbar/Toolbar';
@@ -34,7 +34,13 @@ export function Sandbox(): ReactElement {
   const view = useStore(session.layout, (layout) => layout.view);
   const isEditing = view === 'write';
   const showsOnePicture = useShowsOnePicture();
-  const [panels, fit] = usePictureFit();
+  const [panels, size] = useElementSize<HTMLDivElement>();
+  // The picture stays until Details has arrived. If it cannot be downloaded, it closes again.
+  const isPlain = showsOnePicture && view === 'sandbox';
+  const details = useDownload(isPlain ? null : loadDetails, () =>
+    setDetailsOpen(session.layout, false),
+  );
+  usePrefetch(loadDetails);
   useKeyboardShortcuts();
   return (
     <>
@@ -72,11 +78,20 @@ export function Sandbox(): ReactElement {
           <ErrorBoundary key={String(isEditing)} name="The layout">
             {isEditing ? (
               <LessonEditor menu={!isEmbedded && <MoreMenu />} />
+            ) : showsOnePicture ? (
+              size.width > 0 && (
+                <SandboxPicture
+                  size={size}
+                  panel={details && <details.DetailsPanel />}
+                  drawer={details && <details.Drawer />}
+                />
+              )
             ) : (
-              <RunView fit={fit} />
+              details && <details.PanelGrid />
             )}
           </ErrorBoundary>
         </div>
+        {details && !showsOnePicture && view !== 'sandbox' && <details.RunTools />}
         {isPrinted && <PrintLayout />}
       </main>
       <footer className="sandbox-footer">
@@ -91,18 +106,4 @@ export function Sandbox(): ReactElement {
       </ErrorBoundary>
     </>
   );
-}
-
-/** The picture stays until the panels have arrived. If they cannot be downloaded, Details closes again. */
-function RunView({ fit }: { readonly fit: PictureFit | null }): ReactNode {
-  const { layout } = usePageSession();
-  const showsOnePicture = useShowsOnePicture();
-  const panels = useDownload(showsOnePicture ? null : loadPanelLayout, () =>
-    layout.setState({ view: 'sandbox', columns: null, full: null }),
-  );
-  usePrefetch(loadPanelLayout);
-  const hasShownPicture = useRef(false);
-  hasShownPicture.current ||= showsOnePicture;
-  if (panels) return <panels.PanelLayout />;
-  return hasShownPicture.current && fit && <SandboxPicture fit={fit} />;
 }

@@ -1,7 +1,9 @@
+import { phrase } from '../../paxos/phrase';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
+import { formatQuotedBugTitles } from '../sentences/bugLabels';
 import type { Session } from '../session';
 import { SANDBOX_SPEED } from '../stops/busySpeed';
 import {
@@ -87,8 +89,16 @@ export function playExperiment(session: Session, scenario: Scenario, onPlaying?:
   const { step: _step, ...playback } = scenario.playback ?? {
     speed: session.store.getState().speed,
   };
+  const { protocol, world } = session.store.getState().snapshot;
   session.open({ ...scenario, playback: { ...playback, slideButtons: false } }, null);
   session.lesson.goToSlide(0, () => {
+    // A script's captions hold only for its own rules, so it cannot inherit the user's bugs.
+    const { broken = [] } = session.store.getState().snapshot.world;
+    const disabled = world.broken?.filter((id) => !broken.includes(id)) ?? [];
+    if (disabled.length > 0)
+      session.notices.showToast(
+        phrase`Bug disabled for this experiment: ${formatQuotedBugTitles(protocol, disabled)}.`,
+      );
     session.playback.autoplay();
     onPlaying?.();
   });

@@ -10,7 +10,7 @@ import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { getReplicaViews } from '../snapshot/keyValue';
 import { getHighestMin } from '../snapshot/logMarkers';
 import { getShownPicture } from '../state/lookBack';
-import { getCaptionSubject } from '../views/stripSubject';
+import { getCaptionSubject } from '../views/subject';
 
 const FRAMES_PER_SECOND = 20;
 

@@ -76,6 +76,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     search: EMPTY_EVENT_SEARCH,
     speed: speedOf(scenario),
     selection: null,
+    pickedRole: null,
     hover: null,
     picture: null,
     lookBack: FOLLOWING,
@@ -175,6 +176,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     store.setState({
       // A violation notice is dismissed when the cursor leaves its event.
       ...(problem?.broken && problem.broken.at !== branch.eventIndex ? { problem: null } : {}),
+      ...(selection === null && { pickedRole: null }),
       ...getBranchState(branch),
       currentSlot: getCurrentSlot(selection, captionTopic),
       narration: narrationAt(branch.eventIndex) ?? null,

@@ -33,6 +33,8 @@ export interface UserActions {
   readonly perform: PerformAction;
   /** Makes the events of one click, which Undo takes back together. Stops at one that is impossible. */
   performAll(actions: readonly UntimedEvent<ClusterCall>[], description: PhraseOrString): boolean;
+  /** Pauses, and makes one event of the network without a notice, since the caption describes it. */
+  readonly performByHand: PerformAction;
   /** A reference to this point of the current branch, for use with `applyAsBranch`. */
   placeAt(eventIndex: number): HistoryPoint;
   /**
@@ -118,7 +120,26 @@ export function createUserActions(
     return true;
   }
 
+  function performByHand(
+    action: UntimedEvent<ClusterCall> | null,
+    description: PhraseOrString,
+  ): boolean {
+    if (!cursor.beginMove()) return false;
+    publishMove();
+    // If time stood still, a timer that restarts itself would always be the next one.
+    const { wires, timers, now, delivery } = branch().snapshot.world;
+    const nextDue = Math.min(
+      ...[...wires, ...timers].map(({ at }) => at),
+      branch().upcoming()?.at ?? now,
+    );
+    if (action?.type !== 'drop' && delivery === 'auto') clock.set(Math.max(now, nextDue));
+    const isDone = perform(action, description, branch().eventIndex, false);
+    if (isDone) store.setState({ toast: null });
+    return isDone;
+  }
+
   return {
+    performByHand,
     perform: (action, description, eventIndex = branch().eventIndex) =>
       perform(action, description, eventIndex, false),
     performAll: (actions, description) =>

@@ -37,7 +37,7 @@ function describeParts(parts: readonly MilestonePart[]): PhraseOrString {
 }
 
 /** A hole is bigger news than the decision that leaves it, and a notable forgetting than a routine phase. */
-function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
+export function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
   const first = parts[0] as MilestonePart;
   const hole = parts.find(({ kind, step }) => kind === 'hole' && step === first.step);
   // Below an earlier decision, the hole has been told already.

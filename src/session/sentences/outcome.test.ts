@@ -7,7 +7,7 @@ import { getText } from '../../ui/diagrams/timeline/model';
 import { choosePicture } from '../facts/choosePicture';
 import { buildPicture, openRun } from '../facts/clicks.testkit';
 import { getLeaders } from '../snapshot/requestOutlook';
-import { getCaptionSubject } from '../views/stripSubject';
+import { getCaptionSubject } from '../views/subject';
 import { findFalseSentences, observeRun } from './claims/outcome.testkit';
 
 const getWorld = (run) => run.state().snapshot.world;

@@ -55,11 +55,11 @@ export const getAskedPicture = ({ picture, lookBack }: SessionState): PictureNam
   lookBack.showsMessages ? 'messages' : picture;
 
 /** The timeline's picture: the one that the user chose, or else the product's choice. */
-export function getShownPicture(state: SessionState, hasDetails: boolean): PictureName {
+export function getShownPicture(state: SessionState, showsAllMessages: boolean): PictureName {
   const picture = getAskedPicture(state);
   if (picture !== null && picture !== 'cluster') return picture;
-  // Details is for looking at messages, and a lesson's captions point at them.
-  const needsArrows = hasDetails || state.lesson.stepping === 'beats';
+  // A lesson's captions point at messages.
+  const needsArrows = showsAllMessages || state.lesson.stepping === 'beats';
   // A cluster that is kept busy would get another picture with every few requests.
   const holdsStill = state.keepsSending || state.lookBack.round !== null;
   if (needsArrows || holdsStill) return 'messages';

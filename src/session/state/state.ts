@@ -87,6 +87,8 @@ export interface SessionState {
   /** Virtual seconds per real second. */
   readonly speed: number;
   readonly selection: SelectionTarget | null;
+  /** The role that the user chose to inspect. Without a selection, it lasts until the cursor moves. */
+  readonly pickedRole: string | null;
   readonly hover: SelectionTarget | null;
   /** The picture that the user chose for this run; null leaves the choice to the product. */
   readonly picture: PictureName | null;

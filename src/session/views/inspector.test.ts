@@ -11,8 +11,9 @@ import {
 } from '../facts/takeoverScripts.testkit';
 import { type Branch, createBranch } from '../history/branch';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
+import { findLastActiveRole } from './actingRoles';
 import { getEventServer } from './eventServer';
-import { findLastActiveRole, getInspectorSubject, inspectServer } from './inspector';
+import { getInspectorSubject, inspectServer } from './inspector';
 
 function branchOf(cluster: object, script: readonly unknown[], max = 400): Branch {
   const settings = { protocol: 'basic', peers: 3, ...cluster };

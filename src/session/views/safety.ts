@@ -19,7 +19,7 @@ export interface PropertyView {
   readonly at: number | null;
 }
 
-/** Properties about the same part of the protocol. */
+/** Properties in the same state. */
 export interface PropertyGroup {
   readonly name: string;
   readonly properties: readonly PropertyView[];
@@ -33,10 +33,7 @@ export interface ReachabilityView {
   readonly at: number | null;
 }
 
-/**
- * The safety status at a snapshot. Properties keep their order between steps; only their states
- * change.
- */
+/** The safety status at a snapshot. */
 export interface SafetyView {
   readonly groups: readonly PropertyGroup[];
   /** Outcomes before rules, each in order of violation. */
@@ -45,16 +42,6 @@ export interface SafetyView {
   readonly tested: number;
   readonly sometimes: readonly ReachabilityView[];
 }
-
-/** Groups properties by id prefix. */
-const GROUPS: readonly (readonly [name: string, prefixes: readonly string[]])[] = [
-  ['Single-decree Paxos', ['SD']],
-  ['Leaders and logs', ['MP', 'LOGS_CONSISTENT']],
-  ['Configurations and leases', ['PM']],
-  ['The library', ['LIB']],
-  ['Forgetting', ['GC']],
-  ['The key/value service', ['KV']],
-];
 
 export function getSafetyView(snapshot: Snapshot): SafetyView {
   const views = getClusterProperties(snapshot.protocol, snapshot.world.clerks.length > 0).map(
@@ -66,7 +53,11 @@ export function getSafetyView(snapshot: Snapshot): SafetyView {
       .sort((a, b) => (a.at ?? 0) - (b.at ?? 0)),
   );
   return {
-    groups: groupsOf(views),
+    groups: [
+      { name: 'Violated', properties: broken },
+      { name: 'Exercised by this run', properties: views.filter(({ state }) => state === 'holds') },
+      { name: 'Not exercised yet', properties: views.filter(({ state }) => state === 'untested') },
+    ].filter(({ properties }) => properties.length > 0),
     broken,
     count: views.length,
     tested: views.filter(({ state }) => state !== 'untested').length,
@@ -104,12 +95,3 @@ function propertyView(
   const last = snapshot.judged.lastAt[index] || null;
   return { id, says: statement, kind, state: last === null ? 'untested' : 'holds', at: last };
 }
-
-function groupsOf(views: readonly PropertyView[]): PropertyGroup[] {
-  return GROUPS.map(([name, prefixes]) => ({
-    name,
-    properties: views.filter(({ id }) => prefixes.includes(prefixOf(id))),
-  })).filter(({ properties }) => properties.length > 0);
-}
-
-const prefixOf = (id: string) => id.split('-')[0] ?? id;

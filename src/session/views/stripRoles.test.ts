@@ -3,7 +3,7 @@ import { formatAddress } from '../../sim/address';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { getRoleViews } from './roleViews';
 import { getStripRoles, type StripRole } from './stripRoles';
-import { getCaptionSubject } from './stripSubject';
+import { getCaptionSubject } from './subject';
 
 const ROLES = {
   basic: ['proposer', 'acceptor', 'learner'],

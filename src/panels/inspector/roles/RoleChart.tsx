@@ -3,7 +3,7 @@ import type { RoleView } from '../../../session/views/roleViews';
 import { Statechart } from './Statechart';
 import { TransitionList } from './TransitionList';
 import './pseudocode.css';
-import './roleCode.css';
+import './roleChart.css';
 
 interface RoleChartProps {
   readonly view: RoleView;

@@ -73,3 +73,7 @@ export function formatTransition(
 export function formatMove({ from, to }: Pick<StatechartTransition, 'from' | 'to'>): string {
   return from === to ? `stays ${formatState(from)}` : `${formatState(from)} to ${formatState(to)}`;
 }
+
+/** For example, "on promise / count the promise". A loop has no room for a label in the chart. */
+export const formatTakenTransition = (transition: StatechartTransition): string =>
+  `on ${formatMachineEvent(transition.event)}${formatActions(transition)}`;

@@ -1,10 +1,11 @@
 import { type RefObject, useEffect, useRef } from 'react';
 
 /** Centres a list's marked lines in it whenever `key` changes. Scrolls nothing around the list. */
-export function useScrollToCurrent<T extends HTMLElement>(key: string | null): RefObject<T | null> {
+export function useScrollToCurrent<T extends HTMLElement>(key: string): RefObject<T | null> {
   const list = useRef<T>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key says when other lines are marked
   useEffect(() => {
-    const element = key === null ? null : list.current;
+    const element = list.current;
     const lines = [...(element?.querySelectorAll<HTMLElement>('[aria-current]') ?? [])];
     const [first, last] = [lines[0], lines.at(-1)];
     if (!element || !first || !last) return;

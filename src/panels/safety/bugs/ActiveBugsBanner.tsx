@@ -1,7 +1,7 @@
 import { Bug, X } from 'lucide-react';
 import { usePageSession, useSession } from '../../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../../page/hooks/useVocabulary';
-import { showSafetyTab } from '../../../page/safetyPanelStore';
+import { showDetailsTab } from '../../../page/layout';
 import { toPhrase } from '../../../paxos/phrase';
 import { getBugTitles } from '../../../session/sentences/bugLabels';
 import { disableAllBugs, setBugEnabled } from './toggleBugs';
@@ -15,7 +15,7 @@ const NONE: readonly string[] = [];
  */
 export function ActiveBugsBanner() {
   const session = usePageSession();
-  const openBugList = () => showSafetyTab(session.safety, 'bugs');
+  const openBugList = () => showDetailsTab(session.layout, 'bugs');
   const broken = useSession(({ snapshot }) => snapshot.world.broken) ?? NONE;
   const branchHasBugs = useSession(({ trace }) => trace.rules.length > 0);
   const protocol = useSession(({ snapshot }) => snapshot.protocol);

@@ -1,13 +1,15 @@
 import { getAt } from '../../../lib/intMap';
 import { formatBallot } from '../../../paxos/ballot';
+import type { Fact } from '../../../paxos/detailBlocks';
 import { type DetailBlock, namedValuesBlock, type TableCell } from '../../../paxos/detailBlocks';
 import { type PhraseOrString, phrase } from '../../../paxos/phrase';
 import { capitalize } from '../../../paxos/protocolLabels';
 import { majoritySize } from '../../../paxos/quorum';
-import { formatCountdown } from '../../../paxos/ruleText';
+import { formatCountdown, formatValue } from '../../../paxos/ruleText';
 import type { Value } from '../../../paxos/value';
 import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { Address } from '../../../sim/address';
+import { formatAddress } from '../../../sim/address';
 import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
 import type { ProposerContext } from '..';
 import type { BasicTypes } from '../presenter/types';
@@ -16,10 +18,10 @@ type Server = InspectedServer<BasicTypes>;
 
 const KV_REPLICA: RoleDetails = { role: 'replica', blocks: [{ kind: 'keyValue' }] };
 
-/** A server in one instance: its registers and its roles. */
+/** A server's roles in one instance. */
 export function inspectServer(server: Server): ServerInspection {
   return {
-    summary: [describeRegisters(server)],
+    summary: [],
     roles: [
       { role: 'proposer', blocks: describeProposer(server) },
       { role: 'acceptor', blocks: [] },
@@ -36,50 +38,8 @@ const formatOptional = (value: Value | null = null): string =>
 function readInstance({ data, slot }: Server) {
   const instance = data ? getAt(data.instances, slot) : undefined;
   return {
-    promised: instance?.acceptor.context.promised ?? null,
-    vote: instance?.acceptor.context.vote ?? null,
     decided: instance?.learner.context.value ?? null,
     isForgotten: data !== null && slot < data.min,
-  };
-}
-
-function describeRegisters(server: Server): DetailBlock {
-  const { promised, vote, decided, isForgotten } = readInstance(server);
-  const { terms } = server;
-  const valueCell = (value: Value, state: TableCell['state']): TableCell => ({
-    text: formatShortEntry(value),
-    tooltip: formatShortEntry(value),
-    state,
-  });
-  return {
-    kind: 'registers',
-    caption: `Acceptor’s registers, and what is ${terms.decided}`,
-    registers: [
-      {
-        name: 'n_p',
-        meaning: `The highest ballot it ${terms.promised}`,
-        text: formatBallot(promised),
-        state: promised ? 'promised' : undefined,
-      },
-      {
-        name: 'n_a',
-        meaning: `The ballot at which it last ${terms.accepted}`,
-        text: formatBallot(vote?.ballot ?? null),
-        state: vote ? 'accepted' : undefined,
-      },
-      {
-        name: 'v_a',
-        meaning: `The value it last ${terms.accepted}`,
-        ...(vote ? valueCell(vote.value, 'accepted') : { text: '–' }),
-      },
-      {
-        name: terms.decided,
-        meaning: `What it knows to be ${terms.chosen}`,
-        ...(decided === null
-          ? { text: isForgotten ? 'forgotten' : '–' }
-          : valueCell(decided, 'decided')),
-      },
-    ],
   };
 }
 
@@ -97,24 +57,42 @@ function describeProposer(server: Server): readonly DetailBlock[] {
   const { state, slot, world } = server;
   const proposer = state ? getAt(state.instances, slot)?.proposer : undefined;
   const context = proposer?.context;
+  if (!context?.ballot) return [];
   return [
-    namedValuesBlock(
-      ['own value', formatOptional(context?.own)],
-      ['ballot', formatBallot(context?.ballot ?? null)],
-      ['proposes', formatOptional(context?.value)],
-      ['round', context?.rounds || '–'],
-    ),
+    ...describeReports(context),
+    { kind: 'footnote', text: describeRetry(server, proposer?.value === 'decided') },
+
     {
       kind: 'table',
       columns: [
-        { label: `needs ${state ? majoritySize(world.nodes.length) : '–'}` },
-        { label: 'promises', count: context?.promises.length ?? 0 },
-        { label: 'acceptances', count: context?.acceptances.length ?? 0 },
+        { label: `needs ${majoritySize(world.nodes.length)}` },
+        { label: 'promises', count: context.promises.length },
+        { label: 'acceptances', count: context.acceptances.length },
       ],
       rows: world.nodes.map(({ address }) => getReplyCells(context, address)),
     },
-    { kind: 'footnote', text: describeRetry(server, proposer?.value === 'decided') },
+    namedValuesBlock(
+      ['own value', formatOptional(context.own)],
+      ['ballot', formatBallot(context.ballot)],
+      ['proposes', formatOptional(context.value)],
+      ['round', context.rounds],
+    ),
   ];
+}
+
+/** The votes among which the proposer adopts one. */
+function describeReports({ promises }: ProposerContext): readonly DetailBlock[] {
+  const reports = promises.flatMap(({ from, vote }): Fact[] =>
+    vote
+      ? [
+          [
+            `${formatAddress(from)} reported`,
+            `${formatBallot(vote.ballot)} ${formatValue(vote.value)}`,
+          ],
+        ]
+      : [],
+  );
+  return reports.length > 0 ? [namedValuesBlock(...reports)] : [];
 }
 
 const NOT_ASKED: TableCell = { text: '–', state: 'none' };
@@ -160,20 +138,7 @@ function describeRetry(
   return phrase`${action} ${formatCountdown(timer.at - world.now)} unless ${unless}.`;
 }
 
-/** Min follows the lowest Done value that this server has heard from all servers. */
-function describeGarbageCollection({ data, world }: Server): readonly DetailBlock[] {
-  const { min = 0, max = -1, done = world.nodes.map(() => -1) } = data ?? {};
-  const [lowest, highest] = [Math.min(...done), Math.max(...done)];
-  return [
-    namedValuesBlock(['Min', min], ['Max', max < 0 ? '–' : max]),
-    {
-      kind: 'table',
-      columns: [{ label: 'server' }, { label: 'Done, as heard here' }],
-      rows: done.map((seq) => {
-        const text = seq < 0 ? 'never' : seq;
-        const holdsBackMin = seq === lowest && lowest < highest;
-        return [holdsBackMin ? { text: `${text} · lowest, limits Min`, state: 'least' } : { text }];
-      }),
-    },
-  ];
+function describeGarbageCollection({ data }: Server): readonly DetailBlock[] {
+  const { min = 0, max = -1 } = data ?? {};
+  return [namedValuesBlock(['Min', min], ['Max', max < 0 ? '–' : max])];
 }

@@ -18,10 +18,7 @@ type Role<Name extends keyof PmmcServer> = NonNullable<PmmcServer[Name]>;
 /** The roles on a server, including its leader's scouts and commanders. */
 export function inspectServer(server: Server): ServerInspection {
   const { state, slot, world } = server;
-  if (!state) {
-    const text = 'It is down: only its disk is left.';
-    return { summary: [{ kind: 'text', text }], roles: [] };
-  }
+  if (!state) return { summary: [], roles: [] };
   const { replica, leader, acceptor, tenant } = state;
   const roles: RoleDetails[] = [];
   const addRole = (role: string, ...blocks: DetailBlock[]) => roles.push({ role, blocks });

@@ -11,13 +11,11 @@ import type { Problem } from '../../../session/state/state';
  * @returns why nothing can be shown, or null
  */
 export async function openEmbed(page: PageSession, range: string | null): Promise<Problem | null> {
-  const { problem, picture } = page.store.getState();
+  const { problem } = page.store.getState();
   // A full page falls back to another scenario, which an embed must not show.
   if (problem && !problem.broken) return problem;
   page.layout.setState({ embeddedIn: 'page' });
-  // A small frame shows one diagram at a time.
-  if (picture !== null)
-    page.layout.setState({ front: [picture === 'cluster' ? 'Cluster' : 'Timeline'] });
+
   if (page.layout.getState().view !== 'stage')
     return range === null ? null : toRangeProblem(range, 'The sandbox has no slides.');
 

@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../../page/components/ErrorBoundary';
 import { useDownload } from '../../../page/hooks/useDownload';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { getShownPanels, type PanelName } from '../../../page/layout';
-import { loadPanelLayout } from '../loadPanelLayout';
+import type { PanelName } from '../../../page/layout';
+import { loadDetails } from '../loadDetails';
 import { PANEL_COMPONENTS } from './panelComponents';
 import './printLayout.css';
 
@@ -16,10 +16,12 @@ export function PrintLayout() {
   const hasClerks = useSession((state) => state.snapshot.world.clerks.length > 0);
   const layout = useStore(useSessionPart('layout'));
   // A maximized panel is on the screen, so its code has been downloaded.
-  const code = useDownload(layout.full && loadPanelLayout, () => {});
+  const code = useDownload(layout.full && loadDetails, () => {});
   const components: Partial<Record<PanelName, ComponentType>> =
     code?.ALL_PANELS ?? PANEL_COMPONENTS;
-  const visiblePanels = getShownPanels(layout, hasClerks);
+  const visiblePanels = (layout.columns?.flat() ?? PRINTABLE_PANELS).filter(
+    (name) => hasClerks || name !== 'Key/value',
+  );
   const printed = layout.full
     ? [layout.full]
     : PRINTABLE_PANELS.filter((name) => visiblePanels.includes(name));

@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
-import { useSession } from '../../../page/hooks/useSession';
+import { useHasDetails, useSession } from '../../../page/hooks/useSession';
 import { type Invitation, InvitationContext } from '../../../panels/timeline/invitationContext';
 import { getTextWidth } from '../../../ui/diagrams/textWidth';
 import { getTravelState } from '../../../ui/diagrams/timeline/motion';
@@ -37,7 +37,9 @@ export function ClickInvitation({ children }: { readonly children: ReactNode }):
   const isNewRun = useIsNewRun();
   // A run with faults in it, such as an experiment, has a point of its own to make.
   const hasFaults = useSession(({ trace }) => trace.actions.length > 0);
-  const isShown = !isNewRun && !hasFaults;
+  // With Details open, a click on an arrow that has arrived selects it instead.
+  const hasDetails = useHasDetails();
+  const isShown = !isNewRun && !hasFaults && !hasDetails;
   const isEmbedded = useEmbeddedIn() !== null;
   const invitation = useMemo(
     (): Invitation => ({

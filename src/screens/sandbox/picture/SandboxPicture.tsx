@@ -1,8 +1,12 @@
+import type { ReactNode } from 'react';
 import { type CSSProperties, type ReactElement, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Size } from '../../../lib/geometry';
 import { BarePanelsContext } from '../../../page/components/Panel';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { hasDetails } from '../../../page/layout';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
 import { getAskedPicture } from '../../../session/state/lookBack';
@@ -10,53 +14,65 @@ import { ClusterBesideLog, PANEL_COMPONENTS } from '../layout/panelComponents';
 import { ExperimentButtons } from '../toolbar/experiments/ExperimentButtons';
 import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
 import { ClickInvitation } from './ClickInvitation';
-import type { PictureFit } from './fitPicture';
 import { useMachines } from './useMachines';
 import { countRows } from './usePictureFit';
 import './sandboxPicture.css';
 
-/** The sandbox without Details: the timeline and the log, above the state machines. */
-export function SandboxPicture({ fit }: { readonly fit: PictureFit }): ReactElement {
+interface SandboxPictureProps {
+  /** The room for the picture and what Details adds to it. */
+  readonly size: Size;
+  readonly panel: ReactNode;
+  readonly drawer: ReactNode;
+}
+
+/** The timeline and the log above the state machines, with places for a panel and a drawer. */
+export function SandboxPicture({ size, panel, drawer }: SandboxPictureProps): ReactElement {
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const rowCount = useSession(countRows);
   const showsCluster = useSession(getAskedPicture) === 'cluster';
   const isNewRun = useIsNewRun();
   // An embed may not replace its run.
   const isEmbedded = useEmbeddedIn() !== null;
-  const offersExperiments = isNewRun && !isEmbedded;
-  const machines = useMachines(fit);
+  const hasOpenDrawer = useStore(
+    useSessionPart('layout'),
+    (layout) => hasDetails(layout) && layout.details.drawer !== 'closed',
+  );
+  const offersExperiments = isNewRun && !isEmbedded && !hasOpenDrawer;
+  const machines = useMachines(size, Boolean(panel));
+  const { fit } = machines;
+  const sideContent = panel ?? machines.side;
+  const side = sideContent && <div className="sandbox-side">{sideContent}</div>;
+  const between = fit.isPanelBelow && side;
   useClusterForRoles();
   const counts = { '--rows': rowCount, '--servers': serverCount } as CSSProperties;
   return (
-    <div className="sandbox-picture">
-      <div className="picture-card" data-stacked={fit.isStacked} style={counts}>
-        <div
-          className="picture-diagrams"
-          data-cluster={showsCluster || undefined}
-          data-has-chart={Boolean(machines.side)}
-        >
-          {showsCluster ? (
-            <>
-              <ClusterAndLog />
-              {machines.side}
-            </>
-          ) : (
-            <ClickInvitation>
-              <BareTimelineAndLog
-                isStacked={fit.isStacked}
-                overlay={
-                  <>
-                    {offersExperiments && <ExperimentCards />}
-                    {machines.side}
-                  </>
-                }
-              />
-            </ClickInvitation>
-          )}
+    <div className="sandbox-layout" data-has-panel={Boolean(side)}>
+      <div className="sandbox-picture">
+        <div className="picture-card" data-stacked={fit.isStacked} style={counts}>
+          <div className="picture-diagrams" data-cluster={showsCluster || undefined}>
+            {showsCluster ? (
+              <ClusterAndLog>{between}</ClusterAndLog>
+            ) : (
+              <ClickInvitation>
+                <BareTimelineAndLog
+                  isStacked={fit.isStacked}
+                  overlay={
+                    <>
+                      {offersExperiments && <ExperimentCards />}
+                      {between}
+                    </>
+                  }
+                />
+              </ClickInvitation>
+            )}
+          </div>
+          {showsCluster && offersExperiments && <ExperimentButtons />}
+          {machines.below}
+          {fit.isPanelBelow && drawer}
         </div>
-        {showsCluster && offersExperiments && <ExperimentButtons />}
-        {machines.below}
       </div>
+      {!fit.isPanelBelow && drawer}
+      {!fit.isPanelBelow && side}
     </div>
   );
 }
@@ -70,10 +86,11 @@ function useClusterForRoles(): void {
   }, [expandedServer, choosePicture]);
 }
 
-function ClusterAndLog(): ReactElement {
+function ClusterAndLog({ children }: { readonly children: ReactNode }): ReactElement {
   return (
     <>
       <ClusterBesideLog />
+      {children}
       <BarePanelsContext value={true}>
         <PANEL_COMPONENTS.Log />
       </BarePanelsContext>

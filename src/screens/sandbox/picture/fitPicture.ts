@@ -4,6 +4,8 @@ import type { Size } from '../../../lib/geometry';
 export interface PictureFit {
   /** The log is below the timeline, and not beside it. */
   readonly isStacked: boolean;
+  /** A panel has no room beside the diagrams, and lies between the timeline and the log. */
+  readonly isPanelBelow: boolean;
   /** The machines take one line, which leaves their height to the lanes. */
   readonly hasBriefStrip: boolean;
   /** The statecharts have room below the diagrams, in the strip's place. */
@@ -26,14 +28,25 @@ const CHARTS_HEIGHT = 365;
 const MIN_CHARTS_WIDTH = 1200;
 const MIN_ALL_CHARTS_WIDTH = 1700;
 
+/** A window of 1280 px has the timeline, the log and a panel side by side. */
+const MIN_JOINED_WIDTH_WITH_PANEL = 1236;
+const MIN_SIDE_PANEL_WIDTH = 660;
+/** About how much of a large window's width a panel leaves. */
+const SHARE_BESIDE_PANEL = 0.74;
+
 /** @param rowCount the lanes that need height of their own: all but the first client's */
-export function fitPicture({ width, height }: Size, rowCount: number): PictureFit {
+export function fitPicture(size: Size, rowCount: number, hasPanel: boolean): PictureFit {
+  const { height } = size;
+  const width = hasPanel ? size.width * SHARE_BESIDE_PANEL : size.width;
   const isLow = height < MIN_STACKED_HEIGHT;
-  const isStacked = width < (isLow ? MIN_LOW_JOINED_WIDTH : MIN_JOINED_WIDTH);
+  const minWidthAlone = isLow ? MIN_LOW_JOINED_WIDTH : MIN_JOINED_WIDTH;
+  const isStacked = size.width < (hasPanel ? MIN_JOINED_WIDTH_WITH_PANEL : minWidthAlone);
+  const isPanelBelow = size.width < MIN_SIDE_PANEL_WIDTH;
   const spareHeight = height - FIXED_HEIGHT - rowCount * MIN_ROW_HEIGHT;
   return {
     isStacked,
-    hasBriefStrip: !isStacked && spareHeight < 0,
+    isPanelBelow,
+    hasBriefStrip: hasPanel ? !isPanelBelow : !isStacked && spareHeight < 0,
     hasRoomForCharts: width >= MIN_CHARTS_WIDTH && spareHeight >= CHARTS_HEIGHT,
     hasRoomForAllCharts: width >= MIN_ALL_CHARTS_WIDTH,
   };

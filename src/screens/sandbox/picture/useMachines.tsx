@@ -1,72 +1,92 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import type { Size } from '../../../lib/geometry';
 import { ThrottledRender } from '../../../page/components/ThrottledRender';
 import { useDownload, usePrefetch } from '../../../page/hooks/useDownload';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { getPickedServer } from '../../../panels/state-machines/pickedServer';
 import { SandboxMachineStrip } from '../../../panels/state-machines/SandboxMachineStrip';
-import type { ServerRole } from '../../../panels/state-machines/useCodeDialog';
+import type { ServerRoleChoice } from '../../../panels/state-machines/useShowRole';
+import { useShowRole } from '../../../panels/state-machines/useShowRole';
+import { getPickedServer } from '../../../session/views/subject';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import type { PictureFit } from './fitPicture';
+import { usePictureFit } from './usePictureFit';
 
 const loadLiveCharts = () => import('../../../panels/state-machines/liveCharts');
 
-const HAS_ROOM_AT_SIDE = '(min-width: 1280px)';
-
 interface Machines {
+  /** A chart at the side narrows the picture, as Details does. */
+  readonly fit: PictureFit;
   /** The strip, or all statecharts. */
   readonly below: ReactNode;
-  /** The chart that is open over the log, if any. */
+  /** The chart that is open in the panel's place, if any. */
   readonly side: ReactNode;
 }
 
 /** The state machines, in the places that the window has for them. */
-export function useMachines(fit: PictureFit): Machines {
+export function useMachines(size: Size, hasDetails: boolean): Machines {
   const layout = useSessionPart('layout');
-  const isHidden = useStore(layout, ({ hidden }) => hidden.includes('State machines'));
-  const isFolded = useStore(layout, ({ areChartsFolded }) => areChartsFolded);
-  const setFolded = (areChartsFolded: boolean): void => layout.setState({ areChartsFolded });
+  const showRole = useShowRole();
+  const [hasFailed, setFailed] = useState(false);
+  const isFolded = useStore(layout, ({ areChartsFolded }) => areChartsFolded) || hasFailed;
   // In a low window the strip follows the diagrams out of view, so a brief one would gain nothing.
   const isLow = useMediaQuery(BREAKPOINTS.low);
-  const hasRoomAtSide = useMediaQuery(HAS_ROOM_AT_SIDE) && !fit.isStacked;
-  const [opened, open] = useState<ServerRole | null>(null);
+  const [opened, open] = useState<ServerRoleChoice | null>(null);
   const picked = useSession(getPickedServer);
   const protocol = useSession(({ snapshot }) => snapshot.protocol);
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another cluster may lack the server or the role
-  useEffect(() => open(null), [protocol, serverCount]);
-  const showsAll = !isHidden && fit.hasRoomForCharts && !isFolded;
-  const showsSide = !isHidden && !showsAll && hasRoomAtSide && opened !== null;
-  const shown = showsSide && opened ? { ...opened, server: picked ?? opened.server } : null;
-  const charts = useDownload(showsAll || showsSide ? loadLiveCharts : null, fold);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another cluster may lack the server or the role, and Details takes the chart's place
+  useEffect(() => open(null), [protocol, serverCount, hasDetails]);
+
+  const shown = opened && { ...opened, server: picked ?? opened.server };
+  const fit = usePictureFit(size, hasDetails || shown !== null);
+  const showsAll = fit.hasRoomForCharts && !isFolded && !shown;
+  const charts = useDownload(showsAll || shown ? loadLiveCharts : null, () => {
+    open(null);
+    setFailed(true);
+  });
   usePrefetch(loadLiveCharts);
 
-  function fold(): void {
+  function setFolded(areChartsFolded: boolean): void {
     open(null);
-    setFolded(true);
+    setFailed(false);
+    layout.setState({ areChartsFolded });
   }
 
-  if (isHidden) return { below: null, side: null };
+  function toggleChart(choice: ServerRoleChoice): void {
+    const isShown = shown?.server === choice.server && shown.role === choice.role;
+    if (hasDetails) showRole(choice, 'chart');
+    else open(isShown ? null : choice);
+  }
+
   return {
+    fit,
     below: (
       <ThrottledRender pace="legible">
         {showsAll ? (
           <div className="picture-charts">
-            {charts && <charts.AllCharts hasRoomForAll={fit.hasRoomForAllCharts} onFold={fold} />}
+            {charts && (
+              <charts.AllCharts
+                hasRoomForAll={fit.hasRoomForAllCharts}
+                onFold={() => setFolded(true)}
+              />
+            )}
           </div>
         ) : (
           <SandboxMachineStrip
             isBrief={fit.hasBriefStrip && !isLow}
-            side={hasRoomAtSide ? { shown, show: open } : null}
+            openRole={shown}
+            onOpen={toggleChart}
             onUnfold={fit.hasRoomForCharts ? () => setFolded(false) : null}
           />
         )}
       </ThrottledRender>
     ),
-    side: shown && charts && (
+    side: shown && (
       <ThrottledRender pace="legible">
-        <charts.SideChart {...shown} onClose={() => open(null)} />
+        {charts && <charts.SideChart {...shown} onClose={() => open(null)} />}
       </ThrottledRender>
     ),
   };

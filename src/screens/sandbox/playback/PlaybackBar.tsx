@@ -16,30 +16,28 @@ import { PositionSlider } from '../../../page/components/PositionSlider';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../../page/hooks/useIsRunOver';
-import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { hasRequestsInDock } from '../../../page/layout';
+import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { showsOnePicture } from '../../../page/layout';
 import { KeepSendingSwitch } from '../../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
-import { DetailsRow } from './DetailsRow';
 import { PlaybackButton } from './PlaybackButton';
 import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
 import './playbackBar.css';
 
-/** The sandbox's dock. Details adds its row above it, so that no control moves. */
+/** The sandbox's dock. */
 export function PlaybackBar(): ReactElement {
   const layout = useSessionPart('layout');
-  const hasDetails = useHasDetails();
+
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const hasRequests = useStore(layout, hasRequestsInDock) && hasClients;
+  const hasRequests = useStore(layout, showsOnePicture) && hasClients;
   // The editor has an Undo button of its own.
   const isEditing = useStore(layout, ({ view }) => view === 'write');
   const isEmbedded = useEmbeddedIn() !== null;
   const offersKeepSending = hasRequests || (hasClients && !isEditing && !isEmbedded);
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
-      {hasDetails && <DetailsRow />}
       <Dock
         requests={hasRequests && <RequestBar />}
         keepSending={offersKeepSending && <KeepSendingSwitch />}

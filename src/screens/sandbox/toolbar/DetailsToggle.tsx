@@ -1,19 +1,21 @@
 import type { ReactElement } from 'react';
+import { useCommand } from '../../../page/hooks/useCommand';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { setDetailsOpen, showPanel } from '../../../page/layout';
+import { setDetailsOpen, showDetailsTab } from '../../../page/layout';
 
 /** Opens or closes the side panel. After a violation, it opens on Safety. */
 export function DetailsToggle(): ReactElement {
   const layout = useSessionPart('layout');
-  const select = useSessionPart('select');
+  const close = useCommand('close-details');
   const isOpen = useHasDetails();
   const isViolated = useSession(({ snapshot }) => snapshot.violations.length > 0);
 
   function toggle(): void {
-    setDetailsOpen(layout, !isOpen);
-    // The control that ends a selection closes with the panel.
-    if (isOpen) select(null);
-    else if (isViolated) showPanel(layout, 'Safety');
+    if (isOpen) close.perform();
+    else {
+      setDetailsOpen(layout, true);
+      showDetailsTab(layout, isViolated ? 'safety' : 'inspector');
+    }
   }
 
   return (

@@ -1,17 +1,17 @@
 import { ChevronDown } from 'lucide-react';
 import { type ReactElement, type ReactNode, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
 import { formatKey } from '../../../page/commands/keyLabels';
 import { getPageCommand, type PageCommandId } from '../../../page/commands/pageCommands';
 import { OpenFileButton } from '../../../page/components/OpenFileButton';
 import { useCommand, useShortcutLookup } from '../../../page/hooks/useCommand';
 import { useDownload } from '../../../page/hooks/useDownload';
-import { usePageSession } from '../../../page/hooks/useSession';
+import { usePageSession, useSessionPart } from '../../../page/hooks/useSession';
 import { LogFieldToggles } from '../../../panels/log/LogTools';
-import { TimelineToggles } from '../../../panels/timeline/TimelineToolbar';
+import { TimelineToggles } from '../../../panels/timeline/TimelineTools';
 import { useTimelineView } from '../../../panels/timeline/useTimelineView';
 import { Menu, MenuHeading, MenuItem } from '../../../ui/Menu';
-import { useShowsOnePicture } from '../useShowsOnePicture';
 import { ViewSettingsDialog } from './ViewSettingsDialog';
 
 const loadComparison = () => import('../../../dialogs/compare/CompareProtocolsDialog');
@@ -26,7 +26,7 @@ const DIALOGS = { compare: DownloadedComparison, view: ViewSettingsDialog };
 /** The sandbox's less common commands. */
 export function MoreMenu(): ReactElement {
   const { openForm, playback } = usePageSession();
-  const showsOnePicture = useShowsOnePicture();
+  const isEditing = useStore(useSessionPart('layout'), ({ view }) => view === 'write');
   const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
   // Outside the menu, which closes before a file is chosen.
   const openFile = useRef<HTMLButtonElement>(null);
@@ -52,7 +52,7 @@ export function MoreMenu(): ReactElement {
         <MenuItem label="Compare protocols on this run…" onSelect={compare} />
         <CommandMenuItem command="write" />
         <MenuItem label="View settings…" onSelect={() => setDialog('view')} />
-        {showsOnePicture && <PictureToggles />}
+        {!isEditing && <PictureToggles />}
       </Menu>
       <OpenFileButton ref={openFile} hidden />
       {/* Outside the toolbar, whose styles they must not inherit. */}
@@ -61,7 +61,7 @@ export function MoreMenu(): ReactElement {
   );
 }
 
-/** What the picture shows. Where the diagrams are panels, each has a Show menu for that. */
+/** What the picture shows. */
 function PictureToggles(): ReactElement {
   return (
     <>

@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import { CommandButton } from '../../../page/components/CommandButton';
 import { ControlsToggle } from '../../../page/components/ControlsToggle';
 import { useSessionPart } from '../../../page/hooks/useSession';
+import { showsAllDetails } from '../../../page/layout';
 import { NetworkMenu } from '../../../panels/cluster/NetworkMenu';
 import { DetailsToggle } from './DetailsToggle';
 import { ClusterPickers } from './experiments/ClusterPickers';
@@ -11,11 +12,11 @@ import './toolbar.css';
 
 /** The sandbox's part of the header: what to run, and the commands for the whole run. */
 export function Toolbar(): ReactElement {
-  const { view, hasSideTabs } = useSessionPart('layout').getState();
+  const showsAll = showsAllDetails(useSessionPart('layout').getState());
   return (
     <div className="sandbox-toolbar">
       {/* A link to 'bench' starts unfolded, because browser scripts expect every control. */}
-      <ControlsToggle startsFolded={view !== 'bench' || hasSideTabs} />
+      <ControlsToggle startsFolded={!showsAll} />
       <div className="sandbox-pickers">
         <ClusterPickers />
       </div>

@@ -1,8 +1,6 @@
 import type { ReactElement } from 'react';
-import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../../page/hooks/useVocabulary';
-import { getShownPanels, PANEL_NAMES, setPanelVisible } from '../../../page/layout';
 import type { Preferences } from '../../../session/state/preferences';
 import { Dialog } from '../../../ui/Dialog';
 
@@ -56,7 +54,7 @@ export function ViewSettingsDialog({ onClose }: { onClose(): void }): ReactEleme
             onChange={(to) => prefer({ heartbeats: to })}
           />
         )}
-        <PanelToggles />
+
         <fieldset>
           <legend>Options</legend>
           <Toggle
@@ -79,25 +77,6 @@ export function ViewSettingsDialog({ onClose }: { onClose(): void }): ReactEleme
         </fieldset>
       </div>
     </Dialog>
-  );
-}
-
-function PanelToggles(): ReactElement {
-  const layout = useSessionPart('layout');
-  const hasClerks = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const shown = getShownPanels(useStore(layout), hasClerks);
-  return (
-    <fieldset className="view-settings-panels">
-      <legend>Panels</legend>
-      {PANEL_NAMES.filter((name) => hasClerks || name !== 'Key/value').map((name) => (
-        <Toggle
-          key={name}
-          label={name}
-          checked={shown.includes(name)}
-          onChange={(on) => (on || shown.length > 1) && setPanelVisible(layout, name, on)}
-        />
-      ))}
-    </fieldset>
   );
 }
 

@@ -170,7 +170,7 @@ function renderTally(placed: PlacedColumn, tally: Tally, px: ToPixels): ReactNod
   const end = Math.max(bottom, ...texts.map(({ box }) => box.y + box.height));
   return (
     <>
-      {tally.isInProgress && (
+      {(placed.column.isTinted ?? tally.isInProgress) && (
         <rect
           className="timeline-tint"
           data-look={getLook(tally.value)}

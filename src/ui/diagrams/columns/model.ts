@@ -43,6 +43,8 @@ export interface Column {
   readonly footer?: Label | undefined;
   /** Its dots stand above the footer, where there is room. */
   readonly tally?: Tally | undefined;
+  /** By default, a phase is tinted while it is in progress. */
+  readonly isTinted?: boolean;
   /** For a picture in which not all columns fit. This heading may have three rows. */
   readonly brief?: Pick<Column, 'heading' | 'footer'> | undefined;
   readonly line?: ColumnLine | undefined;

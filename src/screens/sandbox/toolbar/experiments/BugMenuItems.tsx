@@ -1,8 +1,7 @@
 import type { ReactElement } from 'react';
 import { usePageSession, useSession } from '../../../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../../../page/hooks/useVocabulary';
-import { showPanel } from '../../../../page/layout';
-import { showSafetyTab } from '../../../../page/safetyPanelStore';
+import { showDetailsTab, showPanel } from '../../../../page/layout';
 import { toPhrase } from '../../../../paxos/phrase';
 import { getBugLessonId } from '../../../../scenario/bugLesson';
 import { playExperiment } from '../../../../session/experiments/experiments';
@@ -26,7 +25,7 @@ export function BugMenuItems(): ReactElement {
       {getFeaturedBugs(protocol).map(({ id, title }) => (
         <MenuItem key={id} label={text(toPhrase(title))} onSelect={() => void playBug(id)} />
       ))}
-      <MenuItem label="All bugs…" onSelect={() => showSafetyTab(session.safety, 'bugs')} />
+      <MenuItem label="All bugs…" onSelect={() => showDetailsTab(session.layout, 'bugs')} />
     </>
   );
 }

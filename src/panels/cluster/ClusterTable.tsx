@@ -1,0 +1,165 @@
+import type { ReactElement, ReactNode } from 'react';
+import { memo } from 'react';
+import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
+import { usePickServer } from '../../page/hooks/usePickServer';
+import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSubject } from '../../page/hooks/useSubject';
+import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { getAskedPicture } from '../../session/state/lookBack';
+import type { ServerRow, ServerVariable } from '../../session/views/serverRows';
+import { getServerRows, SERVER_VARIABLES } from '../../session/views/serverRows';
+import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
+import { findServer } from '../../sim/world';
+import { isInside } from '../../ui/useWindowKeys';
+import { RunValue } from '../inspector/MessageText';
+import { findAction, getButtonProps } from './clusterButtons';
+import { InFlightList } from './InFlightList';
+import './clusterTable.css';
+
+/** The cluster as text: every server's variables in one slot, and the messages in flight. */
+export function ClusterTable({ hasOnlyDiscs }: { readonly hasOnlyDiscs: boolean }): ReactElement {
+  // Scripts find the cluster, its servers and its messages by name, so only one place may have those names.
+  const hasNames = useSession(getAskedPicture) !== 'cluster';
+  const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const servers = Array.from({ length: serverCount }, (_, i) => i + 1);
+  return (
+    <ClusterContextMenu>
+      <section
+        className="cluster-table"
+        aria-label={hasNames ? 'Cluster' : 'Variables and messages'}
+        data-region={hasNames ? 'Cluster' : undefined}
+      >
+        {hasOnlyDiscs ? (
+          <div className="cluster-table-discs">
+            {servers.map((server) => (
+              <Disc key={server} server={server} hasName={hasNames} />
+            ))}
+          </div>
+        ) : (
+          <>
+            <Variables hasNames={hasNames} />
+            <InFlightList hasNames={hasNames} />
+          </>
+        )}
+      </section>
+    </ClusterContextMenu>
+  );
+}
+
+function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
+  const records = useSessionPart('record');
+  const snapshot = useSession((state) => state.snapshot);
+  const subject = useSubject();
+  const terms = useProtocolTerms();
+  const { hasLeader } = useProtocolTraits();
+  const pickServer = usePickServer();
+  return (
+    <table className="server-variables">
+      <thead>
+        <tr>
+          <th scope="col">{`${terms.position} ${subject.seq}`}</th>
+          <th scope="col" title={hasLeader ? 'One promise covers all slots' : undefined}>
+            {terms.promised}
+            {!hasLeader && (
+              <>
+                {' '}
+                n<sub>p</sub>
+              </>
+            )}
+          </th>
+          <th scope="col">
+            {terms.accepted}
+            {!hasLeader && (
+              <>
+                {' '}
+                n<sub>a</sub>, v<sub>a</sub>
+              </>
+            )}
+          </th>
+          <th scope="col">{terms.decided}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {getServerRows(snapshot, subject, records).map((row) => (
+          <tr
+            key={row.address}
+            aria-current={row.address === subject.server || undefined}
+            data-menu={`server:${row.address}`}
+            onClick={({ target }) => !isInside(target, 'button') && pickServer(row.address)}
+          >
+            <th scope="row">
+              <Disc server={row.address} hasName={hasNames} /> {describeStatus(row)}
+            </th>
+            {SERVER_VARIABLES.map((name) => {
+              const isChanged = row.changed.includes(name);
+              return (
+                <td key={name}>
+                  <span
+                    data-changed={isChanged}
+                    title={isChanged ? 'Changed in this step' : undefined}
+                  >
+                    {renderVariable(row, name, terms)}
+                  </span>
+                </td>
+              );
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function describeStatus({ status, deaf }: ServerRow): string {
+  if (status === 'crashed') return 'disk';
+  if (status === 'paused') return 'paused';
+  return deaf ? 'deaf' : '';
+}
+
+function renderVariable(
+  { promised, accepted, decided, gone }: ServerRow,
+  name: ServerVariable,
+  terms: ProtocolLabels,
+): ReactNode {
+  if (name === 'promised' && promised) return formatBallot(promised);
+  if (name === 'accepted' && accepted)
+    return (
+      <>
+        {formatBallot(accepted.ballot)} <RunValue value={accepted.value} />
+      </>
+    );
+  if (name === 'decided' && decided !== null) return <RunValue value={decided} />;
+  return <span className="muted">{gone === 'forgotten' ? terms.forgotten : (gone ?? '–')}</span>;
+}
+
+interface DiscProps {
+  readonly server: Address;
+  readonly hasName: boolean;
+}
+
+const Disc = memo(function Disc({ server, hasName }: DiscProps): ReactElement {
+  const session = usePageSession();
+  const target = { kind: 'server', server } as const;
+  const status = useSession(({ snapshot }) => findServer(snapshot.world, server)?.status);
+  const isDeaf = useSession(({ snapshot }) => findServer(snapshot.world, server)?.deaf);
+  const action = useSession(({ snapshot }) => findAction(snapshot, target)?.label);
+  const name = formatAddress(server);
+  return (
+    <button
+      type="button"
+      className="table-disc"
+      aria-label={
+        hasName ? `${name}, ${status}${isDeaf ? ', deaf' : ''}` : `${name} in the table: ${action}`
+      }
+      title={`Click to ${action}`}
+      data-status={status}
+      data-menu={`server:${server}`}
+      {...getButtonProps(session, target)}
+    >
+      {name}
+    </button>
+  );
+});

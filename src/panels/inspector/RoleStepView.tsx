@@ -1,0 +1,158 @@
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
+import type { BranchRecords } from '../../session/history/branchRecords';
+import { isCrashed } from '../../session/history/visibleChanges';
+import { formatTimer } from '../../session/snapshot/pendingEvents';
+import { hasOnlyLearned } from '../../session/views/actingRoles';
+import type { RoleStep } from '../../session/views/roleStep';
+import { foldLines, getRoleStep } from '../../session/views/roleStep';
+import type { RoleView } from '../../session/views/roleViews';
+import { getRoleViews } from '../../session/views/roleViews';
+import type { Subject } from '../../session/views/subject';
+import { formatAddress } from '../../sim/address';
+import { MessageText } from './MessageText';
+import { RoleData } from './RoleData';
+import { RoleChart } from './roles/RoleChart';
+import { formatMove, formatRole, formatTakenTransition } from './roles/statechartLabels';
+import { useChartText } from './roles/useChartText';
+import { StepCode } from './StepCode';
+
+interface RoleStepViewProps {
+  readonly subject: Subject;
+  readonly role: string;
+  readonly showsChart: boolean;
+  /** The Inspector's height in pixels. */
+  readonly height: number;
+}
+
+/** An acceptor's handler has seven lines, and is always shown whole. */
+const MIN_LINES = 7;
+/** This leaves about half of a large Inspector to the role's data. */
+const PIXELS_PER_LINE = 42;
+
+/** What arrived, the code or the transition that handled it, and the role's data. */
+export function RoleStepView({ subject, role, showsChart, height }: RoleStepViewProps): ReactNode {
+  const { record, pickRole } = usePageSession();
+  const snapshot = useSession((state) => state.snapshot);
+  const cluster = useSession(({ scenario }) => scenario.cluster);
+  const [isUnfolded, setUnfolded] = useState(false);
+  const text = useChartText();
+  const step = getRoleStep(subject, role, record, cluster);
+  if (!step) return null;
+  const folded = foldLines(step.lines, Math.max(MIN_LINES, height / PIXELS_PER_LINE));
+  const canUnfold = !showsChart && folded.length < step.lines.length;
+  const isIdleProposer = role === 'proposer' && hasOnlyLearned(snapshot, subject);
+  return (
+    <>
+      <p className="step-cause">
+        {isIdleProposer ? (
+          text('It did not propose here, and only learned the decision.')
+        ) : (
+          <StepCause subject={subject} step={step} />
+        )}
+      </p>
+      {step.hidesBug && (
+        <p className="step-warning">This run has a bug enabled that the code does not show.</p>
+      )}
+      {showsChart ? (
+        <StepChart subject={subject} role={role} eventIndex={step.eventIndex} />
+      ) : (
+        <StepCode role={role} lines={isUnfolded ? step.lines : folded} isEarlier={step.isEarlier} />
+      )}
+      <div className="step-links">
+        {step.otherRoles.length > 0 && (
+          <span className="muted">{step.isEarlier ? 'Just ran:' : 'Also ran:'}</span>
+        )}
+        {step.otherRoles.map((other) => (
+          <button key={other} type="button" className="link" onClick={() => pickRole(other)}>
+            {formatRole(other)}
+          </button>
+        ))}
+        {canUnfold && (
+          <button
+            type="button"
+            className="link step-unfold"
+            onClick={() => setUnfolded(!isUnfolded)}
+          >
+            {isUnfolded ? 'Fewer lines' : 'All lines'}
+          </button>
+        )}
+      </div>
+      {isUnfolded && step.legend && <p className="muted">{text(step.legend)}</p>}
+      <RoleData subject={subject} role={role} />
+    </>
+  );
+}
+
+function StepCause({
+  subject,
+  step,
+}: {
+  readonly subject: Subject;
+  readonly step: RoleStep;
+}): ReactNode {
+  const { record, playback } = usePageSession();
+  const isDown = useSession(({ snapshot }) => isCrashed(snapshot.world, subject.server));
+  const { eventIndex, isEarlier, isLocal } = step;
+  if (eventIndex === null)
+    return isDown ? 'It is down: only its disk is left.' : 'It did not run in this step.';
+  const isElsewhere =
+    isEarlier || eventIndex < subject.firstEvent || eventIndex > subject.lastEvent;
+  return (
+    <>
+      {isElsewhere && (
+        <>
+          <button
+            type="button"
+            className="link"
+            title="Go to that event"
+            onClick={() => playback.seek(eventIndex)}
+          >{`${isEarlier ? 'Earlier, at' : 'At'} event ${eventIndex}`}</button>
+          {': '}
+        </>
+      )}
+      {isLocal ? 'received its own server’s message' : describeArrival(record, eventIndex)}
+    </>
+  );
+}
+
+function describeArrival(records: BranchRecords, eventIndex: number): ReactNode {
+  const event = records.eventAt(eventIndex);
+  const envelope = records.recordAt(eventIndex)?.ended?.wire;
+  if (envelope)
+    return (
+      <>
+        received <MessageText message={envelope.message} /> from {formatAddress(envelope.from)}
+      </>
+    );
+  if (event?.type === 'fire') return `the ${formatTimer(event.timer)} fired`;
+  return event?.type === 'restart' ? 'restarted' : 'was called by the application';
+}
+
+interface StepChartProps extends Pick<RoleStepViewProps, 'subject' | 'role'> {
+  readonly eventIndex: number | null;
+}
+
+function StepChart({ subject, role, eventIndex }: StepChartProps): ReactNode {
+  const records = useSessionPart('record');
+  const text = useChartText();
+  const findView = (at: number): RoleView | undefined =>
+    getRoleViews(subject, { run: records.getCurrentRun().run, records, eventIndex: at }).find(
+      ({ machine }) => machine.chart.role === role,
+    );
+  const now = findView(subject.lastEvent);
+  const then = eventIndex === null ? undefined : findView(eventIndex);
+  // A machine can move on without running any code, as when its slot is forgotten.
+  const isStillTrue = then?.state === now?.state || eventIndex === subject.describedEvent;
+  const view = (isStillTrue && then) || now;
+  if (!view) return null;
+  return (
+    <>
+      <p className="step-transition">
+        {view.main && text(`${formatMove(view.main)}, ${formatTakenTransition(view.main)}`)}
+      </p>
+      <RoleChart key={role} view={view} variables={null} />
+    </>
+  );
+}

@@ -1,0 +1,105 @@
+import { Pin } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { memo } from 'react';
+import { useStore } from 'zustand';
+import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
+import { getCommand } from '../../page/commands/command';
+import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
+import { ContextMenuButton } from '../../page/components/ContextMenuButton';
+import { usePickServer } from '../../page/hooks/usePickServer';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { updateDetails } from '../../page/layout';
+import { isCrashed } from '../../session/history/visibleChanges';
+import { getRoleCode } from '../../session/views/roleStep';
+import type { Subject } from '../../session/views/subject';
+import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
+import { formatRole } from './roles/statechartLabels';
+
+interface SubjectBarProps extends Pick<Subject, 'server' | 'role' | 'isPinned'> {
+  readonly hasChart: boolean;
+}
+
+/** Names the Inspector's server and role, and lets the user choose others or act on the server. */
+export const SubjectBar = memo(function SubjectBar({
+  server,
+  role,
+  isPinned,
+  hasChart,
+}: SubjectBarProps): ReactElement {
+  const session = usePageSession();
+  const pickServer = usePickServer();
+  const cluster = useSession(({ scenario }) => scenario.cluster);
+  const showsChart = useStore(session.layout, ({ details }) => details.showsChart);
+  const isDown = useSession(({ snapshot }) => isCrashed(snapshot.world, server));
+  const command = getCommand(SERVER_COMMANDS, isDown ? 'restart' : 'kill');
+  const servers = Array.from({ length: cluster.peers }, (_, i) => i + 1);
+
+  function pin(nextServer: Address, nextRole: string | null): void {
+    pickServer(nextServer);
+    if (nextRole) session.pickRole(nextRole);
+  }
+
+  return (
+    <div className="subject-bar">
+      <select
+        className="select"
+        aria-label="Inspected server"
+        value={server}
+        onChange={({ target }) => pin(Number(target.value), role)}
+      >
+        {servers.map((one) => (
+          <option key={one} value={one}>
+            {formatAddress(one)}
+          </option>
+        ))}
+      </select>
+      <select
+        className="select"
+        aria-label="Inspected role"
+        value={role ?? ''}
+        onChange={({ target }) => pin(server, target.value)}
+      >
+        {role === null && <option value="">Choose a role</option>}
+        {getRoleCode(cluster).map((code) => (
+          <option key={code.role} value={code.role}>
+            {formatRole(code.role)}
+          </option>
+        ))}
+      </select>
+      {isPinned && (
+        <button
+          type="button"
+          className="button subject-pin"
+          title="Your selection stays while the run moves. Unpin it to follow the caption again (Escape)."
+          onClick={() => session.select(null)}
+        >
+          <Pin size={12} aria-hidden="true" />
+          Unpin
+        </button>
+      )}
+      <ClusterContextMenu>
+        <div className="subject-actions" data-menu={`server:${server}`}>
+          {hasChart && (
+            <button
+              type="button"
+              className="button button-link"
+              onClick={() => updateDetails(session.layout, { showsChart: !showsChart })}
+            >
+              {showsChart ? 'Code' : 'Statechart'}
+            </button>
+          )}
+          <button
+            type="button"
+            className="button"
+            title={`${formatAddress(server)}: ${command.hint}`}
+            onClick={() => command.perform(session, server)}
+          >
+            {command.label}
+          </button>
+          <ContextMenuButton target={formatAddress(server)} />
+        </div>
+      </ClusterContextMenu>
+    </div>
+  );
+});

@@ -1,0 +1,51 @@
+import { LocateFixed } from 'lucide-react';
+import type { ReactElement, ReactNode } from 'react';
+import { useSessionPart } from '../../page/hooks/useSession';
+import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { MenuItem } from '../../ui/Menu';
+import type { TimelineView } from './useTimelineView';
+
+/** Returns to the present after the user has panned away from it. */
+export function FollowButton({ view }: { readonly view: TimelineView }): ReactNode {
+  if (view.isFollowing) return null;
+  return (
+    <button type="button" className="button button-link" onClick={view.follow}>
+      <LocateFixed size={14} aria-hidden="true" /> Follow
+    </button>
+  );
+}
+
+/** The menu items that change what the timeline draws. */
+export function TimelineToggles({ view }: { readonly view: TimelineView }): ReactElement {
+  const updatePreferences = useSessionPart('updatePreferences');
+
+  const { position } = useProtocolTerms();
+  const { showsRoutine } = view.filter;
+  return (
+    <>
+      <MenuItem
+        label={`Messages of all ${position}s`}
+        checked={view.showsAllSlots}
+        onSelect={view.toggleAllSlots}
+      />
+      <MenuItem
+        label="The whole run"
+        checked={view.zoom === 0}
+        onSelect={() => {
+          view.zoomAtCursor(view.zoom === 0 ? 1 : 0);
+          view.showPicture('messages');
+        }}
+      />
+      <MenuItem
+        label="Events spaced by their time"
+        checked={view.spacing === 'time'}
+        onSelect={() => view.update({ spacing: view.spacing === 'time' ? 'even' : 'time' })}
+      />
+      <MenuItem
+        label="Routine events: heartbeats, acknowledgements, retries"
+        checked={showsRoutine}
+        onSelect={() => updatePreferences({ heartbeats: showsRoutine ? 'faded' : 'full' })}
+      />
+    </>
+  );
+}

@@ -1,0 +1,128 @@
+import { getSlotFacts } from '../../check/recordFacts';
+import { findHeadlineRule } from '../../cluster/describeRule';
+import { getPresenter, isRoutineMessage } from '../../cluster/presenters';
+import type { RolePseudocode } from '../../paxos/pseudocode';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import type { ClusterOutcome } from '../../protocol-api/world';
+import type { ProtocolName } from '../../protocols/protocolTypes';
+import type { Snapshot } from '../../scenario/run';
+import {
+  type BranchRecords,
+  getFiredRules,
+  getRuleRole,
+  type RoleScope,
+} from '../history/branchRecords';
+import { getNotableKind, isNewsworthy } from '../history/visibleChanges';
+import type { MilestoneKind } from '../stops/milestoneParts';
+import type { ServerSlot } from './inspector';
+
+/**
+ * Among the roles of one slot, the first that the event reached, with bookkeeping last. Roles that
+ * cover all slots often act together, so among those it is the one in the event's headline.
+ */
+function roleThatActed(rules: readonly string[], { seq }: RoleScope): string | null {
+  if (seq === null) {
+    const mainRule = findHeadlineRule(rules);
+    return mainRule ? getRuleRole(mainRule) : null;
+  }
+  const roles = rules.map(getRuleRole);
+  return roles.find((role) => role !== 'library') ?? roles[0] ?? null;
+}
+
+/** Looks at the cursor and shortly before it. Returns null if no role acted. */
+export function findLastActiveRole(
+  scope: RoleScope,
+  eventIndex: number,
+  records: BranchRecords,
+): string | null {
+  for (let at = eventIndex; at > Math.max(0, eventIndex - MAX_ROLE_LOOKBACK); at--) {
+    const role = roleThatActed(getFiredRules(scope, at, records), scope);
+    if (role !== null) return role;
+  }
+  return null;
+}
+
+const MAX_ROLE_LOOKBACK = 300;
+
+/**
+ * This event if the role ran in it, or else the latest in which it did more than a routine chore.
+ * Null if that is long ago or before a crash.
+ */
+export function findRoleEvent(
+  scope: RoleScope,
+  { role, lines }: RolePseudocode,
+  eventIndex: number,
+  records: BranchRecords,
+): number | null {
+  if (getFiredRules(scope, eventIndex, records).map(getRuleRole).includes(role)) return eventIndex;
+  const mainRules = lines.flatMap(({ topic, rules }) => (topic === 'detail' ? [] : rules));
+  for (let at = eventIndex; at > Math.max(0, eventIndex - MAX_ROLE_LOOKBACK); at--) {
+    const event = records.eventAt(at);
+    if (event?.type === 'crash' && event.node === scope.server) break;
+    const hasRun = getFiredRules(scope, at, records).some((rule) => mainRules.includes(rule));
+    if (hasRun && !isChore(records.recordAt(at) as ClusterOutcome)) return at;
+  }
+  return null;
+}
+
+/** Whether an event only received or sent heartbeats and acknowledgements. */
+function isChore(outcome: ClusterOutcome): boolean {
+  const { ended, posted } = outcome;
+  const messages = ended ? [ended, ...posted] : posted;
+  return (
+    !isNewsworthy(outcome) &&
+    messages.length > 0 &&
+    messages.every(({ wire }) => isRoutineMessage(wire.message))
+  );
+}
+
+/** Several roles run in one event, and a milestone's caption is about the first of these that did. */
+const MILESTONE_ROLES: Partial<Record<MilestoneKind, readonly string[]>> = {
+  prepare: ['proposer', 'scout', 'leader'],
+  accept: ['proposer', 'commander', 'leader'],
+  elected: ['leader'],
+  reply: ['service', 'replica'],
+};
+
+const isForgetting = (rule: string): boolean => getNotableKind(rule) === 'forget';
+
+/** The role that an event's sentence or milestone is about; null if no server ran any code. */
+export function findEventRole(
+  outcome: ClusterOutcome | undefined,
+  kind?: MilestoneKind,
+): string | null {
+  if (!outcome || outcome.node === null || isClerk(outcome.node)) return null;
+  const rules = outcome.explanations.map(({ rule }) => rule);
+  const roles = rules.map(getRuleRole);
+  const named = kind && MILESTONE_ROLES[kind]?.find((role) => roles.includes(role));
+  if (named) return named;
+  const main = (kind === 'min' && rules.find(isForgetting)) || findHeadlineRule(rules) || rules[0];
+  return main ? getRuleRole(main) : null;
+}
+
+/** The slot that an event's sentence is about, if its rule names one. */
+export function findHeadlineSlot(outcome: ClusterOutcome | undefined): number | undefined {
+  const explanations = outcome?.explanations ?? [];
+  const main = findHeadlineRule(explanations.map(({ rule }) => rule));
+  const headline = explanations.find(({ rule }) => rule === main) ?? explanations[0];
+  // The instance in a rule on Done is how far a server has got, and not where it acts.
+  if (!headline || getRuleRole(headline.rule) === 'library') return undefined;
+  const slot = headline.because.slot ?? headline.because.seq;
+  // A rule reports -1 for a command that has no slot yet.
+  return typeof slot === 'number' && slot >= 0 ? slot : undefined;
+}
+
+/** The role that garbage-collects slots. */
+export function getForgettingRole(protocol: ProtocolName): string {
+  const rules = Object.keys(getPresenter(protocol).events.notables);
+  return getRuleRole(rules.find(isForgetting) ?? '');
+}
+
+/** Whether a server knows a slot's decision without ever having proposed there. */
+export function hasOnlyLearned({ facts }: Snapshot, { server, seq }: ServerSlot): boolean {
+  const { begun, learned } = getSlotFacts(facts, seq);
+  return (
+    learned.some((one) => one.server === server) &&
+    !begun.some(({ proposer }) => proposer === server)
+  );
+}

@@ -1,0 +1,180 @@
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { getProtocol } from '../../protocols/registry';
+import type { Address } from '../../sim/address';
+import { findServer } from '../../sim/world';
+import { explainRun } from '../facts/explainRun';
+import { findMinWait } from '../facts/minFacts';
+import type { BranchRecords } from '../history/branchRecords';
+import { getRoleInstance } from '../history/branchRecords';
+import { getMessageFateAt } from '../history/runTrace';
+import { findLastChange } from '../history/visibleChanges';
+import { findMainPart } from '../sentences/describeMilestone';
+import { getFollowedProposer } from '../snapshot/followedProposer';
+import { findMinStanding } from '../snapshot/minStanding';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+import { isAutoplayOn } from '../state/playerMachine';
+import type { SessionState } from '../state/state';
+import {
+  findEventRole,
+  findHeadlineSlot,
+  findLastActiveRole,
+  getForgettingRole,
+} from './actingRoles';
+import { isScriptCaption } from './caption';
+import { getEventServer } from './eventServer';
+import { findOutcome } from './findOutcome';
+import type { ServerSlot } from './inspector';
+
+/** Whose machines the strip shows, and the events whose transitions count as just taken. */
+export interface StripSubject extends ServerSlot {
+  readonly firstEvent: number;
+  /** The machines are in the states that they have after this event. */
+  readonly lastEvent: number;
+  /** The event that the caption describes, if it describes one. */
+  readonly describedEvent: number | null;
+}
+
+/** What the Inspector, the servers' table, the strip and the timeline's emphasis are about. */
+export interface Subject extends StripSubject {
+  /** Null if no server ran any code in the described event. */
+  readonly role: string | null;
+  /** The user's selection holds it in place. */
+  readonly isPinned: boolean;
+}
+
+/** Several parts of the screen ask for the subject on every change of the session's state. */
+const SUBJECTS = new WeakMap<SessionState, Subject>();
+
+/** The caption's subject, unless the user has selected another. */
+export function getSubject(state: SessionState, records: CurrentBranchReader): Subject {
+  const known = SUBJECTS.get(state);
+  if (known) return known;
+  const followed = getCaptionSubject(state, records);
+  const shown = findSelectedSubject(state, records, followed) ?? followed;
+  const subject = { ...shown, role: state.pickedRole ?? shown.role };
+  SUBJECTS.set(state, subject);
+  return subject;
+}
+
+function findSelectedSubject(
+  state: SessionState,
+  records: CurrentBranchReader,
+  followed: Subject,
+): Subject | null {
+  const { selection, snapshot, trace, currentSlot: seq, eventIndex } = state;
+  const pinned = { ...followed, seq, isPinned: true };
+  const server = getPickedServer(state);
+  if (server !== null) {
+    const isFollowed = server === followed.server && seq === followed.seq;
+    const scope = { server, seq: getRoleInstance(snapshot.protocol, seq) };
+    const role = (isFollowed && followed.role) || findLastActiveRole(scope, eventIndex, records);
+    return { ...pinned, server, role: role ?? 'acceptor' };
+  }
+  if (selection?.kind === 'instance')
+    return { ...pinned, server: getFollowedProposer(snapshot, seq) };
+
+  const atEvent = (at: number): Subject => ({
+    ...pinned,
+    server: getEventServer(at, trace, records) ?? followed.server,
+    describedEvent: at,
+    role: findEventRole(records.recordAt(at)),
+  });
+  if (selection?.kind === 'event')
+    return records.eventAt(selection.depth) ? atEvent(selection.depth) : null;
+  const message = selection?.kind === 'message' && trace.messages[selection.id - 1];
+  if (!message) return null;
+  const { from, to, endEventIndex } = message;
+  const hasArrived = getMessageFateAt(message, eventIndex) === 'received';
+  if (hasArrived && endEventIndex !== null) return atEvent(endEventIndex);
+  return { ...pinned, server: isClerk(from) ? to : from, role: null };
+}
+
+/** The server that a run's caption is about. While it is about no server, the proposer stands in. */
+export function getCaptionSubject(state: SessionState, records: CurrentBranchReader): Subject {
+  const { captionTopic, eventIndex, snapshot, currentSlot } = state;
+  const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
+  const mainPart = parts.length > 0 ? findMainPart(parts) : undefined;
+  const describedEvent = mainPart?.step.eventIndex ?? findDescribedEvent(state, records);
+  const outcome = describedEvent === null ? undefined : records.recordAt(describedEvent);
+  // The slot of a `min` part is the new Min, in which nothing need have happened.
+  const partSlot = mainPart?.kind === 'min' ? undefined : mainPart?.slot;
+  const seq = (mainPart ? partSlot : findHeadlineSlot(outcome)) ?? currentSlot;
+  const actor = describedEvent === null ? null : findActor(describedEvent, records);
+  const leader = mainPart?.kind === 'elected' ? findAnsweringLeader(state, records) : null;
+  // A value is chosen by a majority, and not by the acceptor that happens to complete it.
+  const isAboutServer = actor !== null && !isClerk(actor) && mainPart?.kind !== 'chosen';
+  // These captions stay while one server after another acts.
+  const hasLastingCaption =
+    state.playing && (state.keepsSending || isScriptCaption(state, records));
+  const proposer = getFollowedProposer(snapshot, seq);
+  const described = leader ?? (isAboutServer ? actor : proposer);
+  const server = hasLastingCaption ? proposer : described;
+  const subject = {
+    server,
+    seq,
+    firstEvent: Math.min(eventIndex, ...parts.map(({ step }) => step.eventIndex)),
+    lastEvent: eventIndex,
+    describedEvent,
+    isPinned: false,
+  };
+  // An event that the user has stepped onto keeps its own code.
+  const isSteppedCode =
+    captionTopic === 'event' && isAboutServer && !isScriptCaption(state, records);
+  const observer = isSteppedCode ? null : findMinObserver(state, records);
+  if (observer !== null)
+    return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
+  const isAboutEvent =
+    outcome !== undefined && (server === actor || (!mainPart && !hasLastingCaption));
+  const proposingRole = getProtocol(snapshot.protocol).hasLeader ? 'leader' : 'proposer';
+  return {
+    ...subject,
+    role: isAboutEvent ? findEventRole(outcome, mainPart?.kind) : proposingRole,
+  };
+}
+
+/** A poll or a heartbeat is described only if the user has stepped onto it. */
+function findDescribedEvent(state: SessionState, records: CurrentBranchReader): number | null {
+  const { captionTopic, eventIndex, playing, player } = state;
+  if (captionTopic !== 'event') return null;
+  return playing || isAutoplayOn(player) ? findLastChange(records, eventIndex) : eventIndex;
+}
+
+/** If the caption says what holds Min back, the server whose Min the log explains. */
+function findMinObserver(state: SessionState, records: CurrentBranchReader): Address | null {
+  const { lesson, snapshot, scenario, trace, playing } = state;
+  if (isScriptCaption(state, records)) {
+    const pointsAtMin = lesson.point?.some((target) => 'part' in target && target.part === 'min');
+    return (pointsAtMin && findMinStanding(snapshot, scenario.cluster)?.observer) || null;
+  }
+  if (playing || trace.actions.length === 0 || !findOutcome(state, records)) return null;
+  const source = { ...state, records };
+  return (
+    findMinWait({ ...source, ...explainRun(source), run: records.getCurrentRun().run })?.observer ??
+    null
+  );
+}
+
+/**
+ * The leader that got a request chosen, if the closing caption is about that request. An election
+ * that follows its answer by the servers' own timers is then beside the point.
+ */
+function findAnsweringLeader(state: SessionState, records: CurrentBranchReader): Address | null {
+  const { request, actions } = explainRun({ ...state, records });
+  if (!request?.choice) return null;
+  const leader = request.choice.ballot.server;
+  const hasActedSince = actions.some(({ eventIndex }) => eventIndex > request.endedAt);
+  const isUp = state.snapshot.world.nodes[leader - 1]?.status === 'up';
+  return isUp && !hasActedSince && findOutcome(state, records) ? leader : null;
+}
+
+/** No server handles a crash, so its record names none. */
+function findActor(eventIndex: number, records: BranchRecords): Address | null {
+  const event = records.eventAt(eventIndex);
+  return event?.type === 'crash' ? event.node : (records.recordAt(eventIndex)?.node ?? null);
+}
+
+/** The selected server, or that of the selected cell. A selected client does not count. */
+export function getPickedServer({ selection, snapshot }: SessionState): Address | null {
+  const selected = selection && 'server' in selection ? selection.server : null;
+  return selected !== null && findServer(snapshot.world, selected) ? selected : null;
+}
