@@ -14,10 +14,7 @@ export class BugLab {
   }
 
   async open(tab: 'Bugs' | 'Explore'): Promise<void> {
-    const place = this.page.getByRole('tab', { name: 'Safety' });
-    // With clerks, and on a phone, the panel is behind a tab.
-    if ((await place.count()) > 0) await place.click();
-    await this.page.getByRole('tab', { name: tab, exact: true }).click();
+    await this.scope.tab(tab).click();
   }
 
   /** A bug's toggle. */

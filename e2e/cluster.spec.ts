@@ -36,6 +36,7 @@ test('a broadcast has one label, and a click on any of its moving dots drops tha
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
+  await scope.pictureChoice('Cluster').click();
   await scope.step();
   const cluster = scope.panel('Cluster');
   await expect(cluster.getByRole('button', { name: /^prepare 1\.S1/ })).toHaveCount(4);
@@ -127,6 +128,7 @@ test('an invalid scenario is rejected with its location and reason, and the curr
 test('dragging a peer away from the ring partitions it from the others', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
+  await scope.pictureChoice('Cluster').click();
   const box = await scope.server('S5, up').boundingBox();
   if (!box) throw new Error('S5 is nowhere');
   const [x, y] = [box.x + box.width / 2, box.y + 12];
@@ -144,5 +146,6 @@ test('a labelled button on each card opens the server’s actions', async ({ pag
   await scope.openPaused();
   await scope.button('Actions for S2').click();
   await page.getByRole('menuitem', { name: /^Cut off from the others/ }).click();
+  await scope.pictureChoice('Cluster').click();
   await expect(scope.panel('Cluster').locator('[data-cut="true"]')).toHaveCount(4);
 });

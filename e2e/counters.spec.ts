@@ -205,6 +205,7 @@ test('on a phone the counters and the comparison can be reached', async ({ page 
   const costs = new Costs(page);
   await costs.scope.openPaused(LESSON);
   await costs.scope.toEnd();
+  await costs.counters.scrollIntoViewIfNeeded();
   for (const figure of await costs.counters.locator('.counter').all())
     await expect(figure).toBeInViewport({ ratio: 1 });
   await costs.compare();

@@ -111,11 +111,10 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
       const clipping = findClipping(element, box);
       if (clipping === 'hidden') continue;
       const cover = clipping ? undefined : findCover(element, box);
-      // A toast lies on the header by design, and a list scrolls behind its sticky form.
+      // A toast lies on the header by design.
       if (cover?.closest('.toast') && element.closest('.app-header')) continue;
-      const isBehindForm = cover?.closest('.panel-list > [data-pane="Key/value"]');
-      const covering = isBehindForm ? 'scrolled away' : 'covered';
-      pieces.push({ ...line, problem: cover ? covering : clipping });
+
+      pieces.push({ ...line, problem: cover ? 'covered' : clipping });
     }
     const readable = pieces.filter(({ problem }) => problem === null);
     for (const piece of readable)

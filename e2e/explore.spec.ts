@@ -120,6 +120,7 @@ test('a worker crash during a search is reported, loses nothing, and exploring w
   const { scope } = lab;
   await scope.openPaused('multi/late-rejections');
   await scope.step(4);
+  await lab.open('Explore');
   const before = await standing(lab);
   await searchForLong(page, lab);
 
@@ -148,7 +149,7 @@ test('a search goal can be a preset or a typed condition, and an invalid one is 
   await lab.open('Explore');
   await page.getByText('A run in which …').click();
   await scope
-    .panel('Safety')
+    .panel('Explore')
     .getByRole('combobox', { name: /^Server/ })
     .selectOption('S1');
   await page.getByRole('textbox', { name: 'Value' }).fill('apple');
@@ -204,7 +205,7 @@ test('a violation in a lesson offers a search for the shortest counterexample', 
   const { scope } = lab;
   await scope.openPaused('bugs/no-promise-check');
   await scope.toEnd();
-  await page.getByRole('tab', { name: /^Properties/ }).click();
+  await scope.tab('Safety').click();
   await page.getByRole('button', { name: 'Proof' }).first().click();
   await page.getByRole('button', { name: 'Find the shortest run' }).click();
   await expect(lab.verdict(/Safety violated in \d+ steps/)).toBeVisible();

@@ -290,18 +290,16 @@ test('on a phone, the requests take one row, and their options are one press awa
     await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
 });
 
-test('the empty sandbox asks for a request once, and Details explains each empty panel', async ({
-  page,
-}) => {
+test('the empty sandbox asks for a request once, also with Details', async ({ page }) => {
   const scope = await openSandbox(page);
-  const notes = page.getByText(/No messages to show|Nothing has been proposed|No requests yet/);
+  const notes = page.getByText(/Nothing has been proposed|No requests yet/);
   await expect(scope.narration).toContainText('Press Put, Append or Get');
   await expect(scope.cell('S3, key/value store')).toBeVisible();
   await expect(notes).toHaveCount(0);
   await scope.openDetails();
-  await expect(notes).toHaveCount(2);
+  await expect(notes).toHaveCount(0);
   await scope.button('C1 Requests and clients').click();
-  await expect(notes).toHaveCount(3);
+  await expect(notes).toHaveCount(1);
 });
 
 test('on a laptop, the header and the dock take one row each, with one black button', async ({

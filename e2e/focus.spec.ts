@@ -55,14 +55,11 @@ test.describe('shortcuts still work after clicking a control', () => {
   test('a tab', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
-    const tab = page.getByRole('tab', { name: 'In flight (0)' });
+    const tab = scope.tab('Bugs');
     await tab.click();
     await page.keyboard.press('ArrowRight');
     await expect(scope.position).toHaveValue('1');
-    await expect(page.getByRole('tab', { name: /^In flight/ })).toHaveAttribute(
-      'aria-selected',
-      'true',
-    );
+    await expect(tab).toHaveAttribute('aria-selected', 'true');
     await spacePlaysAndArrowsStep(scope);
   });
 });
@@ -102,9 +99,9 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   Share: { button: named('Share') },
   'Go to event': { button: named(/go to event$/) },
   Partition: { button: named('Network'), item: 'Partition…' },
-  Start: { button: (scope) => scope.panel('Inspector').getByRole('button', { name: 'Propose…' }) },
+  Start: { button: named('Actions for S1'), item: 'Propose…' },
   Workload: {
-    scenario: 'life-of-an-append',
+    scenario: 'life-of-an-append&regions=cluster;keyvalue',
     button: named('Request options'),
     item: 'Send many requests…',
   },
@@ -206,7 +203,7 @@ test.describe('closing an overlay restores the focus', () => {
 
 test('a panel is maximized and restored by its title, by key and by pointer', async ({ page }) => {
   const scope = new Paxoscope(page);
-  await scope.openPaused();
+  await scope.openPaused('opening&regions=cluster;log');
   const name = scope.panel('Log').getByRole('button', { name: 'Log', exact: true });
   const others = scope.panel('Cluster');
   await name.focus();

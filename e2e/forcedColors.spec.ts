@@ -59,7 +59,7 @@ for (const colorScheme of ['light', 'dark'] as const)
     await page.emulateMedia({ forcedColors: 'active', colorScheme, reducedMotion: 'reduce' });
     await page.goto('./#view=sandbox');
     for (const name of ['Play', 'Put']) await expectLegible(scope.button(name));
-    const tab = scope.panel('State machines').getByRole('tab', { name: 'S2' });
+    const tab = scope.tab('Bugs');
     await scope.openDetails();
     await expectSelectionToShow(tab, () => tab.click());
     await scope.button('Details').click();

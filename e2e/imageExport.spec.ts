@@ -109,7 +109,7 @@ test('on a phone, a panel out of view catches up when exported, scrolled to or l
   const scope = new Paxoscope(page);
   await page.setViewportSize({ width: 390, height: 600 });
   await page.addInitScript(installFrameClock);
-  await scope.openPaused();
+  await scope.openPaused('opening&regions=cluster,inspector,log,timeline');
   const timeline = scope.panel('Timeline');
   await expect(timeline).not.toBeInViewport();
   const getArrows = () =>

@@ -36,7 +36,7 @@ class KeyValue {
 
 test('put, append and get through different servers', async ({ page }) => {
   const scope = new Paxoscope(page);
-  await scope.openPaused('life-of-an-append');
+  await scope.openPaused('life-of-an-append&regions=cluster;log,keyvalue');
   await scope.toEnd();
   const service = new KeyValue(scope);
   await service.turnOffAutoplay();
@@ -54,7 +54,7 @@ test('a clerk retries after its reply is dropped, and the append happens once', 
   page,
 }) => {
   const scope = new Paxoscope(page);
-  await scope.openPaused('life-of-an-append');
+  await scope.openPaused('life-of-an-append&regions=cluster;log,keyvalue');
   await scope.toEnd();
   const service = new KeyValue(scope);
   await service.turnOffAutoplay();
@@ -74,7 +74,7 @@ test('a clerk retries after its reply is dropped, and the append happens once', 
 
 test('a server in a minority does not answer a get until it is healed', async ({ page }) => {
   const scope = new Paxoscope(page);
-  await scope.openPaused('life-of-an-append');
+  await scope.openPaused('life-of-an-append&regions=cluster;log,keyvalue');
   await scope.toEnd();
   const service = new KeyValue(scope);
   await service.turnOffAutoplay();

@@ -170,7 +170,7 @@ test.describe('after a click, keys do not act on the invisibly focused element',
     const standing = await scope.position.inputValue();
     const leader = scope.server('S1, up');
     await leader.click({ modifiers: ['Shift'] });
-    await expect(scope.panel('Inspector').getByRole('heading', { name: /^S1/ })).toBeVisible();
+    await expect(scope.button('Unpin')).toBeVisible();
     for (const key of ['b', 'x', 'i', 'z', 'e']) await page.keyboard.press(key);
     await expect(scope.position).toHaveValue(standing);
     await page.keyboard.press('Space');
@@ -198,13 +198,13 @@ test.describe('after a click, keys do not act on the invisibly focused element',
   });
 });
 
-test('the shortcuts shown in the Inspector work there', async ({ page }) => {
+test('a server’s shortcuts work in the Inspector', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const kill = scope.panel('Inspector').getByRole('button', { name: 'Crash' });
-  await expect(kill.locator('kbd')).toBeHidden();
+
   await tabTo(page, kill);
-  await expect(kill.locator('kbd')).toBeVisible();
+
   await page.keyboard.press('x');
   await expect(scope.server('S1, crashed')).toBeVisible();
 });

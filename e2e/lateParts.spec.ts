@@ -7,14 +7,14 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' });
 
-const DETAILS_SCRIPT = '**/assets/PanelLayout-*.js';
+const DETAILS_SCRIPT = '**/assets/detailsParts-*.js';
 const PAGE_STYLES = '**/assets/index-*.css';
-const DETAILS_STYLES = '**/assets/PanelLayout-*.css';
+const DETAILS_STYLES = '**/assets/detailsParts-*.css';
 
 const countDetailsRules = (page: Page): Promise<number> =>
   page.evaluate(() =>
     [...document.styleSheets]
-      .filter(({ href }) => href?.includes('PanelLayout-'))
+      .filter(({ href }) => href?.includes('detailsParts-'))
       .reduce((count, sheet) => count + sheet.cssRules.length, 0),
   );
 

@@ -25,7 +25,10 @@ export async function findLayoutProblems(page: Page | Frame): Promise<string[]> 
       const { width, height } = panel.getBoundingClientRect();
       // Beside a slide's lanes, the log is only as wide as the columns that the slide asks for.
       const fitsColumns = panel.matches('.slide-diagrams .timeline-with-log [data-region="Log"]');
-      if ((width < 220 && !fitsColumns) || height < 120) fail('small', panel, `${width}x${height}`);
+      // The low drawer is meant to show one event.
+      const minHeight = panel.closest('.drawer[data-state="low"]') ? 24 : 120;
+      if ((width < 220 && !fitsColumns) || height < minHeight)
+        fail('small', panel, `${width}x${height}`);
     }
 
     // Users expect to scroll in a panel's body, and its controls are repetitive.

@@ -49,7 +49,8 @@ test('the leader is killed by a click, and the next one fills the hole it left',
   await stepUntilSeen(scope, scope.cell(`${leader}, slot 3, decided`));
   // The client whose command was lost retries and gets a new slot.
   await stepUntilSeen(scope, scope.cell(`${leader}, slot 4, decided`), 400);
-  const service = scope.panel('Key/value');
+  await scope.tab('Requests').click();
+  const service = scope.panel('Requests').getByRole('list');
   await stepUntilSeen(scope, service.getByText('a+=2 → 12'), 400);
   await stepUntilSeen(scope, service.getByText('b=x ok'), 400);
 
@@ -79,7 +80,8 @@ test('a leader that was cut off steps down and catches up when it hears of the n
   await scope.server('S1, up').focus();
   await page.keyboard.press('i');
   await scope.stepUntil(/^S[23] leads with/, 400);
-  const service = scope.panel('Key/value');
+  await scope.tab('Requests').click();
+  const service = scope.panel('Requests').getByRole('list');
   await stepUntilSeen(scope, service.getByText('a+=2 → 12'), 400);
   await expect(scope.cell('S1, slot 3, decided')).toHaveCount(0);
   await scope.choose('Network', 'Heal the network');

@@ -12,7 +12,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
     await page.getByRole('combobox', { name: 'Protocol' }).selectOption(protocol);
     // Details leaves neither its narrow log nor its selection behind.
     await scope.openDetails();
-    await scope.button('Why this value?').click();
+    await page.locator('.log-column').first().click();
     await expect(page.locator('.log-column[aria-selected="true"]')).toHaveCount(1);
     await scope.button('Details').click();
     await expect(page.locator('.log-column[aria-selected="true"]')).toHaveCount(0);

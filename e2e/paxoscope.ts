@@ -32,6 +32,10 @@ export class Paxoscope {
     return this.page.getByRole('button', { name, exact: true });
   }
 
+  tab(name: string): Locator {
+    return this.page.getByRole('tab', { name, exact: true });
+  }
+
   /** Opens a menu, such as More or Network, and chooses an item. */
   async choose(menu: string, item: string | RegExp): Promise<void> {
     await this.button(menu).click();

@@ -73,12 +73,13 @@ test('adding a server by reconfiguration moves the window past the first slot in
 }) => {
   test.slow();
   const scope = await beginWithSpare(page);
+  await scope.pictureChoice('Cluster').click();
   await expect(scope.server('S4, up')).toContainText('replica');
   await scope.server('S1, up').focus();
   await page.keyboard.press('v');
   await expect(scope.panel('Cluster').getByText('leads', { exact: true })).toBeVisible();
 
-  await scope.panel('Inspector').getByRole('button', { name: 'Reconfigure…' }).click();
+  await scope.choose('Actions for this server', /^Reconfigure…/);
   const form = page.getByRole('dialog', { name: 'Reconfigure at S1' });
   const newcomer = form.getByRole('group', { name: 'S4' }).getByRole('checkbox', { name: 'votes' });
   await expect(newcomer).not.toBeChecked();
@@ -102,7 +103,7 @@ test('adding a server by reconfiguration moves the window past the first slot in
 
   for (const value of ['a', 'b', 'c', 'd', 'e', 'f']) await propose(scope, value);
   // A narrow log has no room for the empty slots that the window moves to.
-  await log.getByRole('button', { name: 'Log', exact: true }).click();
+  await log.locator('[tabindex="0"]').first().press('f');
   await stepTo(page, scope.cell(/^S1, slot 6, decided/));
   await stepTo(page, scope.cell(/^S1, applied [67]$/));
   expect(await firstSlot()).toBeGreaterThan(6);
@@ -128,7 +129,7 @@ test('the bug list opens in a page that has loaded no other protocol', async ({ 
   const lab = new BugLab(page);
   await lab.scope.openPaused('pmmc/same-slot');
   await lab.open('Bugs');
-  await lab.scope.panel('Safety').getByRole('switch').first().click();
+  await lab.scope.panel('Bugs').getByRole('switch').first().click();
   await expect(lab.badge).toBeVisible();
 });
 
@@ -182,7 +183,7 @@ test('a request made at an acceptor goes to a replica', async ({ page }) => {
   await scope.openPaused('pmmc/roles');
   const form = page.getByRole('dialog');
   await scope.cell(/^S3, slot 1,/).click();
-  await scope.panel('Inspector').getByRole('button', { name: 'Reconfigure…' }).click();
+  await scope.choose('Actions for this server', /^Reconfigure…/);
   await form.getByRole('button', { name: 'Reconfigure' }).click();
   await expect(scope.panel('Events')).toContainText('S1’s replica proposes reconfigure');
 

@@ -114,8 +114,8 @@ test('a worker that is missing on the server is reported, and a reload resumes t
   await scope.openPaused();
   await scope.step(7);
   await page.route('**/assets/worker-*.js', (route) => route.fulfill({ status: 404 }));
-  await scope.panel('Safety').getByRole('tab', { name: 'Explore' }).click();
-  await scope.panel('Safety').getByRole('button', { name: 'Explore', exact: true }).click();
+  await scope.tab('Explore').click();
+  await scope.panel('Explore').getByRole('button', { name: 'Explore', exact: true }).click();
   await expect(page.getByText('Part of Paxoscope could not be downloaded')).toBeVisible();
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Reload and continue' }).click();
@@ -128,12 +128,12 @@ test('Explore waits for a worker that is slow to download', async ({ page }) => 
   await page.clock.install();
   await scope.openPaused();
   const request = holdRequest(page, '**/assets/worker-*.js');
-  await scope.panel('Safety').getByRole('tab', { name: 'Explore' }).click();
-  await scope.panel('Safety').getByRole('button', { name: 'Explore', exact: true }).click();
+  await scope.tab('Explore').click();
+  await scope.panel('Explore').getByRole('button', { name: 'Explore', exact: true }).click();
   const download = await request;
   await page.clock.fastForward(60_000);
   await download.continue();
-  await expect(scope.panel('Safety')).toContainText('Searched from the beginning');
+  await expect(scope.panel('Explore')).toContainText('Searched from the scenario’s beginning');
 });
 
 test('the run can still be saved after any failure', async ({ page, misdeeds }) => {

@@ -28,14 +28,8 @@ class Safety extends Paxoscope {
     return this.panel('Safety');
   }
 
-  tab(name: string | RegExp) {
-    return this.safety.getByRole('tab', { name });
-  }
-
-  /** With clients, Events and Safety are tabs of one panel. */
-  async openBesideEvents(): Promise<void> {
-    await this.page.getByRole('tab', { name: /^Safety/ }).click();
-    await expect(this.safety).toBeVisible();
+  get requests() {
+    return this.panel('Requests');
   }
 
   async paste(scenario: object): Promise<void> {
@@ -52,10 +46,11 @@ test('properties show their status and link to the event that last exercised the
 }) => {
   const scope = new Safety(page);
   await scope.openPaused();
+  await scope.safety.getByRole('button', { name: 'Safe so far' }).click();
   await expect(scope.safety.getByRole('status')).toHaveText(/^\d+ properties are monitored$/);
   await scope.toEnd();
   await expect(scope.safety.getByRole('status')).toHaveText(/^All \d+ properties hold$/);
-  const rows = scope.safety.getByRole('region', { name: 'Single-decree Paxos' });
+  const rows = scope.safety.getByRole('region', { name: 'Exercised by this run' });
   const agreement = rows.getByRole('listitem').filter({ hasText: 'SD-agreement' });
   await expect(agreement).toContainText('holds');
   const link = agreement.getByRole('button', { name: /^last at event \d+/ });
@@ -71,12 +66,12 @@ test('properties show their status and link to the event that last exercised the
 test('the history of an append shows bars with their linearization points', async ({ page }) => {
   const scope = new Safety(page);
   await scope.openPaused('life-of-an-append');
-  await scope.openBesideEvents();
-  await scope.tab('History').click();
-  await expect(scope.safety).toContainText('No client has called yet');
+
+  await scope.tab('Requests').click();
+  await expect(scope.requests).toContainText('No client has called yet');
   await scope.toEnd();
-  await expect(scope.safety.getByRole('status')).toHaveText('Linearizable: all 2 results');
-  const bars = scope.safety.getByRole('group', { name: /^Client calls/ });
+  await expect(scope.requests.getByRole('status')).toHaveText('Linearizable: all 2 results');
+  const bars = scope.requests.getByRole('group', { name: /^Client calls/ });
   await expect(bars.getByRole('button')).toHaveCount(2);
   await bars.getByRole('button', { name: /^C1 k\+=x: took effect as number 1/ }).focus();
   await page.keyboard.press('ArrowRight');
@@ -84,7 +79,7 @@ test('the history of an append shows bars with their linearization points', asyn
     bars.getByRole('button', { name: 'C2 get k: took effect as number 2; then k held “x”.' }),
   ).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(scope.safety.locator('.call-history-description')).toContainText(
+  await expect(scope.requests.locator('.call-history-description')).toContainText(
     'took effect as number 2',
   );
 });
@@ -113,9 +108,9 @@ test('a violation stops the run; its proof is shown, highlighted and closed', as
 
   // The read returns a stale value.
   await scope.toEnd();
-  await scope.tab('History').click();
-  await expect(scope.safety.getByRole('status')).toHaveText('Not linearizable');
-  await expect(scope.safety).toContainText(
+  await scope.tab('Requests').click();
+  await expect(scope.requests.getByRole('status')).toHaveText('Not linearizable');
+  await expect(scope.requests).toContainText(
     'get x → nothing by C2 cannot be placed: x holds “1” by then; put x=1 by C1 had returned before it began.',
   );
 });
@@ -128,8 +123,12 @@ for (const theme of THEMES) {
     await expect(scope.button('Step')).toBeVisible();
     await scope.paste(OLD_ANSWER);
     await scope.toEnd();
-    await scope.openBesideEvents();
-    await scope.safety.getByRole('button', { name: 'Some order of all calls' }).click();
+    await scope.tab('Safety').click();
+    await scope.safety
+      .getByRole('listitem')
+      .filter({ hasText: 'Some order of all calls' })
+      .getByRole('button', { name: 'Proof' })
+      .click();
     await expect(scope.safety).toContainText('What happened.');
     const read = async () => {
       const { violations } = await axe(page).analyze();
@@ -138,8 +137,8 @@ for (const theme of THEMES) {
       );
     };
     expect(await read()).toEqual([]);
-    await scope.tab('History').click();
-    await expect(scope.safety.getByRole('status')).toHaveText('Not linearizable');
+    await scope.tab('Requests').click();
+    await expect(scope.requests.getByRole('status')).toHaveText('Not linearizable');
     expect(await read()).toEqual([]);
   });
 }

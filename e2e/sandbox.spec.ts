@@ -219,7 +219,7 @@ test('Details keeps what was typed, and has the scenarios and the clock', async 
   const key = page.getByRole('textbox', { name: 'Key' });
   await key.fill('typed');
   await scope.openDetails();
-  await expect(page).toHaveURL(/#view=bench$/);
+  await expect(page).toHaveURL(/#view=bench&details=inspector$/);
   await expect(key).toHaveValue('typed');
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toBeVisible();
   await expect(scope.button('event 0, go to event')).toBeVisible();
@@ -232,7 +232,7 @@ test('the released options for panels still apply', async ({ page }) => {
       .locator('[data-region]')
       .evaluateAll((all) => all.map((one) => one.getAttribute('data-region')));
   await scope.openPaused();
-  expect(await shown()).toEqual([
+  for (const name of [
     'Timeline',
     'Log',
     'Cluster',
@@ -240,7 +240,8 @@ test('the released options for panels still apply', async ({ page }) => {
     'Inspector',
     'Events',
     'Safety',
-  ]);
+  ])
+    await expect(scope.panel(name)).toBeInViewport();
   await page.goto('./#paused&scenario=opening&regions=cluster;timeline,log');
   await expect.poll(shown).toEqual(['Cluster', 'Timeline', 'Log']);
   await page.goto('./#paused&scenario=opening&full=log');

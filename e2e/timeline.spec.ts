@@ -17,7 +17,7 @@ test('dragging the timeline goes back in time, and Follow returns', async ({ pag
   await page.mouse.move(box.x + 250, box.y + box.height - 8, { steps: 4 });
   await page.mouse.up();
   await expect(diagram).not.toHaveText(before);
-  await timeline.getByRole('button', { name: 'Follow' }).click();
+  await scope.button('Follow').click();
   await expect(diagram).toHaveText(before);
 });
 

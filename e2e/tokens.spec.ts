@@ -113,7 +113,7 @@ test('pointing at a rejection, a cell and Min says why', async ({ page }) => {
 test('in the cluster, pointing at a message and the focus on a server say why', async ({
   page,
 }) => {
-  await page.goto('./#view=bench&paused&scenario=two-proposals');
+  await page.goto('./#view=bench&paused&scenario=two-proposals&picture=cluster');
   await new Visitor(page, 'mouse').toEnd();
   const cluster = page.getByRole('region', { name: 'Cluster', exact: true });
   const card = page.locator('.reason-card');

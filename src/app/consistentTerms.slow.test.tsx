@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import { describe, expect, test } from 'vitest';
 import { getAllPageText, renderWithSession, stepTimes } from '../page/renderPage.testkit';
 import { ClusterPanel } from '../panels/cluster/ClusterPanel';
+import { ClusterTable } from '../panels/cluster/ClusterTable';
 import { EventsPanel } from '../panels/events/EventsPanel';
 import { ExploreTab } from '../panels/explore/ExploreTab';
 import { InspectorPanel } from '../panels/inspector/InspectorPanel';
@@ -56,6 +57,7 @@ describe.each(PANELS)('%s', (_, panel) => {
 
 const OTHERS: readonly (readonly [string, ReactElement])[] = [
   ['Cluster', <ClusterPanel key="cluster" />],
+  ['Servers’ table', <ClusterTable key="table" hasOnlyDiscs={false} />],
   ['Events', <EventsPanel key="events" />],
   ['Inspector', <InspectorPanel key="inspector" />],
   ['Properties', <PropertyList key="properties" />],

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { trackLessonProgress } from '../page/course/courseProgress';
 import { createLessonDecks } from '../page/course/lessonDecks';
 import { openPlaylistText } from '../page/course/playlists';
-import { DEFAULT_DETAILS, FULL_DETAILS } from '../page/details';
+import { FULL_DETAILS } from '../page/details';
 import { createDrafts } from '../page/drafts/drafts';
 import { presentDraft } from '../page/drafts/recordDraft';
 import { rescueDrafts, rescuePlaylist } from '../page/drafts/rescueDrafts';
@@ -316,7 +316,7 @@ function createPageLayout(
     ...storage?.load(),
     columns: link.regions,
     full: link.full,
-    details: link.details ?? (view === 'bench' ? FULL_DETAILS : DEFAULT_DETAILS),
+    details: link.details ?? FULL_DETAILS,
     practice: { problem: link.problem, table: link.table },
     view,
   });

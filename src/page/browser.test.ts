@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
-import { browserPreferenceStorage, panelSizeStorage } from './browser';
+import { browserPreferenceStorage } from './browser';
 import { fetchText } from './scenarios/bundledFiles';
 
 function kept(preferences: unknown) {
@@ -32,20 +32,6 @@ test.each<object>([
 test.each([null, 7, [], 'dark'])('%j is ignored as preferences', (wrong) => {
   expect(kept(wrong)).toEqual({});
   expect(browserPreferenceStorage.getInvalidNames?.()).toEqual([]);
-});
-
-test.each(['{bad', 'null', '[7', '"50"', '{"left":"wide"}', '{"left":-5,"middle":105}'])(
-  'panel sizes ignore %s',
-  (damaged) => {
-    panelSizeStorage.setItem('desk', damaged);
-    expect(panelSizeStorage.getItem('desk')).toBeNull();
-  },
-);
-
-test('panel sizes are restored', () => {
-  const sizes = '{"left":34,"middle":42,"right":24}';
-  panelSizeStorage.setItem('desk', sizes);
-  expect(panelSizeStorage.getItem('desk')).toBe(sizes);
 });
 
 describe('a bundled file', () => {

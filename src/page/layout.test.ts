@@ -1,55 +1,61 @@
 import { describe, expect, test } from 'vitest';
 import { decodeScenario } from '../scenario/format';
 import { createTestSession } from '../session/session.testkit';
+import { FULL_DETAILS, PANEL_TABS } from './details';
 import {
   createLayoutStore,
-  getFrontPanel,
-  getShownPanels,
-  PANEL_NAMES,
   parsePanelColumns,
-  setDetailsOpen,
+  parseSavedLayout,
   setMaximizedPanel,
-  setPanelVisible,
+  showDetailsTab,
   showPanel,
+  showPlainSandbox,
   syncLayoutWithLesson,
+  updateDetails,
 } from './layout';
-
-const seen = (layout: ReturnType<typeof createLayoutStore>, hasClerks = false) =>
-  getShownPanels(layout.getState(), hasClerks);
+import { parseUrlOptions } from './url/urlHash';
+import { setHashView } from './url/urlOptions';
 
 describe('the layout', () => {
-  test('shows every panel with Details open, and Key/value only with a client', () => {
-    expect(seen(createLayoutStore(), true)).toEqual(PANEL_NAMES);
-    expect(seen(createLayoutStore())).toEqual(PANEL_NAMES.filter((name) => name !== 'Key/value'));
-  });
-
-  test('adds and removes only the side panels with Details', () => {
-    const layout = createLayoutStore({ view: 'sandbox', hidden: ['Timeline'] });
-    const plain = ['Cluster', 'Log', 'State machines', 'Key/value'];
-    expect(seen(layout, true)).toEqual(plain);
-    setDetailsOpen(layout, true);
-    expect(seen(layout, true)).toEqual([...plain, 'Inspector', 'Events', 'Safety']);
-    setDetailsOpen(layout, false);
-    expect(seen(layout, true)).toEqual(plain);
-  });
-
-  test('never hides its last panel', () => {
-    const layout = createLayoutStore();
-    for (const panel of PANEL_NAMES) setPanelVisible(layout, panel, false);
-    expect(seen(layout, true)).toEqual(['Safety']);
-    setDetailsOpen(layout, false);
-    expect(seen(layout, true)).toEqual(['Cluster']);
+  test('keeps the picture when Details is opened, and the drawer when it is opened again', () => {
+    const layout = createLayoutStore({ view: 'sandbox' });
+    showDetailsTab(layout, 'inspector');
+    expect(layout.getState()).toMatchObject({
+      view: 'bench',
+      details: { drawer: 'closed', showsAll: false },
+    });
+    updateDetails(layout, { drawer: 'events' });
+    showPlainSandbox(layout);
+    showDetailsTab(layout, 'bugs');
+    expect(layout.getState().details).toMatchObject({ tab: 'bugs', drawer: 'events' });
   });
 
   test('reveals a requested panel, wherever it was', () => {
-    const layout = createLayoutStore({ columns: [[['Cluster']]], hidden: ['Safety'], full: 'Log' });
-    showPanel(layout, 'Safety');
-    expect(layout.getState()).toMatchObject({ full: 'Safety', hidden: [], columns: null });
-    expect(getFrontPanel(layout.getState(), ['Events', 'Safety'])).toBe('Safety');
+    const layout = createLayoutStore({ columns: [['Cluster']], full: 'Log' });
+    showDetailsTab(layout, 'safety');
+    expect(layout.getState()).toMatchObject({ full: 'Safety', columns: null });
     setMaximizedPanel(layout, null);
     showPanel(layout, 'Log');
     expect(layout.getState().full).toBeNull();
   });
+
+  test('ignores the hidden panels that earlier releases stored', () => {
+    expect(
+      parseSavedLayout('{"hidden":["Log"],"front":["Events"],"areChartsFolded":true}'),
+    ).toEqual({ areChartsFolded: true });
+  });
+});
+
+test('every state of Details survives its address', () => {
+  for (const tab of PANEL_TABS)
+    for (const drawer of ['closed', 'low', 'events', 'requests'])
+      for (const showsChart of [false, true])
+        for (const showsAll of [false, true]) {
+          const details = { tab, drawer, showsChart, showsAll };
+          const hash = setHashView('#details=bugs&paused', 'bench', details);
+          expect(parseUrlOptions(hash).details ?? FULL_DETAILS).toEqual(details);
+          expect(setHashView(hash, 'sandbox', details)).toBe('#view=sandbox&paused');
+        }
 });
 
 test('a slide’s panels are shown only during that slide', () => {
@@ -75,8 +81,8 @@ test('a slide’s panels are shown only during that slide', () => {
   const layout = createLayoutStore();
   syncLayoutWithLesson(layout, session);
   session.lesson.nextSlide();
-  expect(layout.getState().columns).toEqual([[['Cluster']], [['Log']]]);
-  expect(seen(layout)).toEqual(['Cluster', 'Log']);
+  expect(layout.getState().columns).toEqual([['Cluster'], ['Log']]);
+
   session.lesson.nextSlide();
   expect(layout.getState().columns).toBeNull();
   session.lesson.previousSlide();
@@ -91,10 +97,10 @@ test('a slide’s panels are shown only during that slide', () => {
 });
 
 test.each([
-  ['cluster;timeline,log', [[['Cluster']], [['Timeline'], ['Log']]]],
-  ['Log', [[['Log']]]],
-  ['keyvalue;key/value', [[['Key/value']]]],
-  ['nothing;,;log', [[['Log']]]],
+  ['cluster;timeline,log', [['Cluster'], ['Timeline', 'Log']]],
+  ['Log', [['Log']]],
+  ['keyvalue;key/value', [['Key/value']]],
+  ['nothing;,;log', [['Log']]],
   ['', null],
   ['nothing', null],
 ])('a link asks for the panels %j', (text, columns) => {

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Session } from '../session/session';
 import type { SessionState } from '../session/state/state';
 import type { DetailsSettings, PanelTab } from './details';
-import { FULL_DETAILS } from './details';
+import { DEFAULT_DETAILS, FULL_DETAILS } from './details';
 import type { PracticeLink } from './url/practiceLink';
 
 export const PANEL_NAMES = [
@@ -125,12 +125,16 @@ export function updateDetails(layout: LayoutStore, change: Partial<DetailsSettin
   layout.setState(({ details }) => ({ details: { ...details, ...change } }));
 }
 
-/** Opens Details at one of its panel's tabs. */
+/** Opens Details at one of its panel's tabs. Opened from the plain sandbox, it leaves the picture as it is. */
 export function showDetailsTab(layout: LayoutStore, tab: PanelTab): void {
-  updateDetails(layout, { tab });
   showPanel(layout, tab === 'inspector' ? 'Inspector' : 'Safety');
-  const { view } = layout.getState();
-  if (view === 'sandbox' || view === 'write') layout.setState({ view: 'bench' });
+  layout.setState(({ view, details }) => {
+    const wouldChangePicture = view === 'sandbox' && details.showsAll;
+    return {
+      view: view === 'sandbox' || view === 'write' ? 'bench' : view,
+      details: { ...(wouldChangePicture ? DEFAULT_DETAILS : details), tab },
+    };
+  });
 }
 
 /** Opens the editor on the current run. */
@@ -147,14 +151,9 @@ export function setMaximizedPanel(layout: LayoutStore, panel: PanelName | null):
   layout.setState({ full: panel });
 }
 
-/** Replaces the arrangement that a link or a slide asked for. */
-export function setDetailsOpen(layout: LayoutStore, isOpen: boolean): void {
-  layout.setState(({ details }) => ({
-    view: isOpen ? 'bench' : 'sandbox',
-    columns: null,
-    full: null,
-    details: { ...details, showsAll: false },
-  }));
+/** Closes Details, and any grid that a link or a slide asked for. */
+export function showPlainSandbox(layout: LayoutStore): void {
+  layout.setState({ view: 'sandbox', columns: null, full: null });
 }
 
 /**

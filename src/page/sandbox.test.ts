@@ -6,7 +6,7 @@ import { submitClerkCall } from '../panels/key-value/clerkCalls';
 import { getValueBadge } from '../session/facts/valueBadges';
 import { getActiveLeaders } from '../session/snapshot/leaderView';
 import { getPageCommand } from './commands/pageCommands';
-import { setDetailsOpen, showPanel } from './layout';
+import { showDetailsTab, showPanel } from './layout';
 import { parseUrlOptions } from './url/urlHash';
 
 const FRAME_MS = 50;
@@ -72,7 +72,7 @@ describe('the sandbox', () => {
     const { layout } = (await openSandbox()).session;
     showPanel(layout, 'Log');
     expect(layout.getState().view).toBe('sandbox');
-    showPanel(layout, 'Safety');
+    showDetailsTab(layout, 'safety');
     expect(layout.getState().view).toBe('bench');
   });
 });
@@ -191,7 +191,7 @@ test('Step skips polls and retransmissions to a crashed server, unless Details i
   expect(visited.length).toBeLessThan(state().length - 3);
   run('step-back');
   expect(state().eventIndex).toBe(visited.at(-2));
-  setDetailsOpen(session.layout, true);
+  showDetailsTab(session.layout, 'inspector');
   run('start');
   for (let i = 0; i < 30; i++) run('step');
   expect(state().eventIndex).toBe(30);

@@ -47,7 +47,7 @@ describe('the help', () => {
       rows(title).find(({ keys }) => keys.includes(key))?.description;
     expect(description('Everywhere', 'R')).toBe('Show a PMMC server’s roles or hide its roles');
     expect(description('Everywhere', 'Esc')).toBe(
-      'Show all panels again,\nor clear notices and the selection',
+      'Show all panels again,\nor clear notices and the selection,\nor close Details',
     );
     expect(description('During a lesson', 'Esc')).toBe(
       'Show all panels again,\nor clear notices and the selection,\nor leave the lesson at this event',

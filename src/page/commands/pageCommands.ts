@@ -11,8 +11,8 @@ import {
   type LayoutStore,
   openEditor,
   type PanelName,
-  setDetailsOpen,
   setMaximizedPanel,
+  showPlainSandbox,
   showsOnePicture,
 } from '../layout';
 import type { Command } from './command';
@@ -294,7 +294,7 @@ const COMMANDS = [
       showsOnePicture(layout.getState()) &&
       !isAnythingOpen(state),
     perform({ select }, { layout }) {
-      setDetailsOpen(layout, false);
+      showPlainSandbox(layout);
       // The control that ends a selection closes with the panel.
       select(null);
     },

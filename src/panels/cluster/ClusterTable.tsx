@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import { memo } from 'react';
 import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
+import { ContextMenuButton } from '../../page/components/ContextMenuButton';
 import { usePickServer } from '../../page/hooks/usePickServer';
 import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useSubject } from '../../page/hooks/useSubject';
@@ -80,6 +81,7 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
             )}
           </th>
           <th scope="col">{terms.decided}</th>
+          <td />
         </tr>
       </thead>
       <tbody>
@@ -106,6 +108,7 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
                 </td>
               );
             })}
+            <td>{hasNames && <ContextMenuButton target={formatAddress(row.address)} />}</td>
           </tr>
         ))}
       </tbody>

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { useId } from 'react';
 import { withPerform } from '../../page/clicks/clickActions';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { getCommand } from '../../page/commands/command';
@@ -73,6 +74,7 @@ function MessageRow({ envelope, shownSlot, hasNames }: MessageRowProps): ReactEl
   const deliver = getCommand(MESSAGE_COMMANDS, 'deliver');
   const canDeliver = useSession(({ snapshot }) => deliver.isEnabled(snapshot, id));
   const isSelected = useSession(({ selection }) => isSameTarget(selection, target));
+  const labelId = useId();
   const byHand = withPerform(session, session.actions.performByHand);
   const name = `${text(getMessageTitle(message))} from ${formatAddress(from)} to ${formatAddress(to)}`;
   const slot = getMessageSlot(message) ?? shownSlot;
@@ -101,7 +103,9 @@ function MessageRow({ envelope, shownSlot, hasNames }: MessageRowProps): ReactEl
       >
         <span className="muted">{`${formatAddress(from)} → ${formatAddress(to)}`}</span>{' '}
         {isHeld && <b>held </b>}
-        <MessageText message={message} />
+        <span id={labelId}>
+          <MessageText message={message} />
+        </span>
         {slot !== shownSlot && <span className="muted">{` ${position} ${slot}`}</span>}
       </button>
       <button
@@ -117,7 +121,7 @@ function MessageRow({ envelope, shownSlot, hasNames }: MessageRowProps): ReactEl
         type="button"
         className="button in-flight-action"
         aria-label={hasNames ? text(getMessageAccessibleName(envelope)) : `Drop ${name}`}
-        title="Drop it"
+        aria-describedby={labelId}
         onClick={drop}
       >
         Drop

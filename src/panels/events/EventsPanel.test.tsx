@@ -1,11 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import {
-  getByAccessibleName,
-  pressKey,
-  renderWithSession,
-  stepTimes,
-} from '../../page/renderPage.testkit';
+import { pressKey, renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import { EventsPanel } from './EventsPanel';
 
 const script = [
@@ -13,8 +8,6 @@ const script = [
   { deliver: { from: 'S1', to: 'S2', kind: 'prepare' } },
   { deliver: { from: 'S2', to: 'S1', kind: 'promise' } },
 ];
-
-const frame = () => new Promise((done) => requestAnimationFrame(done));
 
 describe('the events', () => {
   test('are listed up to the cursor, with the last one marked as current', async () => {
@@ -75,7 +68,7 @@ describe('heartbeats', () => {
     expect(texts(page)).toHaveLength(8);
   });
 
-  test('are not listed when hidden, neither as past events nor in flight', async () => {
+  test('are not listed when hidden', async () => {
     const { session, page, act } = await renderWithSession(
       <EventsPanel />,
       { protocol: 'multi' },
@@ -84,33 +77,5 @@ describe('heartbeats', () => {
     await act(() => session.updatePreferences({ heartbeats: 'hidden' }));
     await act(() => stepTimes(session, 5));
     expect(texts(page)[4]).toContain('1 heartbeat event hidden');
-    await act(() => page.querySelectorAll<HTMLElement>('[role="tab"]')[1]?.click());
-    const lines = [...page.querySelectorAll('.in-flight-list li')].map((line) => line.textContent);
-    expect(lines.at(-1)).toBe('2 heartbeats hidden');
-    expect(lines.slice(0, -1).every((line) => line?.startsWith('prepare'))).toBe(true);
-  });
-});
-
-describe('messages in flight', () => {
-  test('have action buttons, after which focus moves to the next message', async () => {
-    const { session, page, act } = await renderWithSession(<EventsPanel />, { peers: 5 }, script);
-    await act(() => stepTimes(session, 1));
-    await act(() => page.querySelectorAll<HTMLElement>('[role="tab"]')[1]?.click());
-    const drop = getByAccessibleName(page, 'Drop: prepare 1.S1, S1 to S2, instance 0');
-    await act(() => drop.focus());
-    await act(() => drop.click());
-    await act(() => {});
-    await frame();
-    expect(session.store.getState().snapshot.world.wires).toHaveLength(3);
-    expect(document.activeElement?.getAttribute('aria-label')).toBe(
-      'Drop: prepare 1.S1, S1 to S3, instance 0',
-    );
-    const hold = getByAccessibleName(page, 'Hold: prepare 1.S1, S1 to S4, instance 0');
-    await act(() => hold.focus());
-    await act(() => hold.click());
-    await frame();
-    expect(document.activeElement?.getAttribute('aria-label')).toBe(
-      'Release: prepare 1.S1, S1 to S4, instance 0',
-    );
   });
 });

@@ -24,42 +24,59 @@ const script = [
 const texts = (page: HTMLElement, selector: string) =>
   [...page.querySelectorAll(selector)].map((element) => element.textContent);
 
+const getShown = (page: HTMLElement) =>
+  [...page.querySelectorAll('select')].map(({ value }) => value).join(' ');
+const click = (page: HTMLElement, label: string) =>
+  [...page.querySelectorAll('button')].find((one) => one.textContent === label).click();
+const getMarked = (page: HTMLElement) =>
+  texts(page, '[aria-current="step"]').map((text) => text.trim());
+
 describe('the inspector', () => {
-  test('follows the run: server, role and pseudocode line of the current event', async () => {
+  test('follows the run: server, role and lines of the current event', async () => {
     const { session, page, act } = await renderWithSession(<InspectorPanel />, {}, script);
-    expect(page.textContent).toContain('following the run');
     await act(() => stepTimes(session, 2));
-    expect(page.querySelector('h3')?.textContent).toContain('S2 · instance 0');
-    expect(page.querySelector('[role="tab"][aria-selected="true"]')?.textContent).toBe('Acceptor');
-    expect(texts(page, '[aria-current="step"]')).toContain('promised = ballot');
-    expect(page.querySelector('.state-row')).toBeNull();
+    expect(getShown(page)).toBe('2 acceptor');
+    expect(page.textContent).toContain('received prepare 1.S1 from S1');
+    expect(getMarked(page)).toContain('if ballot > promised: 1.S1 > none? yes');
     await act(() => stepTimes(session, 1));
-    expect(page.querySelector('h3')?.textContent).toContain('S1 · instance 0');
+    expect(getShown(page)).toBe('1 proposer');
+    expect(page.textContent).toContain('Votes received from S1: needs 1 more');
   });
 
-  test('keeps showing the selection until told to follow the run again', async () => {
+  test('keeps a chosen role and its server until they are unpinned', async () => {
     const { session, page, act } = await renderWithSession(<InspectorPanel />, {}, script);
-    await act(() => session.select({ kind: 'server', server: 3 }));
-    await act(() => stepTimes(session, 3));
-    expect(page.querySelector('h3')?.textContent).toContain('S3');
-    const follow = [...page.querySelectorAll('button')].find(
-      ({ textContent }) => textContent === 'Follow the run',
-    );
-    await act(() => follow?.click());
-    expect(page.querySelector('h3')?.textContent).toContain('S1');
-  });
-
-  test('keeps the chosen tab until told to follow the run again', async () => {
-    const { session, page, act } = await renderWithSession(<InspectorPanel />, {}, script);
-    const click = (label: string) =>
-      act(() =>
-        [...page.querySelectorAll('button')].find((one) => one.textContent === label)?.click(),
-      );
-    await click('Learner');
+    await act(() => {
+      const role = page.querySelectorAll('select')[1];
+      role.value = 'acceptor';
+      role.dispatchEvent(new Event('change', { bubbles: true }));
+    });
     await act(() => stepTimes(session, 2));
-    expect(texts(page, '[aria-selected="true"]')).toEqual(['Learner']);
-    await click('Follow the run');
-    expect(texts(page, '[aria-selected="true"]')).toEqual(['Acceptor']);
+    expect(getShown(page)).toBe('1 acceptor');
+    expect(page.textContent).toContain('Earlier, at event 1');
+    expect(getMarked(page)).toEqual([]);
+    await act(() => click(page, 'Unpin'));
+    expect(getShown(page)).toBe('2 acceptor');
+  });
+
+  test('shows another role that ran until the next step', async () => {
+    const { session, page, act } = await renderWithSession(<InspectorPanel />, {}, script);
+    await act(() => stepTimes(session, 1));
+    await act(() => click(page, 'Acceptor'));
+    expect(page.textContent).toContain('received its own server’s message');
+    await act(() => stepTimes(session, 2));
+    expect(getShown(page)).toBe('1 proposer');
+  });
+
+  test('says that a server which only learned the decision did not propose', async () => {
+    const { session, page, act } = await renderWithSession(<InspectorPanel />, {}, [
+      ...script,
+      deliver('S1', 'S2', 'decided'),
+    ]);
+    await act(() => stepTimes(session, 6));
+    await act(() => session.pickRole('proposer'));
+    expect(page.textContent).toContain('It did not propose');
+    await act(() => session.select({ kind: 'server', server: 1 }));
+    expect(page.textContent).not.toContain('It did not propose');
   });
 
   test('says why a message was sent, and names the majority behind it', async () => {
@@ -95,16 +112,14 @@ describe('the inspector', () => {
       [request, request],
     );
     await act(() => stepTimes(session, 2));
-    expect(page.querySelector('h3')?.textContent).toContain('S2 · slot 1');
+    expect(page.textContent).toContain('slot 1 is decided by');
   });
 
-  test('has a button for each command that is possible', async () => {
+  test('crashes its server, and then offers to restart it', async () => {
     const { session, page, act } = await renderWithSession(<InspectorPanel />, {}, script);
-    const kill = page.querySelector<HTMLElement>('.actions button');
-    expect(kill?.textContent).toContain('Crash');
-    await act(() => kill?.click());
+    await act(() => click(page, 'Crash'));
     expect(session.store.getState().snapshot.world.nodes[0]?.status).toBe('crashed');
-    expect(page.textContent).toContain('crashed');
+    expect(page.textContent).toContain('S1 crashes');
     expect(page.textContent).toContain('Restart');
   });
 });
@@ -113,9 +128,6 @@ describe('the inspector of Multi-Paxos', () => {
   const cluster = { protocol: 'multi' };
   const lines = (page: HTMLElement) =>
     texts(page, '.slides-line').map((line) => line?.replace(/\s+/g, ' ').trim());
-  const tabs = '[role="tab"]';
-  const open = (page: HTMLElement) =>
-    page.querySelector('[role="tab"][aria-selected="true"]')?.textContent;
 
   test('lists a server’s state in the notation of the lecture slides', async () => {
     const { session, page, act } = await renderWithSession(
@@ -124,7 +136,7 @@ describe('the inspector of Multi-Paxos', () => {
       TAKEOVER_SCRIPT,
     );
     await act(() => stepTimes(session, STEP_SLOT_2_DECIDED));
-    expect(page.querySelector('h3')?.textContent).toContain('S3 · slot 2');
+    expect(getShown(page)).toBe('3 leader');
     expect(lines(page)).toEqual([
       'Ballot: 1.S3',
       'Active: true leading',
@@ -149,12 +161,16 @@ describe('the inspector of Multi-Paxos', () => {
       TAKEOVER_SCRIPT,
     );
     await act(() => stepTimes(session, STEP_S3_LEADS));
-    expect(texts(page, tabs)).toEqual(['Leader', 'Acceptor', 'Learner']);
-    expect(open(page)).toBe('Leader');
-    expect(texts(page, '[aria-current="step"]')).toContain('fill each gap with a no-op');
+    expect(texts(page, '[aria-label="Inspected role"] option')).toEqual([
+      'Leader',
+      'Acceptor',
+      'Learner',
+    ]);
+    expect(getShown(page)).toBe('3 leader');
+    expect(getMarked(page)).toContain('fill each gap with a no-op');
     await act(() => stepTimes(session, 1));
-    expect(open(page)).toBe('Acceptor');
-    expect(texts(page, '[aria-current="step"]')).toContain('accepted[slot] = (ballot, value)');
+    expect(getShown(page)).toBe('2 acceptor');
+    expect(getMarked(page)).toContain('accepted[slot] = (ballot, value) 1.S3 B');
   });
 
   test('shows the replies to a leader for the slot selected in the log', async () => {
@@ -238,9 +254,8 @@ describe('the inspector of Multi-Paxos', () => {
     await act(() => stepTimes(session, STEP_SLOT_2_DECIDED));
     await act(() => session.select({ kind: 'event', depth: STEP_SLOT_2_DECIDED }));
     expect(page.querySelector('.headline')?.textContent).toContain('S3 now knows that 2 of 3');
-    expect(texts(page, 'section section h4')).toEqual(['Leader', 'Learner']);
-    expect(texts(page, '[aria-current="step"]')).toContain(
-      'apply decided slots in order, up to a hole',
-    );
+    expect(getShown(page)).toBe('3 leader');
+    await act(() => click(page, 'Learner'));
+    expect(getMarked(page)).toContain('apply decided slots in order, up to a hole');
   });
 });

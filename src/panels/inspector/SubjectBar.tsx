@@ -4,6 +4,7 @@ import { memo } from 'react';
 import { useStore } from 'zustand';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { getCommand } from '../../page/commands/command';
+import { dispatchKey } from '../../page/commands/keyDispatch';
 import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
 import { ContextMenuButton } from '../../page/components/ContextMenuButton';
 import { usePickServer } from '../../page/hooks/usePickServer';
@@ -94,10 +95,13 @@ export const SubjectBar = memo(function SubjectBar({
             className="button"
             title={`${formatAddress(server)}: ${command.hint}`}
             onClick={() => command.perform(session, server)}
+            onKeyDown={(event) =>
+              dispatchKey(session, SERVER_COMMANDS, server, event) && event.preventDefault()
+            }
           >
             {command.label}
           </button>
-          <ContextMenuButton target={formatAddress(server)} />
+          <ContextMenuButton target="this server" />
         </div>
       </ClusterContextMenu>
     </div>

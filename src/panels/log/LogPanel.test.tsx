@@ -253,7 +253,7 @@ describe('the log of a stable leader', () => {
       currentSlot: 2,
     });
     expect(getByAccessibleName(page, 'S3, slot 2, empty').dataset.lit).toBe('selection');
-    expect(session.layout.getState().front).not.toContain('Inspector');
+    expect(session.store.getState().form).toBeNull();
   });
 
   test.each(['.log-column[data-seq="1"]', '.log-chosen [data-seq="1"]', '.log-why'])(
@@ -270,7 +270,7 @@ describe('the log of a stable leader', () => {
       expect(session.store.getState().selection).toEqual({ kind: 'instance', seq: 1 });
       expect(session.layout.getState()).toMatchObject({
         view: 'bench',
-        front: ['Inspector', 'Cluster'],
+        details: { tab: 'inspector' },
       });
     },
   );

@@ -1,10 +1,18 @@
 // @vitest-environment happy-dom
 import { act as reactAct } from 'react';
 import { describe, expect, test, vi } from 'vitest';
+import { useStore } from 'zustand';
 import { ProblemAlert } from '../../app/notices/ProblemAlert';
+import { useSessionPart } from '../../page/hooks/useSession';
+import { showDetailsTab } from '../../page/layout';
 import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import { SMALL_QUORUM_CLUSTER, TWO_DECISIONS_SCRIPT } from '../../session/views/safety.testkit';
-import { SafetyPanel } from './SafetyTab';
+import { SafetyTab } from './SafetyTab';
+
+function OpenTab() {
+  const { tab } = useStore(useSessionPart('layout')).details;
+  return <SafetyTab tab={tab === 'inspector' ? 'safety' : tab} />;
+}
 
 const row = (page: HTMLElement, id: string) =>
   page.querySelector<HTMLElement>(`[data-property="${id}"]`);
@@ -21,21 +29,20 @@ const script = [start, { deliver: { kind: 'prepare', to: 'S2' } }];
 
 describe('the properties', () => {
   test('are untested before anything happens', async () => {
-    const { page } = await renderWithSession(<SafetyPanel />, {}, script);
+    const { page } = await renderWithSession(<OpenTab />, {}, script);
     expect(page.querySelector('[role="status"]')?.textContent).toMatch(
       /^\d+ properties are monitor/,
     );
     expect(row(page, 'SD-agreement')?.textContent).toContain('not exercised yet');
-    expect(page.querySelector('[role="tab"]')?.textContent).toBe('Properties');
   });
 
   test('of PMMC include its configurations and leases', async () => {
-    const { page } = await renderWithSession(<SafetyPanel />, { protocol: 'pmmc' }, []);
+    const { page } = await renderWithSession(<OpenTab />, { protocol: 'pmmc' }, []);
     expect(row(page, 'PM-window')?.textContent).toContain('WINDOW');
   });
 
   test('hold, and link to the event that last checked them', async () => {
-    const { session, page, act } = await renderWithSession(<SafetyPanel />, {}, script);
+    const { session, page, act } = await renderWithSession(<OpenTab />, {}, script);
     await act(() => stepTimes(session, 2));
     expect(page.querySelector('[role="status"]')?.textContent).toMatch(/^All \d+ properties hold$/);
     const promises = row(page, 'SD-promise-monotone');
@@ -47,7 +54,7 @@ describe('the properties', () => {
 
   test('are followed by the conditions that a run should reach', async () => {
     const { session, page, act } = await renderWithSession(
-      <SafetyPanel />,
+      <OpenTab />,
       SMALL_QUORUM_CLUSTER,
       TWO_DECISIONS_SCRIPT,
     );
@@ -62,7 +69,7 @@ describe('a violated property', () => {
   const view = (
     <>
       <ProblemAlert />
-      <SafetyPanel />
+      <OpenTab />
     </>
   );
 
@@ -77,6 +84,7 @@ describe('a violated property', () => {
       /^Safety violated: \d of \d+/,
     );
     const broken = row(page, 'SD-agreement');
+    expect(page.querySelector('[data-property]')?.getAttribute('data-state')).toBe('broken');
     expect(broken?.textContent).not.toContain('S2 considered B decided');
     const toggle = button(broken, 'Proof');
     expect(toggle.getAttribute('aria-expanded')).toBe('false');
@@ -150,8 +158,8 @@ describe('a violated property', () => {
     });
     await act(() => button(row(page, 'SD-agreement'), 'Find the shortest run').click());
     await reactAct(() => vi.dynamicImportSettled());
-    await act(() => session.safety.setState({ tab: 'properties' }));
-    await act(() => session.safety.setState({ tab: 'explore' }));
+    await act(() => showDetailsTab(session.layout, 'safety'));
+    await act(() => showDetailsTab(session.layout, 'explore'));
     expect(explorer.asked.map(({ request }) => request)).toMatchObject([
       { aim: { kind: 'violation', property: 'SD-agreement' }, shortest: true },
     ]);

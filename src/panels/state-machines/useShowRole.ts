@@ -14,7 +14,7 @@ export function useShowRole(): (choice: ServerRoleChoice, as: 'code' | 'chart') 
   return function showRole({ server, role }, as) {
     pickServer(server);
     pickRole(role);
-    updateDetails(layout, { showsChart: as === 'chart' });
     showDetailsTab(layout, 'inspector');
+    updateDetails(layout, { showsChart: as === 'chart' });
   };
 }

@@ -6,7 +6,23 @@ import {
   renderWithSession,
   stepTimes,
 } from '../../page/renderPage.testkit';
+import { Menu } from '../../ui/Menu';
 import { TimelinePanel } from './TimelinePanel';
+import { FollowButton, TimelineToggles } from './TimelineTools';
+import { useTimelineView } from './useTimelineView';
+
+function TimelineWithTools() {
+  const view = useTimelineView();
+  return (
+    <>
+      <Menu trigger={<button type="button" className="panel-menu" />}>
+        <TimelineToggles view={view} />
+      </Menu>
+      <FollowButton view={view} />
+      <TimelinePanel />
+    </>
+  );
+}
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 const deliver = (kind: string, from: string, to: string) => ({ deliver: { kind, from, to } });
@@ -36,7 +52,7 @@ const TWO_LEADERS = [
 ];
 
 const open = async () => {
-  const shown = await renderWithSession(<TimelinePanel />, { protocol: 'multi' }, TWO_LEADERS);
+  const shown = await renderWithSession(<TimelineWithTools />, { protocol: 'multi' }, TWO_LEADERS);
   await shown.act(() => stepTimes(shown.session, TWO_LEADERS.length));
   return shown;
 };
@@ -54,7 +70,8 @@ const IN_FLIGHT = 'p2a 1.S1, S1 to S2, slot 1: A';
 /** The whole run, because the test's panel is narrow. */
 async function openWholeRun() {
   const shown = await open();
-  await shown.act(() => click(getByAccessibleName(shown.page, 'Show the whole run')));
+  await shown.act(() => shown.page.querySelector<SVGElement>('.timeline > svg')?.focus());
+  await shown.act(() => pressKey('0'));
   return shown;
 }
 
@@ -121,16 +138,12 @@ describe('the timeline of Multi-Paxos', () => {
   });
 });
 
-test('the filter leaves only the messages of one instance', async () => {
+test('selecting an instance leaves only its messages', async () => {
   const script = [0, 1].map((seq) => ({ start: { peer: 'S1', seq, value: 'x' } }));
   const { session, page, act } = await renderWithSession(<TimelinePanel />, {}, script);
   await act(() => stepTimes(session, 2));
   expect(names(page)).toHaveLength(4);
-  const select = getByAccessibleName(page, 'Filter by instance') as HTMLSelectElement;
-  await act(() => {
-    select.value = '0';
-    select.dispatchEvent(new Event('change', { bubbles: true }));
-  });
+  await act(() => session.select({ kind: 'instance', seq: 0 }));
   expect(names(page).toSorted()).toEqual([
     'prepare 1.S1, S1 to S2, instance 0',
     'prepare 1.S1, S1 to S3, instance 0',

@@ -42,7 +42,8 @@ export function useTimelineView() {
   const scenario = useSession((state) => state.scenario);
   const [view, update] = useViewState(scenario);
   const layout = useSessionPart('layout');
-  const showsAllSlots = useShowsAllDetails() || view.showsAllSlots;
+  const showsAllDetails = useShowsAllDetails();
+  const showsAllSlots = showsAllDetails || view.showsAllSlots;
   const showsRoutine = useSession(({ preferences }) => preferences.heartbeats === 'full');
   const showsPolls = useSession(({ preferences }) => preferences.polls) && showsRoutine;
   const filter = useMemo<TimelineFilter>(
@@ -55,7 +56,7 @@ export function useTimelineView() {
     showsAllSlots,
     toggleAllSlots(): void {
       update({ showsAllSlots: !showsAllSlots });
-      updateDetails(layout, { showsAll: false });
+      if (showsAllDetails) updateDetails(layout, { showsAll: false });
       showPicture('messages');
     },
     filter,

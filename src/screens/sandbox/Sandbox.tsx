@@ -7,7 +7,7 @@ import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { usePageSession } from '../../page/hooks/useSession';
-import { setDetailsOpen } from '../../page/layout';
+import { showPlainSandbox } from '../../page/layout';
 import { ActiveBugsBanner } from '../../panels/safety/bugs/ActiveBugsBanner';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -37,9 +37,7 @@ export function Sandbox(): ReactElement {
   const [panels, size] = useElementSize<HTMLDivElement>();
   // The picture stays until Details has arrived. If it cannot be downloaded, it closes again.
   const isPlain = showsOnePicture && view === 'sandbox';
-  const details = useDownload(isPlain ? null : loadDetails, () =>
-    setDetailsOpen(session.layout, false),
-  );
+  const details = useDownload(isPlain ? null : loadDetails, () => showPlainSandbox(session.layout));
   usePrefetch(loadDetails);
   useKeyboardShortcuts();
   return (
@@ -59,7 +57,7 @@ export function Sandbox(): ReactElement {
                   <div className="sandbox-caption">
                     <NarrationBar />
                   </div>
-                  {isEmbedded && showsOnePicture && <EmbedHint />}
+                  {isEmbedded && isPlain && <EmbedHint />}
                 </div>
                 <CaptionTools />
               </div>

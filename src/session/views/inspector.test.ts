@@ -4,16 +4,9 @@ import { renderPhrase } from '../../paxos/phrase';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { getHighlight } from '../facts/highlight';
-import {
-  STEP_SLOT_1_DECIDED,
-  STEP_SLOT_2_DECIDED,
-  TAKEOVER_SCRIPT,
-} from '../facts/takeoverScripts.testkit';
 import { type Branch, createBranch } from '../history/branch';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
-import { findLastActiveRole } from './actingRoles';
-import { getEventServer } from './eventServer';
-import { getInspectorSubject, inspectServer } from './inspector';
+import { inspectServer } from './inspector';
 
 function branchOf(cluster: object, script: readonly unknown[], max = 400): Branch {
   const settings = { protocol: 'basic', peers: 3, ...cluster };
@@ -44,9 +37,6 @@ describe('a basic Paxos server', () => {
     const table = blocks.find((block) => block.kind === 'table');
     const footnote = blocks.find((block) => block.kind === 'footnote');
     return {
-      registers: blocks
-        .find((block) => block.kind === 'registers')
-        ?.registers.map(({ text }) => text),
       columns: table?.columns.map(({ label, count }) => count ?? label),
       replies: table?.rows.map((cells) => cells.map(({ text }) => text).join(' | ')),
       retry: footnote && 'text' in footnote && renderPhrase(footnote.text),
@@ -54,12 +44,7 @@ describe('a basic Paxos server', () => {
   }
 
   test('that was never called is blank', () => {
-    expect(inspect(manual(start('S1', 'x')), 2)).toEqual({
-      registers: ['–', '–', '–', '–'],
-      columns: ['needs 2', 0, 0],
-      replies: ['– | –', '– | –', '– | –'],
-      retry: 'No retry timer is running.',
-    });
+    expect(inspect(manual(start('S1', 'x')), 2)).toEqual({});
   });
 
   test('that proposes shows each reply', () => {
@@ -71,7 +56,6 @@ describe('a basic Paxos server', () => {
       deliver('S2', 'S1', 'accepted'),
     );
     expect(inspect(branch, 1)).toEqual({
-      registers: ['1.S1', '1.S1', 'x', 'x'],
       columns: ['needs 2', 2, 2],
       replies: ['no vote | accepted', 'no vote | accepted', '… | …'],
       retry: 'No retry timer is running.',
@@ -100,87 +84,8 @@ describe('a basic Paxos server', () => {
     expect(inspect(second, 1).retry).toMatch(/^Retries when you fire its timer/);
   });
 
-  test('that has crashed shows its persisted state and no proposer', () => {
-    expect(inspect(manual(start('S1', 'x'), { kill: 'S1' }), 1)).toMatchObject({
-      registers: ['1.S1', '–', '–', '–'],
-      columns: ['needs –', 0, 0],
-    });
-  });
-});
-
-describe('the inspector’s subject', () => {
-  const branch = manual(start('S1', 'x'), deliver('S1', 'S2', 'prepare'), {
-    partition: [['S1'], ['S2', 'S3']],
-  });
-  const standing = () => ({
-    eventIndex: branch.eventIndex,
-    currentSlot: 0,
-    trace: branch.trace,
-    records: branch,
-  });
-
-  test('is the active server when nothing is selected, skipping events that involve no server', () => {
-    expect(getEventServer(branch.eventIndex, branch.trace, branch)).toBeNull();
-    expect(getInspectorSubject(null, standing())).toEqual({
-      kind: 'server',
-      server: 2,
-      seq: 0,
-      following: true,
-    });
-    expect(findLastActiveRole({ server: 2, seq: 0 }, branch.eventIndex, branch)).toBe('acceptor');
-    expect(findLastActiveRole({ server: 3, seq: 0 }, branch.eventIndex, branch)).toBeNull();
-  });
-
-  test('is the selection', () => {
-    expect(getInspectorSubject({ kind: 'cell', server: 3, seq: 7 }, standing())).toMatchObject({
-      server: 3,
-      seq: 7,
-      following: false,
-    });
-    expect(getInspectorSubject({ kind: 'server', server: 3 }, standing())).toMatchObject({
-      server: 3,
-      seq: 0,
-      following: false,
-    });
-    expect(getInspectorSubject({ kind: 'message', id: 1 }, standing())).toMatchObject({
-      kind: 'message',
-      message: { id: 1 },
-    });
-  });
-
-  test('is the active server again after a fork removes the selection', () => {
-    expect(getInspectorSubject({ kind: 'message', id: 99 }, standing())).toMatchObject({
-      following: true,
-    });
-    expect(getInspectorSubject({ kind: 'event', depth: 99 }, standing())).toMatchObject({
-      following: true,
-    });
-  });
-});
-
-describe('with a leader, the inspector', () => {
-  const branch = branchOf({ protocol: 'multi', delivery: 'manual' }, TAKEOVER_SCRIPT);
-  const settings = (eventIndex: number) => {
-    branch.seek(eventIndex);
-    const { trace } = branch;
-    const subject = getInspectorSubject(null, {
-      eventIndex,
-      currentSlot: 1,
-      trace,
-      records: branch,
-    });
-    const server = subject.kind === 'server' ? subject.server : 0;
-    return [subject, findLastActiveRole({ server, seq: null }, eventIndex, branch)] as const;
-  };
-
-  test('shows the event’s slot and opens the role in the headline', () => {
-    expect(settings(STEP_SLOT_2_DECIDED)).toMatchObject([{ server: 3, seq: 2 }, 'leader']);
-    expect(settings(STEP_SLOT_2_DECIDED - 1)).toMatchObject([{ server: 2, seq: 2 }, 'acceptor']);
-    expect(settings(STEP_SLOT_1_DECIDED)).toMatchObject([{ server: 3, seq: 1 }, 'leader']);
-  });
-
-  test('shows the focused slot when the event has none', () => {
-    expect(settings(2)).toMatchObject([{ server: 1, seq: 1 }, 'leader']);
+  test('that has crashed shows no proposer', () => {
+    expect(inspect(manual(start('S1', 'x'), { kill: 'S1' }), 1)).toEqual({});
   });
 });
 

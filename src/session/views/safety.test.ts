@@ -44,10 +44,14 @@ describe('the properties', () => {
     }
   });
 
-  test('keep their order before and after they are checked', () => {
+  test('are all listed, with the exercised ones first', () => {
     const branch = playToEnd(APPEND, SERVICE);
     const before = branch.snapshotAt(0);
-    expect(before && idsOf(before)).toEqual(idsOf(branch.snapshot));
+    expect(before && idsOf(before).toSorted()).toEqual(idsOf(branch.snapshot).toSorted());
+    const states = getSafetyView(branch.snapshot).groups.flatMap(({ properties }) =>
+      properties.map(({ state }) => state),
+    );
+    expect(states.join(' ')).toMatch(/^(holds )+(untested ?)+$/);
   });
 
   test('report the event that last checked them', () => {

@@ -28,6 +28,7 @@ export function DetailsPanel(): ReactElement {
       data-tab={tab}
       style={{ '--servers': serverCount } as CSSProperties}
     >
+      <h2 className="visually-hidden">Details</h2>
       <div className="details-panel-head">
         <PanelTabs tabs={PANEL_TABS} open={tab} prefix={prefix} />
         <button

@@ -81,9 +81,11 @@ export function SandboxPicture({ size, panel, drawer }: SandboxPictureProps): Re
 function useClusterForRoles(): void {
   const choosePicture = useSessionPart('choosePicture');
   const expandedServer = useSession(getExpandedServer);
+  const scenario = useSession((state) => state.scenario);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run forgets the picture, but not the server
   useEffect(() => {
     if (expandedServer !== null) choosePicture('cluster');
-  }, [expandedServer, choosePicture]);
+  }, [expandedServer, choosePicture, scenario]);
 }
 
 function ClusterAndLog({ children }: { readonly children: ReactNode }): ReactElement {

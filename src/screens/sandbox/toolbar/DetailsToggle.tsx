@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { useCommand } from '../../../page/hooks/useCommand';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { setDetailsOpen, showDetailsTab } from '../../../page/layout';
+import { showDetailsTab, showPlainSandbox } from '../../../page/layout';
 
 /** Opens or closes the side panel. After a violation, it opens on Safety. */
 export function DetailsToggle(): ReactElement {
@@ -13,7 +13,7 @@ export function DetailsToggle(): ReactElement {
   function toggle(): void {
     if (isOpen) close.perform();
     else {
-      setDetailsOpen(layout, true);
+      showPlainSandbox(layout);
       showDetailsTab(layout, isViolated ? 'safety' : 'inspector');
     }
   }

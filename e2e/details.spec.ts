@@ -1,0 +1,155 @@
+import type { Locator, Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } });
+
+/** A new sandbox with Details open, in which time passes only by the user's clicks. */
+async function openDetails(page: Page, protocol = 'basic'): Promise<Paxoscope> {
+  const scope = new Paxoscope(page);
+  await page.clock.install();
+  await page.goto(`./#view=sandbox&protocol=${protocol}`);
+  await scope.openDetails();
+  await scope.stopClock();
+  await scope.button('Put').click();
+  await scope.button('Pause').click();
+  await page.clock.resume();
+  return scope;
+}
+
+const markedLines = (scope: Paxoscope): Locator =>
+  scope.panel('Inspector').locator('.step-code > [aria-current]');
+const row = (scope: Paxoscope, server: string): Locator =>
+  scope.panel('Cluster').getByRole('row', { name: new RegExp(`^${server},`) });
+
+/** Presses the list's first Deliver or Fire until nothing is left to do. */
+async function playOut(scope: Paxoscope): Promise<void> {
+  const next = scope
+    .panel('Cluster')
+    .getByRole('button', { name: /^(Deliver|Fire) / })
+    .first();
+  const waiting = scope.panel('Key/value').getByText('waiting');
+  for (let clicks = 0; clicks < 80 && (await waiting.count()) > 0; clicks++) await next.click();
+  await expect(waiting).toHaveCount(0);
+}
+
+test('a race is played by hand, and the code and the table say why', { tag: '@fast' }, async ({
+  page,
+}) => {
+  const scope = await openDetails(page);
+  const deliver = (name: string) => scope.button(`Deliver ${name}`).click();
+  const firstDeliver = page.getByRole('button', { name: /^Deliver / }).first();
+  const place = await firstDeliver.boundingBox();
+  await firstDeliver.click();
+  await deliver('prepare 1.S1 from S1 to S2');
+  await deliver('promise 1.S1 from S2 to S1');
+  await expect(page.locator('.toast')).toHaveCount(0);
+  expect(await firstDeliver.boundingBox()).toEqual(place);
+
+  await scope.button('C1 Requests and clients').click();
+  await scope.button('+ Client').click();
+  await scope.choose('Request options', /^S3, or/);
+  await scope.narration.click();
+  await page.getByRole('combobox', { name: 'Client', exact: true }).selectOption('C2');
+  await scope.button('Put').click();
+  await expect(scope.button('Play')).toBeVisible();
+  await page.getByRole('button', { name: /^Deliver request .* from C2 to S3/ }).click();
+  await deliver('prepare 1.S3 from S3 to S2');
+  await deliver('accept 1.S1 from S1 to S2');
+  await expect(markedLines(scope)).toContainText(['1.S1 ≥ 1.S3? no', 'reply reject']);
+  await expect(row(scope, 'S2').getByRole('cell')).toContainText(['1.S3', '–', '–']);
+  await expect(row(scope, 'S2')).toHaveAttribute('aria-current', 'true');
+  await expect(scope.button('Machines of S2')).toBeVisible();
+
+  await deliver('prepare 1.S3 from S3 to S1');
+  await deliver('promise 1.S3 from S1 to S3');
+  await expect(markedLines(scope)).toContainText(['2 ≥ 2? yes', 'highest ballot 1.S1 a=x']);
+  await expect(row(scope, 'S3').locator('[data-changed="true"]')).toHaveText('1.S3 a=x');
+  await playOut(scope);
+
+  await scope.server('S2, up').click();
+  for (let request = 0; request < 2; request++) {
+    await scope.button('Put').click();
+    await scope.toEnd();
+  }
+  await scope.select('Inspected role', 'Done and Min');
+  await expect(scope.panel('Inspector')).toContainText(
+    /lowest Done of all servers \+ 1 (−1 \+ 1 = 0|0 \+ 1 = 1)/,
+  );
+  await expect(
+    scope.panel('Inspector').getByRole('row').last().getByRole('cell').nth(1),
+  ).toContainText('lowest');
+});
+
+for (const protocol of ['basic', 'multi', 'pmmc'])
+  test(`${protocol}: the marked lines and the table need no scrolling at any step of a Put`, async ({
+    page,
+  }) => {
+    const scope = await openDetails(page, protocol);
+    const table = scope.panel('Cluster').getByRole('table');
+    const place = await table.boundingBox();
+    await expect(table).toBeInViewport({ ratio: 1 });
+    let seen = 0;
+    for (let step = 0; step < 32; step++) {
+      await scope.step();
+      const bottoms = await markedLines(scope).evaluateAll((all) =>
+        all.map((line) => line.getBoundingClientRect().bottom),
+      );
+      expect(Math.max(...bottoms)).toBeLessThanOrEqual(place.y);
+      expect(await table.boundingBox()).toEqual(place);
+      seen += bottoms.length;
+    }
+    expect(seen).toBeGreaterThan(30);
+  });
+
+test('a reload and a link restore the panel and the drawer, and Escape closes them', async ({
+  page,
+}) => {
+  const scope = await openDetails(page);
+  await scope.step(9);
+  await scope.tab('Bugs').click();
+  await scope.tab('Requests').click();
+  async function expectRestored(): Promise<void> {
+    await expect(scope.panel('Bugs')).toBeVisible();
+    await expect(scope.panel('Requests')).toBeVisible();
+    await expect(scope.position).toHaveValue('10');
+    await expect(scope.panel('Timeline')).toContainText('majority');
+  }
+  await page.reload();
+  await expectRestored();
+  await scope.button('Share').click();
+  const field = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(field).toHaveValue(/run=/);
+  const link = await field.inputValue();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expectRestored();
+  await page.keyboard.press('Escape');
+  await expect(scope.button('Details')).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('Explore starts at the latest request, and an experiment says that it disables a bug', async ({
+  page,
+}) => {
+  const scope = await openDetails(page);
+  await scope.toEnd();
+  await scope.tab('Bugs').click();
+  await page.getByRole('switch', { name: 'The acceptor ignores its promise' }).click();
+  await scope.tab('Explore').click();
+  await expect(page.getByRole('radio', { name: 'The latest request' })).toBeChecked();
+  await scope.button('Explore').click();
+  await expect(scope.panel('Explore')).toContainText(/Rule broken in \d+ steps/);
+  await scope.choose('Experiments', /^Race two proposers/);
+  await expect(page.locator('.toast')).toContainText('Bug disabled for this experiment');
+});
+
+test('a message’s card gives way to its menu', async ({ page }) => {
+  const scope = await openDetails(page);
+  await scope.toEnd();
+  await scope.button('Details').click();
+  await scope.pointAtArrow(/^promise 1\.S1, S2 to S1/);
+  await expect(page.locator('.reason-card')).toBeVisible();
+  await page.mouse.down({ button: 'right' });
+  await expect(page.getByRole('menu')).toBeVisible();
+  await expect(page.locator('.reason-card')).toBeHidden();
+});
