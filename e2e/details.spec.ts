@@ -115,6 +115,7 @@ test('a reload and a link restore the panel and the drawer, and Escape closes th
     await expect(scope.position).toHaveValue('10');
     await expect(scope.panel('Timeline')).toContainText('majority');
   }
+  await scope.sessionKept();
   await page.reload();
   await expectRestored();
   await scope.button('Share').click();

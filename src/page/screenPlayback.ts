@@ -20,6 +20,8 @@ export function followScreenPolicy({ store, playback }: Session, layout: LayoutS
   function enter(view: PageView): void {
     const presentsOwnRun = view === 'stage' && isOwnRun(store.getState().scenario);
     if (!isSandboxView(view) && !presentsOwnRun) playback.setKeepSending(false);
+    // Only Details has the buttons to deliver messages.
+    store.setState({ isPlayedByHand: false });
     playback.setPolicy(POLICIES[view] ?? DEFAULT_POLICY);
     if (presentsOwnRun) playback.showPhaseCaption();
   }

@@ -37,7 +37,7 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
   const value = op === 'get' ? '' : form.value;
   const call = { op, key, value, servers: listServersToTry(session.store.getState(), clerk, form) };
   const label = formatOperation(encodeOperation({ ...call, clerk, id: 1 }));
-  const { eventIndex, length } = session.store.getState();
+  const { eventIndex, length, isPlayedByHand } = session.store.getState();
   const isSent = session.actions.perform(
     { type: 'call', node: clerk, request: { type: 'call', call } },
     `${formatAddress(clerk)} calls ${label}.`,
@@ -45,7 +45,7 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
   if (isSent && form.autoplay) {
     // The request list already shows it. In the past, the notice also says what was left behind.
     if (eventIndex === length) session.notices.dismissToast();
-    session.playback.autoplay();
+    if (!isPlayedByHand) session.playback.autoplay();
   }
   return null;
 }

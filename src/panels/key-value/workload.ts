@@ -38,7 +38,8 @@ export function startWorkload(session: Session, workload: ClerkWorkload): string
   const sender = clerks.length === 1 ? formatAddress(clerks[0] as Address) : 'Each client';
   const description = `${sender} starts a workload of ${Math.floor(calls)} calls.`;
   const isSent = session.actions.performAll(actions, description);
-  if (isSent && options.autoplay) session.playback.autoplay();
+  const plays = options.autoplay && !session.store.getState().isPlayedByHand;
+  if (isSent && plays) session.playback.autoplay();
   return null;
 }
 

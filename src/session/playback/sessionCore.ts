@@ -70,6 +70,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     player: 'ready',
     playing: false,
     keepsSending: false,
+    isPlayedByHand: false,
     requestOptions: DEFAULT_REQUEST_OPTIONS,
     work: null,
     breakpoints: [],
@@ -149,6 +150,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   }
 
   store.subscribe((now, before) => {
+    if (now.playing && now.isPlayedByHand) store.setState({ isPlayedByHand: false });
     const lookBack = getRemainingLookBack(now, before);
     if (lookBack !== now.lookBack) changeView({ lookBack });
   });

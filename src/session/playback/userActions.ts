@@ -134,7 +134,7 @@ export function createUserActions(
     );
     if (action?.type !== 'drop' && delivery === 'auto') clock.set(Math.max(now, nextDue));
     const isDone = perform(action, description, branch().eventIndex, false);
-    if (isDone) store.setState({ toast: null });
+    if (isDone) store.setState({ toast: null, isPlayedByHand: true });
     return isDone;
   }
 

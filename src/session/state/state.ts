@@ -79,6 +79,8 @@ export interface SessionState {
   readonly playing: boolean;
   /** Whether Keep sending is on. It stays on during a pause, and is never saved. */
   readonly keepsSending: boolean;
+  /** The user delivers the messages, so a new request does not start playback. It ends when the run plays. */
+  readonly isPlayedByHand: boolean;
   readonly requestOptions: RequestOptions;
   /** Progress of a long seek or replay, whose result is shown at the end; null if there is none. */
   readonly work: WorkProgress | null;
