@@ -19,7 +19,12 @@ import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
+import {
+  useHasDetails,
+  usePageSession,
+  useSession,
+  useShowsAllDetails,
+} from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import type { PictureName } from '../../session/facts/pictures';
@@ -230,11 +235,12 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const isLesson = useSession(({ lesson }) => lesson.stepping === 'beats') && followsScript;
   // A timeline that stands above its log, as on a phone, has room for only one request.
   const showsWholeRun = rows !== undefined && followsScript && comparesRequests(source.scenario);
+  const asksForAllSlots = useShowsAllDetails() || view.showsAllSlots;
   // With all slots shown, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = zoom < 1 || view.showsAllSlots || showsWholeRun;
+  const showsPast = zoom < 1 || asksForAllSlots || showsWholeRun;
   const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const showsAllSlots =
-    view.showsAllSlots || isLesson || showsWholeRun || zoom !== 1 || spacing === 'time';
+    asksForAllSlots || isLesson || showsWholeRun || zoom !== 1 || spacing === 'time';
   // A column that the user has opened is shown as one round, whatever else is asked for.
   const closesRounds = !showsAllSlots || openSlot !== undefined;
   const isBusy = useSession(({ keepsSending }) => keepsSending);

@@ -1,7 +1,8 @@
 import { LocateFixed } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useSessionPart } from '../../page/hooks/useSession';
+import { useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { updateDetails } from '../../page/layout';
 import { MenuItem } from '../../ui/Menu';
 import type { TimelineView } from './useTimelineView';
 
@@ -21,12 +22,22 @@ export function TimelineToggles({ view }: { readonly view: TimelineView }): Reac
 
   const { position } = useProtocolTerms();
   const { showsRoutine } = view.filter;
+  const layout = useSessionPart('layout');
+  const showsAllDetails = useShowsAllDetails();
+  const showsAllSlots = showsAllDetails || view.showsAllSlots;
+
+  function toggleAllSlots(): void {
+    view.update({ showsAllSlots: !showsAllSlots });
+    if (showsAllDetails) updateDetails(layout, { showsAll: false });
+    view.showPicture('messages');
+  }
+
   return (
     <>
       <MenuItem
         label={`Messages of all ${position}s`}
-        checked={view.showsAllSlots}
-        onSelect={view.toggleAllSlots}
+        checked={showsAllSlots}
+        onSelect={toggleAllSlots}
       />
       <MenuItem
         label="The whole run"

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import { findStepAfterMessages } from '../../diagram-models/timeline/visibleEvents';
 import { createKeptState } from '../../page/hooks/createKeptState';
-import { useSession, useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
-import { updateDetails } from '../../page/layout';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { findRoundEnd } from '../../session/facts/openRound';
 import type { TimelineFilter } from '../../session/facts/traceSelections';
 import { FOLLOWING, isLookingBack } from '../../session/state/lookBack';
@@ -41,9 +40,7 @@ export function useTimelineView() {
   const lookBack = useSession((state) => state.lookBack);
   const scenario = useSession((state) => state.scenario);
   const [view, update] = useViewState(scenario);
-  const layout = useSessionPart('layout');
-  const showsAllDetails = useShowsAllDetails();
-  const showsAllSlots = showsAllDetails || view.showsAllSlots;
+
   const showsRoutine = useSession(({ preferences }) => preferences.heartbeats === 'full');
   const showsPolls = useSession(({ preferences }) => preferences.polls) && showsRoutine;
   const filter = useMemo<TimelineFilter>(
@@ -53,12 +50,7 @@ export function useTimelineView() {
   return {
     ...view,
     ...lookBack,
-    showsAllSlots,
-    toggleAllSlots(): void {
-      update({ showsAllSlots: !showsAllSlots });
-      if (showsAllDetails) updateDetails(layout, { showsAll: false });
-      showPicture('messages');
-    },
+
     filter,
     isFollowing: !isLookingBack(lookBack),
     update,
