@@ -57,8 +57,8 @@ export const PMMC_PSEUDOCODE: readonly RolePseudocode<PmmcRuleId | keyof KvRuleF
       line(0, 'on a replica’s proposal for a slot:', PROPOSAL),
       line(1, 'if the slot is forgotten: ignore it', ['leader.passOverCleared'], DETAIL),
       line(1, 'if it is decided: send the decision', ['leader.answerDecided'], DETAIL),
-      line(1, 'if it is the first for that slot:', ['leader.note']),
-      line(2, 'keep it; if I lead, start a commander', ['leader.note']),
+      line(1, 'keep only the first for that slot', ['leader.note']),
+      line(1, 'if new, and I lead: start a commander', ['leader.note']),
       line(0, 'when my scout succeeds:', ['leader.active', 'leader.respect']),
       line(1, 'if it is a duplicate: ignore it', ['leader.ignoreAdopted'], DETAIL),
       line(1, 'per slot, adopt the highest-ballot vote', ['leader.respect'], {
