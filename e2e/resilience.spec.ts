@@ -129,11 +129,12 @@ test('Explore waits for a worker that is slow to download', async ({ page }) => 
   await scope.openPaused();
   const request = holdRequest(page, '**/assets/worker-*.js');
   await scope.tab('Explore').click();
+  await page.getByRole('radio', { name: 'The current event' }).check();
   await scope.panel('Explore').getByRole('button', { name: 'Explore', exact: true }).click();
   const download = await request;
   await page.clock.fastForward(60_000);
   await download.continue();
-  await expect(scope.panel('Explore')).toContainText('Searched from the scenario’s beginning');
+  await expect(scope.panel('Explore')).toContainText('Searched from the beginning');
 });
 
 test('the run can still be saved after any failure', async ({ page, misdeeds }) => {

@@ -42,7 +42,10 @@ export function useMachines(size: Size, hasDetails: boolean): Machines {
 
   const shown = opened && { ...opened, server: picked ?? opened.server };
   const fit = usePictureFit(size, hasDetails || shown !== null);
-  const showsAll = fit.hasRoomForCharts && !isFolded && !shown;
+  const drawer = useStore(layout, ({ details }) => details.drawer);
+  const hasTallDrawer = hasDetails && (drawer === 'events' || drawer === 'requests');
+  const hasRoomForCharts = fit.hasRoomForCharts && !hasTallDrawer;
+  const showsAll = hasRoomForCharts && !isFolded && !shown;
   const charts = useDownload(showsAll || shown ? loadLiveCharts : null, () => {
     open(null);
     setFailed(true);
@@ -79,7 +82,7 @@ export function useMachines(size: Size, hasDetails: boolean): Machines {
             isBrief={fit.hasBriefStrip && !isLow}
             openRole={shown}
             onOpen={toggleChart}
-            onUnfold={fit.hasRoomForCharts ? () => setFolded(false) : null}
+            onUnfold={hasRoomForCharts ? () => setFolded(false) : null}
           />
         )}
       </ThrottledRender>
