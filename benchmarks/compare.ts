@@ -14,12 +14,13 @@ import { measureLateFrames } from './page/lateFrames';
 import { openPlaybackDriver } from './page/playbackDriver';
 import { type ComparedMetric, printComparison } from './report';
 
-const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--lessons] [--put]
+const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--details] [--lessons] [--put]
 
 Compares this build's sandbox with the #view=bench layout of the build in OTHER_DIST, and their lessons' transitions.
   --dist FOLDER  use this existing build instead of building the page
   --samples N    measurements of each action (default 20)
   --same-view    compare with the other build's #view=sandbox, which draws less than #view=bench
+  --details      open this build with #view=bench too
   --lessons      compare only the lessons' transitions
   --put          compare only a Put and Next phase in the empty sandbox`;
 
@@ -95,6 +96,7 @@ function readArguments() {
         dist: { type: 'string' },
         samples: { type: 'string', default: '20' },
         'same-view': { type: 'boolean' },
+        details: { type: 'boolean' },
         lessons: { type: 'boolean' },
         put: { type: 'boolean' },
       },
@@ -109,6 +111,7 @@ function readArguments() {
     return {
       otherDist,
       otherView,
+      ownView: values.details ? 'bench' : 'sandbox',
       ownDist: values.dist,
       samples,
       isLessonsOnly: values.lessons,
@@ -125,7 +128,8 @@ function countEvents(scenario: string): number {
   return runToVerdict(decoded.scenario).events;
 }
 
-const { otherDist, otherView, ownDist, samples, isLessonsOnly, isPutOnly } = readArguments();
+const { otherDist, otherView, ownView, ownDist, samples, isLessonsOnly, isPutOnly } =
+  readArguments();
 const ownAddress = await serve(ownDist ?? (await buildPage()));
 const otherAddress = await serve(otherDist);
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
@@ -138,7 +142,7 @@ for (const [name, scenario, viewport] of isLessonsOnly || isPutOnly ? [] : RUNS)
   const pages = await Promise.all([
     openPlaybackDriver(browser, {
       address: ownAddress,
-      view: 'sandbox',
+      view: ownView,
       viewport,
       scenario,
       length,
