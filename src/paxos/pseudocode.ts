@@ -25,8 +25,8 @@ export type LineValueKind =
 
 interface LineOptions {
   readonly shows?: LineValueKind;
-  /** Set if the line applies only under this value of `preemption`, `sync` or `tellDone`. */
-  readonly policy?: MachineSettings['preemption'] | 'logs' | 'all';
+  /** Set if the line applies only under this value of `preemption`, `sync`, `tellDone` or `announce`. */
+  readonly policy?: MachineSettings['preemption'] | 'logs' | 'all' | 'until-answered';
   /** Slides leave out details, and show garbage collection only in lessons about it. */
   readonly topic?: 'detail' | 'garbageCollection';
   /** What the line says instead in a run of edition 1. */
@@ -68,9 +68,14 @@ export function line<const Rule extends string>(
 /** Whether the line applies in a cluster with these settings. */
 export function isLineInUse(
   { policy }: PseudocodeLine,
-  { preemption, sync, tellDone }: Readonly<Record<'preemption' | 'sync' | 'tellDone', string>>,
+  {
+    preemption,
+    sync,
+    tellDone,
+    announce,
+  }: Readonly<Record<'preemption' | 'sync' | 'tellDone' | 'announce', string>>,
 ): boolean {
-  return !policy || [preemption, sync, tellDone].includes(policy);
+  return !policy || [preemption, sync, tellDone, announce].includes(policy);
 }
 
 /** The line as servers of this edition run it. */

@@ -85,7 +85,7 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
       line(1, 'decide, and send decided(value) to all', ['proposer.decide'], { shows: 'value' }),
       line(1, 'resend it while an ack is missing', ['proposer.tellAgain', 'proposer.noteAnswer'], {
         ...DETAIL,
-        inFirstEdition: 'do not resend it',
+        policy: 'until-answered',
       }),
       line(
         0,

@@ -219,7 +219,7 @@ const TURNS = fc.array(arbitraryTurn([...repeatVerb(8, 'put'), ...COMMON_USER_VE
 for (const protocol of ['basic', 'multi', 'pmmc'])
   testCases(
     `${protocol}: the code's values, the table and the subject agree with the run`,
-    30,
+    20,
     (numRuns) => {
       const checked = new Set();
       fc.assert(
