@@ -13,6 +13,7 @@ const from0aefccf7 = (name: string): string => `fixtures/releases/0aefccf7/comma
 const fromEd311fb5 = (name: string): string => `fixtures/releases/ed311fb5/commands/${name}`;
 const from09795bbe = (name: string): string => `fixtures/releases/09795bbe/commands/${name}`;
 const from0d532ec0 = (name: string): string => `fixtures/releases/0d532ec0/commands/${name}`;
+const fromD9b1070a = (name: string): string => `fixtures/releases/d9b1070a/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -122,6 +123,8 @@ test.each([
   ['scenario', fromEd311fb5('slide-keys-6'), [fromEd311fb5('slide-keys-6.json')], 0],
   ['scenario', from09795bbe('slide-keys-7'), [from09795bbe('slide-keys-7.json')], 0],
   ['scenario', from0d532ec0('slide-keys-8'), [from0d532ec0('slide-keys-8.json')], 0],
+  ['check', fromD9b1070a('decimal-ballots-9'), [fromD9b1070a('decimal-ballots-9.jsonl')], 1],
+  ['check', fromD9b1070a('failed-test-9'), [fromD9b1070a('failed-test-9.log')], 0],
   ...[
     ['check', 'round-0-without-majority', 'jsonl', 1],
     ['check', 'vote-overwrites-decision', 'jsonl', 0],

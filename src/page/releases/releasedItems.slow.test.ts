@@ -9,6 +9,9 @@ import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.j
 import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
 import pictureKeys from '../../../fixtures/releases/09795bbe/commands/slide-keys-7.json';
 import fullUndoHistory from '../../../fixtures/releases/09795bbe/undo-history.json';
+import busyTab from '../../../fixtures/releases/d9b1070a/keep-sending-tab.json';
+import lesson8Links from '../../../fixtures/releases/d9b1070a/lesson-links.json';
+import foldedCharts from '../../../fixtures/releases/d9b1070a/local-storage.json';
 import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
 import laterItems from '../../../fixtures/releases/db9fe73e/items.json';
 import machineKeys from '../../../fixtures/releases/ed311fb5/commands/slide-keys-6.json';
@@ -353,6 +356,23 @@ test.each([
   expect(state().undoable).toBe(0);
 });
 
+test('each Undo of d9b1070a goes back before an action of the user, past generated requests', async () => {
+  const { session, state } = await reopenTab(busyTab);
+  expect(state()).toMatchObject({ eventIndex: busyTab.event, problem: null });
+  for (const event of busyTab.eventAfterEachUndo) {
+    session.actions.undo();
+    expect(state().eventIndex).toBe(event);
+  }
+  expect(state().undoable).toBe(0);
+});
+
+test.each(lesson8Links)('$hash opens the same point', async ({ hash, position }) => {
+  const isEmbed = hash.startsWith('#embed');
+  const page = await openLink(isEmbed ? getFullPageHash(hash) : hash);
+  if (isEmbed) await openEmbed(page.session, getSlidesOption(hash));
+  expect(describePosition(page)).toBe(position);
+});
+
 test('Back to a history entry without a run id finds the saved run', async () => {
   const tab = await reopenTab({
     ...undoHistory,
@@ -455,6 +475,14 @@ describe('local storage', () => {
     expect(page.session.order.getState().at).toBe(6);
     await page.session.screens.showSandbox();
     expect(describePosition(page)).toBe(digests.sandbox);
+  });
+
+  test('from d9b1070a keeps the statecharts folded, and the slide to continue from', async () => {
+    const page = await openWithStorage('view=home', foldedCharts.localStorage);
+    expect(page.session.layout.getState().areChartsFolded).toBe(true);
+    await page.session.scenarios.openLesson(findPlaceToContinue());
+    expect(page.state().scenarioId).toBe('course/08-how-done-travels');
+    expect(page.session.order.getState().at).toBe(9);
   });
 
   test('opens the draft', async () => {

@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import released from '../../../fixtures/releases/2e93b16/lessons.json';
 import addedIn53b30a10 from '../../../fixtures/releases/53b30a10/lessons.json';
+import addedInD9b1070a from '../../../fixtures/releases/d9b1070a/lessons.json';
+import playlistsD9b1070a from '../../../fixtures/releases/d9b1070a/playlists.json';
 import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
 import addedInD78ffbb9 from '../../../fixtures/releases/d78ffbb9/lessons.json';
 import addedInDb9fe73e from '../../../fixtures/releases/db9fe73e/lessons.json';
@@ -50,28 +52,27 @@ const describeSlides = ({ session, state }): string[] =>
     return `${slide.id} ${state().eventIndex}:${shortenDigest(digestSnapshot(state().snapshot))}`;
   });
 
-describe.each(Object.entries({ ...addedInDb9fe73e, ...addedIn53b30a10, ...addedInD78ffbb9 }))(
-  '%s',
-  (lesson, slides) => {
-    test('a playlist shows the same points of the same runs', async () => {
-      const page = await openTestPage('view=stage', STILL);
-      const playlist = { format: 'paxoscope-order/1', title: 'Lecture', beats: [{ lesson }] };
-      await openPlaylistText(page.session, JSON.stringify(playlist));
-      expect(describeSlides(page)).toEqual(slides);
-    });
+const ADDED = { ...addedInDb9fe73e, ...addedIn53b30a10, ...addedInD78ffbb9, ...addedInD9b1070a };
 
-    test.each([
-      [null, slides],
-      ['12', slides.slice(11, 12)],
-    ])('an embed with slides=%s shows the same points', async (range, expected) => {
-      const page = await openTestPage(`view=stage&scenario=${lesson}`, STILL);
-      await openEmbed(page.session, range);
-      expect(describeSlides(page)).toEqual(expected);
-    });
-  },
-);
+describe.each(Object.entries(ADDED))('%s', (lesson, slides) => {
+  test('a playlist shows the same points of the same runs', async () => {
+    const page = await openTestPage('view=stage', STILL);
+    const playlist = { format: 'paxoscope-order/1', title: 'Lecture', beats: [{ lesson }] };
+    await openPlaylistText(page.session, JSON.stringify(playlist));
+    expect(describeSlides(page)).toEqual(slides);
+  });
 
-test.each(Object.entries(itemsD78ffbb9.playlists))(
+  test.each([
+    [null, slides],
+    ['12', slides.slice(11, 12)],
+  ])('an embed with slides=%s shows the same points', async (range, expected) => {
+    const page = await openTestPage(`view=stage&scenario=${lesson}`, STILL);
+    await openEmbed(page.session, range);
+    expect(describeSlides(page)).toEqual(expected);
+  });
+});
+
+test.each(Object.entries({ ...itemsD78ffbb9.playlists, ...playlistsD9b1070a }))(
   'the ready-made playlist %s keeps its slides',
   async (name, slides) => {
     expect(describeSlides(await openTestPage(`playlist=${name}`, STILL))).toEqual(slides);

@@ -7,6 +7,7 @@ import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
 import from09795bbe from '../../../fixtures/releases/09795bbe/links.json';
 import pictureLinks from '../../../fixtures/releases/09795bbe/picture-links.json';
+import fromD9b1070a from '../../../fixtures/releases/d9b1070a/links.json';
 import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
 import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
@@ -25,6 +26,7 @@ const released = [
   ...fromEd311fb5,
   ...from09795bbe,
   ...from0d532ec0,
+  ...fromD9b1070a,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
