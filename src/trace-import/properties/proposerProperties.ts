@@ -33,7 +33,9 @@ import {
   isUnprepared,
   needsNoPromises,
   type Proposal,
+  type Support,
   skipsPhase1OnPurpose,
+  withEarlierPromises,
 } from './proposals';
 import {
   citeLines,
@@ -174,25 +176,13 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
       : promises.length + unseen >= ledger.majority;
     if (value === null || mayLackLines || !ledger.isMajorityKnown)
       return hasQuorum ? 'untold' : null;
-    const { isSafe, reached, conflicts } = findSupport(context, proposal);
-    if (reached < ledger.majority) return null;
-    if (isSafe) return noteIgnoredReport(context, proposal) ?? 'holds';
+    const support = findSupport(context, proposal);
+    if (support.reached < ledger.majority) return null;
+    if (support.isSafe) return noteIgnoredReport(context, proposal) ?? 'holds';
     if (needsNoPromises(context, proposal)) return 'holds';
-    const reported = conflicts.filter(({ isReported }) => isReported);
-    const highest = findHighest(reported.length > 0 ? reported : conflicts);
-    const lacksOne =
-      reached < trace.voters.acceptors.length && reached - conflicts.length + 1 === ledger.majority;
-    const verb = highest.isReported ? phrase`reported that it accepted` : phrase`accepted`;
-    const report =
-      highest.isReported && highest.isDecided
-        ? phrase`reported that ${mentionValue(highest.value)} was chosen`
-        : phrase`${verb} ${mentionVote(highest)}`;
-    const shortfall = hasQuorum ? '' : ` The proposal ${describeShortfall(context, proposal)}.`;
-    const failure = getFailure(trace)(
-      phrase`${describeProposal(context, proposal)}, although ${getPeerName(trace, highest.acceptor)} ${report} ${citeLines(trace, highest.line)}.${shortfall}${lacksOne ? hintAtOwnPromise(context, proposal) : ''}`,
-      highest.line,
-    );
-    if (!hasQuorum)
+    const early = withEarlierPromises(context, proposal);
+    const failure = describeMissedVote(context, proposal, support);
+    if (early.promises.length < ledger.majority)
       return {
         ...failure,
         causeLike: promiseQuorumProperty.id,
@@ -205,6 +195,38 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
     };
   },
 };
+
+/** A proposer cannot have ignored a report that came after its proposal. It did not wait for it. */
+function describeMissedVote(
+  context: LineCheckContext,
+  proposal: Proposal,
+  { reached, conflicts }: Support,
+): PropertyFailure {
+  const { trace, step, ledger } = context;
+  const early = withEarlierPromises(context, proposal);
+  const timely = conflicts.filter(({ line }) => trace.isMerged || line <= step.line);
+  const reported = timely.filter(({ isReported }) => isReported);
+  const highest = findHighest([reported, timely].find(({ length }) => length > 0) ?? conflicts);
+  const verb = highest.isReported ? phrase`reported that it accepted` : phrase`accepted`;
+  const report =
+    highest.isReported && highest.isDecided
+      ? phrase`reported that ${mentionValue(highest.value)} was chosen`
+      : phrase`${verb} ${mentionVote(highest)}`;
+  const evidence = phrase`${getPeerName(trace, highest.acceptor)} ${report} ${citeLines(trace, highest.line)}`;
+  const lacksOne =
+    reached < trace.voters.acceptors.length && reached - conflicts.length + 1 === ledger.majority;
+  const hint = lacksOne ? hintAtOwnPromise(context, proposal) : '';
+  const shortfall = describeShortfall(context, early);
+  const hasQuorum = early.promises.length >= ledger.majority;
+  const objection =
+    timely.length === 0
+      ? phrase`it ${shortfall}. Only afterwards, ${evidence}.`
+      : phrase`${evidence}.${hasQuorum ? '' : ` The proposal ${shortfall}.`}`;
+  return getFailure(trace)(
+    phrase`${describeProposal(context, proposal)}, although ${objection}${hint}`,
+    highest.line,
+  );
+}
 
 /** A vote does not show who proposed, and its acceptor did nothing wrong. */
 function describeProposal(
