@@ -83,3 +83,23 @@ describe('a promise after its ballot’s first vote', () => {
     });
   });
 });
+
+test.each([
+  [
+    'before the others decide',
+    fixture('forgets-early'),
+    /line 7.*too early: S2 and S3 had not decided\. Delete .* only below Min.*Refuse/,
+  ],
+  ['after all decide', fixture('forget-line'), /line 9\)\. Refuse.*Delete .* only below Min/],
+  [
+    'in a log without decisions',
+    fixture('forgets-early').replace(/.*"decide".*\n/g, ''),
+    /line 6\)\. Refuse.*Delete/,
+  ],
+  ['without logging it', fixture('forgotten-instance'), /Refuse.*Delete .* only below Min/],
+])('a peer that forgets %s gets both cures, the likelier first', (_, text, advice) => {
+  expect(check(text).likelyCause).toEqual({
+    code: 'forgetting',
+    text: expect.stringMatching(advice),
+  });
+});

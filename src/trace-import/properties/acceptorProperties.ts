@@ -104,7 +104,7 @@ function answersAfterForgetting({ trace, step, ledger }: LineCheckContext): Prop
   const line = ledger.forgottenOn(step.peer, step.position);
   if (line === undefined) return null;
   return {
-    note: `${getPeerName(trace, step.peer)} promises${formatSlotSuffix(trace, step.position)} ${citeLines(trace, step.line)} after forgetting it ${citeLines(trace, line)}. Every peer had decided it, but a second value could be chosen: refuse requests for instances below Min().`,
+    note: `${getPeerName(trace, step.peer)} promises${formatSlotSuffix(trace, step.position)} ${citeLines(trace, step.line)} after forgetting it ${citeLines(trace, line)}. Every peer had decided it, but a second value could be chosen: refuse requests for instances below Min(), and delete only those.`,
   };
 }
 

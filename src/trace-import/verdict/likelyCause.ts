@@ -2,7 +2,7 @@ import { compareBallots, isSameBallot, maxBallot } from '../../paxos/ballot';
 import type { Address } from '../../sim/address';
 import { usesOneBallotForAllSlots } from '../lineKinds';
 import type { ImportedViolation } from '../properties/property';
-import { citeLines, formatSlotSuffix } from '../properties/sentenceParts';
+import { citeLines, formatPeerNames, formatSlotSuffix } from '../properties/sentenceParts';
 import { differInLowercaseFields } from '../runs/emptyValues';
 import { NULL_VALUE } from '../runs/statement';
 import {
@@ -70,6 +70,7 @@ interface Context {
 }
 
 const REFUSE_FORGOTTEN = 'Refuse requests for instances below Min().';
+const DELETE_LATE = 'Delete an instance only below Min(), once every peer is done with it.';
 
 /** A promise that still has its value comes from a peer that has not forgotten the instance. */
 const carriesValue = ({ votes, valueWithoutBallot }: ImportedStep): boolean =>
@@ -126,23 +127,39 @@ function findMissingVoteBallot({ trace, violation, step, earlier }: Context): Li
 
 /** A peer took part in the instance after it had forgotten it. */
 function findLoggedForgetting({ trace, violation, step, earlier }: Context): LikelyCause | null {
-  const forgotten = new Map<Address, number>();
+  const forgotten = new Map<Address, ImportedStep>();
   for (const it of [...earlier, step]) {
     if (it.position !== violation.slot || (isAboutAcceptor(violation) && it.peer !== step.peer))
       continue;
-    if (it.act === 'forget') forgotten.set(it.peer, it.line);
-    const line = forgotten.get(it.peer);
-    if (
-      line !== undefined &&
-      isLoggedBySender(it) &&
-      ((it.act === 'promise' && !carriesValue(it)) || it.act === 'accepted')
-    )
-      return {
-        code: 'forgetting',
-        text: `${getPeerName(trace, it.peer)} answered a request${formatSlotSuffix(trace, it.position)} after it had forgotten its state there ${citeLines(trace, line)}. ${REFUSE_FORGOTTEN}`,
-      };
+    if (it.act === 'forget' && !forgotten.has(it.peer)) forgotten.set(it.peer, it);
+    const deletion = forgotten.get(it.peer);
+    const isAnswer = (it.act === 'promise' && !carriesValue(it)) || it.act === 'accepted';
+    if (deletion && isAnswer && isLoggedBySender(it))
+      return { code: 'forgetting', text: describeForgetting(trace, deletion) };
   }
   return null;
+}
+
+/** Refusing requests below Min() does not help a peer that deletes an instance above it. */
+function describeForgetting(trace: ImportedTrace, deletion: ImportedStep): string {
+  const answered = `${getPeerName(trace, deletion.peer)} answered a request${formatSlotSuffix(trace, deletion.position)} after it had forgotten its state there ${citeLines(trace, deletion.line)}`;
+  const undecided = listUndecidedPeers(trace, deletion);
+  if (undecided.length === 0) return `${answered}. ${REFUSE_FORGOTTEN} ${DELETE_LATE}`;
+  return `${answered}, too early: ${formatPeerNames(trace, undecided)} had not decided. ${DELETE_LATE} ${REFUSE_FORGOTTEN}`;
+}
+
+/** The peers that the log shows not to have decided an instance when it was deleted. */
+function listUndecidedPeers(
+  { steps, names, isMerged }: ImportedTrace,
+  deletion: ImportedStep,
+): Address[] {
+  const decisions = steps.filter(({ act }) => act === 'decide' || act === 'decided');
+  if (!decisions.some(({ act }) => act === 'decide')) return [];
+  // The order between several files is unknown, so any of their decisions may have come first.
+  const earlier = decisions.filter(
+    ({ position, line }) => position === deletion.position && (isMerged || line < deletion.line),
+  );
+  return names.map((_, i) => i + 1).filter((peer) => earlier.every((it) => it.peer !== peer));
 }
 
 /** An acceptor has lost its vote in an instance that all peers may be done with. */
@@ -192,7 +209,7 @@ function suspectForgetting({
     : '';
   return {
     code: 'forgetting',
-    text: `${getPeerName(trace, step.peer)} may have forgotten instance ${violation.slot} after Done, and then answered a late request. ${REFUSE_FORGOTTEN} To be sure, log a "forget" line where you delete an instance.${onDecision}`,
+    text: `${getPeerName(trace, step.peer)} may have forgotten instance ${violation.slot} after Done, and then answered a late request. ${REFUSE_FORGOTTEN} ${DELETE_LATE} To be sure, log a "forget" line where you delete an instance.${onDecision}`,
   };
 }
 
