@@ -103,3 +103,10 @@ test.each([
     text: expect.stringMatching(advice),
   });
 });
+
+test('votes in different ballots are all cited, and are said to be no majority', () => {
+  expect(check(fixture('votes-across-ballots')).leadingFinding).toMatchObject({
+    message: expect.stringMatching(/in one ballot: .*at 3 \(line 4\).*at 5 \(line 7\)/),
+    conflicts: [{ line: 4 }, { line: 7 }],
+  });
+});

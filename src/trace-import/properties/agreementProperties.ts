@@ -4,7 +4,7 @@ import {
   learnedIsChosenProperty,
 } from '../../check/properties/singleDecree';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
-import { phrase } from '../../paxos/phrase';
+import { joinPhrases, phrase } from '../../paxos/phrase';
 import type { Address } from '../../sim/address';
 import {
   formatImportedBallot,
@@ -61,12 +61,15 @@ export const decidedIsChosenProperty: ImportedProperty = {
       (it) => !voters.has(it) && coverage.mayBeUnlogged('accepted', it, null),
     );
     if (voters.size + unseen.length >= ledger.majority || !ledger.isMajorityKnown) return 'untold';
-    const who = best
-      ? phrase`only ${formatPeerNames(trace, best.voters)} accepted it at ${mentionBallot(best.ballot)} ${citeLines(trace, ...best.lines)}`
-      : 'no acceptor did';
+    const groups = best ? [best, ...listOtherVotes(known, value, best)] : [];
+    const clauses = groups.map(
+      (it) =>
+        phrase`only ${formatPeerNames(trace, it.voters)} accepted it at ${mentionBallot(it.ballot)} ${citeLines(trace, ...it.lines)}`,
+    );
+    const evidence = best ? phrase` in one ballot: ${joinPhrases(clauses)}` : ': no acceptor did';
     return failureIfComplete(
-      phrase`${getPeerName(trace, step.peer)} decides ${mentionValue(value)}${mentionSlot(trace, position)}, but no majority has accepted it: ${who}.`,
-      ...(best?.lines ?? []),
+      phrase`${getPeerName(trace, step.peer)} decides ${mentionValue(value)}${mentionSlot(trace, position)}, but no majority has accepted it${evidence}.`,
+      ...groups.flatMap(({ lines }) => lines),
     );
   },
 };
@@ -79,10 +82,25 @@ interface Votes {
 
 function mostVotes({ bestByValue }: SlotRecord, value: string): Votes | null {
   const record = bestByValue.get(value);
-  const votes = record?.votes.get(value);
-  return record && votes
-    ? { ballot: record.ballot, voters: [...votes.keys()], lines: [...votes.values()] }
-    : null;
+  return record ? getVotes(record, value) : null;
+}
+
+function getVotes({ ballot, votes }: BallotRecord, value: string): Votes {
+  const lines = votes.get(value) ?? new Map<Address, number>();
+  return { ballot, voters: [...lines.keys()], lines: [...lines.values()] };
+}
+
+/** The ballots in which further acceptors voted for the value. Together they may look like a majority. */
+function listOtherVotes({ ballots }: SlotRecord, value: string, best: Votes): Votes[] {
+  const counted = new Set(best.voters);
+  const others: Votes[] = [];
+  for (const record of ballots.values()) {
+    const votes = getVotes(record, value);
+    if (votes.voters.every((voter) => counted.has(voter))) continue;
+    others.push(votes);
+    for (const voter of votes.voters) counted.add(voter);
+  }
+  return others;
 }
 
 export const agreementProperty: ImportedProperty = {

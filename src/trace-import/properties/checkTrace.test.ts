@@ -182,7 +182,7 @@ describe('the first violating line is reported, with the lines it cites:', () =>
     [
       'SD-learned-chosen',
       [...ASKED, 'accepted S2>S1 1.S1', 'decide S1 x'],
-      'S1 decides x in instance 0, but no majority has accepted it: only S2 accepted it at 1.S1 (line 6).',
+      'S1 decides x in instance 0, but no majority has accepted it in one ballot: only S2 accepted it at 1.S1 (line 6).',
       [6],
     ],
     [
