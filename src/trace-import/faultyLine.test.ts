@@ -110,3 +110,60 @@ test('votes in different ballots are all cited, and are said to be no majority',
     conflicts: [{ line: 4 }, { line: 7 }],
   });
 });
+
+describe('the cause names each handler that fits, the likeliest first', () => {
+  const keptValue = fixture('acceptor-keeps-old-value').split('\n');
+  const untilKeptVote = keptValue.slice(0, 11).join('\n');
+
+  test.each([
+    [
+      'a lowered promise',
+      fixture('prepare-lowers-promise'),
+      /^The prepare handler.*line 4.*the accept handler/,
+    ],
+    [
+      'an old value beside the new one',
+      keptValue.join('\n'),
+      /^The accept handler.*line 4.*line 12.*the proposer/,
+    ],
+    [
+      'an old value after the new one',
+      [...keptValue.slice(0, 10), keptValue[11], keptValue[10]].join('\n'),
+      /^The accept handler.*S1 .*line 4.*line 11/,
+    ],
+    ['an old value alone', untilKeptVote, /^The proposer.*the accept handler.*line 4/],
+    [
+      'votes across ballots',
+      fixture('votes-across-ballots'),
+      /^The learner.*same ballot.*the proposer/,
+    ],
+  ])('%s', (_, text, cause) => {
+    expect(check(text)).toMatchObject({ likelyCause: null, cause: expect.stringMatching(cause) });
+  });
+
+  test.each([
+    ['promise-not-raised', [vote(1, 5, 'fig')], /own vote.*prepare handler/],
+    ['lost-state', [promise(1, 5), { kind: 'restart', peer: 1 }], /restart.*prepare handler/],
+    ['lost-state', [promise(1, 5), decide(1, 'fig')], /^The prepare handler.*when it decided/],
+  ])('and keeps the code %s', (code, before, text) => {
+    const lower = { ...promise(1, 3), vote: undefined };
+    const partial = log(...before, lower, vote(1, 3, 'plum')).replace('"complete":true,', '');
+    expect(check(partial).likelyCause).toEqual({ code, text: expect.stringMatching(text) });
+  });
+
+  test.each([
+    [
+      'the lower promise still forbids the vote',
+      log(promise(1, 5), promise(1, 4), vote(1, 3, 'fig')),
+      'SD-accept-guard',
+    ],
+    [
+      'another acceptor got the old value too',
+      keptValue.with(11, keptValue[11].replace('plum', 'fig')).join('\n'),
+      'SD-P2c',
+    ],
+    ['all votes together are no majority', log(...ONE_VOTE, decide(0, 'fig')), 'SD-learned-chosen'],
+  ])('and no other if %s', (_, text, property) => {
+    expect(check(text).cause).toBe(USUAL_CAUSES[property]);
+  });
+});

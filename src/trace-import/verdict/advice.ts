@@ -1,9 +1,11 @@
 import { linearizableProperty } from '../../check/properties/linearizable';
 import type { NumberedLesson } from '../../scenario/course/course';
-import { formatImportedBallot } from '../trace';
+import type { ImportedViolation } from '../properties/property';
+import { formatImportedBallot, type ImportedTrace } from '../trace';
 import type { Finding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { findForgettingLesson, findRuleLesson } from './ruleLessons';
+import { findSuspectHandler } from './suspectHandlers';
 import type { RunVerdict } from './verdict';
 import type { CheckedRun } from './verdictText';
 
@@ -18,10 +20,11 @@ export const USUAL_CAUSES: Readonly<Record<string, string>> = {
   'SD-number-unique':
     'Ballots do not include the id of their proposer, or a proposer takes over a ballot that it has seen.',
   'SD-one-value-per-n':
-    'Two proposers share a ballot, a proposer reuses one, or an acceptor keeps its old value when it accepts.',
+    'Two proposers share a ballot, a proposer reuses one, or an acceptor does not store the value that it is sent.',
   'SD-quorum-distinct':
     'The proposer miscounts its promises. Check the size of a majority, and ignore duplicate, stale and negative replies.',
-  'SD-P2c': 'The proposer keeps its own value, or picks the wrong one of the reported votes.',
+  'SD-P2c':
+    'The proposer keeps its own value, picks the wrong one of the reported votes, or waits for too few promises.',
   'SD-learned-chosen':
     'The proposer miscounts the votes, or announces a value other than the one that it sent in phase 2.',
   'SD-future':
@@ -36,7 +39,7 @@ export interface Advice {
   readonly property: string;
   readonly rule: string;
   readonly cause: string;
-  /** Null if the log points to no particular mistake, so that `cause` lists the usual ones. */
+  /** Null if `cause` only lists the handlers that fit the lines. */
   readonly causeCode: LikelyCause['code'] | null;
   /** When it is safe to break the rule. Null if it never is, or if it did harm here. */
   readonly exception: string | null;
@@ -50,17 +53,26 @@ export function getAdvice(
   formatBallot = formatImportedBallot,
 ): Advice {
   const violation = finding.rule ?? finding.violation;
-  const { property, says, causeLike = property } = violation;
+  const { property, says } = violation;
   const cause = findLikelyCause(run, violation, formatBallot);
   const isForgetting = cause?.code === 'forgetting';
   return {
     property,
     rule: says,
-    cause: cause?.text ?? USUAL_CAUSES[causeLike] ?? '',
+    cause: cause?.text ?? describeHandlers(run.trace, violation),
     causeCode: cause?.code ?? null,
     exception: finding.exception,
     lesson: isForgetting ? findForgettingLesson() : findRuleLesson(run.trace.protocol, property),
   };
+}
+
+/** Names each handler that fits the lines, the likeliest first. */
+function describeHandlers(trace: ImportedTrace, violation: ImportedViolation): string {
+  const usual = USUAL_CAUSES[violation.causeLike ?? violation.property] ?? '';
+  const suspect = findSuspectHandler(trace, violation);
+  if (!suspect) return usual;
+  const [first, second] = suspect.isLikeliest ? [suspect.text, usual] : [usual, suspect.text];
+  return `${first} Otherwise, ${second.charAt(0).toLowerCase()}${second.slice(1)}`;
 }
 
 const UNSEEN_BUGS =

@@ -14,6 +14,7 @@ import {
   isRoundZeroBallot,
 } from '../trace';
 import { getViolationSlot } from './finding';
+import { findSuspectHandler } from './suspectHandlers';
 import type { CheckedRun } from './verdictText';
 
 /** A mistake that the lines around a violation point to. */
@@ -45,19 +46,28 @@ export function findLikelyCause(
   if (step?.line !== violation.line) return null;
   const earlier = trace.steps.slice(0, violation.step);
   const context = { trace, logsForgetting, violation, step, earlier };
-  return (
+  const shown =
     describeLoweredVote(context) ??
     findMissingVoteBallot(context) ??
     findLoggedForgetting(context) ??
     findNullValue(context) ??
-    findDroppedField(context) ??
+    findDroppedField(context);
+  if (shown) return shown;
+  // The remaining causes are guesses, so they do not rule out another handler.
+  const guessed =
     findLostVote(context) ??
     describeStaleMessage(context, formatBallot) ??
     findLostPromise(context) ??
     describeStateLoss(context) ??
     describeUnraisedPromise(context) ??
-    describeSilentPromise(context)
-  );
+    describeSilentPromise(context);
+  const suspect = guessed && findSuspectHandler(trace, violation);
+  if (!suspect) return guessed;
+  // Nearly every peer decides, so a decision is weak evidence that it lost its state.
+  const isWeakGuess =
+    guessed.code === 'lost-state' && findStateLosses(trace, violation)[0]?.act === 'decide';
+  const texts = isWeakGuess ? [suspect.text, guessed.text] : [guessed.text, suspect.text];
+  return { code: guessed.code, text: texts.join(' ') };
 }
 
 interface Context {
