@@ -167,3 +167,23 @@ describe('the cause names each handler that fits, the likeliest first', () => {
     expect(check(text).cause).toBe(USUAL_CAUSES[property]);
   });
 });
+
+describe('the hint that ballots may be compared as text', () => {
+  test('is added to a violation that this order explains', () => {
+    expect(check(fixture('ballots-as-text'))).toMatchObject({
+      verdict: 'violation',
+      cause: expect.stringContaining('as text, so that 9-0 is above 10-2'),
+    });
+  });
+
+  test.each([
+    ['both orders agree', [promise(1, '9-2'), vote(1, '8-0', 'fig')]],
+    [
+      'an acceptor compares numbers',
+      [promise(1, '9-0'), promise(1, '10-2'), vote(1, '9-0', 'fig')],
+    ],
+    ['ballots are numbers', [promise(1, 10), vote(1, 9, 'fig')]],
+  ])('is left out if %s', (_, lines) => {
+    expect(check(log(...lines)).cause).toBe(USUAL_CAUSES['SD-accept-guard']);
+  });
+});

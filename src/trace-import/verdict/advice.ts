@@ -6,6 +6,7 @@ import type { Finding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { findForgettingLesson, findRuleLesson } from './ruleLessons';
 import { findSuspectHandler } from './suspectHandlers';
+import { hintAtTextOrder } from './textOrder';
 import type { RunVerdict } from './verdict';
 import type { CheckedRun } from './verdictText';
 
@@ -56,10 +57,12 @@ export function getAdvice(
   const { property, says } = violation;
   const cause = findLikelyCause(run, violation, formatBallot);
   const isForgetting = cause?.code === 'forgetting';
+  const text = cause?.text ?? describeHandlers(run.trace, violation);
+  const hint = hintAtTextOrder(run.trace, violation);
   return {
     property,
     rule: says,
-    cause: cause?.text ?? describeHandlers(run.trace, violation),
+    cause: hint ? `${text} ${hint}` : text,
     causeCode: cause?.code ?? null,
     exception: finding.exception,
     lesson: isForgetting ? findForgettingLesson() : findRuleLesson(run.trace.protocol, property),
