@@ -141,7 +141,9 @@ function parseFiles(
   return best ?? asJson ?? parseAsJson();
 }
 
-const isRecognized = (result: ImportResult): boolean => result.ok || result.isOptionWrong === true;
+/** If JSON gives only cluster lines, the events may still be in another format. */
+const isRecognized = (result: ImportResult): boolean =>
+  result.ok ? !result.hasOnlyClusters : result.isOptionWrong === true;
 
 const countUnderstood = (result?: ImportResult): number =>
   result?.ok ? result.lineStats.read : -1;

@@ -187,3 +187,65 @@ describe('the hint that ballots may be compared as text', () => {
     expect(check(log(...lines)).cause).toBe(USUAL_CAUSES['SD-accept-guard']);
   });
 });
+
+describe('a stalled solution', () => {
+  const TIMEOUT =
+    '=== RUN   TestFruit\npanic: test timed out after 30s\n\ngoroutine 7 [running]:\npaxos.(*Paxos).Prepare(0xc000100000)\n\t/src/paxos.go:80 +0x1d\n';
+  const duel = log(promise(0, 3), promise(1, 3), promise(1, 4), promise(2, 4));
+
+  test.each([
+    ['timed out', [duel, TIMEOUT], /^The test timed out.*each other\.$/],
+    ['has no test output', [duel], /why no proposal reaches a majority\.$/],
+    [
+      'may not log everything',
+      [duel.replace('"complete":true,', ''), TIMEOUT],
+      /timed out.*Log each decision/,
+    ],
+    [
+      'passed its test',
+      [duel, '=== RUN   TestFruit\n--- PASS: TestFruit (1.00s)\n'],
+      /^Log each decision/,
+    ],
+  ])('that %s is told to log more only if that could help', (_, texts, advice) => {
+    expect(check(...texts).reasons).toMatchObject([
+      { code: 'no-agreement', advice: expect.stringMatching(advice) },
+    ]);
+  });
+
+  test.each([
+    ['after a good round', [...ONE_VOTE, vote(1, 3, 'fig'), promise(0, -7000)], 6],
+    ['on every line', [promise(0, -7000), promise(1, -7000)], 2],
+    ['in a request', [{ kind: 'prepare', peer: 0, seq: 0, ballot: [-7000, 1] }], 2],
+  ])('is told of a negative ballot %s', (_, lines, line) => {
+    expect(check(log(...lines)).reasons).toEqual([
+      {
+        code: 'not-understood',
+        problem: `On line ${line}, the ballot is negative.`,
+        advice: expect.stringContaining('overflows'),
+      },
+    ]);
+  });
+
+  test.each([
+    ['alone', [log()], /why no server proposes/],
+    ['beside its test’s output', [log(), TIMEOUT], /deadlock/],
+    ['within its test’s output', [TIMEOUT.replace('\n', `\n${log()}\n`)], /deadlock/],
+  ])('with only a cluster line, %s, is inconclusive', (_, texts, advice) => {
+    expect(check(...texts).reasons).toMatchObject([
+      {
+        problem: expect.stringContaining('no peer promised anything'),
+        advice: expect.stringMatching(advice),
+      },
+    ]);
+  });
+
+  test('keeps its violation beside a negative ballot', () => {
+    expect(check(log(promise(1, 5), vote(1, 3, 'fig'), promise(0, -7))).verdict).toBe('violation');
+  });
+
+  test('is not assumed if the events may be in another format', () => {
+    expect(check(`${log()}\n2 promised 7 for seq 0\n1 promised 7 for seq 0\n`).verdict).toBe(
+      'unrecognized',
+    );
+  });
+});

@@ -1,6 +1,13 @@
 import type { UnparsedLine } from '../lines/logEntries';
 import type { RawPeer } from './peers';
-import { getPhase, getPhaseKey, isReply, isRequest, type LogStatement } from './statement';
+import {
+  getPhase,
+  getPhaseKey,
+  isReply,
+  isRequest,
+  type LogStatement,
+  NEGATIVE_BALLOT,
+} from './statement';
 import { findUnknownField, screenUnknownFields, toUnparsedLine } from './unknownFields';
 
 // An RPC needs neither a sender in its request nor a ballot in its reply, so logs often lack them.
@@ -45,6 +52,7 @@ const isIncomplete = (it: LogStatement) =>
   lacksSlot(it) || (it.ballot === null && getPhase(it) !== null);
 
 function describeGap(statement: LogStatement): string {
+  if (statement.hasNegativeBallot) return NEGATIVE_BALLOT;
   const missing = lacksSlot(statement) ? 'missing "seq" (or "slot")' : 'missing "ballot"';
   const gap = isReply(statement)
     ? `${missing}, and it is unclear which request this reply answers`

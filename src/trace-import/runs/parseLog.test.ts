@@ -170,7 +170,6 @@ describe('an invalid line is reported with a reason, and the others are parsed:'
 
 test.each<[string, string, number, string]>([
   ['nothing', '', 0, 'the file is empty'],
-  ['only the cluster', '{"kind":"cluster","peers":3}', 0, 'no line is a Paxos event'],
   ['no JSON', 'x', 0, 'no line is a Paxos event'],
   ['a list with a mistake', '[\n  {\n    "kind": NaN\n  }\n]', 3, 'write null (column 13)'],
   ['half a line', '{"kind":"prepare",', 1, 'not JSON: it ends too early'],

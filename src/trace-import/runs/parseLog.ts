@@ -31,7 +31,7 @@ import { findMessageGap, type MessageGapReason } from './messageGaps';
 import { type ParsedFile, parseFile } from './parseFile';
 import { countPeers, isNumbered, MAX_IMPORTED_PEERS, type RawPeer } from './peers';
 import { markSelfReceipts } from './selfReplies';
-import type { LogStatement } from './statement';
+import { type LogStatement, NEGATIVE_BALLOT } from './statement';
 import { screenUnreadContent } from './unreadContent';
 import { screenMappings } from './unsoundMappings';
 
@@ -99,7 +99,7 @@ export interface ImportedLog {
 
 /** The runs, or the first invalid line with a one-sentence reason. */
 export type ImportResult =
-  | ({ readonly ok: true } & ImportedLog)
+  | ({ readonly ok: true; readonly hasOnlyClusters?: boolean } & ImportedLog)
   /** `line` is 1-based; 0 refers to the whole text. */
   | {
       readonly ok: false;
@@ -156,8 +156,13 @@ export function parseLogFiles(
   );
   const nonEmpty = completed.filter(({ statements }) => statements.length > 0);
   const hasClients = groups.some(({ parts }) => parts.some((it) => it.clientEvents.length > 0));
-  const hasAdvice = groups.length > 0 && lineStats.unread.some(hasKnownCause);
-  if (nonEmpty.length === 0 && !hasClients && !hasAdvice) return describeFailure(parsed, lineStats);
+  const hasNegativeBallot = lineStats.unread[0]?.reason === NEGATIVE_BALLOT;
+  const hasAdvice =
+    groups.length > 0 && (hasNegativeBallot || lineStats.unread.some(hasKnownCause));
+  const isEmpty = nonEmpty.length === 0 && !hasClients && !hasAdvice;
+  const isValidJson = completeness !== 'some' && lineStats.unread.length === 0;
+  const hasOnlyClusters = isEmpty && isValidJson && areClustersSilent(parsed);
+  if (isEmpty && !hasOnlyClusters) return describeFailure(parsed, lineStats);
   const unknown = Array.isArray(acceptors) && describeUnknownAcceptor(acceptors, nonEmpty);
   if (unknown) return { ok: false, line: 0, reason: unknown, isOptionWrong: true };
 
@@ -226,7 +231,18 @@ export function parseLogFiles(
   const runs = completed.map((_, index) => readRun(index, usual));
   const listOtherOrders = () =>
     listOthers().map((order) => (index: number) => readRun(index, order));
-  return { ok: true, runs, listOtherOrders, lineStats, files };
+  return { ok: true, runs, listOtherOrders, lineStats, files, hasOnlyClusters };
+}
+
+/** Whether clusters are declared, and no text around them could be their events in another format. */
+function areClustersSilent(files: readonly ParsedFile[]): boolean {
+  const parts = files.flatMap((file) => file.parts);
+  const declaring = files.filter((file) => file.parts.some(({ cluster }) => cluster !== null));
+  // A test that fails or times out prints text of its own.
+  const hasFailed = parts.some(({ testResult }) => testResult === 'failed');
+  const hasOtherText = declaring.some(({ unmatched }) => unmatched > 0) && !hasFailed;
+  const hasUnreadMessages = parts.some(({ unread }) => unread.messages > 0);
+  return declaring.length > 0 && !hasOtherText && !hasUnreadMessages;
 }
 
 /** `flatMap` takes many times longer for long lists. */

@@ -42,6 +42,8 @@ export interface LogStatement {
   readonly time: number | null;
   readonly position: number | null;
   readonly ballot: RawBallot | null;
+  /** The line has a ballot, but it is negative and so was read as none. */
+  readonly hasNegativeBallot: boolean;
   readonly promised: RawBallot | null;
   readonly value: string | null;
   /** A key such as "v" that seems to hold the value of a line without one. */
@@ -65,6 +67,9 @@ export interface LogStatement {
 
 type Fields = LogEntry['fields'];
 
+/** This reason is a bug in the program, whereas the others are mistakes in its logging. */
+export const NEGATIVE_BALLOT = 'the ballot is negative';
+
 /** @throws ParseError if the line is not an event or lacks a required field */
 export function parseLogStatement({ fields, line, before }: LogEntry): LogStatement {
   const kind = findLineKind(fields.get('kind'));
@@ -78,7 +83,9 @@ export function parseLogStatement({ fields, line, before }: LogEntry): LogStatem
   }
   const { peer, from, to, isSenderGuessed } = parseEndpoints(kind, fields);
   const ballot = parseRawBallot(fields.get('ballot'), '/ballot');
-  if (isRequest({ kind }) && ballot === null) throw new ParseError('', 'missing "ballot"');
+  const hasNegativeBallot = ballot === null && /-\d/.test(valueText(fields.get('ballot')) ?? '');
+  if (isRequest({ kind }) && ballot === null)
+    throw new ParseError('', hasNegativeBallot ? NEGATIVE_BALLOT : 'missing "ballot"');
   const position = parseSlot(fields, kind.protocol);
   const hasValue = VALUE_ACTS.has(kind.act);
   const given = fields.get('value');
@@ -98,6 +105,7 @@ export function parseLogStatement({ fields, line, before }: LogEntry): LogStatem
     time: parseTimestamp(fields.get('time')) ?? parseTimestamp(before),
     position,
     ballot,
+    hasNegativeBallot,
     promised: parseRawBallot(fields.get('promised'), '/promised'),
     value,
     misnamedValueKey: lacksValue ? [...fields.keys()].find(isValueKey) : undefined,

@@ -7,6 +7,7 @@ import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { findForgettingLesson, findRuleLesson } from './ruleLessons';
 import { findSuspectHandler } from './suspectHandlers';
 import { hintAtTextOrder } from './textOrder';
+import { adviseOnTimeout } from './timeoutAdvice';
 import type { RunVerdict } from './verdict';
 import type { CheckedRun } from './verdictText';
 
@@ -85,7 +86,7 @@ const UNSEEN_BUGS =
 export function getAdviceForOk({ testResult, testFailure }: RunVerdict): string {
   if (testResult !== 'failed')
     return `This covers only what happened in this run. Also check tests with an unreliable network. If a test still fails, ${UNSEEN_BUGS}`;
-  if (/test timed out/.test(testFailure ?? ''))
-    return 'The test timed out, so look for a deadlock, a proposer that gives up, or proposers that keep preempting each other.';
-  return `No Paxos line explains why the test failed, so ${UNSEEN_BUGS}`;
+  return (
+    adviseOnTimeout(testFailure) ?? `No Paxos line explains why the test failed, so ${UNSEEN_BUGS}`
+  );
 }

@@ -10,7 +10,14 @@ import type { ImportedViolation, PossibleViolation } from '../properties/propert
 import { adoptsHighestVoteProperty, promiseQuorumProperty } from '../properties/proposerProperties';
 import { formatPeerNames } from '../properties/sentenceParts';
 import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog';
-import { findUndeclaredVote, formatLineReference, getPeerName, type ImportedTrace } from '../trace';
+import { NEGATIVE_BALLOT } from '../runs/statement';
+import {
+  findUndeclaredVote,
+  formatLineReference,
+  getPeerName,
+  type ImportedTrace,
+  isPhase2Step,
+} from '../trace';
 import { getLeadingDoubt } from './finding';
 import {
   adviseOnField,
@@ -18,6 +25,7 @@ import {
   PRINT_FIELDS_ADVICE,
   SHARED_CLASS_ADVICE,
 } from './mappingAdvice';
+import { adviseOnTimeout } from './timeoutAdvice';
 
 // The sentences of a verdict, shared by the page and the command line.
 
@@ -187,7 +195,9 @@ export function listInconclusiveReasons(
     unread !== undefined &&
     (unread.messages > 0 || (unread.count > events && !reading?.isJsonDeclared));
   // Advice to log more would mislead if the values are logged but were not read.
-  const hasUnreadPart = Boolean(unread?.first?.field ?? unread?.first?.obstacle);
+  const hasUnreadPart =
+    Boolean(unread?.first?.field ?? unread?.first?.obstacle) ||
+    unread?.first?.reason === NEGATIVE_BALLOT;
   const possible = getLeadingDoubt(checkResult);
   const undeclared = checkResult.needsUndeclaredVote && describeUndeclaredVote(trace, checkResult);
   const calls = checkResult.verdicts.find(({ property }) => property === linearizableProperty.id);
@@ -309,6 +319,13 @@ function describeUnreadLines(
       problem: `On ${place}, ${first.reason}.`,
       advice: OBSTACLE_ADVICE[first.obstacle],
     };
+  if (first?.reason === NEGATIVE_BALLOT)
+    return {
+      code: 'not-understood',
+      problem: `On ${place}, ${first.reason}.`,
+      advice:
+        'Check whether computing a ballot overflows, or whether an initial -1 is used as one.',
+    };
   if (first?.isDamaged)
     return {
       code: 'not-understood',
@@ -399,30 +416,49 @@ export function describeDoubt(
   }
 }
 
-function describeUncheckedAgreement({ trace, reading }: CheckedRun): InconclusiveReason {
+function describeUncheckedAgreement(run: CheckedRun): InconclusiveReason {
+  const { trace, reading } = run;
   const unknownNames = reading && describeUnknownNames(reading.unread);
-  if (trace.steps.every(({ act }) => act === 'start'))
+  if (trace.steps.every(({ act }) => act === 'start')) {
+    const silence =
+      trace.shows === 'all' ? 'no peer promised anything' : 'no Paxos message was logged';
+    const hasStalled = trace.shows === 'all' && reading?.testResult === 'failed';
+    const advice = hasStalled
+      ? 'Look for a deadlock, a proposer that never starts, or a prepare that never arrives or is always rejected.'
+      : 'This is expected if the test has one server or does not use Paxos. Otherwise, find out why no server proposes.';
     return {
       code: 'no-agreement',
-      problem: 'Agreement could not be checked, because no Paxos message was logged.',
-      advice:
-        unknownNames ??
-        'This is expected if the test has one server or does not use Paxos. Otherwise, find out why no server proposes.',
+      problem: `Agreement could not be checked, because ${silence}.`,
+      advice: unknownNames ?? advice,
     };
-  const { isDeclared, isAssumed } = trace.voters;
-  const declare = isDeclared || isAssumed ? '' : ` ${DECLARE_ACCEPTORS}`;
-  // Only DSLabs logs have clients. They show every message, so more logging would not help.
-  const isStalled =
-    trace.clients && trace.steps.every(({ act, value }) => act !== 'accept' || value !== null);
-  const advice = isStalled
-    ? 'This is expected if the test allows no progress. Otherwise, find out why no proposal reaches a majority.'
-    : `Log each decision with its value, or every accept request and its reply.${declare}`;
+  }
   return {
     code: 'no-agreement',
     problem:
       'Agreement could not be checked, because the log shows no value being chosen or decided.',
-    advice: unknownNames ?? advice,
+    advice: unknownNames ?? adviseOnMissingDecision(run),
   };
+}
+
+/** More logging does not help if the log would already show a decision. */
+function adviseOnMissingDecision({ trace, reading }: CheckedRun): string {
+  const timeout = adviseOnTimeout(reading?.testFailure ?? null);
+  const proposals = trace.steps.filter(isPhase2Step);
+  const hasValues = proposals.length === 0 || proposals.some(({ value }) => value !== null);
+  // A test that passed has probably decided something that the log leaves out.
+  const isComplete = trace.shows === 'all' && hasValues && reading?.testResult !== 'passed';
+  // Only DSLabs logs have clients, and they show every message.
+  const isWholeDslabsLog =
+    trace.clients && proposals.every(({ act, value }) => act !== 'accept' || value !== null);
+  if (isComplete || isWholeDslabsLog)
+    return (
+      timeout ??
+      'This is expected if the test allows no progress. Otherwise, find out why no proposal reaches a majority.'
+    );
+  const { isDeclared, isAssumed } = trace.voters;
+  const declare = isDeclared || isAssumed ? '' : ` ${DECLARE_ACCEPTORS}`;
+  const logMore = `Log each decision with its value, or every accept request and its reply.${declare}`;
+  return timeout ? `${timeout} ${logMore}` : logMore;
 }
 
 function describeGap(gap: InputGap): InconclusiveReason {
