@@ -203,3 +203,34 @@ test('a trace of 50,000 lines is checked to its end', async ({ page }, info) => 
       .first(),
   ).toBeInViewport();
 });
+
+for (const [place, name, line] of [
+  ['a violation', 'votes-across-ballots.jsonl', 'line 7'],
+  ['a cause', 'forget-line.jsonl', 'line 9'],
+  ['a note', 'late-promise.jsonl', 'line 4'],
+] as const)
+  test(`a line that ${place} cites is a link`, async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await choose(page, fixture(name));
+    await scope.panel('Verdict').getByRole('button', { name: line, exact: true }).click();
+    await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText(line);
+  });
+
+test('an inconclusive run opens on the line that its verdict names', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const files = ['vote-after-decision.jsonl', 'vote-after-decision.log'].map(fixture);
+  await page.locator('input[type=file]').setInputFiles(files);
+  const name = 'line 10 of vote-after-decision.jsonl';
+  await expect(scope.panel('Verdict').getByRole('button', { name })).toBeInViewport();
+  await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText(name);
+  await expectAccessible(page);
+});
+
+test('a cited line that was not understood is quoted on a click', async ({ page }, info) => {
+  const verdict = new Paxoscope(page).panel('Verdict');
+  const line = '{"peer":0,"kind":"promise","seq":0,"ballot":-7000}';
+  await writeFile(info.outputPath('paxos.jsonl'), `{"kind":"cluster","peers":3}\n${line}\n`);
+  await choose(page, info.outputPath('paxos.jsonl'));
+  await verdict.getByRole('button', { name: 'line 2' }).click();
+  await expect(verdict.getByText(line)).toBeVisible();
+});

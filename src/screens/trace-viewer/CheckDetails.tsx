@@ -9,6 +9,7 @@ import { formatLineReference } from '../../trace-import/trace';
 import type { RelatedBug } from '../../trace-import/verdict/relatedBugs';
 import type { RunVerdict } from '../../trace-import/verdict/verdict';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
+import { CitingText, type LineLinks } from './CitingText';
 import { LessonLink } from './LessonLink';
 
 interface Props {
@@ -17,6 +18,7 @@ interface Props {
   readonly readSummary: string;
   /** The built-in bugs that cause the violation on the card. */
   readonly bugs: readonly RelatedBug[];
+  readonly links: LineLinks;
   onExplain(violation: ImportedViolation): void;
 }
 
@@ -28,7 +30,14 @@ const HOW_TO_CHECK: Readonly<Record<string, string>> = {
 };
 
 /** What was read and assumed, and the result for each property under its code. */
-export function CheckDetails({ run, verdict, readSummary, bugs, onExplain }: Props): ReactNode {
+export function CheckDetails({
+  run,
+  verdict,
+  readSummary,
+  bugs,
+  links,
+  onExplain,
+}: Props): ReactNode {
   const text = usePhraseFormatter();
   const { trace, checkResult } = run;
   const { assumptions, checkSummary } = verdict;
@@ -44,7 +53,15 @@ export function CheckDetails({ run, verdict, readSummary, bugs, onExplain }: Pro
           {`Violated on ${formatLineReference(trace, violation.line)}`}
         </button>
       );
-    if (doubt) return <b>{`May be violated on ${formatLineReference(trace, doubt.line)}.`}</b>;
+    if (doubt)
+      return (
+        <b>
+          <CitingText
+            text={`May be violated on ${formatLineReference(trace, doubt.line)}.`}
+            links={links}
+          />
+        </b>
+      );
     if (judged > 0) return <b>No violation.</b>;
     return (
       <>
@@ -61,7 +78,7 @@ export function CheckDetails({ run, verdict, readSummary, bugs, onExplain }: Pro
   return (
     <>
       <p>
-        {[readSummary, checkSummary, ...notes].join(' ')}{' '}
+        <CitingText text={[readSummary, checkSummary, ...notes].join(' ')} links={links} />{' '}
         {assumptions.length > 0 && `Assumed: ${assumptions.join(' ')}`}
       </p>
       <ul>

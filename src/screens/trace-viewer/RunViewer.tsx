@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { ImportedContent, OpenedTrace } from '../../page/trace/traceState';
+import { getSourceLine, type ImportedContent, type OpenedTrace } from '../../page/trace/traceState';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import type { ImportedViolation } from '../../trace-import/properties/property';
 import { formatLineReference, type ImportedStep } from '../../trace-import/trace';
@@ -9,6 +9,7 @@ import type { RunVerdict } from '../../trace-import/verdict/verdict';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
 import { describeOffence } from '../../trace-import/verdict/violationKinds';
 import { ClientCalls } from './ClientCalls';
+import { findStepOnLine, findStepsCitedIn } from './citations';
 import { NameKey } from './NameKey';
 import { type DiagramName, getOpeningDiagram } from './openingDiagram';
 import { findProofSteps } from './proofSteps';
@@ -43,11 +44,13 @@ interface Choices {
   readonly filter?: StepFilter | undefined;
   readonly step?: number | undefined;
   readonly diagram?: DiagramName | undefined;
+  readonly quote?: string | undefined;
 }
 
-/** One run. It opens on the proof of its leading violation, or else at its last line. */
+/** One run. It opens on the proof of its leading violation, on the line that its verdict names, or at its last line. */
 export function RunViewer({ imported, runIndex }: Props) {
   const run = imported.log.runs[runIndex] as CheckedRun;
+  const verdict = imported.log.verdict.runs[runIndex] as RunVerdict;
   const { trace, checkResult } = run;
   const index = useMemo(() => indexSteps(trace), [trace]);
   const names = useMemo(() => createShortNames(run), [run]);
@@ -82,7 +85,8 @@ export function RunViewer({ imported, runIndex }: Props) {
     () => (isProof ? union(filterSteps(index, filter), proof) : filterSteps(index, filter)),
     [index, filter, isProof, proof],
   );
-  const wantedStep = choices.step ?? finding?.violation.step ?? trace.steps.length - 1;
+  const [namedStep] = useMemo(() => findStepsCitedIn(trace, verdict.summary), [trace, verdict]);
+  const wantedStep = choices.step ?? finding?.violation.step ?? namedStep ?? trace.steps.length - 1;
   const selectedStep = sliceAround(visible, wantedStep + 1, 1, 0)[0] ?? visible[0] ?? 0;
   const listed = useMemo(
     () => (isProof ? union(proof, [selectedStep]) : visible),
@@ -115,7 +119,19 @@ export function RunViewer({ imported, runIndex }: Props) {
 
   function select(step: number): void {
     const isVisible = sliceAround(visible, step, 0, 1)[0] === step;
-    setChoices({ ...choices, step, filter: isVisible ? choices.filter : ALL });
+    setChoices({ ...choices, step, quote: undefined, filter: isVisible ? choices.filter : ALL });
+  }
+
+  function goToLine(line: number): void {
+    const offence = [drawn?.rule, drawn?.harm].find((it) => it?.line === line);
+    const step = offence?.step ?? findStepOnLine(trace, line, drawn?.slot);
+    const isListed = step !== undefined && diagram !== 'Client calls';
+    if (isListed) select(step);
+    else
+      setChoices({
+        ...choices,
+        quote: `${formatLineReference(trace, line)}: ${getSourceLine(imported, line)}`,
+      });
   }
 
   useTraceNavigationKeys(selectedStep, listed, select);
@@ -172,15 +188,12 @@ export function RunViewer({ imported, runIndex }: Props) {
   return (
     <div className="trace-run">
       <TraceVerdict
-        {...{ run, names, finding }}
-        verdict={imported.log.verdict.runs[runIndex] as RunVerdict}
+        {...{ run, names, finding, verdict }}
         readSummary={imported.log.verdict.readSummary}
         hasOffer={getOfferedPatterns(imported) !== null}
         onExplain={(violation) => setChoices({ violation })}
-        onGoToLine={(line) => {
-          const found = [drawn?.rule, drawn?.harm].find((it) => it?.line === line);
-          if (found) select(found.step);
-        }}
+        links={{ trace, onGoToLine: goToLine }}
+        quote={choices.quote ?? null}
       >
         <ReadingOptions imported={imported} runIndex={runIndex} trace={trace} />
       </TraceVerdict>

@@ -3,6 +3,7 @@ import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { type PhraseOrString, toPhrase } from '../../paxos/phrase';
 import type { Mention } from '../../trace-import/properties/sentenceParts';
 import { ValueChip } from '../../ui/ValueChip';
+import { CitingText, type LineLinks } from './CitingText';
 import type { ShortNames } from './shortNames';
 
 interface Props {
@@ -10,12 +11,14 @@ interface Props {
   readonly names: ShortNames;
   /** Says "ballot 4" for a bare "4", which could be taken for a value. */
   readonly labelsBallots?: boolean;
+  readonly links?: LineLinks;
 }
 
 /** A sentence whose values and ballots look as they do in the diagrams. */
-export function Sentence({ text, names, labelsBallots = false }: Props): ReactNode {
+export function Sentence({ text, names, labelsBallots = false, links }: Props): ReactNode {
   const format = usePhraseFormatter();
   function render(part: Mention | string | number, before = ''): ReactNode {
+    if (typeof part === 'string' && links) return part && <CitingText text={part} links={links} />;
     if (typeof part !== 'object') return part;
     if (part.ballot)
       return `${labelsBallots && !/ballot $/i.test(before) ? 'ballot ' : ''}${names.ballot(part.ballot)}`;

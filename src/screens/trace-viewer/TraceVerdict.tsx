@@ -10,7 +10,6 @@ import {
   type Finding,
   getLeadingDoubt,
   getViolationSlot,
-  isAboutClients,
   listMentionedValues,
 } from '../../trace-import/verdict/finding';
 import { findBugsThatFit } from '../../trace-import/verdict/relatedBugs';
@@ -18,6 +17,7 @@ import type { RunVerdict } from '../../trace-import/verdict/verdict';
 import { type CheckedRun, describeDoubt } from '../../trace-import/verdict/verdictText';
 import { getViolationKind } from '../../trace-import/verdict/violationKinds';
 import { CheckDetails } from './CheckDetails';
+import { CitingText, type LineLinks } from './CitingText';
 import { LessonLink } from './LessonLink';
 import { Sentence } from './Sentence';
 import type { ShortNames } from './shortNames';
@@ -32,14 +32,16 @@ interface Props {
   /** The reading options hold an offer that must not be folded away. */
   readonly hasOffer: boolean;
   onExplain(violation: ImportedViolation): void;
-  onGoToLine(line: number): void;
+  readonly links: LineLinks;
+  /** A cited line that the list of lines cannot show, such as one that was not understood. */
+  readonly quote: string | null;
   /** The reading options. */
   readonly children: ReactNode;
 }
 
 /** A run's verdict, the broken rule and its likely cause. The rest is folded away. */
 export function TraceVerdict(props: Props) {
-  const { run, names, verdict, finding, hasOffer, children } = props;
+  const { run, names, verdict, finding, hasOffer, links, quote, children } = props;
   const text = usePhraseFormatter();
   const advice = useMemo(
     () => finding && getAdvice(run, finding, names.ballot),
@@ -57,15 +59,20 @@ export function TraceVerdict(props: Props) {
       {verdict.verdict === 'ok' &&
         run.checkResult.notes.map((note) => (
           <p key={note}>
-            <b>Note:</b> {note}
+            <b>Note:</b> <CitingText text={note} links={links} />
           </p>
         ))}
+      {quote && <p className="mono">{quote}</p>}
       {verdict.testFailure && (
         <p>
           <b>The test’s last message:</b> {verdict.testFailure}
         </p>
       )}
-      {verdict.sampleReading && <p>{verdict.sampleReading}</p>}
+      {verdict.sampleReading && (
+        <p>
+          <CitingText text={verdict.sampleReading} links={links} />
+        </p>
+      )}
       {guessedOrder && (
         <p>
           <b>Assumed:</b> {guessedOrder}
@@ -86,7 +93,10 @@ export function TraceVerdict(props: Props) {
         {advice && (
           <p>
             <b>{finding?.isCertain ? 'Likely cause:' : 'Possible cause:'}</b>{' '}
-            {advice.causeCode ? advice.cause : text(toPhrase(advice.cause))}
+            <CitingText
+              text={advice.causeCode ? advice.cause : text(toPhrase(advice.cause))}
+              links={links}
+            />
           </p>
         )}
         {verdict.verdict === 'ok' && (
@@ -182,35 +192,26 @@ function Elsewhere({ run: { trace, checkResult }, finding, onExplain }: FindingP
 }
 
 /** The offending line, and what is wrong with it. */
-function Statement({
-  run,
-  names,
-  violation,
-  onGoToLine,
-}: Props & { violation: ImportedViolation }) {
+function Statement({ run, names, violation, links }: Props & { violation: ImportedViolation }) {
   const line = formatLineReference(run.trace, violation.line);
   return (
     <>
-      {isAboutClients(violation) ? (
-        <span className="trace-line-link">{`${line}:`}</span>
-      ) : (
-        <button
-          type="button"
-          className="trace-link trace-line-link"
-          aria-label={`Go to ${line}`}
-          onClick={() => onGoToLine(violation.line)}
-        >
-          {`${line}:`}
-        </button>
-      )}{' '}
-      <Sentence text={violation.sentence} names={names} labelsBallots />
+      <button
+        type="button"
+        className="trace-link trace-line-link"
+        aria-label={`Go to ${line}`}
+        onClick={() => links.onGoToLine(violation.line)}
+      >
+        {`${line}:`}
+      </button>{' '}
+      <Sentence text={violation.sentence} names={names} links={links} labelsBallots />
     </>
   );
 }
 
 /** A run that is OK, or every reason why it is inconclusive with what to do about it. */
 function Summary(props: Props) {
-  const { run, verdict } = props;
+  const { run, verdict, links } = props;
   const { reasons } = verdict;
   const possible = getLeadingDoubt(run.checkResult);
   const describe = (i: number) =>
@@ -221,11 +222,14 @@ function Summary(props: Props) {
           : 'Safety may be violated.'}{' '}
         <span className="trace-doubt">
           <Statement {...props} violation={possible} />
-          {` But ${describeDoubt(run.trace, possible.unless).alternative}.`}
+          <CitingText
+            text={` But ${describeDoubt(run.trace, possible.unless).alternative}.`}
+            links={links}
+          />
         </span>
       </>
     ) : (
-      (reasons[i]?.problem ?? verdict.summary)
+      <CitingText text={reasons[i]?.problem ?? verdict.summary} links={links} />
     );
   return (
     <>
@@ -240,7 +244,7 @@ function Summary(props: Props) {
           {i > 0 && describe(i)}{' '}
           {reasons.findIndex((it) => it.advice === advice) === i && (
             <>
-              <b>Next:</b> {advice}
+              <b>Next:</b> <CitingText text={advice} links={links} />
             </>
           )}
         </p>

@@ -50,6 +50,11 @@ test.each([
   ['dslabs-two-values.log', 'Votes', [9, 11, 15, 23, 25, 27, 31]],
   ['lost-on-decide.jsonl', 'Votes', [4, 6, 7]],
   ['excuse-hides-bug.jsonl', 'Votes', [10, 12]],
+  ['later-report.jsonl', 'Votes', [4, 5, 6, 7, 8, 9]],
+  ['votes-across-ballots.jsonl', 'Votes', [4, 7, 8]],
+  ['prepare-lowers-promise.jsonl', 'Votes', [3, 4, 6]],
+  ['acceptor-keeps-old-value.jsonl', 'Votes', [4, 9, 10, 11, 12]],
+  ['forget-line.jsonl', 'Votes', [4, 5, 9, 13, 14]],
   ['dslabs-stale-rejection.log', 'Timeline', [24, 26, 29]],
 ])('%s opens on %s, with the lines %j', (name, diagram, lines) => {
   expect(explain(check(read(name))[0])).toMatchObject({ diagram, lines });
@@ -74,6 +79,11 @@ test('the votes show every line and value of every sentence about them', () => {
     for (const value of listMentionedValues(violations))
       expect(drawn).toContain(names.value(value).text);
   }
+});
+
+test('the votes name the line on which a peer forgot', () => {
+  const { votes } = explain(check(read('forget-line.jsonl'))[0]);
+  expect(votes.note).toMatch(/S1 forgets its state on line\s9\./);
 });
 
 test('harm in another instance is not part of a finding', () => {

@@ -1,28 +1,26 @@
 import { isSameBallot } from '../../paxos/ballot';
 import type { ImportedBallot, ImportedStep } from '../../trace-import/trace';
+import { getAdvice } from '../../trace-import/verdict/advice';
 import {
   ABOUT_CHOSEN_VALUES,
   type Finding,
   listMentionedValues,
   listViolations,
 } from '../../trace-import/verdict/finding';
-import {
-  findLoweringStep,
-  findSilentPromise,
-  findStaleMessage,
-  findStateLosses,
-} from '../../trace-import/verdict/likelyCause';
+import { findStateLosses } from '../../trace-import/verdict/likelyCause';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
+import { findStepsCitedIn } from './citations';
 import { filterSteps, getCitedSteps, type StepIndex } from './stepFilters';
 import { isRequestFor } from './traceViewModel';
 
-/** The lines that a finding cites, with the promises and votes that make its sentences true. */
+/** The lines that a finding and its cause cite, with the promises and votes that make its sentences true. */
 export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Finding): number[] {
   const { trace, checkResult } = run;
   const { slot } = finding;
   const violations = listViolations(finding);
   const stepAt = (i: number) => trace.steps[i] as ImportedStep;
   const proof = new Set(violations.flatMap((it) => getCitedSteps(trace, it)));
+  for (const step of findStepsCitedIn(trace, getAdvice(run, finding).cause, slot)) proof.add(step);
   const inSlot = slot === null ? [] : filterSteps(index, { type: 'slot', slot });
 
   /** One line for each acceptor, although both ends of a message may be logged. */
@@ -48,13 +46,7 @@ export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Findi
 
   for (const violation of violations) {
     const { ballot } = stepAt(violation.step);
-    const suspects = [
-      ...findStateLosses(trace, violation),
-      findLoweringStep(trace, violation),
-      findStaleMessage(trace, violation),
-      findSilentPromise(trace, violation),
-    ];
-    for (const step of suspects) if (step) proof.add(trace.steps.indexOf(step));
+    for (const step of findStateLosses(trace, violation)) proof.add(trace.steps.indexOf(step));
     if (violation.property === 'SD-P2c' && ballot)
       addReplies('promise', ballot, undefined, violation.step);
     if (!ABOUT_CHOSEN_VALUES.includes(violation.property)) continue;

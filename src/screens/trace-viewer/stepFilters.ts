@@ -5,6 +5,7 @@ import type { ImportedViolation } from '../../trace-import/properties/property';
 import type { ImportedStep, ImportedTrace } from '../../trace-import/trace';
 import { findDirectCauses, getCausalHistory } from '../../trace-import/verdict/causes';
 import { isAboutAcceptor } from '../../trace-import/verdict/likelyCause';
+import { findStepOnLine } from './citations';
 import { getTraceArrows } from './traceViewModel';
 
 // A run may have a million steps, so views work with ascending lists of step indexes.
@@ -73,15 +74,10 @@ export function sliceAround(
 }
 
 /** The offending step, followed by those that it conflicts with. */
-export function getCitedSteps({ steps }: ImportedTrace, violation: ImportedViolation): number[] {
+export function getCitedSteps(trace: ImportedTrace, violation: ImportedViolation): number[] {
   const { step, because, slot } = violation;
-  const isInSlot = ({ position }: ImportedStep) => slot === null || (position ?? slot) === slot;
-  // One line may hold the events of many slots.
-  const conflicts = because.map((line) => {
-    const inSlot = steps.findIndex((it) => it.line === line && isInSlot(it));
-    return inSlot >= 0 ? inSlot : steps.findIndex((it) => it.line === line);
-  });
-  return [...new Set([step, ...conflicts.filter((index) => index >= 0)])];
+  const conflicts = because.flatMap((line) => findStepOnLine(trace, line, slot) ?? []);
+  return [...new Set([step, ...conflicts])];
 }
 
 /**

@@ -18,6 +18,13 @@ import { describeReport } from './traceViewModel';
 /** Rows that the proof needs are drawn even beyond this. */
 const MAX_ROWS = 3;
 
+/** These lines have no cell, but may explain why a promise or a vote is gone. */
+const STATE_LOSSES: Partial<Record<ImportedStep['act'], string>> = {
+  forget: 'forgets its state',
+  crash: 'crashes',
+  restart: 'restarts',
+};
+
 export interface VotesExcerpt {
   readonly slot: number;
   /** The steps of that slot and of all slots, as far as the diagram goes. */
@@ -109,6 +116,10 @@ export function buildTraceVotes(
     const { text } = names.value(step.value as string);
     return format(phrase`${getPeerName(trace, step.peer)} decides ${text} on ${cite(step)}.`);
   });
+  const losses = proof.flatMap((step) => {
+    const verb = STATE_LOSSES[step.act];
+    return verb ? `${getPeerName(trace, step.peer)} ${verb} on ${cite(step)}.` : [];
+  });
   const omission = `${formatThousands(omitted)} other ${omitted === 1 ? 'ballot is' : 'ballots are'} left out.`;
   return {
     acceptors: acceptors.map(
@@ -116,7 +127,7 @@ export function buildTraceVotes(
     ),
     rows: rows.map(buildRow),
     chosen,
-    note: [...decisions, ...(omitted > 0 ? [omission] : [])].join(' '),
+    note: [...decisions, ...losses, ...(omitted > 0 ? [omission] : [])].join(' '),
     promisedLabel: '',
   };
 }

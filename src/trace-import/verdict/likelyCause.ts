@@ -87,7 +87,7 @@ const carriesValue = ({ votes, valueWithoutBallot }: ImportedStep): boolean =>
   valueWithoutBallot !== undefined || (votes?.length ?? 0) > 0;
 
 /** The late vote or the decision after which an acceptor reports its value with a lower ballot. */
-export function findLoweringStep(
+function findLoweringStep(
   { steps }: ImportedTrace,
   violation: ImportedViolation,
 ): ImportedStep | undefined {
@@ -255,7 +255,7 @@ function findDroppedField({ violation, step, earlier }: Context): LikelyCause | 
 }
 
 /** An acceptor goes below its promise after a reply or heartbeat with an old ballot. */
-export function findStaleMessage(
+function findStaleMessage(
   trace: ImportedTrace,
   violation: ImportedViolation,
 ): ImportedStep | undefined {
@@ -367,7 +367,7 @@ function describeStateLoss(context: Context): LikelyCause | null {
 }
 
 /** A promise for all slots that left out a vote, so that its ballot proposed against a chosen value. */
-export function findSilentPromise(
+function findSilentPromise(
   { protocol, steps }: ImportedTrace,
   { property, step, slot, because }: ImportedViolation,
 ): ImportedStep | undefined {
