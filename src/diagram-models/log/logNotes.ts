@@ -16,6 +16,7 @@ import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import type { LogSource } from './logSource';
 import { shorten } from './logStore';
+import { shortenKey } from './shortenKey';
 
 export type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
 
@@ -95,7 +96,13 @@ export function describeCalls({ snapshot: { world, facts } }: LogSource): readon
 
 /** "C1: get k → x", "C2: a=1 waiting". */
 function describeCall({ clerk, op, key, value, returnedAt, result }: ClerkCall): string {
-  const operation = encodeOperation({ clerk, id: 1, op, key: shorten(key), value: shorten(value) });
+  const operation = encodeOperation({
+    clerk,
+    id: 1,
+    op,
+    key: shortenKey(key),
+    value: shorten(value),
+  });
   const call = `${formatAddress(clerk)}: ${getLogEntryLabel(operation).text}`;
   if (returnedAt === null) return `${call} waiting`;
   return `${call} → ${op !== 'get' ? 'ok' : result === null ? 'nothing' : shorten(result)}`;

@@ -11,6 +11,7 @@ import { formatAddress } from '../../sim/address';
 import type { LogFieldEntry, LogFieldValue, LogSubcolumn } from '../../ui/diagrams/log/model';
 import { getKeyWidth } from '../../ui/diagrams/log/storeField';
 import type { LogSource } from './logSource';
+import { shortenKey } from './shortenKey';
 
 /** A click on the store lists the others. */
 const MAX_KEYS = 5;
@@ -19,7 +20,7 @@ const FIRST_CALLS = 50;
 const MAX_TEXT_LENGTH = 12;
 const MAX_NAMED_ITEMS = 4;
 
-/** Keeps the end of a long text, because that is where appends show. */
+/** Keeps the end of a long value, because that is where appends show. */
 export function shorten(text: string): string {
   if (text === '') return '""';
   return text.length <= MAX_TEXT_LENGTH ? text : shortenTextAtStart(text, MAX_TEXT_LENGTH - 1);
@@ -46,13 +47,14 @@ export function listStoreKeys({ snapshot, stores }: LogSource): {
   const first = [...all].slice(0, MAX_KEYS);
   const keys = latest && !first.includes(latest.key) ? first.with(-1, latest.key) : first;
   return {
-    subcolumns: keys.map((key) => toSubcolumn(key, databases, latest)),
+    subcolumns: keys.map((key) => toSubcolumn(key, shortenKey(key, keys), databases, latest)),
     hasMoreKeys: all.size > keys.length,
   };
 }
 
 function toSubcolumn(
   key: string,
+  heading: string,
   databases: readonly KvDatabase[],
   latest: ClerkCall | undefined,
 ): LogSubcolumn {
@@ -62,8 +64,8 @@ function toSubcolumn(
   const values = databases.flatMap((database) => lookUpKey(database, key) ?? []);
   return {
     key,
-    heading: shorten(key),
-    width: getKeyWidth([key, ...coming, ...values].map(shorten)),
+    heading,
+    width: getKeyWidth([heading, ...coming.map(shorten), ...values.map(shorten)]),
     isInUse,
   };
 }
@@ -108,7 +110,8 @@ function describeStore(database: KvDatabase, subcolumns: readonly LogSubcolumn[]
     .map(({ key }) => key);
   const named =
     count === database.length ? database : database.filter(([key]) => kept.includes(key));
-  const texts = named.map(([key, value]) => `${shorten(key)}: ${shorten(value)}`);
+  const keys = subcolumns.map(({ key }) => key);
+  const texts = named.map(([key, value]) => `${shortenKey(key, keys)}: ${shorten(value)}`);
   if (named.length < database.length) texts.push(`+${database.length - named.length} more`);
   return texts.join(', ') || 'empty';
 }

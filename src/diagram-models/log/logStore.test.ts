@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { openRun } from '../../session/facts/clicks.testkit';
+import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { buildLogModel } from './buildLogModel';
+import { listStoreKeys } from './logStore';
+import { RUNNING_LOG_OPTIONS } from './runningLog';
+
+function getStore({ snapshot, scenario }, row) {
+  const labels = getProtocolLabels(snapshot.protocol);
+  return buildLogModel({ snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS }).rows[row].values.at(
+    -1,
+  );
+}
+
+test.each([
+  { 'alice.email.address': 'alice.email…', 'bob.email.address': 'bob.email.a…' },
+  { 'customer.number.1': 'cust…mber.1', 'customer.number.12': 'cust…ber.12' },
+  { 'customer.no.1.address': 'cust…1.addr…', 'customer.no.2.address': 'cust…2.addr…' },
+])('long keys keep their start and what tells them apart: %j', (headings) => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  for (const key of Object.keys(headings)) {
+    const call = { op: 'put', key, value: '1', servers: [1, 2, 3] };
+    run.act({ type: 'call', node: 101, request: { type: 'call', call } });
+    run.goByPhase();
+  }
+  const [first, second] = Object.values(headings);
+  expect(listStoreKeys(run.state()).subcolumns.map(({ heading }) => heading)).toEqual([
+    first,
+    second,
+  ]);
+  expect(getStore(run.state(), 0).accessibleName).toBe(
+    `S1, key/value store: ${first}: 1, ${second}: 1`,
+  );
+});
