@@ -241,3 +241,22 @@ test('the image of an opened column has the screen’s caption and text widths',
   expect((await alone.locator('text').allTextContents()).join(' ')).toContain(caption);
   expect(await measureBallot(alone)).toBeCloseTo(width, 0);
 });
+
+test('an exported log cuts a long value where the screen does', async ({ page, context }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '20× speed' });
+  await page.getByRole('textbox', { name: 'Value' }).fill('W'.repeat(200));
+  await scope.button('Put').click();
+  await expect(page.getByRole('gridcell', { name: /instance 0, decided/ })).toHaveCount(3);
+  await expect(scope.button('Play')).toBeVisible();
+  await expect(
+    scope.panel('Log').locator('[data-spare-line] > .log-value', { hasText: 'WW' }),
+  ).toHaveCount(3);
+
+  await scope.button('Share').click();
+  const { path } = await take(page, 'Log as SVG');
+  const { texts } = await inspect(await context.newPage(), await readFile(path, 'utf8'));
+  const laterLines = texts.filter((text) => text.startsWith('W'));
+  expect(laterLines).toEqual(Array(3).fill(expect.stringMatching(/^W+…$/)));
+});

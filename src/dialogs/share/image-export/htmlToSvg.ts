@@ -54,6 +54,7 @@ export function htmlToSvg(
 
 const NO_CLIP: TextClip = {
   right: Number.POSITIVE_INFINITY,
+  bottom: Number.POSITIVE_INFINITY,
   hasEllipsis: false,
 };
 
@@ -107,7 +108,9 @@ function getChildrenInPaintOrder(element: Element): Node[] {
 function getClipInside(style: CSSStyleDeclaration, box: DOMRect, limit: TextClip): TextClip {
   if (style.overflowX === 'visible' || style.overflowX === '') return limit;
   const right = Math.min(limit.right, box.right - parsePx(style.borderRightWidth));
-  return { right, hasEllipsis: style.textOverflow === 'ellipsis' };
+  const bottom = style.overflowY === 'visible' ? limit.bottom : Math.min(limit.bottom, box.bottom);
+  const isClamped = Number(style.webkitLineClamp) > 0;
+  return { right, bottom, hasEllipsis: isClamped || style.textOverflow === 'ellipsis' };
 }
 
 /** Handles lines drawn with an empty, absolutely positioned `::after`, and polygons in either place. */

@@ -6,9 +6,10 @@ export interface TextLine {
   readonly height: number;
 }
 
-/** The right edge at which text is clipped, and whether it then ends with an ellipsis. */
+/** The edges at which text is clipped, and whether it then ends with an ellipsis. */
 export interface TextClip {
   readonly right: number;
+  readonly bottom: number;
   readonly hasEllipsis: boolean;
 }
 
@@ -19,11 +20,14 @@ interface CharBox {
 
 /** Splits a text node into its rendered lines, without the clipped part. */
 export function getRenderedTextLines(node: Text, limit: TextClip): TextLine[] {
-  return groupIntoLines(getCharBoxes(node)).flatMap((line) => {
+  const all = getCharBoxes(node);
+  const shown = all.filter(({ box }) => box.top + box.height / 2 < limit.bottom);
+  return groupIntoLines(shown).flatMap((line, index, lines) => {
     // SVG drops leading whitespace, so position the line at its first visible character.
     const chars = line.slice(line.findIndex(({ text }) => text.trim() !== ''));
     const [first] = chars;
-    const visible = clipText(chars, limit);
+    const isContinued = shown.length < all.length && index === lines.length - 1;
+    const visible = clipText(chars, limit, isContinued);
     if (!first || visible.trim() === '') return [];
     return [{ text: visible, left: first.box.left, top: first.box.top, height: first.box.height }];
   });
@@ -55,9 +59,15 @@ function groupIntoLines(chars: readonly CharBox[]): CharBox[][] {
 
 const TOLERANCE_PX = 0.5;
 
-function clipText(chars: readonly CharBox[], { right, hasEllipsis }: TextClip): string {
+/** @param isContinued whether the text goes on in lines that are clipped */
+function clipText(
+  chars: readonly CharBox[],
+  { right, hasEllipsis }: TextClip,
+  isContinued: boolean,
+): string {
   const whole = chars.map(({ text }) => text).join('');
-  if (chars.every(({ box }) => box.right <= right + TOLERANCE_PX)) return whole;
+  const fits = chars.every(({ box }) => box.right <= right + TOLERANCE_PX);
+  if (fits && !isContinued) return whole;
   const rightLimit = hasEllipsis ? right - (chars[0]?.box.width ?? 0) : right;
   const visible = chars
     .filter(({ box }) => box.right <= rightLimit + TOLERANCE_PX)
