@@ -49,5 +49,8 @@ function built(path) {
   const advice = command
     ? `run \`npm run --silent ${command} -- …\` with the same arguments`
     : '`npm start` builds the page and serves it';
-  return giveUp(`This is not built here. In a checkout, ${advice}.`, 1);
+  return giveUp(
+    `This is not built here. Install the tarball that \`npm pack\` creates, which needs no install scripts. In a checkout, ${advice}.`,
+    2,
+  );
 }

@@ -41,12 +41,17 @@ test.each([
 );
 
 test.each(['check', 'watch'])(
-  'in a checkout without a build, %s names its npm script',
+  'without a build, %s names the tarball and its npm script, and reports no violation',
   (command) => {
     const checkout = writeFolder({ 'paxos.jsonl': '' });
     cpSync('bin', join(checkout, 'bin'), { recursive: true });
     const args = ['bin/paxoscope.mjs', command, 'paxos.jsonl'];
-    const { stderr } = spawnSync(process.execPath, args, { cwd: checkout, encoding: 'utf8' });
+    const { stderr, status } = spawnSync(process.execPath, args, {
+      cwd: checkout,
+      encoding: 'utf8',
+    });
     expect(stderr).toContain(`npm run --silent ${command} --`);
+    expect(stderr).toContain('tarball');
+    expect(status).toBe(2);
   },
 );
