@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
+import { getSlotFacts } from '../../check/recordFacts';
+import { loadBundled } from '../../scenario/catalogue.testkit';
 import { openRun } from '../../session/facts/clicks.testkit';
+import { createTestSession } from '../../session/session.testkit';
+import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { buildLogModel } from './buildLogModel';
 import { listStoreKeys } from './logStore';
@@ -31,4 +35,21 @@ test.each([
   expect(getStore(run.state(), 0).accessibleName).toBe(
     `S1, key/value store: ${first}: 1, ${second}: 1`,
   );
+});
+
+test('a skipped duplicate is not marked as a write', () => {
+  const { session, state } = createTestSession(loadBundled('course/07-at-most-once-twice'));
+  session.playback.goToEnd();
+  const marks = new Set();
+  for (let at = 0; at <= state().eventIndex; at++) {
+    const snapshot = session.record.snapshotAt(at);
+    for (const server of [1, 2, 3]) {
+      const { applied } = getLogProgress(snapshot, server);
+      const isSkipped =
+        applied !== null && getSlotFacts(snapshot.facts, applied).skippedBy?.includes(server);
+      if (isSkipped)
+        marks.add(getStore({ ...state(), snapshot }, server - 1).entries[0].access?.kind ?? 'none');
+    }
+  }
+  expect([...marks]).toEqual(['none']);
 });
