@@ -40,6 +40,17 @@ function listHiddenCauses({ source, question, options, layout, isBesideLog }) {
   });
 }
 
+/** These routine decisions are left out, because their arrows would run along or through the slide's subject. */
+const OMITTED_DECISIONS = {
+  'course/05-replicated-log': ['slide 8: decided from S1 to S2'],
+  'course/07-at-most-once-twice': [
+    'slide 1: decided from S1 to S3',
+    'slide 1: decided from S2 to S1',
+    'slide 2: decided from S1 to S3',
+    'slide 2: decided from S2 to S1',
+  ],
+};
+
 test.each([...RUNS.keys()])(
   'in %s, every message that changes a cell or a leader is drawn',
   (id) => {
@@ -49,7 +60,7 @@ test.each([...RUNS.keys()])(
           `${frame.question ? 'question after ' : ''}slide ${frame.slide + 1}: ${message.kind ?? message.type} from ${formatAddress(from)} to ${formatAddress(to)}`,
       ),
     );
-    expect(problems).toEqual([]);
+    expect(problems).toEqual(OMITTED_DECISIONS[id] ?? []);
   },
 );
 
