@@ -111,7 +111,7 @@ test.each([...TIMELINES.keys()])(
 
 test.each([
   ['an arrow of the step', false, 0],
-  ['an arrow of the past', true, 4],
+  ['an arrow of the past', true, 2],
 ])('few labels in the whole course lie on %s', (_, isPast, most) => {
   const covering = [...TIMELINES].flatMap(([id, slides]) =>
     slides.flatMap(({ slide, layout: { labels, arrows } }) =>
