@@ -190,6 +190,8 @@ export interface FixedRow {
   readonly state?: string;
   /** The write that gave a store its state, and gives it its colour. */
   readonly lastWrite?: LogValue;
+  /** What is wrong with its state, which is then marked in red. */
+  readonly problem?: string;
 }
 
 export interface FixedLog {
@@ -234,12 +236,13 @@ export function buildLog(log: FixedLog): LogGridModel {
       priority: 0,
       ...(storeKey && createStoreField([{ key: storeKey, heading: storeKey, width: stateWidth }])),
     })),
-    rows: rows.map(({ isCrashed = false, state, lastWrite }, i) => {
+    rows: rows.map(({ isCrashed = false, state, lastWrite, problem }, i) => {
       const name = formatAddress(i + 1);
       const access = lastWrite && ({ kind: 'written', styleIndex: lastWrite.styleIndex } as const);
       const values = [state ?? []].flat().map((text) => ({
         accessibleName: `${name}, ${[stateHeading, storeKey, text || 'empty'].filter(Boolean).join(': ')}`,
         entries: text ? [{ key: storeKey ?? '', text, access }] : [],
+        problem,
       }));
       return {
         id: i + 1,

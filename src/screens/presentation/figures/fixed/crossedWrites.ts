@@ -68,10 +68,15 @@ const holds = (lastWrite: LogValue): FixedRow => ({
 });
 
 const EMPTY_STORES = buildStores(SERVERS.map(() => ({ cells: [], state: '' })));
+const DIVERGED_STORES = buildStores([
+  holds(Y),
+  holds(Y),
+  { ...holds(X), problem: 'S3’s store differs from those of S1 and S2.' },
+]);
 
 export const THREE_STORES = { timeline: showArrows(0), log: EMPTY_STORES };
 export const TWO_WRITES = { timeline: showArrows(2), log: EMPTY_STORES };
-export const CROSSED_WRITES = { timeline: CROSSED, log: buildStores([Y, Y, X].map(holds)) };
+export const CROSSED_WRITES = { timeline: CROSSED, log: DIVERGED_STORES };
 
 const buildAgreedLog = (first: FixedCell, headings: readonly (string | number)[]): LogGridModel =>
   buildLog({
