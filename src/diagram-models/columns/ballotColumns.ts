@@ -256,7 +256,9 @@ function formatDetail({ word, isKeyWord, value }: Detail): Label {
 function abbreviate(title: Label, detail: Detail, footer: Label): Column['brief'] {
   const [phase, ballot] = title as [LabelPart, LabelPart];
   const text = (detail.isKeyWord && detail.word) || phase.text;
-  const rows = [[{ ...phase, text }], [ballot], detail.value];
+  // Without its word, the value that a proposer wants would seem to travel with the prepare.
+  const value = detail.word === 'wants' ? [] : detail.value;
+  const rows = [[{ ...phase, text }], [ballot], value];
   return {
     heading: rows.filter((row) => row.length > 0),
     footer: footer.length > 0 ? footer : undefined,
@@ -460,7 +462,7 @@ function getLook(
       const label = wasMissed
         ? [chip, { text: 'too late' }]
         : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
-      return { kind: 'promised', label, briefLabel: [chip], reply: fate };
+      return { kind: 'promised', label, briefLabel: [{ text: 'has' }, chip], reply: fate };
     }
     case 'accepted': {
       const chip = getChip(context, keptValue ?? proposal?.value ?? '');

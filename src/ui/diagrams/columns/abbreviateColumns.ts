@@ -3,10 +3,9 @@
  *
  *   full             wide plot        narrow plot
  *   prepare 1.S3     prepare          prepare
- *   wants Y          1.S3 Y           1.S3
- *                                     Y
+ *   wants Y          1.S3             1.S3
  *   [promised]       [yes]            [yes]
- *   [has X 1.S1]     [has X 1.S1]     [X]
+ *   [has X 1.S1]     [has X 1.S1]     [has X]
  */
 
 import { measureColumns } from './layoutColumns';
