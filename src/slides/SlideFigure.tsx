@@ -49,10 +49,11 @@ export function SlideFigure({ isLow = false, ...props }: SlideFigureProps): Reac
 
 /**
  * A phone has room for only one of the log and the machines with a timeline. The log stays if
- * the slide points at a part of it that the machines do not show, such as the store.
+ * the slide points at anything in it: a cell, a chosen value or a part such as the store.
  */
 function findOmittedPart(options: SlideOptions): 'log' | 'machines' {
-  const needsLog = options.machines === null || pointsAtLogPart(options);
+  const pointsAtSlot = options.point?.some((target) => 'seq' in target || 'chosen' in target);
+  const needsLog = options.machines === null || pointsAtSlot || pointsAtLogPart(options);
   return needsLog ? 'machines' : 'log';
 }
 
