@@ -73,7 +73,7 @@ interface Drawn {
   readonly columns?: readonly RegExp[];
   /** Each server's row of the log, from S1 on. */
   readonly rows?: readonly RegExp[];
-  /** The machines' strip. A phone has it in place of the log. */
+  /** The machines' strip. A phone has it only on a slide without `rows`. */
   readonly machines?: RegExp;
   readonly majorities?: readonly string[];
   /** The right answer to the question that comes before the slide. */
@@ -83,8 +83,8 @@ interface Drawn {
 const all = (row: RegExp): RegExp[] => [row, row, row];
 const ANY = /./;
 const CHOSEN = /^accept 1.S1, own a=x, ★ chosen/;
-/** A phone shows only the value of a reported vote. */
-const REPORT = /^has a=x 1.S1$|^a=x$/;
+/** A phone leaves out the ballot of a reported vote. */
+const REPORT = /^has a=x( 1.S1)?$/;
 
 const DRAWN: readonly Drawn[] = [
   { chapter: 1, rows: all(/empty/) },
@@ -94,14 +94,24 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 1, rows: all(/a=x.*a=y/) },
 
   { chapter: 2, labels: [/request a=x/], machines: /Proposer.*Acceptor.*Learner/ },
-  { chapter: 2, labels: [/prepare 1.S1/], machines: /it has a value to propose/ },
-  { chapter: 2, labels: [/promise/], rows: all(/promised/), machines: /the highest ballot so far/ },
-  { chapter: 2, labels: [/promise 1.S1/, /accept 1.S1 a=x/], machines: /a majority promised/ },
+  {
+    chapter: 2,
+    labels: [/prepare 1.S1/],
+    rows: [/promised/],
+    machines: /it has a value to propose/,
+  },
+  { chapter: 2, labels: [/promise/], rows: all(/promised/), machines: /^S1/ },
+  {
+    chapter: 2,
+    labels: [/promise 1.S1/, /accept 1.S1 a=x/],
+    rows: [/a=x accepted/],
+    machines: /a majority promised/,
+  },
   {
     chapter: 2,
     labels: [/★ chosen/],
     rows: [/a=x accepted/, /a=x accepted/, /promised/],
-    machines: /it promised nothing higher/,
+    machines: /^S1/,
   },
   {
     chapter: 2,
@@ -174,9 +184,10 @@ async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<
   );
   for (const label of labels) await expectVisible(page.locator(TIMELINE_TEXTS), label);
   for (const name of columns) await expect(page.getByLabel(name).first()).toBeAttached();
-  if (machines) await expectVisible(page.locator('.machine-strip-roles'), machines);
-  const hasLog = !(isPhone && machines);
-  for (const [i, text] of hasLog ? rows.entries() : []) {
+  const hasRoomForMachines = !isPhone || rows.length === 0;
+  if (machines && hasRoomForMachines)
+    await expectVisible(page.locator('.machine-strip-roles'), machines);
+  for (const [i, text] of rows.entries()) {
     const header = page.getByRole('rowheader', { name: `S${i + 1}` });
     await expectVisible(region(page, 'Log').getByRole('row').filter({ has: header }), text);
   }
@@ -254,10 +265,10 @@ for (const [width, height, tag] of [
       }
       await expect(caption(page)).toHaveText(text);
       await test.step(text, () => expectDrawn(page, drawn, isPhone));
-      // On one slide, a phone takes room from the timeline to show the stores in place of the machines.
-      const showsStores = isPhone && i === findSlide('replies to C1');
+      // On one slide, a phone shows the machines in place of the log, which leaves the timeline more room.
+      const showsMachines = isPhone && i === findSlide('three roles');
       // A phone keeps no room for an answer either.
-      const givesRoom = showsStores || (isPhone && drawn.answer !== undefined);
+      const givesRoom = showsMachines || (isPhone && drawn.answer !== undefined);
       for (const [name, place] of givesRoom ? [] : await readPlaces(page)) {
         const item = `${name} of ${picture}`;
         expect(place, `${item} on slide ${i + 1}`).toBe(places.get(item) ?? place);
