@@ -1,5 +1,5 @@
 import { COURSE_LESSONS } from '../src/scenario/course/course';
-import { TOUR } from '../src/scenario/course/tour';
+import { TOUR_VERSIONS } from '../src/scenario/course/tour';
 import { expect, test } from './test';
 
 // Every slide, question and exercise on a phone, held upright and sideways.
@@ -61,7 +61,7 @@ for (const viewport of [
   { width: 390, height: 664 },
   { width: 750, height: 340 },
 ])
-  for (const { id } of [TOUR, ...COURSE_LESSONS])
+  for (const { id } of [...TOUR_VERSIONS, ...COURSE_LESSONS])
     test(`at ${viewport.width}×${viewport.height} ${id} keeps its lanes apart`, async ({
       page,
     }) => {

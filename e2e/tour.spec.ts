@@ -23,10 +23,18 @@ const SLIDES = [
   ),
 ].map(({ text, picture }) => ({ text: text.replaceAll('*', ''), picture }));
 
-const CHAPTERS = ['The problem', 'One request', 'A second proposer', 'Holes', 'Forgetting'];
+const CHAPTERS = [
+  'The problem',
+  'Voting',
+  'Asking first',
+  'The promise',
+  'One request',
+  'Holes',
+  'Forgetting',
+];
 const UNTAUGHT_WORDS = /retr(y|ies)|timed out|timer|\back\b|poll|heartbeat|slot|quorum|leader/i;
 const PHONE_WIDTH = 390;
-const TIMELINE_TEXTS = '.timeline-label, .timeline-result, .column-text';
+const TIMELINE_TEXTS = '.timeline-label, .timeline-result';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const caption = (page: Page) => page.locator('.presentation-caption');
@@ -69,22 +77,22 @@ interface Drawn {
   readonly chapter: number;
   /** The labels, notes and marks of the timeline. */
   readonly labels?: readonly RegExp[];
-  /** The accessible names of the timeline's columns. */
-  readonly columns?: readonly RegExp[];
   /** Each server's row of the log, from S1 on. */
   readonly rows?: readonly RegExp[];
   /** The machines' strip. A phone has it only on a slide without `rows`. */
   readonly machines?: RegExp;
-  readonly majorities?: readonly string[];
+  /** Two values are chosen. No other slide has a banner or names a bug. */
+  readonly showsHarm?: boolean;
   /** The right answer to the question that comes before the slide. */
   readonly answer?: RegExp;
 }
 
 const all = (row: RegExp): RegExp[] => [row, row, row];
 const ANY = /./;
-const CHOSEN = /^accept 1.S1, own a=x, ★ chosen/;
-/** A phone leaves out the ballot of a reported vote. */
-const REPORT = /^has a=x( 1.S1)?$/;
+const VOTED_X = /a=x accepted/;
+const VOTED_Y = /a=y accepted/;
+const REPORT = /promise 2.S3 accepted 2.S1 a=x/;
+const NO_VOTE = /promise 1.S3 nothing accepted/;
 
 const DRAWN: readonly Drawn[] = [
   { chapter: 1, rows: all(/empty/) },
@@ -93,97 +101,88 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 1, rows: all(/a=x.*a=y.* y/) },
   { chapter: 1, rows: all(/a=x.*a=y/) },
 
-  { chapter: 2, labels: [/request a=x/], machines: /Proposer.*Acceptor.*Learner/ },
+  { chapter: 2, labels: [/accept 1.S1 a=x/], rows: [VOTED_X] },
+  { chapter: 2, labels: [/dropped/, /★ chosen/], rows: [VOTED_X, VOTED_X] },
+  { chapter: 2, rows: [VOTED_X, /a=z accepted/, VOTED_Y] },
+  { chapter: 2, labels: [/accept 2.S1/], rows: [/a=x accepted 2.S1/] },
+  { chapter: 2, labels: [/accept 2.S1 a=x/], rows: [VOTED_X, /a=x accepted 2.S1/, VOTED_Y] },
+  { chapter: 2, labels: [/accept 2.S3 a=y/], rows: [VOTED_X, VOTED_X, /a=y accepted 2.S3/] },
   {
     chapter: 2,
-    labels: [/prepare 1.S1/],
-    rows: [/promised/],
-    machines: /it has a value to propose/,
+    labels: [/accept 2.S1 a=x/, /accept 2.S3 a=y/],
+    rows: [VOTED_X, VOTED_Y, VOTED_Y],
+    showsHarm: true,
   },
-  { chapter: 2, labels: [/promise/], rows: all(/promised/), machines: /^S1/ },
+
+  { chapter: 3, labels: [/prepare 2.S3/], rows: [VOTED_X, VOTED_X, VOTED_Y] },
+  { chapter: 3, labels: [REPORT], rows: [ANY, /a=x accepted 2.S1/, /a=y accepted 1.S3/] },
+  { chapter: 3, answer: /^B a=x$/, labels: [REPORT, /accept 2.S3 a=x/], rows: all(VOTED_X) },
+  { chapter: 3, labels: [REPORT], rows: all(VOTED_X) },
+
+  { chapter: 4, labels: [/accept 1.S1 a=x/], rows: [VOTED_X, /promised/] },
+  { chapter: 4, labels: [NO_VOTE], rows: [VOTED_X, /promised/, /promised/] },
+  { chapter: 4, labels: [/accept 1.S1 a=x/, /accept 1.S3 a=y/], rows: [VOTED_X, VOTED_X, VOTED_Y] },
   {
-    chapter: 2,
-    labels: [/promise 1.S1/, /accept 1.S1 a=x/],
-    rows: [/a=x accepted/],
-    machines: /a majority promised/,
+    chapter: 4,
+    labels: [/accept 1.S1 a=x/, /accept 1.S3 a=y/],
+    rows: [VOTED_X, VOTED_Y, VOTED_Y],
+    showsHarm: true,
+  },
+  { chapter: 4, labels: [NO_VOTE], rows: [VOTED_X, /1.S3 promised/] },
+  { chapter: 4, labels: [/reject 1.S1 promised 1.S3/], rows: [VOTED_X, /1.S3 promised/, VOTED_Y] },
+  { chapter: 4, labels: [/accept 1.S3 a=y/], rows: [VOTED_X, VOTED_Y, VOTED_Y] },
+
+  { chapter: 5, labels: [/request a=x/], machines: /^S1.*Proposer.*Acceptor.*Learner/ },
+  {
+    chapter: 5,
+    labels: [/prepare 1.S1/, /nothing accepted/],
+    rows: all(/promised/),
+    machines: /^S1.*it has a value to propose/,
   },
   {
-    chapter: 2,
-    labels: [/★ chosen/],
-    rows: [/a=x accepted/, /a=x accepted/, /promised/],
-    machines: /^S1/,
+    chapter: 5,
+    labels: [/accept 1.S1 a=x/, /★ chosen/],
+    rows: all(VOTED_X),
+    machines: /^S1.*a majority promised/,
   },
   {
-    chapter: 2,
+    chapter: 5,
     labels: [/accepted/, /decided a=x/],
     rows: all(/a=x ✓ decided/),
-    machines: /told of the decision/,
+    machines: /^S1.*told of the decision/,
   },
-  { chapter: 2, labels: [/reply/], rows: all(/a=x ✓✓.* x/) },
-  { chapter: 2, labels: [/accept 1.S1 a=x/] },
+  { chapter: 5, labels: [/accept 1.S1 a=x/, /reply/], rows: all(/a=x ✓✓.* x/) },
 
-  { chapter: 3, columns: [/^prepare 1.S1, .*majority/, CHOSEN], majorities: ['S1 and S2'] },
-  { chapter: 3, columns: [CHOSEN, /^S1 crashed/] },
-  { chapter: 3, columns: [/^prepare 1.S3, wants a=y/] },
-  { chapter: 3, columns: [/^accept 1.S1, late/], labels: [/^(rejects|no)$/] },
-  { chapter: 3, columns: [/^prepare 1.S3, .*needs 1 more/], labels: [REPORT] },
-  { chapter: 3, answer: /No, it must/, columns: [/^accept 1.S3, adopts a=x/], labels: [REPORT] },
-  { chapter: 3, columns: [CHOSEN], labels: [REPORT], majorities: ['S1 and S2', 'S2 and S3'] },
-  { chapter: 3, columns: [/^accept 1.S3, adopts a=x, ★/, /^decided a=x/] },
-
-  { chapter: 4, labels: [/prepare 1.S1/, /crashed/], rows: all(/promised/) },
+  { chapter: 6, labels: [/prepare 1.S1/, /crashed/], rows: all(/promised/) },
   {
-    chapter: 4,
+    chapter: 6,
     labels: [/decided a=y/],
-    rows: [ANY, /hole.*a=y ✓ dec/, /hole.*a=y ✓ dec/],
+    rows: [ANY, /hole.*a=y ✓ dec.*empty/, /hole.*a=y ✓ dec.*empty/],
   },
   {
-    chapter: 4,
-    labels: [/prepare 1.S3/, /nothing accepted/],
-    rows: [ANY, /hole.*a=y.*empty/, /hole.*a=y.*empty/],
+    chapter: 6,
+    answer: /Run Paxos/,
+    labels: [/prepare 1.S3/, NO_VOTE],
+    rows: [ANY, /hole/, /hole/],
   },
+  { chapter: 6, labels: [/accept 1.S3 no-op/], rows: [ANY, /no-op.*accepted/, /no-op.*accepted/] },
   {
-    chapter: 4,
-    answer: /does nothing/,
-    labels: [/nothing accepted/, /accept 1.S3 no-op/],
-    rows: [ANY, ANY, /no-op/],
-  },
-  {
-    chapter: 4,
+    chapter: 6,
     labels: [/decided no-op/],
     rows: [ANY, /no-op ✓✓.*a=y ✓✓.* y/, /no-op ✓✓.*a=y ✓✓.* y/],
   },
 
-  { chapter: 5, rows: all(/a=x ✓✓.* x (Done )?0/) },
-  {
-    chapter: 5,
-    labels: [/promise.*with Done 0/, /decided.*relays Done 0/],
-    rows: all(/forgotten.* x (Done )?0 (Min )?1/),
-  },
-  {
-    chapter: 5,
-    labels: [/crashed/, /decided a=y/],
-    rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done none|(Done )?–)/],
-  },
-  {
-    chapter: 5,
-    labels: [/restarted/, /decided a=x/, /decided a=y/],
-    rows: all(/a=x (✓✓|applied).*a=y (✓✓|applied).* y (Done )?1 (Min )?0/),
-  },
-  {
-    chapter: 5,
-    labels: [/promise.*with Done 1/, /decided.*relays Done 1/],
-    rows: all(/forgotten forgotten.* y (Done )?1 (Min )?2/),
-  },
+  { chapter: 7, labels: [/crashed/, /decided a=x/], rows: [/a=x ✓✓/, /a=x ✓✓/, /empty/] },
+  { chapter: 7, labels: [/restarted/, /decided a=x/], rows: all(/a=x ✓✓.* x (Done )?0/) },
+  { chapter: 7, labels: [/decided.*relays Done 0/], rows: all(/forgotten.* x (Done )?0/) },
 ];
 
 async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<void> {
-  const { chapter, labels = [], columns = [], rows = [], machines, majorities = [] } = drawn;
+  const { chapter, labels = [], rows = [], machines, showsHarm } = drawn;
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    `${chapter} of 5 · ${CHAPTERS[chapter - 1]}`,
+    `${chapter} of 7 · ${CHAPTERS[chapter - 1]}`,
   );
   for (const label of labels) await expectVisible(page.locator(TIMELINE_TEXTS), label);
-  for (const name of columns) await expect(page.getByLabel(name).first()).toBeAttached();
   const hasRoomForMachines = !isPhone || rows.length === 0;
   if (machines && hasRoomForMachines)
     await expectVisible(page.locator('.machine-strip-roles'), machines);
@@ -191,8 +190,8 @@ async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<
     const header = page.getByRole('rowheader', { name: `S${i + 1}` });
     await expectVisible(region(page, 'Log').getByRole('row').filter({ has: header }), text);
   }
-  await expect(page.locator('.column-quorum')).toHaveText(
-    majorities.map((servers) => `Quorum of ${servers}`),
+  await expect(page.locator('.slide-status > *')).toHaveText(
+    showsHarm ? ['Safety violated. Two values: a=x and a=y.'] : [],
   );
   const texts = await readVisible(page.locator(`${TIMELINE_TEXTS}, .log-sheet, .machine-strip`));
   expect(texts.join(' ')).not.toMatch(UNTAUGHT_WORDS);
@@ -267,8 +266,9 @@ for (const [width, height, tag] of [
       await test.step(text, () => expectDrawn(page, drawn, isPhone));
       // On one slide, a phone shows the machines in place of the log, which leaves the timeline more room.
       const showsMachines = isPhone && i === findSlide('three roles');
-      // A phone keeps no room for an answer either.
-      const givesRoom = showsMachines || (isPhone && drawn.answer !== undefined);
+      // A phone keeps no room for an answer or a banner either.
+      const hasExtraLine = drawn.answer !== undefined || drawn.showsHarm;
+      const givesRoom = showsMachines || (isPhone && hasExtraLine);
       for (const [name, place] of givesRoom ? [] : await readPlaces(page)) {
         const item = `${name} of ${picture}`;
         expect(place, `${item} on slide ${i + 1}`).toBe(places.get(item) ?? place);
@@ -320,10 +320,12 @@ test('the invited crash plays its outcome, unless Back stops it', async ({ page 
   await expect(page.getByRole('button', { name: /^Pause/ })).toHaveCount(0);
   await crash();
   await expect(caption(page)).toContainText('still a majority');
+  await next(page);
+  await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);
 });
 
 test('the recap leads to lesson 1, and the tour is no progress in the course', async ({ page }) => {
-  await openSlide(page, 'so Min is 2');
+  await openSlide(page, 'Min is the first');
   await next(page);
   await page.getByRole('button', { name: 'Start lesson 1' }).click();
   await expect(page.getByText(/^Lesson 1 of/)).toBeVisible();
@@ -339,7 +341,7 @@ test('Search opens the tour at its first slide', async ({ page }) => {
 });
 
 test('a reload keeps the slide, and Back crosses into the chapter before', async ({ page }) => {
-  for (const words of ['S1’s three roles', 'S1 begins instance 0']) {
+  for (const words of ['a simple vote', 'S1 begins instance 0']) {
     const slide = findSlide(words);
     await openSlide(page, SLIDES[slide - 1].text);
     await next(page);
@@ -356,21 +358,21 @@ test('a reload keeps the slide, and Back crosses into the chapter before', async
 });
 
 test('a term links to its lesson, and Back returns to the slide', async ({ page }) => {
-  await openSlide(page, 'an undecided hole');
+  await openSlide(page, 'the undecided hole');
   await caption(page).getByRole('button', { name: 'hole' }).click();
   await page.getByRole('link', { name: /^Lesson\s6$/ }).click();
   await expect(page.getByText(/^Lesson 6 of/)).toBeVisible();
   await page.goBack();
-  await expect(caption(page)).toContainText('an undecided hole');
+  await expect(caption(page)).toContainText('the undecided hole');
 });
 
 test('an embed shows a range of slides, with their chapters', async ({ page }) => {
   await page.goto(`./#embed&scenario=${TOUR.id}&slides=5-6`);
   await expect(caption(page)).toHaveText(SLIDES[4].text);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 of 5 · The problem');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 of 7 · The problem');
   await next(page);
   await expect(caption(page)).toHaveText(SLIDES[5].text);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('2 of 5 · One request');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('2 of 7 · Voting');
 });
 
 test('the handout has every slide', async ({ page }) => {
@@ -383,12 +385,28 @@ test('the handout has every slide', async ({ page }) => {
   for (const { text } of SLIDES) await expect(sheet).toContainText(text);
 });
 
-test('axe finds nothing in the stores or the majorities', async ({ page }) => {
-  for (const words of ['the stores end up different', 'Any two majorities']) {
+test('axe finds nothing in the stores or the two chosen values', async ({ page }) => {
+  for (const words of ['the stores end up different', 'Voting alone is broken']) {
     await openSlide(page, words);
     await expect(region(page, 'Timeline')).toBeVisible();
     expect((await axe(page).analyze()).violations).toEqual([]);
   }
+});
+
+test('the second tour keeps its chapters, its columns and its way on', async ({ page }) => {
+  await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
+  await page.goto('./#view=stage&scenario=ten-minutes&slide=20');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('3 of 5 · A second proposer');
+  await expect(page.locator('.column-quorum')).toHaveText([
+    'Quorum of S1 and S2',
+    'Quorum of S2 and S3',
+  ]);
+  await expectVisible(page.locator('.column-text'), /^has a=x$/);
+  // S3 only wants this value, and its prepare does not carry it.
+  expect((await readVisible(page.locator('.column-text'))).join()).not.toContain('a=y');
+  expect((await axe(page).analyze()).violations).toEqual([]);
+  await page.goto('./#view=stage&scenario=ten-minutes&slide=32');
+  await expect(page.getByRole('button', { name: 'Start lesson 1' })).toBeVisible();
 });
 
 test('the first tour still opens with its slides', async ({ page }) => {

@@ -1,7 +1,7 @@
 import { buildLessonLog } from '../diagram-models/log/buildLessonLog';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
-import { TOUR } from '../scenario/course/tour';
+import { TOUR_VERSIONS } from '../scenario/course/tour';
 import { getHeadingHeight } from '../screens/presentation/headingHeight';
 import { getQuestionsToAsk } from '../session/history/questions';
 import { getSlides } from '../session/history/slides';
@@ -86,7 +86,7 @@ export const layoutRun = (scenario) => getRunFrames(scenario, 'papers').flatMap(
 
 /** The timelines of each run, with those of its questions. */
 export const RUNS = new Map(
-  [TOUR, ...COURSE_LESSONS]
+  [...TOUR_VERSIONS, ...COURSE_LESSONS]
     .flatMap(({ scenarios }) => scenarios)
     .map((id) => [id, layoutRun(getBundledScenarios('.').load(`${id}.json`))]),
 );

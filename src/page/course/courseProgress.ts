@@ -1,5 +1,5 @@
 import type { NumberedLesson } from '../../scenario/course/course';
-import { TOUR_ID } from '../../scenario/course/tour';
+import { isTourScenario } from '../../scenario/course/tour';
 import type { PlaylistStore } from '../../session/lesson/playlistPlayer';
 import type { Session } from '../../session/session';
 import { layoutLocalStorage } from '../browser';
@@ -77,7 +77,7 @@ export function trackLessonProgress(
     if (scenarioId !== null) recordMilestone('solved', scenarioId);
   });
   playlist.subscribe((deck) => {
-    if (!deck || deck.at === 0 || deck.lesson === TOUR_ID) return;
+    if (!deck || deck.at === 0 || isTourScenario(deck.lesson)) return;
     const isAtRecap = deck.at === deck.slides.length - 1;
     const isPresented = layout.getState().view === 'stage';
     if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);

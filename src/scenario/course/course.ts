@@ -2,7 +2,7 @@ import { BEYOND_PAXOS } from './beyondPaxos';
 import { ONE_VALUE } from './oneValue';
 import { REPLICATED_STORE } from './replicatedStore';
 import { STABLE_LEADER } from './stableLeader';
-import { isTourScenario, TOUR } from './tour';
+import { isTourScenario, TOUR_VERSIONS } from './tour';
 import type { CourseLesson, CoursePart, LessonContent, SlideText } from './types';
 
 export const COURSE_PARTS: readonly CoursePart[] = [
@@ -65,7 +65,7 @@ export const findLesson = (scenarioId: string | null | undefined): NumberedLesso
 
 /** The versions of the lesson, or of the tour, that a scenario is or was part of. */
 export const listDeckVersions = (scenarioId: string): readonly LessonVersion[] =>
-  isTourScenario(scenarioId) ? [TOUR] : (findLesson(scenarioId)?.versions ?? []);
+  isTourScenario(scenarioId) ? TOUR_VERSIONS : (findLesson(scenarioId)?.versions ?? []);
 
 /** The version that a playlist or embed means by a scenario's id: the first one that had it. */
 export const findNamedVersion = (scenarioId: string): LessonVersion | undefined =>

@@ -2,7 +2,7 @@ import { THE_PROBLEM } from './tourProblem';
 import type { FigureName, LessonContent, SlideText } from './types';
 
 /** The tour is named after its first scenario, as a lesson is. */
-export const TOUR_ID = 'ten-minutes';
+export const TOUR_ID = 'why-paxos';
 export const TOUR_TITLE = 'Paxos in ten minutes';
 
 interface Chapter {
@@ -12,17 +12,46 @@ interface Chapter {
   readonly figures?: readonly SlideText[];
 }
 
-const LAST_SCENARIO_ID = 'ten-minutes/crashed-server';
+interface TourVersion extends Required<LessonContent> {
+  readonly id: string;
+  readonly chapters: readonly Chapter[];
+}
 
+const FIRST_CHAPTER: Chapter = { title: 'The problem', figures: THE_PROBLEM };
+
+/** Each mechanism comes after the failure that it prevents. */
 const CHAPTERS: readonly Chapter[] = [
-  { title: 'The problem', figures: THE_PROBLEM },
-  { title: 'One request', scenarios: [TOUR_ID] },
-  { title: 'A second proposer', scenarios: ['ten-minutes/second-proposer'] },
-  { title: 'Holes', scenarios: ['ten-minutes/holes'] },
-  { title: 'Forgetting', scenarios: ['ten-minutes/forgetting', LAST_SCENARIO_ID] },
+  FIRST_CHAPTER,
+  { title: 'Voting', scenarios: [TOUR_ID, 'why-paxos/split-vote'] },
+  { title: 'Asking first', scenarios: ['why-paxos/ask-first'] },
+  { title: 'The promise', scenarios: ['why-paxos/slow-accept', 'why-paxos/promise'] },
+  { title: 'One request', scenarios: ['why-paxos/one-request'] },
+  { title: 'Holes', scenarios: ['why-paxos/hole'] },
+  { title: 'Forgetting', scenarios: ['why-paxos/forgetting'] },
 ];
 
 const RECAP: SlideText = {
+  heading: 'Recap',
+  text: [
+    '- Copies diverge, so a majority chooses each write of one log.',
+    '- Votes can split, so servers vote again in higher ballots.',
+    '- That could choose a second value, so a proposer asks first, and adopts the vote with the highest ballot.',
+    '- Answers can go out of date, so each is a promise to reject lower ballots.',
+    '- No-ops fill holes, and servers forget only what all have applied.',
+  ].join('\n'),
+  notes:
+    'In the sandbox you can send requests, drop messages and crash servers. The course takes each of these ideas further.',
+};
+
+const FORMER_CHAPTERS: readonly Chapter[] = [
+  FIRST_CHAPTER,
+  { title: 'One request', scenarios: ['ten-minutes'] },
+  { title: 'A second proposer', scenarios: ['ten-minutes/second-proposer'] },
+  { title: 'Holes', scenarios: ['ten-minutes/holes'] },
+  { title: 'Forgetting', scenarios: ['ten-minutes/forgetting', 'ten-minutes/crashed-server'] },
+];
+
+const FORMER_RECAP: SlideText = {
   heading: 'Recap',
   text: [
     '- Paxos chooses at most one value per instance, so all servers apply the same log.',
@@ -34,27 +63,43 @@ const RECAP: SlideText = {
     'In the sandbox you can send requests, drop messages and crash servers. The course takes each of these ideas in turn, and shows what goes wrong without it.',
 };
 
-/** The main ideas in five chapters. It is presented like a lesson, but is no part of the course. */
-export const TOUR: Required<LessonContent> & { readonly id: string } = {
-  id: TOUR_ID,
-  scenarios: CHAPTERS.flatMap(({ scenarios = [] }) => scenarios),
-  textFirst: THE_PROBLEM,
-  textAfter: { [LAST_SCENARIO_ID]: RECAP },
-};
+function createVersion(chapters: readonly Chapter[], recap: SlideText): TourVersion {
+  const scenarios = chapters.flatMap((chapter) => chapter.scenarios ?? []);
+  const firstId = scenarios[0] as string;
+  const lastId = scenarios.at(-1) as string;
+  return {
+    id: firstId,
+    chapters,
+    scenarios,
+    textFirst: THE_PROBLEM,
+    textAfter: { [lastId]: recap },
+  };
+}
 
-export const isTourScenario = (id: string | null): boolean =>
-  TOUR.scenarios.some((one) => one === id);
+/** The tour is presented like a lesson, but is no part of the course. */
+export const TOUR: TourVersion = createVersion(CHAPTERS, RECAP);
 
-/** Such as "2 of 5 · One request". Null for a slide that is in no chapter, such as the recap. */
-export function formatChapter(slide: {
-  readonly id?: string | null;
-  readonly figure?: FigureName;
-}): string | null {
-  const index = CHAPTERS.findIndex(
+/** Released links, playlists and embeds name this version's slides by number. */
+export const FORMER_TOUR: TourVersion = createVersion(FORMER_CHAPTERS, FORMER_RECAP);
+
+/** The oldest comes first. */
+export const TOUR_VERSIONS: readonly TourVersion[] = [FORMER_TOUR, TOUR];
+
+/** Whether a scenario, or the deck that is named after it, belongs to any version of the tour. */
+export const isTourScenario = (id: string | null | undefined): boolean =>
+  TOUR_VERSIONS.some(({ scenarios }) => scenarios.some((one) => one === id));
+
+/** Such as "2 of 7 · Voting". Null outside the tour, and for a slide that is in no chapter, such as the recap. */
+export function formatChapter(
+  deckId: string | undefined,
+  slide: { readonly id?: string | null; readonly figure?: FigureName },
+): string | null {
+  const chapters = TOUR_VERSIONS.find(({ id }) => id === deckId)?.chapters ?? [];
+  const index = chapters.findIndex(
     ({ scenarios = [], figures = [] }) =>
       scenarios.some((id) => id === slide.id) ||
       figures.some(({ figure }) => figure === slide.figure),
   );
-  const chapter = CHAPTERS[index];
-  return chapter ? `${index + 1} of ${CHAPTERS.length} · ${chapter.title}` : null;
+  const chapter = chapters[index];
+  return chapter ? `${index + 1} of ${chapters.length} · ${chapter.title}` : null;
 }

@@ -39,6 +39,6 @@ export const THE_PROBLEM: readonly SlideText[] = [
     values: WRITES,
     text: 'Each column of the log is an **instance**. Paxos is how the servers agree on one value for it: the write that goes there.',
     notes:
-      'Paxos runs separately for each instance, and does not care what the value means. The next two chapters are about instance 0 alone.',
+      'Paxos runs separately for each instance, and does not care what the value means. We begin with instance 0 alone.',
   },
 ];

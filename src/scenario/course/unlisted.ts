@@ -1,4 +1,5 @@
 import { COURSE_LESSONS } from './course';
+import { FORMER_TOUR } from './tour';
 
 const RETIRED_FROM_LESSONS = COURSE_LESSONS.flatMap(({ versions, scenarios }) =>
   versions.flatMap((version) => version.scenarios).filter((id) => !scenarios.includes(id)),
@@ -21,7 +22,7 @@ const REPLACED_BY_THE_COURSE = [
   'pmmc/roles',
 ];
 
-const REPLACED_BY_THE_TOUR = ['tour'];
+const REPLACED_BY_THE_TOUR = ['tour', ...FORMER_TOUR.scenarios];
 
 /** Their diagrams do not make their point without someone to explain it. */
 const UNCLEAR = [

@@ -2,7 +2,7 @@ import { PROTOCOL_NAMES, PROTOCOLS } from '../../protocols/registry';
 import { type BugCard, getAvailableBugs } from '../bugCatalogue';
 import { getBugLessonId } from '../bugLesson';
 import { listTerms } from '../course/findTerms';
-import { TOUR_ID, TOUR_TITLE } from '../course/tour';
+import { FORMER_TOUR, TOUR_ID, TOUR_TITLE } from '../course/tour';
 import { decodeScenario } from './decode';
 import type { Scenario } from './types';
 
@@ -35,6 +35,7 @@ export type BugImpact = 'safety' | 'progress' | 'nothing';
 /** Group titles by folder, in display order. */
 const GROUPS: Readonly<Record<string, string>> = {
   '': 'Start here',
+  [FORMER_TOUR.id]: TOUR_TITLE,
   [TOUR_ID]: TOUR_TITLE,
   ...Object.fromEntries(
     PROTOCOLS.flatMap(({ name, catalogueHeading }) =>

@@ -9,7 +9,7 @@ import {
   findNextLesson,
   type NumberedLesson,
 } from '../../scenario/course/course';
-import { TOUR_ID } from '../../scenario/course/tour';
+import { isTourScenario } from '../../scenario/course/tour';
 import { useIsLessonOver } from './useIsLessonOver';
 import './presentationNext.css';
 
@@ -71,7 +71,7 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
     go: () => showHome('course'),
   };
   if (wayBack) return [wayBack, all];
-  if (playlist?.lesson === TOUR_ID) {
+  if (isTourScenario(playlist?.lesson)) {
     const { id } = COURSE_LESSONS[0] as NumberedLesson;
     return [
       { label: 'Open the sandbox', go: () => void openSandbox() },

@@ -4,13 +4,13 @@ import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { formatChapter } from '../../scenario/course/tour';
 import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
-import { isTourDeck } from './isTourDeck';
 import './presentationNext.css';
 
 /** The tour names its current chapter instead, also in an embed. */
 function getPlaylistTitle(playlist: ActivePlaylist): string {
   const slide = playlist.slides[playlist.at];
-  const chapter = isTourDeck(playlist) && slide ? formatChapter(slide) : null;
+  const deck = playlist.excerptOf?.deck ?? playlist;
+  const chapter = slide ? formatChapter(deck.lesson, slide) : null;
   return chapter ?? playlist.title;
 }
 

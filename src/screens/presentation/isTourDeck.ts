@@ -1,6 +1,6 @@
-import { TOUR_ID } from '../../scenario/course/tour';
+import { isTourScenario } from '../../scenario/course/tour';
 import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
 
 /** Whether the playlist is the tour, or the part of it that an embed shows. */
 export const isTourDeck = (playlist: ActivePlaylist | null): boolean =>
-  (playlist?.excerptOf?.deck ?? playlist)?.lesson === TOUR_ID;
+  isTourScenario((playlist?.excerptOf?.deck ?? playlist)?.lesson);
