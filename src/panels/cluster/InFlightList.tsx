@@ -35,6 +35,7 @@ interface InFlightListProps {
 export function InFlightList({ hasNames }: InFlightListProps): ReactElement {
   const { playback } = usePageSession();
   const world = useSession(({ snapshot }) => snapshot.world);
+  const isPlayedByHand = useSession((state) => state.isPlayedByHand);
   const { seq } = useSubject();
   const messages = listMessagesInFlight(world);
   const timer = findNextTimer(world);
@@ -42,6 +43,7 @@ export function InFlightList({ hasNames }: InFlightListProps): ReactElement {
     <>
       <p className="in-flight-count">
         {messages.length > 0 ? `${messages.length} in flight` : 'Nothing in flight'}
+        {isPlayedByHand && ' · by hand until you press Play'}
       </p>
       {/* The run pauses at the press, or the row could hold another message by the time of the click. */}
       <ul

@@ -35,7 +35,8 @@ export function ExploreTab() {
         }}
       >
         <p className="explore-intro">
-          Searches every order of deliveries and timers. The current run is not changed.
+          The model checker searches every order of deliveries and timers. The current run is not
+          changed.
         </p>
         <SearchStartFields />
         <SearchGoalFields />

@@ -353,6 +353,7 @@ export function createExploreController(
     const name = getFoundBranchName(finding, question);
     const trial = { events: [...leadUp, ...finding.run], leadUp: leadUp.length, name };
     if (!session.actions.applyAsBranch(place, trial, describeOpenedRun(finding))) return;
+    session.select(null);
     store.setState({ shown: shownIn(session, finding.run.length) });
   }
 

@@ -49,7 +49,7 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
       <WhatIfButtons target={{ kind: 'message', id: message.id }} />
       <dl className="rows">
         <div>
-          <dt>way</dt>
+          <dt>route</dt>
           <dd>
             <NodeLink address={from} seq={seq} /> → <NodeLink address={to} seq={seq} />
           </dd>

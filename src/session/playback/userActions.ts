@@ -125,6 +125,9 @@ export function createUserActions(
     description: PhraseOrString,
   ): boolean {
     if (!cursor.beginMove()) return false;
+    // A selected message or event would hide the code that this one runs.
+    const { selection } = store.getState();
+    if (selection && !('server' in selection)) store.setState({ selection: null });
     publishMove();
     // If time stood still, a timer that restarts itself would always be the next one.
     const { wires, timers, now, delivery } = branch().snapshot.world;

@@ -292,3 +292,14 @@ test('a selection that a fork has removed pins nothing', () => {
     expect(getSubject(state(), session.record).isPinned).toBe(false);
   }
 });
+
+test('the polls after an answer do not become the subject while the caption keeps the answer', () => {
+  const { session, state, put, caption } = openTestSandbox({});
+  put();
+  const servers = [];
+  for (let step = 0; step < 30; step++) {
+    session.playback.step();
+    if (caption().includes('is answered')) servers.push(getSubject(state(), session.record).server);
+  }
+  expect(new Set(servers)).toEqual(new Set([1]));
+});

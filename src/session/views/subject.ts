@@ -136,7 +136,11 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
 function findDescribedEvent(state: SessionState, records: CurrentBranchReader): number | null {
   const { captionTopic, eventIndex, playing, player } = state;
   if (captionTopic !== 'event') return null;
-  return playing || isAutoplayOn(player) ? findLastChange(records, eventIndex) : eventIndex;
+  if (playing || isAutoplayOn(player)) return findLastChange(records, eventIndex);
+  // Once the run rests, its outcome stays in the caption while the last polls pass.
+  const isTimer = records.eventAt(eventIndex)?.type === 'fire' && !records.isRoutineAt(eventIndex);
+  const outcome = isTimer ? findOutcome(state, records) : null;
+  return outcome && outcome !== state.narration?.headline ? null : eventIndex;
 }
 
 /** If the caption says what holds Min back, the server whose Min the log explains. */
