@@ -8,7 +8,8 @@ test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMoti
 async function openDetails(page: Page, protocol = 'basic'): Promise<Paxoscope> {
   const scope = new Paxoscope(page);
   await page.clock.install();
-  await page.goto(`./#view=sandbox&protocol=${protocol}`);
+  await page.goto('./#view=sandbox');
+  if (protocol !== 'basic') await scope.select('Protocol', protocol);
   await scope.openDetails();
   await scope.stopClock();
   await scope.button('Put').click();
