@@ -1,6 +1,10 @@
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { COMPARED_VARIANTS, usesVariant } from '../../session/sandbox/compareProtocols';
+import {
+  COMPARED_VARIANTS,
+  TIME_TO_FINISH,
+  usesVariant,
+} from '../../session/sandbox/compareProtocols';
 import { formatMs } from '../../ui/formatMs';
 import { createBarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';
@@ -20,10 +24,10 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
   return (
     <div className="compare">
       <p>
-        The same calls at the same times, the same faults, network conditions and seed, up to{' '}
-        {formatMs(now)}. Without a leader every command pays for phase 1, and servers that propose
-        at the same time for it again; a leader pays once for all slots, until another takes the
-        lead away.
+        The same calls at the same intervals, the same faults, network conditions and seed, up to{' '}
+        {formatMs(now)}. Open requests get up to {formatMs(TIME_TO_FINISH)} more. Without a leader
+        every command pays for phase 1, and servers that propose at the same time for it again; a
+        leader pays once for all slots, until another takes the lead away.
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: on a phone it scrolls sideways */}
       <section className="compare-scroll" aria-label="Comparison" tabIndex={0}>

@@ -1,5 +1,6 @@
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { pluralize } from '../../paxos/ruleText';
 import type { ComparedVariant, ComparisonResult } from '../../session/sandbox/compareProtocols';
 import { canRunWithProtocol } from '../../session/sandbox/switchProtocol';
 import { getProtocol } from '../../session/snapshot/protocolLabels';
@@ -56,11 +57,17 @@ function Bar({ length }: { length: number }) {
 
 /** Notes on where this simulation departs from the original run. */
 function Remarks({ result, until }: RemarksProps) {
-  const { variant, counters, skippedActions, until: reached } = result;
+  const { variant, counters, electionMessages, skippedActions, until: reached } = result;
+  const hasElection = electionMessages !== null || counters.phaseOneRuns > 0;
   return (
     <>
-      {getProtocol(variant.protocol).hasLeader && counters.phaseOneRuns === 0 && (
+      {getProtocol(variant.protocol).hasLeader && !hasElection && (
         <span className="compare-remark">the run is too short: no election has started yet</span>
+      )}
+      {electionMessages !== null && (
+        <span className="compare-how">
+          plus {pluralize(electionMessages, 'message')} for the first election
+        </span>
       )}
       {skippedActions > 0 && (
         <span className="compare-remark">

@@ -1,32 +1,32 @@
+import { range } from 'd3-array';
 import type { PageSession } from '../../page/pageSession';
 import { startTimeBudget } from '../../session/playback/chunkedWork';
 import type { FrameScheduler } from '../../session/playback/clock';
 import {
   COMPARED_VARIANTS,
-  type ComparedVariant,
   type ComparisonInput,
   type ComparisonResult,
-  getRunStatistics,
+  startOriginalRun,
   startVariantRun,
   usesVariant,
+  type VariantRun,
 } from '../../session/sandbox/compareProtocols';
 
 const EVENTS_PER_TIME_CHECK = 20;
 
 /**
- * Replays the input under each variant in turn, one chunk per frame, so that the page stays
+ * Plays each run in turn, one chunk per frame, so that the page stays
  * responsive.
  * @param onResult called when each variant finishes
  * @returns a function that cancels
  */
-export function runVariantsInChunks(
-  input: ComparisonInput,
-  variants: readonly ComparedVariant[],
+function runVariantsInChunks(
+  variantRuns: readonly VariantRun[],
   frames: FrameScheduler,
   onResult: (result: ComparisonResult) => void,
 ): () => void {
   let stopped = false;
-  const runs = variants.map((variant) => startVariantRun(input, variant));
+  const runs = [...variantRuns];
 
   function frame(): void {
     const [current] = runs;
@@ -56,23 +56,17 @@ export function compareProtocolVariants(
   { store, record, frames }: PageSession,
   onResult: (result: ComparisonResult) => void,
 ): () => void {
-  const { scenario, snapshot, trace, eventIndex } = store.getState();
-  const until = snapshot.world.now;
-  const same = COMPARED_VARIANTS.find((variant) => usesVariant(scenario.cluster, variant));
-  const others = COMPARED_VARIANTS.filter((variant) => variant !== same);
-  const stop = runVariantsInChunks(
-    { scenario, actions: record.externalEvents(), until },
-    others,
-    frames,
-    onResult,
+  const { scenario, snapshot, eventIndex } = store.getState();
+  const input: ComparisonInput = {
+    scenario,
+    actions: record.externalEvents(),
+    until: snapshot.world.now,
+  };
+  const events = range(1, eventIndex + 1).flatMap((index) => record.eventAt(index) ?? []);
+  const runs = COMPARED_VARIANTS.map((variant) =>
+    usesVariant(scenario.cluster, variant)
+      ? startOriginalRun(input, variant, events)
+      : startVariantRun(input, variant),
   );
-  if (same) {
-    onResult({
-      variant: same,
-      ...getRunStatistics(trace, snapshot, eventIndex, until),
-      skippedActions: 0,
-      until,
-    });
-  }
-  return stop;
+  return runVariantsInChunks(runs, frames, onResult);
 }

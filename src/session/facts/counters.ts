@@ -33,7 +33,10 @@ export interface RunCounters {
 }
 
 /** Null while no command is decided. */
-export function messagesPerCommand({ messages, commands }: RunCounters): number | null {
+export function messagesPerCommand({
+  messages,
+  commands,
+}: Pick<RunCounters, 'messages' | 'commands'>): number | null {
   return commands === 0 ? null : messages / commands;
 }
 

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import type { ClusterEvent } from '../../protocol-api/world';
 import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
@@ -5,6 +6,7 @@ import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { msToMicros } from '../../sim/time';
+import { openRun } from '../facts/clicks.testkit';
 import { messagesPerCommand } from '../facts/counters';
 import { type Branch, createBranch } from '../history/branch';
 import {
@@ -14,6 +16,7 @@ import {
   type ComparisonResult,
   getRunStatistics,
   MAX_EVENTS,
+  startOriginalRun,
   startVariantRun,
   usesVariant,
 } from './compareProtocols';
@@ -54,6 +57,7 @@ describe('the same protocol variant gives the same run', () => {
     expect(runVariantToEnd(toComparisonInput(branch), same[0] as ComparedVariant)).toEqual({
       variant: same[0],
       ...getRunStatistics(trace, snapshot, eventIndex, snapshot.world.now),
+      electionMessages: null,
       skippedActions: 0,
       until: snapshot.world.now,
     });
@@ -88,6 +92,43 @@ describe('the scenarios from the lecture slides', () => {
       messagesPerCommand(runVariantToEnd(stable, one).counters) ?? 0;
     expect(cost(WAITS)).toBeGreaterThan(0);
     expect(cost(LIBRARY)).toBeGreaterThan(2 * cost(WAITS));
+  });
+});
+
+describe.each(['basic', 'multi', 'pmmc'])('Puts in a new sandbox with %s', (protocol) => {
+  function compare({ state, session: { record } }) {
+    const { scenario, snapshot, eventIndex } = state();
+    const input = { scenario, actions: record.externalEvents(), until: snapshot.world.now };
+    const events = range(1, eventIndex + 1).map(record.eventAt);
+    return COMPARED_VARIANTS.map((variant) =>
+      usesVariant(scenario.cluster, variant)
+        ? startOriginalRun(input, variant, events).advance(MAX_EVENTS)
+        : runVariantToEnd(input, variant),
+    );
+  }
+
+  test.each([3, 5])('are all answered by %i servers, without waiting for an election', (peers) => {
+    const run = openRun({ protocol, peers });
+    for (let puts = 1; puts <= 3; puts++)
+      for (const proceed of [run.call, run.rest]) {
+        proceed();
+        const [library, ...withLeader] = compare(run);
+        expect(library).toMatchObject({ answered: puts, electionMessages: null });
+        for (const { answered, counters, electionMessages, longestWait } of withLeader) {
+          expect([answered, counters.phaseOneRuns]).toEqual([puts, 0]);
+          expect(electionMessages).toBeGreaterThanOrEqual(2 * (peers - 1));
+          expect(longestWait).toBeLessThan(inMs(100));
+        }
+      }
+  });
+
+  test('get no extra time without a majority', () => {
+    const run = openRun({ protocol });
+    for (const node of [2, 3]) run.act({ type: 'crash', node });
+    run.call();
+    run.rest();
+    for (const result of compare(run))
+      expect(result).toMatchObject({ answered: 0, until: run.state().snapshot.world.now });
   });
 });
 

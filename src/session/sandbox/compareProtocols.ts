@@ -1,20 +1,21 @@
-import { recordFacts } from '../../check/recordFacts';
 import { getInspector } from '../../cluster/inspectors';
-import { getClusterKernel } from '../../cluster/kernels';
 import type { Value } from '../../paxos/value';
 import type { ProtocolName } from '../../protocol-api/settings';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { ComparedVariantInfo, RoleActivity } from '../../protocols/protocolInspector';
-import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
-import { createRun, type Snapshot } from '../../scenario/run';
+import { createRun, type Run, type Snapshot } from '../../scenario/run';
 import { ImpossibleEvent } from '../../sim/events';
-import type { Micros } from '../../sim/time';
+import { type Micros, msToMicros } from '../../sim/time';
 import { getCountersAt, type RunCounters } from '../facts/counters';
-import { createRunTraceBuilder, type RunTrace } from '../history/runTrace';
+import type { RunTrace } from '../history/runTrace';
+import { hasBusyClient } from '../history/visibleChanges';
+import { simulateFirstElection } from '../playback/firstElection';
 import { getChosenLog, getFirstElectionTime, getRoleActivity } from '../views/roleActivity';
 import { withProtocol } from './switchProtocol';
 import { translateEventToProtocol } from './translateEvent';
+import { createReplay, type Replay, type ReplayPosition } from './uncheckedReplay';
 
 /** A protocol variant that a run can be compared with. */
 export interface ComparedVariant extends ComparedVariantInfo {
@@ -48,7 +49,10 @@ export interface ComparisonInput {
 
 export interface ComparisonResult {
   readonly variant: ComparedVariant;
-  readonly counters: RunCounters;
+  /** They leave out what `electionMessages` counts. */
+  readonly counters: Omit<RunCounters, 'byKind'>;
+  /** The cost of electing a leader before the first action; null if there was no such election. */
+  readonly electionMessages: number | null;
   /** Completed client calls. `calls` counts all of them, including queued ones. */
   readonly answered: number;
   readonly calls: number;
@@ -63,7 +67,7 @@ export interface ComparisonResult {
   readonly longestWait: Micros;
   /** The number of actions that do not apply to this variant. */
   readonly skippedActions: number;
-  /** The virtual time reached. Earlier than the original run's if the event limit was hit. */
+  /** The time reached, on the original run's clock. It is earlier at the event limit, and later if requests were open. */
   readonly until: Micros;
 }
 
@@ -111,81 +115,139 @@ export interface VariantRun {
 
 export const MAX_EVENTS = 100_000;
 
+/** A slower protocol must not seem to fail only because the original run ended with its own last answer. */
+export const TIME_TO_FINISH = msToMicros(2000);
+
+/** A run with a leader that acts before it has one, as a duel does, is about that election. */
+function stagesElection({ scenario, actions, until }: ComparisonInput): boolean {
+  if (!getProtocol(scenario.cluster.protocol).hasLeader) return false;
+  const election = simulateFirstElection(createBareRun(scenario));
+  return (actions[0]?.at ?? until) < (election.at(-1)?.at ?? Infinity);
+}
+
+/** Manual deliveries cannot be repeated under another variant, because the messages differ. */
+const createBareRun = (scenario: Scenario): Run =>
+  createRun({
+    ...scenario,
+    script: [],
+    origin: [],
+    cluster: { ...scenario.cluster, delivery: 'auto' },
+  });
+
 /**
- * Replays the same client calls, faults and network conditions, with the same times and seed, under
- * another protocol or policy. Safety checks are skipped: the statistics do not need them, and they
- * would be most of the work.
+ * Replays the same client calls, faults and network conditions, with the same intervals and seed, under
+ * another protocol or policy. A variant with a leader elects it first, as a new sandbox does.
  */
 export function startVariantRun(
-  { scenario, actions, until }: ComparisonInput,
+  input: ComparisonInput,
   variant: ComparedVariant,
   maxEvents = MAX_EVENTS,
 ): VariantRun {
-  const changed = withProtocol({ ...scenario, script: [], origin: [] }, variant);
-  // Manual deliveries cannot be repeated, because the messages differ.
-  const cluster: ClusterSettings = { ...changed.cluster, delivery: 'auto' };
-  const kernel = getClusterKernel(cluster);
-  const run = createRun({ ...changed, cluster });
-  const { initial } = run;
-  const log = createRunTraceBuilder(run);
-  let { world, facts }: Pick<Snapshot, 'world' | 'facts'> = initial;
-  const servers = world.nodes.map(({ address }) => address);
-  let eventIndex = 0;
-  let nextActionIndex = 0;
+  const { scenario, actions, until } = input;
+  const run = createBareRun(withProtocol({ ...scenario, script: [], origin: [] }, variant));
+  const replay = createReplay(run);
+  const servers = run.initial.world.nodes.map(({ address }) => address);
+  const election = stagesElection(input) ? [] : simulateFirstElection(run);
+  const delay = Math.max(0, (election.at(-1)?.at ?? 0) - (actions[0]?.at ?? 0));
   let skippedActions = 0;
-
-  function applyEvent(event: ClusterEvent): void {
-    const before = world;
-    const { world: after, outcome } = kernel.step(before, event);
-    eventIndex++;
-    facts = recordFacts(facts, { before, event, outcome, after });
-    world = after;
-    log.append(eventIndex, event, outcome, { ...initial, world, facts });
-  }
 
   function attempt(action: ClusterEvent): void {
     const translated = translateEventToProtocol(
       action,
       scenario.cluster.protocol,
-      cluster.protocol,
+      variant.protocol,
       servers,
     );
-    if (!translated || !succeeds(() => applyEvent(translated))) skippedActions++;
+    if (!translated || !succeeds(() => replay.apply(translated))) skippedActions++;
   }
 
-  /** Applies the next due event or the next action. Returns false at the end. */
-  function advance(): boolean {
-    const action = actions[nextActionIndex];
-    const due = kernel.next(world);
-    if (due && (action ? due.at < action.at : due.at <= until)) {
-      applyEvent(due);
-      return true;
+  function* play(): Generator<null, ComparisonResult> {
+    const isAtLimit = (): boolean => replay.getPosition().eventIndex >= maxEvents;
+    for (const event of election) replay.apply(event);
+    for (const action of actions) {
+      const at = action.at + delay;
+      while (!isAtLimit() && replay.applyNext(at - 1)) yield null;
+      if (isAtLimit()) break;
+      attempt({ ...action, at });
+      yield null;
     }
-    if (!action) return false;
-    nextActionIndex++;
-    attempt(action);
-    return true;
+    while (!isAtLimit() && replay.applyNext(until + delay)) yield null;
+    const end = isAtLimit() ? replay.getPosition() : yield* finishRequests(replay, until + delay);
+    const statistics = measure(replay, end, election.length > 0);
+    return { variant, ...statistics, skippedActions, until: end.at - delay };
   }
 
-  function finish(at: Micros): ComparisonResult {
-    const snapshot = { ...initial, facts, world };
-    return {
-      variant,
-      ...getRunStatistics(log.snapshot(), snapshot, eventIndex, at),
-      skippedActions,
-      until: at,
-    };
+  return toVariantRun(play());
+}
+
+/** Measures the run on the screen like the other variants, but with exactly its own events. */
+export function startOriginalRun(
+  input: ComparisonInput,
+  variant: ComparedVariant,
+  events: readonly ClusterEvent[],
+): VariantRun {
+  const replay = createReplay(createRun({ ...input.scenario, script: [], origin: [] }));
+  const electsFirst = getProtocol(variant.protocol).hasLeader && !stagesElection(input);
+
+  function* play(): Generator<null, ComparisonResult> {
+    for (const event of events) {
+      replay.apply(event);
+      yield null;
+    }
+    const end = yield* finishRequests(replay, input.until);
+    return { variant, ...measure(replay, end, electsFirst), skippedActions: 0, until: end.at };
   }
 
+  return toVariantRun(play());
+}
+
+function toVariantRun(steps: Generator<null, ComparisonResult>): VariantRun {
+  let result: ComparisonResult | null = null;
   return {
     advance(events) {
-      for (let i = 0; i < events; i++) {
-        if (eventIndex >= maxEvents) return finish(world.now);
-        if (!advance()) return finish(until);
-      }
-      return null;
+      for (let i = 0; i < events && !result; i++) result = steps.next().value;
+      return result;
     },
   };
+}
+
+/** Returns where to measure. Time that brings no further answer is not counted, so futile retries cost nothing extra. */
+function* finishRequests(replay: Replay, until: Micros): Generator<null, ReplayPosition> {
+  const getWorld = (): Snapshot['world'] => replay.getPosition().snapshot.world;
+  const deadline = until + TIME_TO_FINISH;
+  let end: ReplayPosition = { ...replay.getPosition(), at: until };
+  while (hasBusyClient(getWorld())) {
+    const outcome = replay.applyNext(deadline);
+    if (!outcome) return end;
+    if (outcome.explanations.some(({ rule }) => rule === 'clerk.return'))
+      end = replay.getPosition();
+    yield null;
+  }
+  return end;
+}
+
+function measure(
+  replay: Replay,
+  { snapshot, eventIndex, at }: ReplayPosition,
+  electsFirst: boolean,
+): Omit<ComparisonResult, 'variant' | 'skippedActions' | 'until'> {
+  const trace = replay.getTrace();
+  const statistics = getRunStatistics(trace, snapshot, eventIndex, at);
+  if (!electsFirst) return { ...statistics, electionMessages: null };
+  const firstAction = Math.min(
+    trace.requests[0]?.eventIndex ?? Infinity,
+    trace.actions[0] ?? Infinity,
+  );
+  const election = getCountersAt(trace, snapshot.facts, Math.min(eventIndex, firstAction - 1));
+  const { messages, heartbeats, phaseOneRuns, commands, takeovers } = statistics.counters;
+  const counters = {
+    messages: messages - election.messages,
+    heartbeats: heartbeats - election.heartbeats,
+    phaseOneRuns: phaseOneRuns - election.phaseOneRuns,
+    commands,
+    takeovers,
+  };
+  return { ...statistics, counters, electionMessages: election.messages };
 }
 
 function succeeds(does: () => void): boolean {
