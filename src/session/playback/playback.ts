@@ -318,7 +318,7 @@ export function createPlayback(
       pause();
       return () => {
         // Adding a client opens the run anew, which switches Keep sending off.
-        if (keepsSending && isAutoplayOn(before)) setKeepSending(true);
+        if (keepsSending && !store.getState().keepsSending) sender.switchOn();
         if (isAutoplayOn(before)) autoplay();
         else if (isClockRunning(before)) play();
       };

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { addClient } from '../../panels/key-value/addClient';
 import type { ClusterCall } from '../../protocol-api/world';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
@@ -371,3 +372,27 @@ test('it switches itself off after 200 requests with short values', { tags: ['sl
   expect(state().toast?.text).toContain('off after 200 requests');
   expect(getReplicaViews(state().snapshot)[0].entries.join(' ')).toMatch(/^a,..? b,..? c,..?$/);
 });
+
+test.each(PROTOCOL_NAMES)('a switch that sends nothing costs no Undo in %s', (protocol) => {
+  const { session, state, put, playOut } = openTestSandbox({ protocol });
+  session.actions.perform({ type: 'crash', node: 2 }, '');
+  put();
+  session.actions.perform({ type: 'crash', node: 3 }, '');
+  playOut();
+  session.playback.setKeepSending(true);
+  session.playback.setKeepSending(false);
+  session.actions.undo();
+  expect(state().snapshot.world.nodes.map(({ status }) => status)).toEqual(['up', 'crashed', 'up']);
+});
+
+test.each([true, false])(
+  'adding a client keeps the switch on, with playing %s',
+  async (playing) => {
+    const { session, state, playRequests } = openBusySandbox();
+    playRequests(1);
+    if (!playing) session.playback.pause();
+    await addClient(session);
+    expect(state().snapshot.world.clerks).toHaveLength(2);
+    expect(state()).toMatchObject({ keepsSending: true, playing });
+  },
+);

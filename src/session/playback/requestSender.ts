@@ -25,6 +25,7 @@ export function createRequestSender(core: SessionCore): RequestSender {
   const { store, branch, player } = core;
   let callsAtStart = 0;
   let undoableAtStart = 0;
+  let hasUndoEntry = false;
 
   function switchOff(): void {
     if (!store.getState().keepsSending) return;
@@ -43,10 +44,19 @@ export function createRequestSender(core: SessionCore): RequestSender {
     return maySend ? findIdleClient(snapshot.world) : undefined;
   }
 
+  /** A switch that sends nothing must not use up an Undo. Requests that follow a later action are undone with that action. */
+  function ensureUndoEntry(): void {
+    const hasActedSince = store.getState().undoable > undoableAtStart;
+    if (hasUndoEntry || hasActedSince) return;
+    core.branchManager.beginAction();
+    core.show();
+    hasUndoEntry = true;
+    undoableAtStart = store.getState().undoable;
+  }
+
   return {
     switchOn() {
-      core.branchManager.beginAction();
-      core.show();
+      hasUndoEntry = false;
       callsAtStart = branch().snapshotAt(branch().length)?.facts.calls.length ?? 0;
       undoableAtStart = store.getState().undoable;
       // A selection would keep the panels on an earlier slot.
@@ -68,6 +78,7 @@ export function createRequestSender(core: SessionCore): RequestSender {
       const servers = listServersToTry({ snapshot, keepsSending: true }, node, options);
       const call = { ...generateRequest(callCount), servers };
       const at = snapshot.world.now;
+      ensureUndoEntry();
       branch().apply({ type: 'call', node, request: { type: 'call', call }, at });
       core.clock.set(at);
       return true;
