@@ -37,6 +37,7 @@ import type {
   SlotEvent,
 } from '../../session/history/slotTrace';
 import { isCrashed } from '../../session/history/visibleChanges';
+import { findLostSlot } from '../../session/snapshot/missingSlots';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../../ui/diagrams/columns/model';
 import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
@@ -370,10 +371,12 @@ function getCatchUpColumn(
       ? `${inOrder.length} ${terms.position}s`
       : `${terms.position}${inOrder.length > 1 ? 's' : ''} ${formatList(inOrder.map(({ slot }) => String(slot)))}`;
   const from = others.length > 0 ? [`from ${origin}`] : [];
-  const title = first.eventIndex > arrowsFrom ? 'catches up later' : 'catches up';
+  const canCatchUp = findLostSlot(source.snapshot, server) === null;
+  const verb = canCatchUp ? 'catches up' : 'learns';
+  const title = first.eventIndex > arrowsFrom ? `${verb} later` : verb;
   const column: Column = {
     key: `catch-up ${server} ${first.eventIndex}`,
-    name: [`${name} catches up on ${slots}`, ...from].join(' '),
+    name: [`${name} ${canCatchUp ? 'catches up on' : verb} ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
     heading: [title, ...from].map((text) => [{ text }]),

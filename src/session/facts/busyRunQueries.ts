@@ -10,20 +10,10 @@ import {
   type DecisionEvent,
   type SlotEvent,
 } from '../history/slotTrace';
-import { getCutOffServers, isUp } from '../snapshot/obstacles';
+import { listConnected } from '../snapshot/connectedServers';
 import { getLeaders } from '../snapshot/requestOutlook';
 import { countRequests } from './openRound';
 import type { RunSource } from './recentEvents';
-
-export const listServers = ({ world }: Snapshot): readonly Address[] =>
-  world.nodes.map(({ address }) => address);
-
-/** The servers that are up and can reach a majority. */
-export function listConnected(snapshot: Snapshot): readonly Address[] {
-  const up = listServers(snapshot).filter((server) => isUp(snapshot.world, server));
-  const cutOff = getCutOffServers(snapshot, up);
-  return up.filter((server) => !cutOff.includes(server));
-}
 
 /** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
 export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
@@ -34,7 +24,10 @@ export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
   return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
 }
 
-export const getStanding = ({ trace }: RunSource, eventIndex: number): ClusterStanding =>
+export const getStanding = (
+  { trace }: Pick<RunSource, 'trace'>,
+  eventIndex: number,
+): ClusterStanding =>
   (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
 
 /** The event of the latest fault or repair, or 0. */

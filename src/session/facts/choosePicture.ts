@@ -1,15 +1,11 @@
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
-import {
-  countSlotEvents,
-  type ProposalEvent,
-  type ServerStanding,
-  type SlotEvent,
-} from '../history/slotTrace';
+import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../history/slotTrace';
+import { countMissingSlots, isLongCatchUp } from './catchUps';
 import { countRequests, findIgnoredProposal, getRequestedAt } from './openRound';
 import type { TimelinePicture } from './pictures';
 import type { RunSource } from './recentEvents';
-import { completesRecovery, listCatchUpProposals, MAX_SHORT_CATCH_UP } from './recovery';
+import { completesRecovery, listCatchUpProposals } from './recovery';
 
 /** The picture that suits a run at its cursor. */
 export interface PictureChoice {
@@ -147,11 +143,7 @@ function isInLongCatchUp(event: SlotEvent, { snapshot }: Position): boolean {
   const isAskedFor =
     event.kind === 'proposal' && event.isRedundant && !getProtocol(snapshot.protocol).hasLeader;
   if (!isLearned && !isAskedFor) return false;
-  const { servers } = event.after;
-  const { lastDecided, holes } = servers[event.server - 1] as ServerStanding;
-  const holeCount = holes ? holes[1] - holes[0] + 1 : 0;
-  const lag = Math.max(...servers.map((one) => one.lastDecided)) - lastDecided;
-  return holeCount + lag + (isLearned ? 1 : 0) > MAX_SHORT_CATCH_UP;
+  return isLongCatchUp(countMissingSlots(event.after, event.server) + (isLearned ? 1 : 0));
 }
 
 const isInHole = ({ slot, after }: Pick<ProposalEvent, 'slot' | 'after'>): boolean =>

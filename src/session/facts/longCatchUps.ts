@@ -3,7 +3,7 @@
 import { bisectRight, sum } from 'd3-array';
 import type { Address } from '../../sim/address';
 import type { DecisionEvent } from '../history/slotTrace';
-import { MAX_SHORT_CATCH_UP } from './recovery';
+import { isLongCatchUp } from './catchUps';
 import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory';
 
 /**
@@ -38,7 +38,7 @@ export function joinLongCatchUps(history: SlotHistory): SlotHistory {
 }
 
 const isLongAndCut = (pieces: readonly CatchUpEntry[]): boolean =>
-  pieces.length > 1 && sum(pieces, ({ decisions }) => decisions.length) > MAX_SHORT_CATCH_UP;
+  pieces.length > 1 && isLongCatchUp(sum(pieces, ({ decisions }) => decisions.length));
 
 /** Where a position lies once only the entries with these indexes are left. */
 export function movePosition(position: number, kept: readonly number[]): number {

@@ -11,9 +11,6 @@ import type { RunSource } from './recentEvents';
 
 type Position = Omit<RunSource, 'records'>;
 
-/** A catch-up of more slots is one column, one stop and one caption. */
-export const MAX_SHORT_CATCH_UP = 3;
-
 /** Bounds the work for a request that never ends. */
 const MAX_SLOT_EVENTS = 200;
 

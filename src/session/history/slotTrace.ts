@@ -21,6 +21,7 @@ import type { Address } from '../../sim/address';
 import { getCutOffByPartition } from '../snapshot/cutOff';
 import { getHighestMin } from '../snapshot/logMarkers';
 import { findMinStanding } from '../snapshot/minStanding';
+import { listMissingSlots } from '../snapshot/missingSlots';
 
 /**
  * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds
@@ -89,6 +90,16 @@ export interface ClusterStanding {
   readonly min: number;
   /** The servers for which Min waits because they are, or were, down or cut off. */
   readonly minHeldBy: readonly Address[];
+  /** The latest return of each server that has been down or cut off, oldest first. */
+  readonly returns: readonly ServerReturn[];
+}
+
+export interface ServerReturn {
+  readonly server: Address;
+  /** The event of the repair that brought it back. */
+  readonly since: number;
+  /** The decided slots that it lacked then, in ascending order. */
+  readonly missed: readonly number[];
 }
 
 export interface ServerStanding {
@@ -96,6 +107,8 @@ export interface ServerStanding {
   readonly isLeader: boolean;
   /** It is on a minority side of a partition. */
   readonly isCutOff: boolean;
+  /** Both include the slots that it has forgotten since. */
+  readonly decidedCount: number;
   readonly lastDecided: number;
   /** Its lowest hole, together with the holes that follow it directly. */
   readonly holes: readonly [first: number, last: number] | null;
@@ -126,8 +139,8 @@ export const countSlotEvents = (events: readonly SlotEvent[], eventIndex: number
 /** A trace begins with this event, so that there is always a standing. */
 export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
   const { first } = getProtocol(initial.protocol);
-  const servers = getServerStandings(initial, [], null);
-  const after = { servers, decidedCount: 0, min: first, minHeldBy: [] };
+  const servers = getServerStandings(initial, [], null, () => 0);
+  const after = { servers, decidedCount: 0, min: first, minHeldBy: [], returns: [] };
   return { kind: 'quiet', eventIndex: 0, after };
 }
 
@@ -144,11 +157,18 @@ export function findSlotEvents(
 
   const decisions = notables.includes('decide') ? findDecisions(step) : [];
   const restarted = event.type === 'restart' ? event.node : null;
-  const servers = getServerStandings(after, previous.servers, restarted);
+  const decidedCount = previous.decidedCount + decisions.filter(({ isFirst }) => isFirst).length;
+  function countDecided(server: Address): number {
+    if (server === restarted) return decidedCount - listMissingSlots(after, server).length;
+    const earlier = previous.servers[server - 1]?.decidedCount ?? 0;
+    return server === outcome.node ? earlier + decisions.length : earlier;
+  }
+  const servers = getServerStandings(after, previous.servers, restarted, countDecided);
   const min = notables.includes('forget') || restarted ? getHighestMin(after) : previous.min;
   const standing: ClusterStanding = {
     servers,
-    decidedCount: previous.decidedCount + decisions.filter(({ isFirst }) => isFirst).length,
+    decidedCount,
+    returns: updateReturns(step, servers, previous),
     min,
     minHeldBy: findMinHolders(after, servers, min, previous, settings),
   };
@@ -168,6 +188,28 @@ export function findSlotEvents(
   if (happenings.length === 0 && !isJsonEqual(standing, previous))
     happenings.push({ kind: 'quiet' });
   return happenings.map((happening) => ({ ...happening, eventIndex, after: standing }));
+}
+
+const isAbsent = (server: ServerStanding | undefined): boolean =>
+  server !== undefined && (server.status !== 'up' || server.isCutOff);
+
+function updateReturns(
+  { eventIndex, after }: MarkedStep,
+  servers: readonly ServerStanding[],
+  previous: ClusterStanding,
+): readonly ServerReturn[] {
+  const returned = servers.flatMap((standing, index) =>
+    isAbsent(previous.servers[index]) && !isAbsent(standing) ? index + 1 : [],
+  );
+  if (returned.length === 0) return previous.returns;
+  return [
+    ...previous.returns.filter(({ server }) => !returned.includes(server)),
+    ...returned.map((server) => ({
+      server,
+      since: eventIndex,
+      missed: listMissingSlots(after, server),
+    })),
+  ];
 }
 
 /** A disk is lost either at the restart, or already at the crash. */
@@ -232,6 +274,7 @@ function getServerStandings(
   snapshot: Snapshot,
   previous: readonly ServerStanding[],
   restarted: Address | null,
+  countDecided: (server: Address) => number,
 ): readonly ServerStanding[] {
   const { world } = snapshot;
   const cutOff = getCutOffByPartition(snapshot);
@@ -241,6 +284,7 @@ function getServerStandings(
       status,
       isLeader: state !== null && isLeading(state),
       isCutOff: cutOff.includes(address),
+      decidedCount: countDecided(address),
       ...findHoles(snapshot, address, known),
     };
     // Sharing what has not changed keeps the trace of a long run small.
@@ -250,15 +294,17 @@ function getServerStandings(
 
 /** The search goes on where it ended before, so its work does not grow with the log. */
 function findHoles(
-  { world }: Snapshot,
+  { world, protocol }: Snapshot,
   server: Address,
   known: ServerStanding | undefined,
 ): Pick<ServerStanding, 'lastDecided' | 'holes'> {
   const data = getServerDataAt(world, server);
   if (!data) return { lastDecided: -1, holes: null };
-  const lastDecided = getLastDecidedSlot(data);
+  const firstKept = getFirstRetainedSlot(data);
+  const lastForgotten = firstKept > getProtocol(protocol).first ? firstKept - 1 : -1;
+  const lastDecided = Math.max(getLastDecidedSlot(data), lastForgotten);
   const searchedUpTo = known ? (known.holes?.[0] ?? known.lastDecided + 1) : 0;
-  let first = Math.max(getFirstRetainedSlot(data), searchedUpTo);
+  let first = Math.max(firstKept, searchedUpTo);
   while (first < lastDecided && !isHole(data, first)) first++;
   if (first >= lastDecided) return { lastDecided, holes: null };
   let last = first;
@@ -274,13 +320,11 @@ function findMinHolders(
   previous: ClusterStanding,
   settings: ClusterSettings,
 ): readonly Address[] {
-  const isAbsent = (address: Address): boolean => {
-    const server = servers[address - 1];
-    return server !== undefined && (server.status !== 'up' || server.isCutOff);
-  };
   const addresses = snapshot.world.nodes.map(({ address }) => address);
   const stillHolding = min === previous.min ? previous.minHeldBy : [];
-  const suspects = addresses.filter((one) => isAbsent(one) || stillHolding.includes(one));
+  const suspects = addresses.filter(
+    (one) => isAbsent(servers[one - 1]) || stillHolding.includes(one),
+  );
   if (suspects.length === 0) return [];
   const holders = findMinStanding(snapshot, settings)?.holders ?? [];
   return suspects.filter((one) => holders.some(({ server }) => server === one));

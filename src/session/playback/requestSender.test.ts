@@ -9,7 +9,7 @@ import { getSlotHistory } from '../facts/slotHistory';
 import type { NewRunOptions } from '../sandbox/newRun';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { getReplicaViews } from '../snapshot/keyValue';
-import { getHighestMin } from '../snapshot/logMarkers';
+import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
 import { getShownPicture } from '../state/lookBack';
 import { getCaptionSubject } from '../views/subject';
 
@@ -396,3 +396,15 @@ test.each([true, false])(
     expect(state()).toMatchObject({ keepsSending: true, playing });
   },
 );
+
+test.each(['crash', 'drop'])('a catch-up stays fast after a further %s', (type) => {
+  const { session, state, frames, act, playRequests, playUntil } = openBusySandbox();
+  act({ type: 'crash', node: 3 });
+  playRequests(18);
+  session.playback.setSpeed(0.01);
+  act({ type: 'restart', node: 3 });
+  frames(2);
+  act(type === 'crash' ? { type, node: 2 } : { type, wire: state().snapshot.world.wires[0].id });
+  const frameCount = playUntil(() => getLogProgress(state().snapshot, 3).applied >= 17);
+  expect(frameCount / FRAMES_PER_SECOND).toBeLessThanOrEqual(5);
+});

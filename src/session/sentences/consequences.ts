@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import { getQuorumSizeAt } from '../../cluster/members';
 import {
   getMessageBallot,
@@ -13,6 +14,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import { findPastAdoption } from '../facts/adoptionFacts';
+import { listCatchUps } from '../facts/catchUps';
 import type { RequestRoute } from '../facts/explainRequest';
 import type { RunExplanation } from '../facts/explainRun';
 import { getCause, isRepair, type RunSource } from '../facts/recentEvents';
@@ -23,6 +25,7 @@ import { canCall, getCutOffServers, isUp } from '../snapshot/obstacles';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { getLeaders, lookAhead } from '../snapshot/requestOutlook';
 import { describeLateMessages } from './describeIgnored';
+import { describeLostSlot } from './describeLostSlot';
 import { describeState, isBehind } from './describeState';
 import { describeFact } from './factWords';
 import type { Clause } from './joinClauses';
@@ -69,6 +72,14 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
   const open = requests.find(({ endedAt }) => !Number.isFinite(endedAt));
   const isTold = !open && (met ? all.some(({ isFinal }) => isFinal) : all.length > 0);
   return isTold ? all : [...all, describeState(source, open ?? met)];
+}
+
+/** How the cluster got over the user's latest action: by a new leader, or by a catch-up. */
+export function findRecoveries(source: OutcomeSource): readonly Consequence[] {
+  const action = source.actions.at(-1);
+  if (!action) return [];
+  const recovery = isRepair(action) ? describeCatchUp(source) : describeTakeover(source);
+  return recovery && recovery.at > action.eventIndex ? [recovery] : [];
 }
 
 /** `isAside` is true of what the answer did not wait for. */
@@ -202,8 +213,13 @@ function describeStepDown({ notables, actions, records, snapshot }: OutcomeSourc
 }
 
 function describeCatchUp(source: OutcomeSource): Change {
-  const { catchUp, actions } = source;
-  const last = catchUp.at(-1);
+  const { actions, snapshot } = source;
+  // The explanation has only the recent decisions, which may all be those of the slower of two servers.
+  const afterReturns = listCatchUps(source)
+    .filter(({ since }) => actions.some(({ eventIndex }) => eventIndex === since))
+    .flatMap(({ decisions }) => decisions);
+  const catchUp = [...source.catchUp, ...afterReturns];
+  const last = greatest(catchUp, ({ eventIndex }) => eventIndex);
   if (!last) return undefined;
   const about = { at: last.eventIndex, isAside: true };
   const servers = [...new Set(catchUp.map(({ server }) => server))].sort();
@@ -213,6 +229,8 @@ function describeCatchUp(source: OutcomeSource): Change {
     const from = cause && servers.length === 1 ? `, from ${formatAddress(cause.from)}` : '';
     return { ...about, text: `${who} learned the decision later${from}` };
   }
+  const [loss] = servers.flatMap((server) => describeLostSlot(snapshot, server) ?? []);
+  if (loss) return { ...about, text: loss };
   const verb = servers.some((one) => isBehind(source, one)) ? 'began to catch up' : 'caught up';
   return { ...about, text: `${who} ${verb} on the missed decisions` };
 }

@@ -12,12 +12,11 @@ import {
   findLastAction,
   findRecentPast,
   getStanding,
-  listConnected,
   listDecisionsSince,
-  listServers,
 } from '../facts/busyRunQueries';
 import { getRequestedAt } from '../facts/openRound';
 import type { RunSource } from '../facts/recentEvents';
+import { listConnected, listServers } from '../snapshot/connectedServers';
 import {
   describeDownServers,
   describeNetworkFault,
@@ -53,8 +52,7 @@ export function describeBusyCluster(source: RunSource, speed: number): PhraseOrS
     describeFilledHoles(source) ??
     describeProgress(source);
   const sentences = [condition, progress];
-  if (isFastForwarding({ ...source, eventAt: source.records.eventAt }, speed))
-    sentences.push('Fast-forwarding…');
+  if (isFastForwarding(source, speed)) sentences.push('Fast-forwarding…');
   return joinPhrases(sentences, ' ');
 }
 

@@ -1,20 +1,16 @@
 import { sort } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
-import { formatServers } from '../../paxos/ruleText';
+import { formatServers, pluralize } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import { type Address, formatAddress } from '../../sim/address';
-import {
-  findLastAction,
-  findRecentPast,
-  getStanding,
-  listConnected,
-  listDecisionsSince,
-} from '../facts/busyRunQueries';
+import { findLastAction, findRecentPast, getStanding } from '../facts/busyRunQueries';
+import { type CatchUp, listCatchUps } from '../facts/catchUps';
 import type { RunSource } from '../facts/recentEvents';
 import type { ClusterStanding, ServerStanding } from '../history/slotTrace';
+import { listConnectedReplicas } from '../snapshot/connectedServers';
 import { getLogProgress } from '../snapshot/logMarkers';
-import { getServerRoles } from '../snapshot/serverRoles';
+import { describeLostSlot } from './describeLostSlot';
 
 /**
  * A server is behind if it has not applied what was decided a whole request ago. A catch-up may be
@@ -23,41 +19,34 @@ import { getServerRoles } from '../snapshot/serverRoles';
 export function describeLag(source: RunSource): string | null {
   const { snapshot } = source;
   const { first, slotName } = getProtocol(snapshot.protocol);
-  const replicas = listConnected(snapshot).filter((server) =>
-    getServerRoles(snapshot, server).includes('replica'),
-  );
   const earlier = getStanding(source, findRecentPast(source));
-  const atAction = getStanding(source, findLastAction(source));
-  const ends = atAction.servers.map(({ lastDecided }) => lastDecided);
-  const countMissed = (server: Address): number => Math.max(...ends) - (ends[server - 1] as number);
-  const returned = listReturned(source).filter(
-    (one) => replicas.includes(one) && countMissed(one) > 0,
+  const getApplied = (server: Address): number =>
+    getLogProgress(snapshot, server).applied ?? first - 1;
+  const isApplied = ({ server, missed }: CatchUp): boolean =>
+    missed.every((slot) => slot <= getApplied(server));
+  const lastAction = findLastAction(source);
+  const catchUps = listCatchUps(source).filter(
+    (one) => !isApplied(one) || (one.until ?? Infinity) > lastAction,
   );
-  function isBehind(server: Address): boolean {
-    const { applied } = getLogProgress(snapshot, server);
-    const appliedCount = applied === null ? 0 : applied - first + 1;
-    const lacksMissedSlot = returned.includes(server) && appliedCount < atAction.decidedCount;
-    return lacksMissedSlot || appliedCount < earlier.decidedCount;
-  }
-  const behind = replicas.filter(isBehind);
-  const [server, other] = new Set([...returned, ...behind]);
-  const isAboutRepair = server !== undefined && other === undefined && returned.includes(server);
-  if (!isAboutRepair) return behind.length > 0 ? describeBehind(source, behind, earlier) : null;
-  const missed = countMissed(server);
-  const slots = `${missed} ${slotName}${missed === 1 ? '' : 's'}`;
+  const [loss] = catchUps.flatMap(({ server }) => describeLostSlot(snapshot, server) ?? []);
+  if (loss) return `${loss}.`;
+  const behind = listConnectedReplicas(snapshot).filter(
+    (server) =>
+      getApplied(server) - first + 1 < earlier.decidedCount ||
+      catchUps.some((one) => one.server === server && !isApplied(one)),
+  );
+  const [catchUp, other] = catchUps;
+  const isAboutOneReturn = catchUp && !other && behind.every((server) => server === catchUp.server);
+  if (!isAboutOneReturn) return behind.length > 0 ? describeBehind(source, behind, earlier) : null;
+  const slots = pluralize(catchUp.missed.length, slotName);
   const ending =
-    behind.length > 0
-      ? 'must catch up'
-      : `has caught up${describeOrigin(source, server, Math.max(...ends))}`;
-  return `${formatAddress(server)} missed ${slots} and ${ending}.`;
+    behind.length > 0 ? 'must catch up' : `has caught up${describeOrigin(source, catchUp)}`;
+  return `${formatAddress(catchUp.server)} missed ${slots} and ${ending}.`;
 }
 
 /** The messages of a catch-up are no part of the round that is drawn, so the caption names their senders. */
-function describeOrigin(source: RunSource, server: Address, lastMissed: number): string {
-  const { messages } = source.trace;
-  const causes = listDecisionsSince(source, findLastAction(source))
-    .filter((one) => one.server === server && one.slot <= lastMissed)
-    .flatMap(({ causeId }) => messages[(causeId ?? 0) - 1] ?? []);
+function describeOrigin({ trace }: RunSource, { server, decisions }: CatchUp): string {
+  const causes = decisions.flatMap(({ causeId }) => trace.messages[(causeId ?? 0) - 1] ?? []);
   // Naming a sender would suggest that the server has copied that log.
   const votes = causes.filter(({ message }) => getMessageCategory(message) === 'accepted');
   const extent = votes.length < causes.length ? ', partly' : '';
@@ -83,13 +72,4 @@ function describeBehind(
   return haveDecisions && !hasLeader
     ? `${formatServers(behind)} will apply the new decisions at the next poll of the log.`
     : `${formatServers(behind)} must catch up.`;
-}
-
-/** The servers that were down or cut off until the user's latest action. */
-function listReturned(source: RunSource): readonly Address[] {
-  const { servers } = getStanding(source, Math.max(0, findLastAction(source) - 1));
-  return listConnected(source.snapshot).filter((server) => {
-    const { status, isCutOff } = servers[server - 1] as ServerStanding;
-    return status !== 'up' || isCutOff;
-  });
 }

@@ -26,6 +26,7 @@ import { findObstacleClause, getCutOffServers, isOrAre, isUp } from '../snapshot
 import { getLeaders, lookAhead } from '../snapshot/requestOutlook';
 import type { Consequence, OutcomeSource } from './consequences';
 import { describeAnswer, findCall } from './describeAnswers';
+import { describeLostSlot } from './describeLostSlot';
 import { describeFact } from './factWords';
 
 const MAX_RECENT_MESSAGES = 100;
@@ -73,7 +74,10 @@ function describeReadiness(source: OutcomeSource): PhraseOrString {
   if (stall) return stall;
   const event = actions.at(-1)?.event;
   if (event?.type === 'restart')
-    return `${formatAddress(event.node)} ${isBehind(source, event.node) ? 'is still behind the others' : 'has no decision to catch up on'}`;
+    return (
+      describeLostSlot(snapshot, event.node) ??
+      `${formatAddress(event.node)} ${isBehind(source, event.node) ? 'is still behind the others' : 'has no decision to catch up on'}`
+    );
   const up = getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((one) => isUp(world, one));
   const cutOff = getCutOffServers(snapshot, up);
   const connected = up.filter((one) => !cutOff.includes(one));

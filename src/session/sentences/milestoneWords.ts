@@ -21,6 +21,7 @@ import { getHighestSlot } from '../snapshot/logCells';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { getLeaders } from '../snapshot/requestOutlook';
 import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts';
+import { describeLostSlot } from './describeLostSlot';
 import { describeFact } from './factWords';
 import { describeFault, nameMessage } from './faultWords';
 import { nameNewValue, nameValue } from './nameValue';
@@ -287,6 +288,8 @@ function describeCatchUp(context: Context): Wording | null {
   const { before, after, node, name, slot, place } = context;
   const decision = getSlotFacts(after.facts, slot).learned.at(-1);
   if (!decision) return null;
+  const loss = describeLostSlot(after, node);
+  if (loss) return { full: loss };
   const state = getServerState(before.world, node);
   const full =
     state && isHole(state, slot)

@@ -295,7 +295,7 @@ test('a value that a no-op has replaced is told, with the drops from before the 
   run.act({ type: 'drop', wire: waitForMessages(run, 'p2a').at(-1).id });
   run.act({ type: 'crash', node: 2 });
   expect(close(run)).toBe(
-    '3 accepts were dropped, and S2 crashed. A no-op filled the hole that A left in slot 1, and B was decided in slot 2.',
+    '3 accepts were dropped, S2 crashed, and S3 took over. A no-op filled the hole that A left in slot 1, and B was decided in slot 2.',
   );
 });
 

@@ -17,7 +17,12 @@ import {
   listSlotActions,
 } from '../facts/slotFacts';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
-import { type Consequence, findConsequences, type OutcomeSource } from './consequences';
+import {
+  type Consequence,
+  findConsequences,
+  findRecoveries,
+  type OutcomeSource,
+} from './consequences';
 import { describeActions } from './describeActions';
 import { describeAnswer, describeAnswers, describeGets } from './describeAnswers';
 import { describeContest, hasRivalValues } from './describeContest';
@@ -55,7 +60,8 @@ export function describeResult(source: OutcomeSource): PhraseOrString | null {
       ...remarks.filter(({ isRequired }) => isRequired),
     ];
     const filled = findFilledOwnHole(source);
-    if (filled)
+    const recoveries = findRecoveries(source).map((one) => ({ ...one, isRequired: true }));
+    if (filled && recoveries.length === 0)
       return joinConsequences([...results, toConsequence(source, filled.fact, filled.eventIndex)]);
     // Several values were chosen, so a crash is not timed by one of them.
     const untimed = request && { ...request, choice: null };
@@ -65,7 +71,7 @@ export function describeResult(source: OutcomeSource): PhraseOrString | null {
       request: untimed,
     });
     return joinConsequences(
-      results,
+      [...results, ...recoveries],
       faults.map((fault) => ({ ...fault, at: -1 })),
     );
   }

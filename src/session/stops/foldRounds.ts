@@ -3,18 +3,16 @@
  * is about, and a server's catching up on many slots. Each is folded into one milestone at its start.
  */
 
-import { range } from 'd3-array';
-import { getFirstRetainedSlot, isDecidedIn } from '../../cluster/serverQueries';
+import { sum } from 'd3-array';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { type Micros, msToMicros } from '../../sim/time';
-import { MAX_SHORT_CATCH_UP } from '../facts/recovery';
+import { isLongCatchUp } from '../facts/catchUps';
 import type { BranchStep } from '../history/branch';
 import { getNotableKind } from '../history/visibleChanges';
-import { getHighestSlot } from '../snapshot/logCells';
+import { isMissing, type Lag, listLags, listMissingSlots } from '../snapshot/missingSlots';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 type Parts = readonly MilestonePart[];
@@ -47,11 +45,10 @@ export function createRoutineRoundFolder(): (parts: Parts) => Parts {
   };
 }
 
-interface CatchUp {
-  readonly server: Address;
+interface OpenFold {
   readonly firstEvent: number;
-  missing: readonly number[];
-  /** When the server last learned one of the slots. */
+  lags: readonly Lag[];
+  /** When a server last learned one of the slots. */
   advancedAt: Micros;
 }
 
@@ -72,16 +69,19 @@ export function createCatchUpFolder(): (
   group: readonly BranchStep[],
   parts: Parts,
 ) => FoldedCatchUp {
-  let current: CatchUp | null = null;
+  let current: OpenFold | null = null;
   /** A scan that begins in the middle of a catch-up must not take that for its start. */
   let hasSeenStart = false;
 
-  function advance(catchUp: CatchUp, group: readonly BranchStep[]): void {
+  function advance(fold: OpenFold, group: readonly BranchStep[]): void {
     const { after } = group.at(-1) as BranchStep;
-    const { server, missing } = catchUp;
-    if (!group.some((step) => hasDecided(step, server))) return;
-    catchUp.missing = missing.filter((slot) => isMissing(after, server, slot));
-    if (catchUp.missing.length < missing.length) catchUp.advancedAt = after.world.now;
+    const { lags } = fold;
+    if (!lags.some(({ server }) => group.some((step) => hasDecided(step, server)))) return;
+    fold.lags = lags.map(({ server, missing }) => ({
+      server,
+      missing: missing.filter((slot) => isMissing(after, server, slot)),
+    }));
+    if (countMissing(fold.lags) < countMissing(lags)) fold.advancedAt = after.world.now;
   }
 
   return (group, parts) => {
@@ -96,11 +96,10 @@ export function createCatchUpFolder(): (
     }
 
     for (const part of parts.filter(mayBeginCatchUp)) {
-      const server = part.step.outcome.node as Address;
-      const missing = listMissingSlots(first.before, server);
-      if (missing.length <= MAX_SHORT_CATCH_UP) continue;
-      current = { server, missing, firstEvent: first.eventIndex, advancedAt: first.event.at };
-      const fold = { kind: 'catchUp', count: missing.length } as const;
+      const lags = listLongLags(first.before, part.step.outcome.node as Address);
+      if (lags.length === 0) continue;
+      current = { lags, firstEvent: first.eventIndex, advancedAt: first.event.at };
+      const fold = { kind: 'catchUp', lags } as const;
       const opening: Parts = hasSeenStart ? [{ ...part, kind: 'catchUp', fold }] : [];
       advance(current, group);
       return { parts: opening, isCatchingUp: true };
@@ -109,9 +108,11 @@ export function createCatchUpFolder(): (
   };
 }
 
-function isOver({ missing, advancedAt, firstEvent }: CatchUp, step: BranchStep): boolean {
+function isOver({ lags, advancedAt, firstEvent }: OpenFold, step: BranchStep): boolean {
   const hasStalled = step.event.at - advancedAt > MAX_STALL;
-  return missing.length === 0 || hasStalled || step.eventIndex - firstEvent > MAX_CATCH_UP_EVENTS;
+  return (
+    countMissing(lags) === 0 || hasStalled || step.eventIndex - firstEvent > MAX_CATCH_UP_EVENTS
+  );
 }
 
 /** A server learns a slot that it has missed or, without a leader, proposes in one to find out. */
@@ -128,21 +129,12 @@ const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
 const isKnown = ({ facts }: Snapshot, slot: number): boolean =>
   getSlotFacts(facts, slot).learned.length > 0;
 
-function isMissing({ world }: Snapshot, server: Address, slot: number): boolean {
-  const state = getServerState(world, server);
-  return state !== null && slot >= getFirstRetainedSlot(state) && !isDecidedIn(state, slot);
+/** Empty unless the server lacks many slots. The servers that came back with it share its stop. */
+function listLongLags(snapshot: Snapshot, server: Address): readonly Lag[] {
+  const missing = listMissingSlots(snapshot, server);
+  if (!isLongCatchUp(missing.length)) return [];
+  const lags = listLags(snapshot).filter((lag) => isLongCatchUp(lag.missing.length));
+  return lags.some((lag) => lag.server === server) ? lags : [{ server, missing }];
 }
 
-/** A proposal far beyond the log's end leaves more slots than are worth searching. */
-const MAX_SEARCHED_SLOTS = 5000;
-
-/** The slots that another server has decided, and this one has not. */
-function listMissingSlots(snapshot: Snapshot, server: Address): readonly number[] {
-  const state = getServerState(snapshot.world, server);
-  if (!state) return [];
-  const first = getFirstRetainedSlot(state);
-  const end = Math.min(getHighestSlot(snapshot) + 1, first + MAX_SEARCHED_SLOTS);
-  return range(first, end).filter(
-    (slot) => isKnown(snapshot, slot) && isMissing(snapshot, server, slot),
-  );
-}
+const countMissing = (lags: readonly Lag[]): number => sum(lags, ({ missing }) => missing.length);

@@ -11,7 +11,7 @@ import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
 import type { PastAction } from '../facts/recentEvents';
-import { isMissed } from '../facts/recentEvents';
+import { isMissed, isRepair } from '../facts/recentEvents';
 import type { BranchStep } from '../history/branch';
 import { isAction } from '../history/externalEvents';
 import {
@@ -23,6 +23,8 @@ import {
 } from '../history/visibleChanges';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
 import { isHeartbeat } from '../snapshot/messageTitles';
+import type { Lag } from '../snapshot/missingSlots';
+import { listLags } from '../snapshot/missingSlots';
 
 /** In order of importance: a caption that is too long leaves out the later ones. */
 export const MILESTONE_KINDS = [
@@ -55,7 +57,9 @@ export interface MilestonePart {
   /** The message that was sent, for the kinds that are about one. */
   readonly sent?: Envelope<ClusterMessage> | undefined;
   /** Set if the part also stands for the milestones that follow it (`foldRounds.ts`). */
-  readonly fold?: { readonly kind: 'round' } | { readonly kind: 'catchUp'; readonly count: number };
+  readonly fold?:
+    | { readonly kind: 'round' }
+    | { readonly kind: 'catchUp'; readonly lags: readonly Lag[] };
 }
 
 /** What one step achieves, whether or not that has been shown before. */
@@ -158,7 +162,14 @@ function findLogChanges(
     // moves in the course of some later round, and only the first of them is news.
     const getMin = (snapshot: Snapshot): number =>
       hasLeader ? getLogProgress(snapshot, node).firstKept : getHighestMin(snapshot);
-    if (getMin(after) > getMin(before)) parts.push({ kind: 'min', slot: getMin(after) });
+    // What is collected between a repair and its catch-up is only left over from before the fault.
+    const awaitsCatchUp = (): boolean =>
+      listLags(after).some(({ server, missing: [slot = -1] }) =>
+        actions.some((action) => isRepair(action) && isMissed(after, server, slot, action)),
+      );
+    const isLeftOver = hasLeader && awaitsCatchUp();
+    if (getMin(after) > getMin(before) && !isLeftOver)
+      parts.push({ kind: 'min', slot: getMin(after) });
   }
   return parts;
 }

@@ -1,5 +1,6 @@
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
+import { isInProgress, listCatchUps } from '../facts/catchUps';
 import { explainRun } from '../facts/explainRun';
 import { findIgnoredProposal } from '../facts/openRound';
 import {
@@ -35,8 +36,14 @@ export function findOutcome(
   if (hasPart(milestone, 'answered') && hasPart(milestone, 'hole')) return null;
   const hasReturned = (index: number): boolean =>
     records.recordAt(index)?.explanations.some(({ rule }) => rule === 'clerk.return') ?? false;
+  // An outcome before the catch-up would be followed by a second one.
+  const awaitsCatchUp = (): boolean =>
+    listCatchUps(state).some(isInProgress) &&
+    !isAtRest({ ...records, eventIndex, length: eventIndex });
   const isAtAnswer =
-    hasReturned(milestone?.eventIndex ?? eventIndex) && !hasBusyClient(snapshot.world);
+    hasReturned(milestone?.eventIndex ?? eventIndex) &&
+    !hasBusyClient(snapshot.world) &&
+    !awaitsCatchUp();
   const mayRest =
     !hasMessageInFlight(snapshot.world, (to) => isRunning(snapshot.world, to)) ||
     records.eventAt(eventIndex)?.type === 'fire';

@@ -8,7 +8,7 @@ import { formatAddress } from '../../../sim/address';
 import { getHighestSlot, getLogCell } from '../../snapshot/logCells';
 import { getLogProgress } from '../../snapshot/logMarkers';
 import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit';
-import { listSlots } from './slots.testkit';
+import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 
 // What must be true at a stop for each clause of a milestone's caption. `run` is what `observeRun`
 // returns, with `sent`: the messages of the milestone's own events.
@@ -282,6 +282,7 @@ const CLAUSES = [
     (run, server, done, min, last) =>
       hasForgotten(run, server, min, last) && run.facts.done[server - 1] >= Number(done),
   ],
+  LOST_SLOT_CLAIM,
   ...CONTEST_CLAIMS,
 ];
 

@@ -7,7 +7,7 @@ import { formatValue } from '../../../paxos/ruleText';
 import { getLogProgress } from '../../snapshot/logMarkers';
 import { getLeaders } from '../../snapshot/requestOutlook';
 import { CONTEST_CLAIMS } from './contest.testkit';
-import { listSlots, SLOT_CLAIMS } from './slots.testkit';
+import { LOST_SLOT_CLAIM, listSlots, SLOT_CLAIMS } from './slots.testkit';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
 // read the whole record of the run, and nothing of the explanation.
@@ -557,7 +557,7 @@ const CONSEQUENCES = [
 const CAUSE = new RegExp(`^${SERVERS} could not (?:reach a majority|be reached), so `);
 const NO_DELAY = ', so the answer was not delayed';
 
-const CLAIMS = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS];
+const CLAIMS = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS, LOST_SLOT_CLAIM];
 
 /** The words with which a clause begins, unless it begins with a name or a value. */
 const OPENING =

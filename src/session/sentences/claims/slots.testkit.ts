@@ -144,3 +144,12 @@ export const SLOT_CLAIMS = [
       }),
   ],
 ];
+
+export const LOST_SLOT_CLAIM = [
+  /^S(\d) cannot catch up: the others have garbage-collected \w+ (\d+)$/,
+  ({ snapshot }, server, slot) =>
+    snapshot.world.nodes.every(({ address }) => {
+      const { firstKept, applied } = getLogProgress(snapshot, address);
+      return address === Number(server) ? (applied ?? -1) < Number(slot) : firstKept > Number(slot);
+    }),
+];

@@ -1,0 +1,120 @@
+import { range } from 'd3-array';
+import { describe, expect, test } from 'vitest';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
+import { getStanding } from './busyRunQueries';
+import { countMissingSlots, listCatchUps } from './catchUps';
+import { openRun } from './clicks.testkit';
+
+const SLOW = { tags: ['slow'] };
+const MINORITY = {
+  type: 'partition',
+  groups: [
+    [1, 2, 3],
+    [4, 5],
+  ],
+};
+
+function put(run, count) {
+  for (const index of range(count)) {
+    run.call(0, 'put', `v${index}`);
+    run.rest();
+  }
+}
+
+function missRequests(options, fault, count) {
+  const run = openRun(options);
+  put(run, 3);
+  run.act(fault);
+  put(run, count);
+  return run;
+}
+
+/** This reads the history variables, which know nothing of forgetting. */
+const listUnlearned = (run, server) =>
+  range(40).filter((slot) => {
+    const { learned } = getSlotFacts(run.state().snapshot.facts, slot);
+    return learned.length > 0 && learned.every((one) => one.server !== server);
+  });
+
+const listCaptions = (run) => run.goByPhase().map(({ caption }) => caption);
+
+function expectTrueOutcome(run, pattern) {
+  run.rest();
+  expect(run.caption()).toMatch(pattern);
+  expect(findFalseSentences(run.caption(), observeRun(run))).toEqual([]);
+}
+
+describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
+  test('has the slots that the server never learned, however often it is interrupted', SLOW, () => {
+    const run = missRequests({ protocol }, { type: 'crash', node: 3 }, 6);
+    for (let steps = 2; listUnlearned(run, 3).length > 0; steps *= 2) {
+      run.act({ type: 'restart', node: 3 });
+      const expected = {
+        server: 3,
+        since: run.state().eventIndex,
+        missed: listUnlearned(run, 3),
+        until: null,
+      };
+      for (const _ of range(steps)) {
+        run.step();
+        const { eventIndex } = run.state();
+        const lacking = listUnlearned(run, 3).length;
+        if (lacking === 0) expected.until ??= eventIndex;
+        expect(listCatchUps(run.state())).toMatchObject([expected]);
+        expect(countMissingSlots(getStanding(run.state(), eventIndex), 3)).toBe(lacking);
+      }
+      run.act({ type: 'crash', node: 3 });
+    }
+  });
+
+  test.each([2, 6])('of %i slots ends on the catch-up, and on no adoption', (count) => {
+    const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
+    run.act({ type: 'restart', node: 3 });
+    expect(listCaptions(run).join()).not.toContain('garbage-collect');
+    expectTrueOutcome(run, /S3 caught up/);
+    expect(run.caption()).not.toContain('had to propose');
+  });
+
+  test.each([false, true])(
+    'of two servers has one stop and one outcome, with a request: %s',
+    SLOW,
+    (hasRequest) => {
+      const run = missRequests({ protocol, peers: 5 }, MINORITY, 6);
+      if (hasRequest) run.call();
+      run.act({ type: 'heal' });
+      const captions = listCaptions(run);
+      expect(captions.filter((one) => one.includes('they missed'))).toEqual([
+        expect.stringMatching(/^S4 and S5 catch up on the (\d+ )?\w+ that they missed/),
+      ]);
+      if (!hasRequest) expect(captions.join()).toContain('catch up on the 6 ');
+      expect(captions.slice(0, -1).join()).not.toContain('was healed');
+      expectTrueOutcome(run, /S4 and S5 caught up/);
+    },
+  );
+});
+
+test.each(['basic', 'multi'])(
+  'in %s, nobody catches up on what the others have forgotten',
+  (protocol) => {
+    for (const count of [2, 6]) {
+      const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
+      run.act({ type: 'restart', node: 3, storage: 'lost' });
+      const captions = listCaptions(run);
+      const claim = captions.join().match(/S3 cannot catch up: [^.,]+/);
+      expect(captions.join()).not.toMatch(/catches up|caught up|began to/);
+      expect(findFalseSentences(`${claim}.`, observeRun(run))).toEqual([]);
+    }
+  },
+);
+
+test('with three clients, the outcome of a leader’s crash names the takeover', SLOW, () => {
+  for (const steps of range(0, 12, 2)) {
+    const run = openRun({ protocol: 'multi', clerks: 3 });
+    for (const client of range(3)) run.call(client, 'put', `v${client}`);
+    run.step(steps);
+    run.act({ type: 'crash', node: 2 });
+    expectTrueOutcome(run, /S2 crashed.*S[13] took over/);
+  }
+});
