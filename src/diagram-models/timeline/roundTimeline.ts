@@ -1,3 +1,4 @@
+import { getStanding } from '../../session/facts/busyRunQueries';
 import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { countRequests, findRoundStart } from '../../session/facts/openRound';
@@ -75,9 +76,13 @@ export function buildRoundTimeline(
     style: { ...options.style, slotNaming: 'never', hasFootnote: false },
   });
 
+  const standing = getStanding(seen, Math.max(0, model.firstStep - 1));
   function belongsToRound(event: SlotEvent): boolean {
     if (event.eventIndex < model.firstStep) return false;
     if (!('slot' in event) || event.slot === slot) return true;
+    // In a column, this decision would stand before the restart that made it possible.
+    const wasDown = standing.servers[event.server - 1]?.status !== 'up';
+    if (wasDown && event.kind === 'decision' && !event.isFirst) return true;
     return isScripted && slot !== null && event.slot > slot;
   }
   // Beside the first request, the thick lane shows the leader, and a click beside its column would undo
