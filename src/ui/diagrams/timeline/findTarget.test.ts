@@ -21,3 +21,19 @@ test.each(['basic', 'multi', 'pmmc'])(
     expect(hits).toEqual(arrows.map(({ arrow }) => ({ kind: 'arrow', id: arrow.id })));
   },
 );
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'a click 12 px beside a tip in %s crashes no server',
+  (protocol) => {
+    const run = openRun({ protocol });
+    run.call();
+    run.rest();
+    const layout = { ...run.layout(), labels: [] };
+    const kinds = layout.arrows.flatMap(({ x2, y2 }) =>
+      [-12, 12].map(
+        (px) => findTarget(layout, { x: x2 + px / 14, y: y2, reach: 0.45 }, () => true)?.kind,
+      ),
+    );
+    expect(new Set(kinds)).toEqual(new Set(['arrow']));
+  },
+);

@@ -26,6 +26,9 @@ export interface Pointer extends Point {
   readonly reach: number;
 }
 
+/** In em. An arrow's tip touches a lane, where a click that just misses it would crash the server. */
+const TIP_REACH = 0.9;
+
 /** A column comes first, and a label stands for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
 export function findTarget(
   { labels, arrows, lanes, model, columns, findStepAt }: TimelineLayout,
@@ -51,7 +54,11 @@ export function findTarget(
     return getDistanceToSegment(pointer, { x1, y1: y1 - rise, x2, y2: y2 - rise });
   };
   const near = arrows.filter((one) => getDistance(one) <= reach && isClickable(one.arrow.id));
-  const nearest = least(near, getDistance);
+  const getTipDistance = ({ x2, y2 }: Segment): number => Math.hypot(x - x2, y - y2);
+  const justMissed = arrows.filter(
+    (one) => getTipDistance(one) <= TIP_REACH && isClickable(one.arrow.id),
+  );
+  const nearest = least(near, getDistance) ?? least(justMissed, getTipDistance);
   if (nearest) return { kind: 'arrow', id: nearest.arrow.id };
   const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - y) <= reach);
   if (!lane || x < 0) return null;
