@@ -46,7 +46,13 @@ import {
   getStatusStretches,
   listAnnouncements,
 } from './columnParts';
-import { agrees, explainBallotName, findHigherBallot, getPhaseTally } from './phaseTally';
+import {
+  agrees,
+  describeFailure,
+  explainBallotName,
+  findHigherBallot,
+  getPhaseTally,
+} from './phaseTally';
 
 export interface BallotOptions {
   readonly pannedBy?: number | undefined;
@@ -368,7 +374,7 @@ function describeResult(
     return { footer: describeShortfall(missing), briefFooter: describeBriefShortfall(missing) };
   }
   const highest = findHigherBallot(phase, responses);
-  if (!highest) return { footer: count };
+  if (!highest) return { footer: describeFailure(context, phase, count), briefFooter: count };
   return {
     footer: [{ text: `${formatBallot(highest)} is higher`, tone: 'fault' }],
     briefFooter: [{ text: 'too low', tone: 'fault' }],

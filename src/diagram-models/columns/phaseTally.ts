@@ -2,6 +2,7 @@ import { greatest, sort } from 'd3-array';
 import { isProposing, isProposingInSlot } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
 import { getProtocol } from '../../protocols/registry';
+import { getStanding } from '../../session/facts/busyRunQueries';
 import type { Contest } from '../../session/facts/contest';
 import {
   type AcceptorResponse,
@@ -9,9 +10,10 @@ import {
   isCountedPromise,
   isVote,
 } from '../../session/facts/phases';
+import { isUnscripted } from '../../session/history/slides';
 import { countSlotEvents } from '../../session/history/slotTrace';
 import { formatAddress } from '../../sim/address';
-import type { Tally } from '../../ui/diagrams/timeline/model';
+import type { Label, Tally } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from '../timeline/buildTimelineModel';
 import { getValuePart } from '../timeline/labelParts';
 
@@ -45,6 +47,28 @@ function isDefeated({ snapshot }: TimelineSource, phase: BallotPhase): boolean {
   const isOnItsWay = ({ result, replyFate }: AcceptorResponse): boolean =>
     result === 'inFlight' || (result === 'promised' && replyFate === 'inFlight');
   return responses.filter((one) => agrees(phase, one) || isOnItsWay(one)).length < majority;
+}
+
+/** Whether a partition has kept the phase from so many acceptors that the others are no majority. */
+function isInMinority(
+  source: TimelineSource,
+  { ballot, startedAt, responses, majority }: BallotPhase,
+): boolean {
+  const wasCutOff = getStanding(source, startedAt).servers[ballot.proposer - 1]?.isCutOff === true;
+  const reached = responses.filter(({ result }) => result !== 'lost' && result !== 'unreachable');
+  return isUnscripted(source.scenario) && wasCutOff && reached.length < majority;
+}
+
+/** The result of a phase that has ended without a majority, and without a rejection. */
+export const describeFailure = (source: TimelineSource, phase: BallotPhase, count: Label): Label =>
+  isInMinority(source, phase) ? [{ text: 'no majority', tone: 'fault' }] : count;
+
+/** A leader in a minority never gives up, but once its side has answered it waits in vain. */
+function isStuck(source: TimelineSource, phase: BallotPhase): boolean {
+  const awaitsReply = phase.responses.some(
+    ({ result, replyFate }) => result === 'inFlight' || replyFate === 'inFlight',
+  );
+  return !awaitsReply && isInMinority(source, phase);
 }
 
 /** Whether the proposer has given up this phase, has gone on, or has crashed since it began. */
@@ -103,6 +127,7 @@ export function getPhaseTally(
       kind === 'accept' && ballot.proposal
         ? getValuePart(ballot.proposal.value, source)
         : undefined,
-    isInProgress: !hasMajority && isComplete && !isAbandoned(source, contest, phase),
+    isInProgress:
+      !hasMajority && isComplete && !isStuck(source, phase) && !isAbandoned(source, contest, phase),
   };
 }

@@ -6,7 +6,12 @@ import { type BallotPhase, listPhases } from '../../session/facts/phases';
 import type { TracedMessage } from '../../session/history/runTrace';
 import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../ui/diagrams/timeline/model';
 import { type ColumnSource, getChip } from '../columns/columnParts';
-import { explainBallotName, findHigherBallot, getPhaseTally } from '../columns/phaseTally';
+import {
+  describeFailure,
+  explainBallotName,
+  findHigherBallot,
+  getPhaseTally,
+} from '../columns/phaseTally';
 
 const REPLIES = { prepare: 'promise', accept: 'accepted' } as const;
 
@@ -84,18 +89,18 @@ function describePhase(
 
 /** What a phase that is no longer in progress has come to. */
 function describeResult(
-  { terms }: ColumnSource,
+  source: ColumnSource,
   phase: BallotPhase,
   { steps, majority, size }: Tally,
 ): Pick<TimelinePhase, 'result' | 'briefResult'> {
   if (steps.length >= majority) {
-    const text = phase.kind === 'prepare' ? 'majority' : `★ ${terms.chosen}`;
+    const text = phase.kind === 'prepare' ? 'majority' : `★ ${source.terms.chosen}`;
     const result: Label = [{ text, tone: 'strong' }];
     return { result, briefResult: result };
   }
   const higher = findHigherBallot(phase, phase.responses);
   const count: Label = [{ text: `${steps.length} of ${size}` }];
-  if (!higher) return { result: count, briefResult: count };
+  if (!higher) return { result: describeFailure(source, phase, count), briefResult: count };
   return {
     result: [{ text: `${formatBallot(higher)} is higher`, tone: 'fault' }],
     briefResult: [{ text: 'too low', tone: 'fault' }],

@@ -1,3 +1,5 @@
+import { isUnscripted } from '../../session/history/slides';
+import { noteIgnoredRequest } from './ignoredRequest';
 import { getStanding } from '../../session/facts/busyRunQueries';
 import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
@@ -108,12 +110,16 @@ export function buildRoundTimeline(
     return !isNeeded && isSentToDownServer(seen, message);
   });
   const arrows = model.arrows.filter((arrow) => !stubs.includes(arrow));
+  const namesCauses = isUnscripted(source.scenario);
+  const ignored =
+    namesCauses && !options.filter.showsRoutine ? noteIgnoredRequest(seen, arrows) : [];
   return {
     ...model,
     arrows,
-    notes: [...model.notes, ...notes].sort((a, b) => a.at.step - b.at.step),
+    notes: [...model.notes, ...notes, ...ignored].sort((a, b) => a.at.step - b.at.step),
     phases: isOpening ? [] : getRoundPhases(seen, slot, arrows),
     stubs,
+    namesFirstStub: namesCauses,
     namesPhases: true,
     spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],
     columns: hidesColumns ? undefined : columns,

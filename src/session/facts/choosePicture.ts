@@ -1,6 +1,8 @@
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
+import type { TracedRequest } from '../history/runTrace';
 import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../history/slotTrace';
+import { getStanding } from './busyRunQueries';
 import { countMissingSlots, isLongCatchUp } from './catchUps';
 import { countRequests, findIgnoredProposal, getRequestedAt } from './openRound';
 import type { TimelinePicture } from './pictures';
@@ -69,8 +71,16 @@ function scanSlotEvents(position: Position): PictureChoice {
     changedAt = at;
   }
 
+  /** A minority goes on proposing for ever, which must not keep a client's next request out of the picture. */
+  function forgetStrandedProposals({ call, eventIndex: at }: TracedRequest): void {
+    const { servers } = getStanding(position, at);
+    if (call) running = running.filter(({ server }) => !servers[server - 1]?.isCutOff);
+  }
+
   function passRequestsUpTo(at: number): void {
     const count = countRequests(trace, at);
+    if (count > requestCount)
+      forgetStrandedProposals(trace.requests[requestCount] as TracedRequest);
     if (count > requestCount && running.length === 0) {
       since = trace.requests[requestCount]?.eventIndex ?? since;
       // The slots that a crashed server has left open are about to become holes.
@@ -116,8 +126,16 @@ function scanSlotEvents(position: Position): PictureChoice {
     const isRetry =
       undecided.some(({ value }) => value === event.value) &&
       listCatchUpProposals({ ...position, eventIndex: event.eventIndex }).length > 1;
+    // A contest within a minority may be in another slot than the one that the request will get.
+    const isAside =
+      isInMinority(event) &&
+      !isUsers(event) &&
+      undecided.some((one) => one.eventIndex < since && isInMinority(one));
     if (choice === MESSAGES && !isRetry)
-      changeTo(judgeProposal(event, undecided, running, latest), event.eventIndex);
+      changeTo(
+        isAside ? INSTANCES : judgeProposal(event, undecided, running, latest),
+        event.eventIndex,
+      );
     undecided.push(event);
     running.push(event);
     latest.push(event);
@@ -133,6 +151,9 @@ function scanSlotEvents(position: Position): PictureChoice {
     (running.length === 0 && findIgnoredProposal(position) !== undefined);
   return { ...(choice === MESSAGES && isSummedUp ? INSTANCES : choice), since };
 }
+
+const isInMinority = ({ server, after }: ProposalEvent): boolean =>
+  after.servers[server - 1]?.isCutOff === true;
 
 const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind === 'resume';
 

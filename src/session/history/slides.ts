@@ -217,3 +217,6 @@ export function getLessonPosition(
     leftAtEvent: firstUserAction,
   };
 }
+
+/** Whether the user has made the whole run. A script explains its run in captions, so its pictures need fewer labels. */
+export const isUnscripted = ({ script }: Scenario): boolean => script.length === 0;

@@ -7,7 +7,7 @@ import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { summarizeEvent } from './eventSummary';
 import { countWords, toSentence } from './joinClauses';
-import { getWording, type Wording } from './milestoneWords';
+import { getWording, isInMinority, type Wording } from './milestoneWords';
 import { countArticles } from './nameValue';
 import { describeSummaryItem } from './narrator';
 
@@ -43,6 +43,7 @@ export function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
   // Below an earlier decision, the hole has been told already.
   const isNewHole = hole && isUndecided(first.step.before, (first.slot ?? 0) + 1);
   if (first.kind === 'decided' && isNewHole) return hole;
+  if (isInMinority(parts)) return first;
   const isRoutine = ({ kind, step, slot = -1 }: MilestonePart): boolean =>
     kind === 'min' || kind === 'prepare' || (kind === 'accept' && !isAdopted(step.outcome, slot));
   const isNews = ({ kind, step, slot = 0 }: MilestonePart): boolean =>

@@ -17,7 +17,9 @@ import { findForgetting } from '../facts/minFacts';
 import { isUndecided, listHolesBelow } from '../facts/slotFacts';
 import type { BranchStep } from '../history/branch';
 import { getNotableKind } from '../history/visibleChanges';
+import { listServers } from '../snapshot/connectedServers';
 import { getHighestSlot } from '../snapshot/logCells';
+import { getCutOffServers } from '../snapshot/obstacles';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { getLeaders } from '../snapshot/requestOutlook';
 import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts';
@@ -99,6 +101,22 @@ function describeDeed(
   return { full: full && !hasBug ? full : brief, brief, subject: node, predicate };
 }
 
+/** Whether none of a milestone's servers can reach a majority. A rival that can must keep its place in the sentence. */
+export const isInMinority = (parts: readonly MilestonePart[]): boolean =>
+  parts.every(({ step: { after, outcome } }) =>
+    getCutOffServers(after, listServers(after)).includes(outcome.node ?? 0),
+  );
+
+/** Null unless the step's node tries something that must fail, because it is in a minority. */
+function describeVainAttempt(
+  { parts, name, hasBug }: Context,
+  predicate: PhraseOrString,
+): Wording | null {
+  return isInMinority(parts) && !hasBug
+    ? { full: phrase`${name} ${predicate}, but cannot reach a majority` }
+    : null;
+}
+
 const findSent = ({ outcome }: BranchStep, category: string): Context['sent'] =>
   outcome.posted.find(({ wire }) => getMessageCategory(wire.message) === category)?.wire;
 
@@ -155,10 +173,14 @@ function describePrepare(context: Context): Wording | null {
   const withBallot = `with ballot ${formatBallot(ballot)}`;
   if (routine === 'retry') return describeDeed(context, `resends its prepare${where}`);
   if (!slots)
-    return describeDeed(context, 'starts an election', `${name} starts an election ${withBallot}`);
+    return (
+      describeVainAttempt(context, 'starts an election') ??
+      describeDeed(context, 'starts an election', `${name} starts an election ${withBallot}`)
+    );
   const [old, now] = [before, after].map(({ world }) => getServerState(world, node));
+  const triesAgain = `tries again${where} ${withBallot}`;
   if (old && isProposingInSlot(old, slot))
-    return describeDeed(context, `tries again${where} ${withBallot}`);
+    return describeVainAttempt(context, triesAgain) ?? describeDeed(context, triesAgain);
   const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because.own;
   if (!now || typeof value !== 'string') return null;
   const proposes = phrase`proposes ${nameNewValue(value)} in ${place}`;
@@ -166,7 +188,7 @@ function describePrepare(context: Context): Wording | null {
     value === NO_OP && isHole(now, slot)
       ? describeFact({ kind: 'proposingNoOp', server: node, slot }, after.protocol)
       : phrase`${name} ${proposes} and sends prepare`;
-  return describeDeed(context, proposes, full);
+  return describeVainAttempt(context, proposes) ?? describeDeed(context, proposes, full);
 }
 
 function describeElection(context: Context): Wording {
@@ -207,7 +229,10 @@ function describeAccept(context: Context): Wording | null {
     return describeDeed(context, sends, phrase`a majority promised, so ${name} ${sends}`);
   const object = phrase`${nameNewValue(proposed.value)} in ${place}`;
   const full = phrase`${name} proposes ${object} without another phase 1`;
-  return { ...describeDeed(context, phrase`proposes ${object}`, full), object };
+  const proposes = phrase`proposes ${object}`;
+  return (
+    describeVainAttempt(context, proposes) ?? { ...describeDeed(context, proposes, full), object }
+  );
 }
 
 function describeRejection(context: Context): Wording | null {

@@ -85,7 +85,24 @@ function hasPromises(run, server) {
   return 2 * new Set([Number(server), ...promisers]).size > run.world.nodes.length;
 }
 
+function isInMinority({ world: { nodes, cuts } }, server) {
+  const isCut = (other) =>
+    cuts.some(({ from, to }) => [server, other].every((one) => one === from || one === to));
+  const reached = nodes.filter(
+    ({ address, status, deaf }) =>
+      address === server || (status === 'up' && !deaf && !isCut(address)),
+  );
+  return 2 * reached.length <= nodes.length;
+}
+
+const isTrueClause = (run, clause) =>
+  CLAUSES.some(([form, check]) => form.test(clause) && check(run, ...form.exec(clause).slice(1)));
+
 const CLAUSES = [
+  [
+    pattern('(S(\\d) .+), but cannot reach a majority'),
+    (run, attempt, server) => isTrueClause(run, attempt) && isInMinority(run, Number(server)),
+  ],
   [
     pattern(
       `C(\\d) (sends the request|has no reply, so it resends) ${VALUE} to (all servers|S.+?)`,
@@ -315,10 +332,5 @@ export function findFalseMilestoneSentences(caption, { parts }, observed) {
     sent: observed.messages.filter((one) => events.includes(one.sentEventIndex)),
   };
   if (observed.record.narrationAt(events[0]).headline.includes(caption)) return [];
-  return splitSentence(caption.slice(0, -1)).filter(
-    (clause) =>
-      !CLAUSES.some(
-        ([form, check]) => form.test(clause) && check(run, ...form.exec(clause).slice(1)),
-      ),
-  );
+  return splitSentence(caption.slice(0, -1)).filter((clause) => !isTrueClause(run, clause));
 }

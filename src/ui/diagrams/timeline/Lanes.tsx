@@ -4,6 +4,7 @@ import { LaneName } from './LaneName';
 import type { TimelineLayout } from './layout';
 import type { TimelineLane } from './model';
 import { getCrossPoints } from './paths';
+import { placeStub, placeStubLabel } from './placeStubs';
 
 interface LanesProps {
   readonly layout: TimelineLayout;
@@ -21,9 +22,6 @@ const CUT_WIDTH = 1.9;
 const WAIT_HEIGHT = 0.45;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
-/** A stub goes this share of the way to the next lane, and is steeper than any arrow. */
-const STUB_SHARE = 0.42;
-const STUB_WIDTH = 0.15;
 const STUB_CROSS = 0.17;
 
 /** Everything behind the messages: lanes, spans, stubs, waits, markers and the axis. */
@@ -65,6 +63,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   const isCut =
     model.runStart !== undefined && model.runStart < Math.max(firstDrawn, model.firstStep);
   const isCaptionAtEnd = hasTicks || hasOpenRound;
+  const stubLabel = placeStubLabel(layout);
   const axisEnd = width - getTextWidth(caption) - 1;
   return (
     <>
@@ -100,9 +99,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
         </g>
       ))}
       {model.stubs?.map((stub) => {
-        const x = xOf(stub.sent.step);
-        const y = lanes.yOf(stub.from);
-        const length = Math.sign(lanes.yOf(stub.to) - y) * STUB_SHARE * lanes.gap;
+        const { x1, y1, x2, y2 } = placeStub(layout, stub);
         return (
           <g
             key={stub.id}
@@ -110,8 +107,13 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
             {...getWaiting(stub.sent.step)}
             {...{ role: 'img', 'aria-label': stub.name }}
           >
-            <path d={`M${px(x)} ${px(y)}l${px(STUB_WIDTH)} ${px(length)}`} />
-            <polyline points={getCrossPoints(px(x + STUB_WIDTH), px(y + length), px(STUB_CROSS))} />
+            <path d={`M${px(x1)} ${px(y1)}L${px(x2)} ${px(y2)}`} />
+            <polyline points={getCrossPoints(px(x2), px(y2), px(STUB_CROSS))} />
+            {stubLabel?.id === stub.id && (
+              <text x={px(stubLabel.box.x)} y={px(y2 + BASELINE)}>
+                {stubLabel.text}
+              </text>
+            )}
           </g>
         );
       })}

@@ -52,6 +52,7 @@ export interface TimelineModel {
   readonly openSlot?: number | null;
   readonly title?: string | undefined;
   readonly stubs?: readonly TimelineStub[];
+  readonly namesFirstStub?: boolean;
   /** The phases of a round that has one proposer. They get headings if there is room for all. */
   readonly phases?: readonly TimelinePhase[] | undefined;
 }

@@ -1,0 +1,24 @@
+import { groups } from 'd3-array';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { getNotableKind } from '../../session/history/visibleChanges';
+import type { TimelineArrow, TimelineNote } from '../../ui/diagrams/timeline/model';
+import type { TimelineSource } from './buildTimelineModel';
+
+/** Followers ignore every request, which is worth a note only if no copy has reached a leader. One note serves all retries. */
+export function noteIgnoredRequest(
+  { records }: TimelineSource,
+  arrows: readonly TimelineArrow[],
+): readonly TimelineNote[] {
+  function isIgnored({ status, end }: TimelineArrow): boolean {
+    const outcome = status === 'delivered' ? records.recordAt(end.step) : undefined;
+    return (
+      outcome?.explanations.some(({ rule }) => getNotableKind(rule) === 'droppedRequest') ?? false
+    );
+  }
+  const requests = arrows.filter(({ from, status }) => isClerk(from) && status !== 'dropped');
+  const attempts = groups(requests, ({ sent }) => sent.step).map(([, copies]) => copies);
+  const ignored = attempts.find((copies) => copies.every(isIgnored))?.at(-1);
+  if (!ignored) return [];
+  const lines = [[{ text: 'ignored:' }], [{ text: 'not the leader' }]];
+  return [{ lane: ignored.to, at: ignored.end, lines, kinds: ['decision'], importance: 'normal' }];
+}
