@@ -195,7 +195,7 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.expectColumns(
     'accept 1.S5, own Y, ★ chosen',
     'accept 1.S1, late X, 1.S5 is higher',
-    'accept 1.S5, late Y',
+    'accept 1.S5, arrives Y',
   );
   await expect(page.locator('.column-delay')).toHaveCount(2);
 });

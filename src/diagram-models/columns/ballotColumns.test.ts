@@ -242,7 +242,7 @@ test.each([
   expect(blamed.map(({ heading }) => getText([heading[0]]))).toEqual(expected);
 });
 
-test('a rejection that stands before the promise which caused it says that it came later', () => {
+test('a rejection that stands before the promise which caused it names that ballot', () => {
   const run = openRun({});
   start(run, 1, 'X');
   start(run, 3, 'Y');
@@ -251,7 +251,7 @@ test('a rejection that stands before the promise which caused it says that it ca
   expect(prepare.marks.map(({ label }) => getText([label]))).toEqual([
     'promised',
     'promised',
-    'rejects later',
+    'rejects after 1.S3',
   ]);
 });
 
@@ -439,7 +439,7 @@ function runPhase1(run, proposer, acceptor, value) {
   deliver(run, 'promise', acceptor, proposer);
 }
 
-test('a vote gets a late column exactly if a later ballot has chosen before it', () => {
+test('a deciding vote gets a late column if a later ballot has begun before it', () => {
   function listLateColumns(hasChosen) {
     const run = openRun({});
     runPhase1(run, 1, 2, 'X');
@@ -449,7 +449,7 @@ test('a vote gets a late column exactly if a later ballot has chosen before it',
     const { columns } = buildBallotsTimeline(run.source(), 0).columns;
     return columns.map(({ name }) => name).filter((name) => name.includes('late'));
   }
-  expect(listLateColumns(false)).toEqual([]);
+  expect(listLateColumns(false)).toEqual(['accept 1.S1, late X, ★ chosen: S1 S3']);
   expect(listLateColumns(true)).toEqual(['accept 1.S1, late X, ★ again: S1 S3']);
 });
 

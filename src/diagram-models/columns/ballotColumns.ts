@@ -2,6 +2,7 @@ import { describeMessage } from '../../cluster/presenters';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { NO_OP } from '../../paxos/value';
 import type { Contest, ContestBallot } from '../../session/facts/contest';
+import { wasDelayed } from '../../session/facts/delayedMessages';
 import {
   type DecisionsEntry,
   getPhaseHistory,
@@ -15,6 +16,7 @@ import {
 } from '../../session/facts/phases';
 import { formatValueLabel } from '../../session/facts/valueBadges';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { isUnscripted } from '../../session/history/slides';
 import { countSlotEvents, type DecisionEvent } from '../../session/history/slotTrace';
 import { formatAddress } from '../../sim/address';
 import type {
@@ -180,11 +182,12 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     { text: kind, tone },
     { text: ballotName, tone: 'strong' },
   ];
-  const lateness = responses.every(({ lostRequest }) => lostRequest) ? 'resent' : 'late';
   const value =
     kind === 'accept' && ballot.proposal ? [getChip(context, ballot.proposal.value)] : [];
   const detail: Detail =
-    origin === null ? describeValue(context, phase) : { word: lateness, isKeyWord: true, value };
+    origin === null
+      ? describeValue(context, phase)
+      : { ...describeArrival(context, responses), value };
   const detailLabel = formatDetail(detail);
   const [violation] = context.snapshot.violations;
   const isBlamed =
@@ -238,6 +241,19 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase),
     minWidth: PHASE_WIDTH,
   };
+}
+
+/** Why these responses have a column of their own. A punctual message may need one too, to keep a lane in order. */
+function describeArrival(
+  context: Context,
+  responses: readonly AcceptorResponse[],
+): Omit<Detail, 'value'> {
+  if (responses.every(({ lostRequest }) => lostRequest)) return { word: 'resent', isKeyWord: true };
+  const isDelayed = ({ request }: AcceptorResponse): boolean =>
+    request !== null && wasDelayed(context, request);
+  // A script delays a message by delivering others first.
+  const isLate = !isUnscripted(context.scenario) || responses.some(isDelayed);
+  return isLate ? { word: 'late', isKeyWord: true } : { word: 'arrives' };
 }
 
 function ignoresVote({ proposal }: ContestBallot): boolean {
@@ -481,11 +497,12 @@ function getLook(
       // A rejection that stopped nobody must not look like the one that ended a ballot.
       const stoppedNobody = hasMajority && origin === null;
       const hasArrived = reply !== 'lost' && reply !== 'inFlight';
-      const isLater = laterRejections.includes(response);
+      // Its cause stands further right, so the lane alone does not explain it.
+      const cause = laterRejections.includes(response) ? response.higherBallot : null;
       return {
         kind: 'rejected',
-        label: [{ text: isLater ? 'rejects later' : 'rejects' }],
-        briefLabel: [{ text: isLater ? 'late' : 'no' }],
+        label: [{ text: cause ? `rejects after ${formatBallot(cause)}` : 'rejects' }],
+        briefLabel: [{ text: cause ? 'late' : 'no' }],
         reply: stoppedNobody ? 'late' : hasArrived ? undefined : reply,
       };
     }

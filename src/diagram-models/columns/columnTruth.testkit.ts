@@ -140,11 +140,12 @@ export function checkBallots(source, slot) {
   const stars = columns
     .filter(({ footer = [] }) => getText([footer]).startsWith('★'))
     .map(({ group, heading }) => `${group} ${heading[1].at(-1).text}`);
+  checkStarOrder(columns);
   expect(new Set(stars), 'the choices').toEqual(new Set(chosen.map(formatVote)));
   checkDisks(source, columns);
 }
 
-/** A mark says “later” exactly if something that stands further right on its lane came first. */
+/** A rejection names its cause exactly if something that stands further right on its lane came first. */
 function checkBallotOrder({ trace }, marks) {
   const timed = marks.flatMap((mark) => {
     if (STATUS_MARKS.includes(mark.kind)) return { ...mark, at: mark.column.firstStep };
@@ -152,7 +153,18 @@ function checkBallotOrder({ trace }, marks) {
     return { ...mark, at: mark.own?.step ?? trace.messages[mark.message.id - 1].endEventIndex };
   });
   for (const [index, { at, lane, label = [], column }] of timed.entries())
-    expect(getText([label]) === 'rejects later', `the order on S${lane} at ${column.name}`).toBe(
-      timed.slice(index + 1).some((other) => other.at < at),
-    );
+    expect(
+      getText([label]).startsWith('rejects after '),
+      `the order on S${lane} at ${column.name}`,
+    ).toBe(timed.slice(index + 1).some((other) => other.at < at));
+}
+
+/** No phase that began before a deciding vote stands to the right of its star. */
+function checkStarOrder(columns) {
+  for (const [index, { footer = [], tally, name }] of columns.entries()) {
+    if (!tally || !getText([footer]).startsWith('★')) continue;
+    const later = columns.slice(index + 1).filter(({ repliesTo, isLate }) => repliesTo && !isLate);
+    for (const { firstStep } of later)
+      expect(firstStep, name).toBeGreaterThanOrEqual(tally.steps[tally.majority - 1]);
+  }
 }

@@ -8,7 +8,7 @@
  *   S2     delayed        promised        rejected
  *   S3     lost           promised
  *
- * Most rejections are not worth an entry. They stay with their phase, and are labelled as later.
+ * Most rejections are not worth an entry. They stay with their phase, and name the ballot that caused them.
  */
 
 import type { Address } from '../../sim/address';
@@ -123,6 +123,7 @@ function createBuilder() {
   const lanes = createLaneOrder();
   /** By acceptor: the latest entry in which it came back. */
   const latestReturns = new Map<Address, number>();
+  let latestPhase = -1;
   let latestChoice = -1;
   let latestNetworkChange = -1;
 
@@ -138,7 +139,9 @@ function createBuilder() {
     if (response.lostRequest && position === firstPositions.get(phase)) return true;
     if ((latestReturns.get(acceptor) ?? -1) > position) return true;
     const isOvertaken = !lanes.allows(acceptor, position);
-    if (result === 'accepted') return isOvertaken || latestChoice > position;
+    // The star of a choice spans all lanes, so it must also follow the phases that this acceptor has not seen.
+    const isOvertakenChoice = findDecidingVote(phase) === response && latestPhase > position;
+    if (result === 'accepted') return isOvertaken || isOvertakenChoice || latestChoice > position;
     if (result !== 'rejected') return isOvertaken;
     // Only the first rejection of an accept is news.
     const isFirstRejection = phase.responses.find((one) => one.result === 'rejected') === response;
@@ -174,6 +177,7 @@ function createBuilder() {
     entries,
     beginPhase(phase: BallotPhase): void {
       const position = pushPhase(phase, null);
+      latestPhase = position;
       firstPositions.set(phase, position);
       latestPositions.set(phase, position);
     },
