@@ -8,7 +8,7 @@ import { formatList, formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
-import { findContest } from '../../session/facts/contest';
+import { findContest, findReply } from '../../session/facts/contest';
 import { type AcceptorResponse, findDecidingVote, listPhases } from '../../session/facts/phases';
 import { getCause } from '../../session/facts/recentEvents';
 import {
@@ -486,9 +486,12 @@ function getUnfinishedColumn(
     label: [{ text: String(slot) }],
   };
   const others = responses.flatMap((one): ColumnMark | [] => {
+    const hasEndedSince =
+      one.result === 'inFlight' && options.showsMessages && hasEnded(source, one);
+    if (hasEndedSince && one.acceptor !== server) return getLateMark(source, one) ?? [];
     const mark = one.acceptor === server ? null : getResponseMark(source, one);
     if (!mark || !one.request || !options.showsMessages) return mark ?? [];
-    const answer = one.reply ? getJourney(one.reply, source) : undefined;
+    const answer = one.reply ? getJourney(refresh(source, one.reply), source) : undefined;
     return { ...mark, request: getJourney(one.request, source), answer };
   });
   const wasRejected = responses.some(({ result }) => result === 'rejected');
@@ -515,6 +518,26 @@ function getUnfinishedColumn(
     proposer: server,
     slot,
   };
+}
+
+/** A proposal's progress is cached, together with its messages as they were then. */
+const refresh = ({ trace }: ColumnSource, { id }: TracedMessage): TracedMessage =>
+  trace.messages[id - 1] as TracedMessage;
+
+const hasEnded = (source: ColumnSource, { request }: AcceptorResponse): boolean =>
+  request !== null && getMessageFateAt(refresh(source, request), source.eventIndex) !== 'underWay';
+
+/** What has become of a message that was still in flight when the run left its column behind. */
+function getLateMark(source: ColumnSource, response: AcceptorResponse): ColumnMark | null {
+  const request = refresh(source, response.request as TracedMessage);
+  if (request.fate === 'crashed') return null;
+  const mark = { lane: request.to, message: getColumnMessage(source, request) };
+  if (request.fate !== 'received') return { ...mark, kind: 'lost' };
+  const reply = findReply(source, request);
+  const isRejected = reply !== undefined && getMessageCategory(reply.message) === 'reject';
+  return isRejected
+    ? { ...mark, kind: 'rejected', label: [{ text: 'late: rejected' }] }
+    : { ...mark, kind: 'ignored', label: [{ text: 'arrived late' }] };
 }
 
 /** A click on a cross or on a message in flight acts on that message. Any other mark opens the column's messages. */
