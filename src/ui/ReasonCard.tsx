@@ -155,6 +155,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
             {subject.action}
           </span>
         )}
+        {subject.hint && <span className="reason-hint">{subject.hint}</span>}
       </p>
     </div>,
     subject.element.closest('dialog') ?? document.body,

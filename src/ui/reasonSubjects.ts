@@ -8,6 +8,7 @@ export interface ReasonSubject {
   readonly parts?: readonly Element[];
   /** What a click or Enter will do, such as "drop it". */
   readonly action?: string | undefined;
+  readonly hint?: string | undefined;
   readonly isByKeyboard?: boolean;
   onClose?(): void;
 }

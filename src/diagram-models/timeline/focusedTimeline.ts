@@ -1,5 +1,6 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
+import { listDelayedMessages } from '../../session/facts/delayedMessages';
 import { explainRun, type RunExplanation } from '../../session/facts/explainRun';
 import { isNotableForgetting } from '../../session/facts/minFacts';
 import { findLaterSlot } from '../../session/facts/openRound';
@@ -7,7 +8,12 @@ import { prefer } from '../../session/facts/rounds';
 import { resolveSlideHighlight } from '../../session/facts/slideHighlight';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/facts/traceSelections';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
-import { comparesRequests, isExperiment, isManualExperiment } from '../../session/history/slides';
+import {
+  comparesRequests,
+  isExperiment,
+  isManualExperiment,
+  isUnscripted,
+} from '../../session/history/slides';
 import { isRunning } from '../../session/history/visibleChanges';
 import { getHighestSlot } from '../../session/snapshot/logCells';
 import { getMessageSlot, isHeartbeat } from '../../session/snapshot/messageTitles';
@@ -128,6 +134,10 @@ export function buildFocusedTimeline(
   const hasNewLeader = explanation.notables.some(({ kind }) => kind === 'lead');
   const awaited = findAwaitedTimeout(source);
   const { delivered, untouched } = findScriptedFates(source, options);
+  const showsDelays = followsRun && options.openSlot === undefined && isUnscripted(source.scenario);
+  const { held, released } = showsDelays
+    ? listDelayedMessages(seen, whole.actions)
+    : { held: [], released: [] };
   const timeline = {
     filter,
     lastStep,
@@ -138,6 +148,8 @@ export function buildFocusedTimeline(
       ...pinned,
       // What a script delivers is part of its point, even a routine message such as the grant of a lease.
       ...delivered,
+      ...held,
+      ...released,
       ...landmarks,
       ...focus.messages,
       ...told,
@@ -157,7 +169,7 @@ export function buildFocusedTimeline(
       // It causes nothing, and its arrow would cross all later requests.
       if (untouched.includes(id) && !filter.showsRoutine) return 'absent';
       if (isAboutMin && doneCarriers.has(id)) return 'pointed';
-      if (landmarks.has(id) || told.includes(id)) return 'evidence';
+      if (landmarks.has(id) || told.includes(id) || released.includes(id)) return 'evidence';
       if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
@@ -199,6 +211,7 @@ export function buildFocusedTimeline(
     slot: openSlot ?? pointedSlot ?? explanation.slot,
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
     exempt: scripted ? undefined : stepped?.id,
+    delayed: [...held, ...released],
     hidesColumns: options.hidesColumns ?? false,
     isScripted: scripted !== null,
   });

@@ -1,15 +1,19 @@
-import { isUnscripted } from '../../session/history/slides';
-import { noteIgnoredRequest } from './ignoredRequest';
-import { getStanding } from '../../session/facts/busyRunQueries';
 import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
+import { getStanding } from '../../session/facts/busyRunQueries';
 import { countRequests, findRoundStart } from '../../session/facts/openRound';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { isUnscripted } from '../../session/history/slides';
 import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
 import { getHighestSlot } from '../../session/snapshot/logCells';
 import { microsToMs } from '../../sim/time';
 import type { Stretch } from '../../ui/diagrams/columns/model';
-import type { Moment, TimelineModel, TimelineSpan } from '../../ui/diagrams/timeline/model';
+import type {
+  Moment,
+  TimelineArrow,
+  TimelineModel,
+  TimelineSpan,
+} from '../../ui/diagrams/timeline/model';
 import { getStretches, goBackTo } from '../columns/columnParts';
 import { describeHoles } from '../columns/instanceColumns';
 import { buildRoundHistory } from '../columns/laterCatchUps';
@@ -20,6 +24,7 @@ import {
   type TimelineSource,
 } from './buildTimelineModel';
 import { toColumnSource } from './columnTimeline';
+import { noteIgnoredRequest } from './ignoredRequest';
 import { getRoundPhases } from './roundPhases';
 import { findTimerRace } from './timerRace';
 
@@ -31,6 +36,8 @@ export interface OpenRound {
   readonly requestedAt: number;
   /** The id of a message that is drawn whatever its slot, because the user has stepped to it. */
   readonly exempt: number | undefined;
+  /** The ids of messages that outlast their round, because the user holds them or has just released them. */
+  readonly delayed: readonly number[];
   readonly hidesColumns: boolean;
   /** A script has chosen this round. The slots that follow it get no column, which would stand before it. */
   readonly isScripted: boolean;
@@ -43,7 +50,7 @@ export interface OpenRound {
 export function buildRoundTimeline(
   source: TimelineSource,
   options: TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis' | 'focusStep'>>,
-  { slot, requestedAt, exempt, hidesColumns, isScripted }: OpenRound,
+  { slot, requestedAt, exempt, delayed, hidesColumns, isScripted }: OpenRound,
 ): TimelineModel {
   const { trace } = source;
   const { lastStep } = options;
@@ -51,7 +58,7 @@ export function buildRoundTimeline(
   const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, findRoundStart(seen, slot)));
   function isInRound(traced: TracedMessage): boolean {
     const { id, message, sentEventIndex, from, endEventIndex } = traced;
-    if (id === exempt) return true;
+    if (id === exempt || delayed.includes(id)) return true;
     const isAboutRound = slot !== null && isMessageAboutSlot(message, slot);
     if (getMessageSlots(message) && !isAboutRound) return false;
     // The message that starts a round may have been sent before the last round closed.
@@ -109,7 +116,19 @@ export function buildRoundTimeline(
       focus === 'evidence' || focus === 'pointed' || (focus !== 'past' && isClerk(message.from));
     return !isNeeded && isSentToDownServer(seen, message);
   });
-  const arrows = model.arrows.filter((arrow) => !stubs.includes(arrow));
+  /** Under the round's title, a delayed message would seem to belong to the round's slot. */
+  function nameOtherSlot(arrow: TimelineArrow): TimelineArrow {
+    if (!delayed.includes(arrow.id)) return arrow;
+    const own = getMessageSlots((trace.messages[arrow.id - 1] as TracedMessage).message)?.[0];
+    if (own === undefined || own === slot) return arrow;
+    // A forgotten slot is rejected whatever its ballot, so the promise would suggest a false reason.
+    const lines = arrow.category === 'reject' ? arrow.lines.slice(0, 1) : arrow.lines;
+    return {
+      ...arrow,
+      lines: [...lines, [{ text: `in ${seen.terms.position} ${own}`, tone: 'strong' }]],
+    };
+  }
+  const arrows = model.arrows.filter((arrow) => !stubs.includes(arrow)).map(nameOtherSlot);
   const namesCauses = isUnscripted(source.scenario);
   const ignored =
     namesCauses && !options.filter.showsRoutine ? noteIgnoredRequest(seen, arrows) : [];

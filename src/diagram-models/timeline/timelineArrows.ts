@@ -6,6 +6,7 @@ import type { Value } from '../../paxos/value';
 import { getMessageEndedAt } from '../../session/facts/traceSelections';
 import { formatValueLabel } from '../../session/facts/valueBadges';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { isUnscripted } from '../../session/history/slides';
 import { getMessageLabel } from '../../session/sentences/messageLabel';
 import {
   getMessageAccessibleName,
@@ -80,7 +81,8 @@ export function getJourney(traced: TracedMessage, source: TimelineSource): Journ
         : { step: endEventIndex, time: microsToMs(traced.endedAt ?? 0) };
   const value = findJourneyValue(traced, source);
   const { held, delivery } = snapshot.world;
-  const waitsForDelivery = delivery === 'manual' || held.some((envelope) => envelope.id === id);
+  const isOnHold = held.some((envelope) => envelope.id === id);
+  const waitsForDelivery = delivery === 'manual' || isOnHold;
   return {
     id,
     sent,
@@ -89,6 +91,7 @@ export function getJourney(traced: TracedMessage, source: TimelineSource): Journ
     category: getMessageCategory(message),
     value: value === undefined ? undefined : getValuePart(value, source),
     isHeld: waitsForDelivery && arrivesAt === null,
+    awaitsRelease: isOnHold && isUnscripted(source.scenario),
   };
 }
 

@@ -23,6 +23,8 @@ export interface ClickActions {
   atServer(snapshot: Snapshot, server: Address): ClickAction | null;
   /** For a message in flight. */
   atMessage(snapshot: Snapshot, id: number): ClickAction | null;
+  /** On a timeline, this comes before `atMessage`. */
+  atHeldMessage?(snapshot: Snapshot, id: number): ClickAction | null;
   secondAtMessage?(snapshot: Snapshot, id: number): ClickAction | null;
   /** For a message that has arrived or was lost. */
   atPastMessage?(record: CurrentBranchReader, message: TracedMessage): ClickAction | null;
@@ -84,6 +86,7 @@ export function createWhatIfClicks(
   return {
     atServer,
     atMessage: atMessage('drop'),
+    atHeldMessage: atMessage('release'),
     secondAtMessage: atMessage('deliver'),
     atPastMessage(record, message) {
       const { id, fate, endEventIndex } = message;

@@ -3,6 +3,7 @@ import { clamp } from '../../lib/geometry';
 import { getMessageFateAt } from '../../session/history/runTrace';
 import { explainEvent, explainMessage } from '../../session/sentences/pointingReasons';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
+import { isHeld } from '../../sim/world';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import type { TimelineClickProps } from '../../ui/diagrams/timeline/Timeline';
 import { useMayExplain } from '../hooks/useMayExplain';
@@ -13,7 +14,7 @@ import { ClickActionsContext } from './clickActions';
 
 /**
  * The props with which a timeline takes the clicks of the screen that it is on.
- * @param canSelect whether Shift-click on a server's name selects it
+ * @param canSelect whether Shift-click on a server's name selects it, and a right-click opens a menu
  */
 export function useTimelineClicks(canSelect = false): TimelineClickProps {
   const session = useDiagramSession();
@@ -47,7 +48,8 @@ export function useTimelineClicks(canSelect = false): TimelineClickProps {
     if (getMessageFateAt(message, eventIndex) !== 'underWay')
       return actions.atPastMessage?.(session.record, message);
     // During playback, the message may have arrived since it was drawn.
-    const action = actions.atMessage(snapshot, target.id);
+    const action =
+      actions.atHeldMessage?.(snapshot, target.id) ?? actions.atMessage(snapshot, target.id);
     const live = session.store.getState();
     const arrived = live.trace.messages[target.id - 1];
     return arrived && getMessageFateAt(arrived, live.eventIndex) === 'received'
@@ -59,7 +61,9 @@ export function useTimelineClicks(canSelect = false): TimelineClickProps {
     getReason,
     getAction(target) {
       const label = findAction(target)?.label;
-      return label ? { label, perform: () => findAction(target)?.perform(session) } : null;
+      const canHold = canSelect && target.kind === 'arrow' && !isHeld(snapshot.world, target.id);
+      const hint = canHold ? 'Right-click to hold it' : undefined;
+      return label ? { label, hint, perform: () => findAction(target)?.perform(session) } : null;
     },
     renderLaneControls: (lane) =>
       lane < CLERK_ADDRESS_BASE && (

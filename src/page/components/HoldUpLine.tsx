@@ -22,7 +22,7 @@ export function HoldUpLine(): ReactElement {
   }, [record, scenario, snapshot, trace, eventIndex, isScripted]);
   const { remedy, otherPolicy } = holdUp ?? {};
   return (
-    <span className="hold-up" aria-live="polite">
+    <span className={holdUp?.isReminder ? 'held-reminder' : 'hold-up'} aria-live="polite">
       {holdUp && <span>{holdUp.text} </span>}
       {remedy && (
         <button type="button" className="button" onClick={() => applyRemedy(actions, remedy)}>

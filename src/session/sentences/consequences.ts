@@ -24,7 +24,7 @@ import type { Action } from '../history/externalEvents';
 import { canCall, getCutOffServers, isUp } from '../snapshot/obstacles';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { getLeaders, lookAhead } from '../snapshot/requestOutlook';
-import { describeLateMessages } from './describeIgnored';
+import { describeLateMessages, describeRelease } from './describeIgnored';
 import { describeLostSlot } from './describeLostSlot';
 import { describeState, isBehind } from './describeState';
 import { describeFact } from './factWords';
@@ -71,7 +71,13 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
   const all = [...(reason ? [reason] : []), ...changes];
   const open = requests.find(({ endedAt }) => !Number.isFinite(endedAt));
   const isTold = !open && (met ? all.some(({ isFinal }) => isFinal) : all.length > 0);
-  return isTold ? all : [...all, describeState(source, open ?? met)];
+  if (isTold) return all;
+  // A release after the last answer asks about that message, and not about the state of the cluster.
+  const isAfterAnswer = !open && (actions.at(-1)?.eventIndex ?? 0) > end;
+  const release = isAfterAnswer ? describeRelease(source) : null;
+  if (!release) return [...all, describeState(source, open ?? met)];
+  const isToldAsLate = describeLateMessages(source).length > 0;
+  return isToldAsLate ? all : [...all, { at: Infinity, text: release, isFinal: true }];
 }
 
 /** How the cluster got over the user's latest action: by a new leader, or by a catch-up. */

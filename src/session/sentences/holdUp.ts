@@ -171,6 +171,7 @@ function describeHeldMessages(world: ClusterWorld): Obstacle | null {
   if (count === 0) return null;
   return {
     text: `${pluralize(count, 'message')} ${isOrAre(count)} held.`,
+    isReminder: true,
     remedy: createReleaseRemedy(world),
   };
 }

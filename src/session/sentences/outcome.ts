@@ -56,6 +56,7 @@ export function describeResult(source: OutcomeSource): PhraseOrString | null {
   if (slots.length > 0) {
     const results = [
       ...slots,
+      ...describeMessagesAfterAnswers(source),
       ...describeAnswers(source),
       ...remarks.filter(({ isRequired }) => isRequired),
     ];
@@ -86,6 +87,12 @@ export function describeResult(source: OutcomeSource): PhraseOrString | null {
     ]);
   return describeRace(source);
 }
+
+/** A message that was released after the last answer has changed no slot, so the slots' results do not cover it. */
+const describeMessagesAfterAnswers = (source: OutcomeSource): readonly Consequence[] =>
+  describeLateMessages(source)
+    .filter(({ at }) => source.requests.every(({ endedAt }) => endedAt < at))
+    .map((one) => ({ ...one, at: Infinity }));
 
 function toConsequence({ snapshot }: OutcomeSource, fact: Fact, at: number): Consequence {
   const text = describeFact(fact, snapshot.protocol);

@@ -17,6 +17,8 @@ export interface Obstacle {
   readonly text: string;
   /** The text as a whole clause, if it is only a label. */
   readonly clause?: string;
+  /** The user has chosen to wait, so this is a reminder and not the headline. */
+  readonly isReminder?: boolean;
   /** Null if no single action ends the condition. */
   readonly remedy: Remedy | null;
   /** A setting cannot change within a run, so this one is offered for a new run. */

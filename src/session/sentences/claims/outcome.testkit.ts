@@ -279,7 +279,62 @@ const ACTIONS = [
   ],
 ];
 
+const isIn = (message, slot) => slot === undefined || message.slots[0] === Number(slot);
+
+/** Checks what this node did when it received the message that was released last. */
+function checkRelease(run, name, slot, check) {
+  const message = run.messages.find(({ id }) => id === run.last.event.wire);
+  if (run.last.event.type !== 'release' || message.to !== toAddress(name) || !isIn(message, slot))
+    return false;
+  const at = message.endEventIndex;
+  const sent = run.messages
+    .filter(({ sentEventIndex }) => sentEventIndex === at)
+    .map(({ category }) => category);
+  const hasDecided = run.trace.notables.some(
+    ({ kind, eventIndex }) => kind === 'decide' && eventIndex === at,
+  );
+  return check({ ...message, sent, hasDecided });
+}
+
+const REPLIES = { 'still promised': 'promise', 'still accepted': 'accepted', rejected: 'reject' };
+
 const CONSEQUENCES = [
+  [
+    /^(S\d) answered with the decision(?: in \w+ (\d+))?$/,
+    (run, name, slot) => checkRelease(run, name, slot, ({ sent }) => sent.includes('decided')),
+  ],
+  [
+    /^(S\d) (still promised|still accepted|rejected) (\S+)(?: in \w+ (\d+))?$/,
+    (run, name, verb, ballot, slot) =>
+      checkRelease(
+        run,
+        name,
+        slot,
+        (one) => formatBallot(one.ballot) === ballot && one.sent.includes(REPLIES[verb]),
+      ),
+  ],
+  [
+    /^(S\d) learned the decision(?: in \w+ (\d+))?$/,
+    (run, name, slot) => checkRelease(run, name, slot, ({ hasDecided }) => hasDecided),
+  ],
+  [
+    /^([SC]\d) no longer needed the late message(?: in \w+ (\d+))?$/,
+    (run, name, slot) =>
+      checkRelease(
+        run,
+        name,
+        slot,
+        ({ sent, hasDecided }) => !hasDecided && sent.every((one) => one === 'ack'),
+      ),
+  ],
+  [
+    /^(S\d) did not apply (.+) again$/,
+    (run, name, value) =>
+      isEachAppliedOnce(run, toAddress(name)) &&
+      fired(run, toAddress(name), /\.apply$/).some(
+        ({ because }) => formatValue(because.operation) === value,
+      ),
+  ],
   [/^(C\d) retried$/, (run, name) => getLastCall(run, toAddress(name)).tries.length > 1],
   [
     /^(S\d)’s promise reported (.+), so (S\d) had to propose it(?: again)?$/,
@@ -508,9 +563,11 @@ const CONSEQUENCES = [
     },
   ],
   [
-    /^(S\d) ignored the late promises? for (\S+)$/,
-    (run, name, ballot) => {
-      const ofBallot = run.messages.filter((one) => formatBallot(one.ballot) === ballot);
+    /^(S\d) ignored the late promises? for (\S+)(?: in \w+ (\d+))?$/,
+    (run, name, ballot, slot) => {
+      const ofBallot = run.messages.filter(
+        (one) => formatBallot(one.ballot) === ballot && isIn(one, slot),
+      );
       return ofBallot.some(
         ({ category, to, fate, endEventIndex }) =>
           category === 'promise' &&
@@ -524,13 +581,17 @@ const CONSEQUENCES = [
     },
   ],
   [
-    new RegExp(`^${SERVERS} rejected the late accepts? for (\\S+)$`),
-    (run, names, ballot) =>
+    new RegExp(
+      `^${SERVERS} rejected the late accepts? for (\\S+)(?: in \\w+ (\\d+))?(, which was already garbage-collected)?$`,
+    ),
+    (run, names, ballot, slot, isForgotten) =>
       toAddresses(names).every((server) =>
         run.messages.some(
           (one) =>
             one.category === 'accept' &&
             one.to === server &&
+            (!isForgotten || getLogProgress(run.snapshot, server).firstKept > Number(slot)) &&
+            isIn(one, slot) &&
             formatBallot(one.ballot) === ballot &&
             run.actions.some(({ event }) => event.type === 'release' && event.wire === one.id) &&
             run.messages.some(

@@ -41,6 +41,7 @@ export function PointerLabel(props: PointerLabelProps): ReactNode {
   const reason = useMemo(() => target && props.getReason?.(target), [key, props.getReason]);
   // A finger needs the label as a button of its own.
   const actionInCard = reason && shown?.by !== 'tap' ? action?.label : undefined;
+  const hint = shown?.by === 'mouse' ? action?.hint : undefined;
   const isByKeyboard = shown?.by === 'keyboard';
   const pointer = useRef<HTMLSpanElement>(null);
   const cancel = useEffectEvent(props.onCancel);
@@ -57,6 +58,7 @@ export function PointerLabel(props: PointerLabelProps): ReactNode {
             element,
             parts: [...parts, ...element.children],
             action: actionInCard,
+            hint,
             isByKeyboard,
             onClose: () => cancel(),
           }
@@ -66,7 +68,7 @@ export function PointerLabel(props: PointerLabelProps): ReactNode {
       if (aimed) reasonSubjects.setState({ aimed: null });
       for (const part of parts) part.removeAttribute('data-pointed');
     };
-  }, [svg, key, layout, reason, actionInCard, isByKeyboard]);
+  }, [svg, key, layout, reason, actionInCard, hint, isByKeyboard]);
   usePressOutside('.timeline > svg, .timeline-pointer', shown?.by === 'tap', props.onCancel);
   if (!shown || !target || !(action || reason)) return null;
   // A tapped message takes its label along when the picture changes.

@@ -188,6 +188,7 @@ function renderToken(token: PlacedToken, px: ToPixels): ReactElement {
       key={journey.id}
       className="timeline-token"
       data-token={journey.id}
+      data-held={journey.awaitsRelease || undefined}
       data-tone={getArrowTone(journey)}
       data-look={getArrowLook(journey)}
       data-pale={isPale || undefined}

@@ -344,7 +344,9 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
 function moveCursorToFootnote(model: TimelineModel): TimelineModel {
   const markers = model.markers.filter(({ kind }) => kind !== 'cursor');
   if (model.labelsSteps || markers.length === model.markers.length) return model;
-  const footnote = ['dotted: in flight', model.footnote].filter(Boolean).join(' · ');
+  const hasHeld = model.arrows.some(({ awaitsRelease }) => awaitsRelease);
+  const key = hasHeld ? 'dotted: in flight or held' : 'dotted: in flight';
+  const footnote = [key, model.footnote].filter(Boolean).join(' · ');
   return { ...model, markers, footnote };
 }
 

@@ -112,6 +112,8 @@ export interface Journey {
   readonly value?: LabelPart | undefined;
   /** It waits for the user or the script, so time does not bring it any closer. */
   readonly isHeld?: boolean | undefined;
+  /** The user holds it, which its token says. */
+  readonly awaitsRelease?: boolean | undefined;
 }
 
 /** A message to a server that was already down. It takes no room, and stops short of the next lane. */

@@ -24,6 +24,7 @@ export interface PlacedToken extends Route {
 }
 
 export const CHIP_HEIGHT = 1.45;
+const HELD_CHIP: LabelPart = { text: 'held', kind: 'value' };
 const DOT_SIZE = 0.7;
 /** With more servers or closer lanes, the chips of one broadcast would cover each other. */
 const MAX_SERVERS_WITH_CHIPS = 5;
@@ -93,6 +94,7 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
 }
 
 function hasToken({ journey, x1, y1, x2, y2 }: Route, hop: Hop | null): boolean {
+  if (journey.awaitsRelease) return true;
   const isToItself = y1 === y2;
   const isTooShort = Math.hypot(x2 - x1, y2 - y1) < MIN_LENGTH;
   return !isToItself && !isTooShort && getTravelState(journey, hop) === 'travelling';
@@ -185,6 +187,13 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   }
 
   function placeToken(route: Route): PlacedToken {
+    if (route.journey.awaitsRelease) {
+      const held = { ...route, chip: HELD_CHIP };
+      return {
+        ...held,
+        rest: findRest(held, labels) ?? findRest({ ...route, chip: null }, labels) ?? RESTS[0],
+      };
+    }
     const chip = getChip(route, layout);
     // A transition ends this flight, so it only passes by.
     if (route.journey.status !== 'pending') return { ...route, chip, rest: RESTS[0] };

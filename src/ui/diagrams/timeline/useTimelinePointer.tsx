@@ -21,6 +21,8 @@ import { getMoments } from './window';
 /** What a click will do, and the label that says so beforehand. */
 export interface TimelineAction {
   readonly label: string;
+  /** What else a mouse can do there. */
+  readonly hint?: string | undefined;
   perform(): void;
 }
 
