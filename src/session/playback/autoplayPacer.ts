@@ -1,6 +1,5 @@
 import { type Micros, msToMicros } from '../../sim/time';
 import type { Branch } from '../history/branch';
-import { isExperiment } from '../history/slides';
 import {
   findNextChange,
   hasBusyClient,
@@ -9,12 +8,13 @@ import {
   type UpcomingChange,
 } from '../history/visibleChanges';
 import type { CaptionTopic, SessionState } from '../state/state';
-import { getBusySpeed, SANDBOX_SPEED } from '../stops/busySpeed';
+import { getBusySpeed } from '../stops/busySpeed';
 import type { Milestone } from '../stops/milestones';
 import { isMilestone, isScriptMilestone } from '../stops/milestones';
 import { findStopToPlay } from '../stops/rest';
 import { MAX_WAIT_MS } from './leg';
 import { createMilestonePacer } from './milestonePacer';
+import { choosePace, isNarrated, type Pace } from './pace';
 import { findIdleClient } from './requestSender';
 
 /** Slows down a message under the pointer, so that it can be clicked. */
@@ -61,11 +61,6 @@ export function createAutoplayPacer(
   let aimingMs = 0;
   const milestones = createMilestonePacer(getBranch, getCaption);
 
-  function isNarrating(): boolean {
-    const { slides, leftAtSlide } = getState().lesson;
-    return slides > 0 && leftAtSlide === null;
-  }
-
   function getPlan() {
     const branch = getBranch();
     if (plan?.branch !== branch || (plan.change && plan.change.eventIndex <= branch.eventIndex))
@@ -77,20 +72,13 @@ export function createAutoplayPacer(
     return plan;
   }
 
-  /** Whether each stop gets its time. At a speed that the user has raised, none waits for its reader. */
-  function isPaced(): boolean {
-    const { speed, scenario, lesson } = getState();
-    if (!isNarrating()) return pacesStops() && speed <= SANDBOX_SPEED;
-    // The last caption stays at rest, so nothing waits for it.
-    if (lesson.slide === lesson.slides - 1) return false;
-    // A script's own captions are what it is played for, at any speed and on any screen.
-    const hasOwnSpeed = speed <= (scenario.playback?.speed ?? SANDBOX_SPEED);
-    const isAtScriptCaption = isScriptMilestone(
-      milestones.getLatest(),
-      getBranch().slideEventIndexes[lesson.slide],
-    );
-    return isAtScriptCaption || (pacesStops() && hasOwnSpeed && isExperiment(scenario));
+  function getPace(): Pace {
+    const saidAt = getBranch().slideEventIndexes[getState().lesson.slide];
+    const isAtScriptCaption = isScriptMilestone(milestones.getLatest(), saidAt);
+    return choosePace(getState(), { pacesStops: pacesStops(), isAtScriptCaption });
   }
+
+  const isPaced = (): boolean => getPace() === 'reading';
 
   function isPointedAt(): boolean {
     const { hover } = getState();
@@ -104,10 +92,10 @@ export function createAutoplayPacer(
   function getFullSpeedTarget(now: Micros, elapsedMs: number): Micros {
     const { branch, from, change } = getPlan();
     const { world } = branch.snapshot;
-    const { speed, keepsSending } = getState();
+    const { speed } = getState();
     // Only heartbeats are left of the recorded run, and the next request comes after them.
     if (!change && hasRequestToCome()) return branch.eventAt(branch.length)?.at ?? now;
-    const usualSpeed = keepsSending ? getBusySpeed(branch, speed, aimingMs > 0) : speed;
+    const usualSpeed = getPace() === 'busy' ? getBusySpeed(branch, speed, aimingMs > 0) : speed;
     const isHovered = isPointedAt();
     const target =
       now + msToMicros(elapsedMs * (isHovered ? speed * HOVER_SPEED_FACTOR : usualSpeed));
@@ -156,7 +144,7 @@ export function createAutoplayPacer(
       nextStopAt = 0;
       milestones.reset('event');
     },
-    isNarrating,
+    isNarrating: () => isNarrated(getState()),
     getTarget(now, frameMs) {
       const elapsedMs = aimingMs > 0 ? frameMs * AIMING.speedFactor : frameMs;
       aimingMs -= frameMs;
