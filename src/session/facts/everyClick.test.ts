@@ -61,8 +61,8 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
     event.wire
       ? kind === 'drop' && arrow.id === event.wire
       : note?.kinds.includes('crash') && note.at.step === clickedAt;
-  const isClickInColumn = ({ firstStep, notables }) =>
-    notables.some(({ kind, message }) =>
+  const isClickInColumn = ({ firstStep, marks }) =>
+    marks.some(({ kind, message }) =>
       event.wire
         ? kind === 'lost' && message.id === event.wire
         : kind === 'fault' && firstStep === clickedAt,
@@ -79,7 +79,7 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   );
   if (starred)
     expect(
-      starred.notables.flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
+      starred.marks.flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
       about,
     ).toEqual(expect.arrayContaining(first.acceptors));
   else if (!decided && texts.includes('★')) {
