@@ -9,6 +9,7 @@ import { NO_OP } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import { findContest, findReply } from '../../session/facts/contest';
+import { findEpisodeStart } from '../../session/facts/episode';
 import { type AcceptorResponse, findDecidingVote, listPhases } from '../../session/facts/phases';
 import { getCause } from '../../session/facts/recentEvents';
 import {
@@ -53,7 +54,7 @@ import {
   goBackTo,
   listAnnouncements,
 } from './columnParts';
-import { getImportance, omitRoutineColumns } from './routineColumns';
+import { getImportance, omitPastColumns } from './routineColumns';
 
 export interface InstanceOptions extends HistoryOptions {
   readonly pannedBy?: number | undefined;
@@ -112,7 +113,9 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
     ...getStretches('hole', describeHoles, start, changes),
   ];
   const all = { columns: allColumns, stretches: allStretches };
-  const { columns, stretches } = options.isBesideRound ? omitRoutineColumns(all, entries) : all;
+  const { columns, stretches } = options.isBesideRound
+    ? omitPastColumns(all, entries, findEpisodeStart(source))
+    : all;
   const hasLeader = stretches.some(({ kind }) => kind === 'leading');
   const hasSquares = columns.some(({ group }) => group !== undefined);
   const hasLosses = columns.some(({ marks }) => marks.some(({ kind }) => kind === 'lost'));

@@ -177,15 +177,17 @@ test('a retry that took no instance is still told beside the next request', () =
   run.act({ type: 'drop', wire: findReply().id });
   expect(listFooters(run.layout('instances'))).toEqual(['']);
   run.goByPhase();
-  for (const value of 'yz') put(run, value);
+  put(run, 'y');
   expect(listFooters(run.layout())).toEqual(['reply lost, retried']);
+  put(run, 'z');
+  expect(run.layout().columns).toBeNull();
 });
 
 test('beside a leader’s third round stands its election, and the heartbeat keeps its name', () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutPresented(run);
-  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec']);
+  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
   const labels = layout.labels.map(({ request }) => getText(request.rows));
   expect(labels.join('|')).toMatch(/heartbeat/);
   expect(labels).not.toContain('leader 1.S2');
@@ -199,20 +201,19 @@ test('in Present at 1280×720, a leader’s round gives up spare width for its e
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutAt(buildPicture(run.source(), 'messages'), 38.1);
-  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec']);
+  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
   expect(layout.phases).toHaveLength(1);
 });
 
-test('beside a round, no routine column is in view at the cost of a fault or a catch-up', () => {
+test('beside a round, no routine column is in view at the cost of a fault or its repair', () => {
   const run = openRun({});
   run.act({ type: 'partition', groups: [[1, 2], [3]] });
-  for (const value of 'xyz') put(run, value);
+  for (const value of 'xyzuvwtsrqponm') put(run, value);
   run.act({ type: 'heal' });
   run.goByPhase();
-  for (const value of 'uvwt') put(run, value);
   const model = buildPicture(run.source(), 'messages');
   const kept = model.columns.columns.filter(({ importance }) => importance === 'kept');
-  expect(kept).toHaveLength(3);
+  expect(kept).toHaveLength(2);
   for (const width of range(64, 72)) {
     const names = listNames(layOutAt(model, width));
     expect(names, `${width} em`).toEqual(expect.arrayContaining(kept.map(({ name }) => name)));

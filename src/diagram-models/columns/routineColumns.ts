@@ -1,8 +1,7 @@
-/* A request that simply succeeded is in the log, so beside a round it needs no column. */
+/* Beside a round, the columns show only what has led to it. The log has the requests that simply succeeded. */
 
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
-import { movePosition } from '../../session/facts/longCatchUps';
 import {
   getSlotHistory,
   type HistoryEntry,
@@ -45,40 +44,47 @@ function findStartOfOpenHoles(stretches: Drawn['stretches']): number | undefined
   return first?.from;
 }
 
-/** Leaves out the routine columns, unless another column or a hole would lose its cause. */
-export function omitRoutineColumns(
+/**
+ * Leaves out what precedes the episode's first notable column, unless a catch-up would lose its cause.
+ * All later columns stay, because a gap would suggest that nothing happened there.
+ */
+export function omitPastColumns(
   { columns, stretches }: Drawn,
   entries: readonly HistoryEntry[],
+  episodeStart: number,
 ): Drawn {
-  const firstElection = entries.findIndex(isElection);
-  const lastElection = entries.findLastIndex(isElection);
   const caughtUp = new Set(
-    entries.flatMap((entry) =>
-      entry.kind === 'catchUp' ? entry.decisions.map(({ slot }) => slot) : [],
-    ),
+    entries
+      .flatMap((entry) => (entry.kind === 'catchUp' ? entry.decisions : []))
+      .filter(({ eventIndex }) => eventIndex >= episodeStart)
+      .map(({ slot }) => slot),
   );
-  function isKept({ importance, footer, request, slot = -1 }: Column, index: number): boolean {
+  function isNeeded(column: Column, index: number): boolean {
+    const { importance, footer, request, firstStep, slot = -1 } = column;
+    if (caughtUp.has(slot)) return true;
     const isRoutine = !importance && !footer && !request;
-    const isBetweenLeaders = index > firstElection && index < lastElection;
     const boundsHole = stretches.some(
       ({ kind, from, to }) => kind === 'hole' && (from === index || to === index),
     );
-    return !isRoutine || isBetweenLeaders || boundsHole || caughtUp.has(slot);
+    return firstStep >= episodeStart && (!isRoutine || boundsHole);
   }
+  const first = columns.findIndex(isNeeded);
+  if (first < 0) return { columns: [], stretches: [] };
+  const kept = columns.slice(first);
   // An adopted vote says more about a hole than the decision that revealed it.
-  const hasAdoption = columns.some(({ importance }) => importance === 'cited');
+  const hasAdoption = kept.some(({ importance }) => importance === 'cited');
   const holeOpenedAt = hasAdoption ? undefined : findStartOfOpenHoles(stretches);
-  const kept = columns.flatMap((column, index) => (isKept(column, index) ? index : []));
   return {
-    columns: kept.map((index) => {
-      const column = columns[index] as Column;
-      return index === holeOpenedAt ? { ...column, importance: 'cited' } : column;
-    }),
-    stretches: stretches.map((one) => ({
-      ...one,
-      from: movePosition(one.from, kept),
-      to: one.to === null ? null : movePosition(one.to, kept),
-    })),
+    columns: kept.map((column, index) =>
+      first + index === holeOpenedAt ? { ...column, importance: 'cited' } : column,
+    ),
+    stretches: stretches
+      .filter(({ to }) => to === null || to >= first)
+      .map((one) => ({
+        ...one,
+        from: one.from < first ? -1 : one.from - first,
+        to: one.to === null ? null : one.to - first,
+      })),
   };
 }
 

@@ -206,9 +206,10 @@ test('the message that moved Min is emphasized only at the stop whose caption na
 
 test('beside the columns of several faults, the message that moved Min stays pale but is labelled', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
-  crash(run, 3);
-  run.act({ type: 'restart', node: 3 });
-  for (const value of '123') send(run, 'put', 'a', value);
+  for (const value of '12') send(run, 'put', 'a', value);
+  run.act({ type: 'cut', link: { from: 2, to: 3 } });
+  run.act({ type: 'cut', link: { from: 3, to: 2 } });
+  send(run, 'put', 'a', '3');
   const model = buildPicture(run.source(), 'messages');
   const { labels, columns } = layOut(model, run.state(), { width: 1318, height: 400, em: 14 });
   expect(columns.columns).toHaveLength(2);
@@ -237,10 +238,9 @@ test('a fold beside a round does not count earlier instances if some have no col
   crash(run, 3);
   for (const value of '456789') send(run, 'put', 'a', value);
   run.act({ type: 'restart', node: 3 });
-  run.goByPhase();
   send(run, 'put', 'b', '1');
   const model = buildPicture(run.source(), 'messages');
-  const { columns } = layOut(model, run.state(), { width: 1318, height: 400, em: 14 });
+  const { columns } = layOut(model, run.state(), { width: 980, height: 400, em: 14 });
   expect(columns.folds[0].rows).toEqual(['earlier', 'events']);
 });
 

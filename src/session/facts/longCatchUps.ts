@@ -41,7 +41,7 @@ const isLongAndCut = (pieces: readonly CatchUpEntry[]): boolean =>
   pieces.length > 1 && isLongCatchUp(sum(pieces, ({ decisions }) => decisions.length));
 
 /** Where a position lies once only the entries with these indexes are left. */
-export function movePosition(position: number, kept: readonly number[]): number {
+function movePosition(position: number, kept: readonly number[]): number {
   if (position < 0) return position;
   return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
 }
