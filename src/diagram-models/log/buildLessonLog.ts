@@ -15,7 +15,11 @@ import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
-import type { LogFieldId, LogHighlights } from './logSource';
+import { describeCalls, describeHoles, describeKeptDecisions } from './logNotes';
+import type { LogFieldId, LogHighlights, NoteWriter } from './logSource';
+import { getMinNotes } from './minNote';
+import { getDuplicateNotes } from './sandboxNotes';
+import { describeMajorities, describeMinRule, describeWindows } from './slideNotes';
 
 const MIN_COLUMNS = 2;
 /** An exercise or a what-if goes beyond the script, and gets up to this many as it uses them. */
@@ -97,6 +101,17 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const footerLines =
     Number(hasMinRule || hasLongNotes || outline.reconfigures) + Number(showsCalls);
   const focusColumn = Math.max(0, slot - labels.first);
+  const showsGarbageCollection =
+    hasBoundary && (hasForgotten || isIntroduced('min') || isIntroduced('blocking'));
+  const notes: readonly NoteWriter[] = [
+    ...(hasHoleNote && explains('waiting') ? [describeHoles] : []),
+    ...(hasDuplicateNote && explains('duplicates') ? [getDuplicateNotes] : []),
+    ...(showsGarbageCollection ? [getMinNotes, describeKeptDecisions] : []),
+    ...(showsCalls ? [describeCalls] : []),
+    ...(hasMinRule && explains('min') ? [describeMinRule] : []),
+    ...(hasWindowNote ? [describeWindows] : []),
+    (context) => describeMajorities(context.model.getColumn(focusColumn)),
+  ];
   const model = buildLogModel({
     snapshot,
     scenario,
@@ -104,8 +119,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     fields: listFields(slide).filter((id) => !(id === 'window' && hasWindowNote)),
     reservedFields: FIELD_ORDER.filter((id) => !isDrawn(id)),
     explainsMin: explains('blocking') ? 'when waiting' : undefined,
-    hidesWaiting: !hasHoleNote || !explains('waiting'),
-    explainsDuplicates: hasDuplicateNote && explains('duplicates'),
+    notes,
     hidesForgotten: true,
     reservesBoundary: hasBoundary,
     marksStore: (server) => !isAsking && highlights.part?.(server, 'store') !== undefined,
@@ -116,13 +130,9 @@ export function buildLessonLog(slide: Slide): LessonLog {
     showsChosen: true,
     hidesChosen: (one) => !showsChosen(options, one),
     showsLeader: true,
-    showsGarbageCollection:
-      hasBoundary && (hasForgotten || isIntroduced('min') || isIntroduced('blocking')),
+    showsGarbageCollection,
     showsMembers: outline.reconfigures,
     showsRequestIds: options.showsRequestIds,
-    showsCalls,
-    statesMinRule: hasMinRule && explains('min'),
-    majoritiesColumn: focusColumn,
     minColumnCount: Math.max(focusColumn + 1, destination?.columnCount ?? 0),
     footer: { footerLines, hasLongNotes: hasLongNotes || (outline.reconfigures && !hasWindowNote) },
     highlights,

@@ -27,18 +27,9 @@ import type {
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 import { buildLogColumn } from './logColumns';
 import { type FieldReader, getFieldReaders, getProgressMarker } from './logFields';
-import { describeCalls, describeHoles, describeKeptDecisions } from './logNotes';
 import { getLogRow } from './logRow';
 import type { LogSource } from './logSource';
-import { describeHoldUp, findExplainedStanding, getMinNotes } from './minNote';
-import {
-  getDuplicateNotes,
-  getEmptyLogNotes,
-  getEmptyStoreNotes,
-  getUnawaitedHoleNotes,
-  getWindowNotes,
-} from './sandboxNotes';
-import { describeMajorities, describeMinRule, describeWindows } from './slideNotes';
+import { describeHoldUp, findExplainedStanding } from './minNote';
 
 /** The log grid's model for one snapshot. Its cost does not depend on the length of the log. */
 export function buildLogModel(source: LogSource): LogGridModel {
@@ -63,27 +54,16 @@ export function buildLogModel(source: LogSource): LogGridModel {
     ? { ...source, showsGarbageCollection: false, reservedFields: source.fields }
     : source;
   const gridRows = rows.map((row) => buildRow(rowSource, shape.fields, row, standing));
-  const problem = gridRows.flatMap(({ values }) => values.flatMap((one) => one?.problem ?? []))[0];
   function getColumn(index: number): LogColumn {
     const slot = slots?.[index] ?? labels.first + index;
     const change = changes.find((one) => one.slot === slot);
     return buildLogColumn({ ...source, showsMembers }, rows, slot, change);
   }
-  const isEmpty = source.advises && columnCount === 0;
-  const stateNotes = isEmpty ? getEmptyLogNotes(source) : getNotes(source, rows, standing);
-  const statesRule = source.statesMinRule && stateNotes.every(({ kind }) => kind === 'info');
-  const { majoritiesColumn } = source;
-  const notes: readonly LogNote[] = [
-    ...(problem && source.advises ? [{ kind: 'store', text: problem } as const] : []),
-    ...stateNotes,
-    ...(statesRule ? describeMinRule(source) : []),
-    ...(source.showsWindows ? describeWindows(source, gridRows) : []),
-    ...(majoritiesColumn === undefined ? [] : describeMajorities(getColumn(majoritiesColumn))),
-  ];
   const windowEnds = source.minColumnCount
     ? gridRows.map(({ window }) => (window?.[1] ?? -1) + 1)
     : [];
-  return {
+  const notes: LogNote[] = [];
+  const model: LogGridModel = {
     slotTerm: labels.position,
     ...shape,
     rows: gridRows,
@@ -100,24 +80,9 @@ export function buildLogModel(source: LogSource): LogGridModel {
     notes,
     ...source.footer,
   };
-}
-
-/** The most important first, since a footer may have room for only one. */
-function getNotes(
-  source: LogSource,
-  rows: readonly LogRowView[],
-  standing: MinStanding | null,
-): readonly LogNote[] {
-  const { snapshot, advises } = source;
-  return [
-    ...(advises ? getUnawaitedHoleNotes(source) : []),
-    ...(source.hidesWaiting ? [] : describeHoles(source, rows)),
-    ...(advises || source.explainsDuplicates ? getDuplicateNotes(source, rows) : []),
-    ...getMinNotes(source, standing),
-    ...(source.showsGarbageCollection ? describeKeptDecisions(source, rows) : []),
-    ...(source.showsCalls ? describeCalls(source) : []),
-    ...(advises ? [...getWindowNotes(source), ...getEmptyStoreNotes(snapshot)] : []),
-  ];
+  const context = { ...source, rows, standing, model };
+  for (const write of source.notes) notes.push(...write(context));
+  return model;
 }
 
 /** Without a store nothing is applied, so the search for a hole needs a bound. */

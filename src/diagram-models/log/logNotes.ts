@@ -3,7 +3,6 @@ import { decodeOperation, encodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
-import type { LogRowView } from '../../paxos/viewModels';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
@@ -14,7 +13,7 @@ import { toSentence } from '../../session/sentences/joinClauses';
 import { getLogCell } from '../../session/snapshot/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
-import type { LogSource } from './logSource';
+import type { LogSource, NoteContext } from './logSource';
 import { shorten } from './logStore';
 import { shortenKey } from './shortenKey';
 
@@ -53,8 +52,8 @@ export function mindsHoles({ snapshot, scenario }: HoleSource, server: Address):
 }
 
 /** A replica waits for a hole if that is its next slot and it knows of a later decision. */
-export function describeHoles(source: LogSource, rows: readonly LogRowView[]): readonly LogNote[] {
-  const { snapshot, labels } = source;
+export function describeHoles(source: NoteContext): readonly LogNote[] {
+  const { snapshot, labels, rows } = source;
   const waiting = new Map<number, Address[]>();
   for (const { server, progress, store, markers } of rows) {
     const appliesLog = store !== null || markers.some(({ of }) => of === 'applied');
@@ -71,10 +70,7 @@ export function describeHoles(source: LogSource, rows: readonly LogRowView[]): r
 }
 
 /** Explains decisions before the boundary, on a server whose roles garbage-collect separately. */
-export function describeKeptDecisions(
-  { snapshot, labels }: LogSource,
-  rows: readonly LogRowView[],
-): readonly LogNote[] {
+export function describeKeptDecisions({ snapshot, labels, rows }: NoteContext): readonly LogNote[] {
   const servers = rows
     .filter(
       ({ server, progress: { firstKept } }) =>

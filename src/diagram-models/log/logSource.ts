@@ -1,10 +1,12 @@
 import type { KvState } from '../../paxos/kv/store';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { LogRowView } from '../../paxos/viewModels';
 import type { Scenario } from '../../scenario/format';
 import type { LogPartName } from '../../scenario/format/types';
 import type { Snapshot } from '../../scenario/run';
+import type { MinStanding } from '../../session/snapshot/minStanding';
 import type { Address } from '../../sim/address';
-import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
+import type { LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
 
 /** The parts of a row that are drawn as fields. The others are notes. */
 export type LogFieldId = Exclude<LogPartName, 'waiting' | 'blocking'> | 'window';
@@ -35,12 +37,8 @@ export interface LogSource {
   readonly hidesForgotten?: boolean;
   /** Whether this server's store shows the entry that was last used, and that it is wrong. By default all do. */
   readonly marksStore?: (server: Address) => boolean;
-  /** Adds what the user can do, and why nothing happens. */
-  readonly advises?: boolean;
-  /** An empty log asks for the first request, because no caption does. */
-  readonly invites?: boolean;
-  /** Leaves out the note on who waits for a hole. */
-  readonly hidesWaiting?: boolean;
+  /** The most important first, since a footer may have room for only one. */
+  readonly notes: readonly NoteWriter[];
   /** Leaves out each server's status and roles, where lanes show them. */
   readonly hasBareNames?: boolean;
   /** These fields keep their room, but are not drawn yet. */
@@ -49,24 +47,26 @@ export interface LogSource {
   readonly slots?: readonly number[];
   /** Names each slot's acceptors even before they have changed. */
   readonly showsMembers?: boolean;
-  /** Frames each replica's window, and names it in a note, without the window field. */
+  /** Frames each replica's window without the window field. */
   readonly showsWindows?: boolean;
   /** By default, a request shows its id if a neighbour has the same text. */
   readonly showsRequestIds?: boolean | undefined;
-  /** Lists each client's latest call. */
-  readonly showsCalls?: boolean;
-  /** A note names the entry of the duplicate table that has caught a retry. */
-  readonly explainsDuplicates?: boolean;
-  /** A note gives the formula for Min, unless another note explains something. */
-  readonly statesMinRule?: boolean;
-  /** A note names the disputed majorities in this column. */
-  readonly majoritiesColumn?: number;
   /** So many columns count as in use, and so do those in a replica's window, even if they are empty. */
   readonly minColumnCount?: number;
   /** The room to keep for the notes of a whole run. */
   readonly footer?: Pick<LogGridModel, 'footerLines' | 'hasLongNotes'>;
   readonly highlights?: LogHighlights;
 }
+
+/** What a note under the log can be about. */
+export interface NoteContext extends LogSource {
+  readonly rows: readonly LogRowView[];
+  readonly standing: MinStanding | null;
+  /** The grid, with the notes that precede this one. */
+  readonly model: LogGridModel;
+}
+
+export type NoteWriter = (context: NoteContext) => readonly LogNote[];
 
 export interface LogHighlights {
   cell?(server: Address, slot: number): LogHighlight | undefined;

@@ -7,7 +7,7 @@ import { findMinStanding, listHolders, type MinStanding } from '../../session/sn
 import type { Address } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import { formatFact, formatFactSentence } from './logNotes';
-import type { LogSource } from './logSource';
+import type { LogSource, NoteContext } from './logSource';
 
 /** Null where the log does not explain Min, or where a bug makes the observer forget by another rule. */
 export function findExplainedStanding(source: LogSource): MinStanding | null {
@@ -40,9 +40,9 @@ export function describeHoldUp(
 }
 
 /** Why Min is what it is, and in whose view. */
-export function getMinNotes(source: LogSource, standing: MinStanding | null): readonly LogNote[] {
+export function getMinNotes(source: NoteContext): readonly LogNote[] {
+  const { snapshot, explainsMin, highlights, standing } = source;
   if (!standing) return [];
-  const { snapshot, explainsMin, highlights } = source;
   const { observer, holders } = standing;
   // In a running cluster some server is always a moment behind, which is no hold-up.
   const causes =

@@ -23,6 +23,7 @@ import { playUnsafeRun } from '../columns/unsafeRuns.testkit';
 import { buildFocusedTimeline } from '../timeline/focusedTimeline';
 import { buildLogModel } from './buildLogModel';
 import { listKeptColumns, RUNNING_LOG_OPTIONS } from './runningLog';
+import { SANDBOX_NOTES } from './sandboxNotes';
 
 const build = ({ snapshot, scenario }) =>
   buildLogModel({
@@ -30,7 +31,7 @@ const build = ({ snapshot, scenario }) =>
     scenario,
     labels: getProtocolLabels(snapshot.protocol),
     ...RUNNING_LOG_OPTIONS,
-    advises: true,
+    notes: SANDBOX_NOTES,
   });
 
 const getStore = (model, row) => model.rows[row].values.at(-1);

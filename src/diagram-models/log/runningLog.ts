@@ -13,13 +13,16 @@ import { FOLD_WIDTH, GAP, type LogMeasures, measureLog } from '../../ui/diagrams
 import { limitKeys } from '../../ui/diagrams/log/storeField';
 import { countNotableEntries } from '../columns/routineColumns';
 import { getLogShape } from './buildLogModel';
+import { describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
+import { getMinNotes } from './minNote';
 
 export const RUNNING_LOG_OPTIONS = {
   fields: ['done', 'applied', 'min', 'store'],
   showsChosen: true,
   showsGarbageCollection: true,
   explainsMin: 'at rest',
+  notes: [describeHoles, getMinNotes, describeKeptDecisions],
 } as const;
 
 /** The caption's slot, the newest, the first hole and the lowest Min, in the order of their importance. */

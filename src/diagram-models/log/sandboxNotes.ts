@@ -9,21 +9,37 @@ import {
   isProposingInSlot,
 } from '../../cluster/serverQueries';
 import { formatList } from '../../paxos/ruleText';
-import type { LogRowView } from '../../paxos/viewModels';
-import type { Snapshot } from '../../scenario/run';
 import { getValueBadge } from '../../session/facts/valueBadges';
 import { getHighestSlot, getServerData } from '../../session/snapshot/logCells';
 import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import { formatSession } from './logFields';
-import { type HoleSource, MAX_LISTED, mindsHoles } from './logNotes';
-import type { LogSource } from './logSource';
+import {
+  describeHoles,
+  describeKeptDecisions,
+  type HoleSource,
+  MAX_LISTED,
+  mindsHoles,
+} from './logNotes';
+import type { LogSource, NoteContext, NoteWriter } from './logSource';
+import { getMinNotes } from './minNote';
 
-// Notes that only the sandbox's log has.
+/** The sandbox also says what the user can do, and why nothing happens. */
+export const SANDBOX_NOTES: readonly NoteWriter[] = [
+  getWrongStoreNotes,
+  getEmptyLogNotes,
+  getUnawaitedHoleNotes,
+  describeHoles,
+  getDuplicateNotes,
+  getMinNotes,
+  describeKeptDecisions,
+  getWindowNotes,
+  getEmptyStoreNotes,
+];
 
 /** Points out the first hole that will stay until the user fills it. */
-export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
+function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
   const { snapshot, labels } = source;
   const running = snapshot.world.nodes.flatMap(({ address, state }) =>
     state ? { address, state } : [],
@@ -47,21 +63,30 @@ export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
 }
 
 /** Says why the log has no columns. */
-export function getEmptyLogNotes({ snapshot, labels, invites }: LogSource): readonly LogNote[] {
+function getEmptyLogNotes({ snapshot, labels, model }: NoteContext): readonly LogNote[] {
+  if (model.columnCount > 0) return [];
   const { world, facts } = snapshot;
   const isAsked = facts.calls.length + facts.commands.length > 0;
   if (isAsked) return [{ kind: 'info', text: 'No server has accepted anything yet.' }];
-  const hasClients = world.clerks.length > 0;
-  if (hasClients && !invites) return [];
-  const hint = hasClients ? 'Send a Put, Append or Get.' : labels.emptyLogHint;
-  return [{ kind: 'info', text: `Nothing has been proposed yet. ${hint}` }];
+  // With clients, the caption asks for the first request.
+  if (world.clerks.length > 0) return [];
+  return [{ kind: 'info', text: `Nothing has been proposed yet. ${labels.emptyLogHint}` }];
+}
+
+/** For an empty log that may be shown without a caption. */
+export function inviteFirstRequest({ model }: NoteContext): readonly LogNote[] {
+  const isBlank = model.columnCount === 0 && model.notes.length === 0;
+  const text = 'Nothing has been proposed yet. Send a Put, Append or Get.';
+  return isBlank ? [{ kind: 'info', text }] : [];
+}
+
+function getWrongStoreNotes({ model }: NoteContext): readonly LogNote[] {
+  const [text] = model.rows.flatMap(({ values }) => values.flatMap((one) => one?.problem ?? []));
+  return text ? [{ kind: 'store', text }] : [];
 }
 
 /** Once the latest request has come twice, this shows the entry that keeps it from being applied twice. */
-export function getDuplicateNotes(
-  { snapshot, labels }: LogSource,
-  rows: readonly LogRowView[],
-): readonly LogNote[] {
+export function getDuplicateNotes({ snapshot, labels, rows }: NoteContext): readonly LogNote[] {
   const { facts, world } = snapshot;
   const call = facts.calls.at(-1);
   const retry = call?.tries.slice(1).at(-1);
@@ -88,14 +113,15 @@ export function getDuplicateNotes(
 }
 
 /** For a panel, where a window may have no field and its queue out of view. */
-export function getWindowNotes({
+function getWindowNotes({
   snapshot,
   scenario,
   labels,
   fields,
-}: HoleSource & Pick<LogSource, 'fields'>): readonly LogNote[] {
+  model,
+}: NoteContext): readonly LogNote[] {
   const { getQueuedValues } = getPresenter(snapshot.protocol).log;
-  if (!getQueuedValues) return [];
+  if (!getQueuedValues || model.columnCount === 0) return [];
   const queues = snapshot.world.nodes.flatMap(({ address: server, status }): LogNote[] => {
     const data = status === 'crashed' ? null : getServerData(snapshot, server);
     const queued = data ? getQueuedValues(data) : [];
@@ -110,7 +136,7 @@ export function getWindowNotes({
 }
 
 /** Explains why applying a bare value, such as pear, has left the store empty. */
-export function getEmptyStoreNotes(snapshot: Snapshot): readonly LogNote[] {
+function getEmptyStoreNotes({ snapshot }: LogSource): readonly LogNote[] {
   const { world, facts } = snapshot;
   if (world.clerks.length === 0 || facts.calls.length > 0) return [];
   const hasApplied = world.nodes.some(

@@ -1,13 +1,14 @@
 /* The notes under the log that only slides have. */
 
 import { findMinFormula } from '../../session/facts/minFacts';
-import type { LogColumn, LogNote, LogRow } from '../../ui/diagrams/log/model';
+import type { LogColumn, LogNote } from '../../ui/diagrams/log/model';
 import { formatFact } from './logNotes';
-import type { LogSource } from './logSource';
+import type { NoteContext } from './logSource';
 import { findExplainedStanding } from './minNote';
 
-/** Works out one server's Min, briefly enough for one line of a phone. */
-export function describeMinRule(source: LogSource): readonly LogNote[] {
+/** Works out one server's Min, briefly enough for one line of a phone, unless another note explains something. */
+export function describeMinRule(source: NoteContext): readonly LogNote[] {
+  if (source.model.notes.some(({ kind }) => kind !== 'info')) return [];
   const standing = findExplainedStanding({ ...source, explainsMin: 'always' });
   if (!standing) return [];
   const text = formatFact(source, findMinFormula(source.snapshot, standing));
@@ -15,12 +16,9 @@ export function describeMinRule(source: LogSource): readonly LogNote[] {
 }
 
 /** Stands in for the window field, and names the frames around the cells. */
-export function describeWindows(
-  { labels }: LogSource,
-  rows: readonly LogRow[],
-): readonly LogNote[] {
+export function describeWindows({ labels, model }: NoteContext): readonly LogNote[] {
   const { position, first } = labels;
-  const windows = rows.flatMap(({ name, window }) =>
+  const windows = model.rows.flatMap(({ name, window }) =>
     window ? `${name} ${position}s ${window.map((column) => column + first).join('–')}` : [],
   );
   return windows.length > 0 ? [{ kind: 'window', text: `window: ${windows.join(', ')}` }] : [];

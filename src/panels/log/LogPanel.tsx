@@ -3,6 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { buildLogModel } from '../../diagram-models/log/buildLogModel';
 import type { LogHighlights, LogSource } from '../../diagram-models/log/logSource';
 import { listKeptColumns, measureRunningLog } from '../../diagram-models/log/runningLog';
+import { inviteFirstRequest, SANDBOX_NOTES } from '../../diagram-models/log/sandboxNotes';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
@@ -61,8 +62,7 @@ const getOptions = ({
   showsGarbageCollection: true,
   showsRequestIds: fields.includes('duplicates') || undefined,
   explainsMin: isDetailed ? 'always' : 'at rest',
-  advises: true,
-  invites: isDetailed,
+  notes: isDetailed ? [...SANDBOX_NOTES, inviteFirstRequest] : SANDBOX_NOTES,
 });
 
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */

@@ -140,6 +140,7 @@ test('in the film, each caption’s slots and values are drawn below it', () => 
       scenario,
       labels,
       fields: [],
+      notes: [],
       showsChosen: true,
       showsGarbageCollection: true,
     });

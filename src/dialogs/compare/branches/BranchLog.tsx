@@ -1,4 +1,5 @@
 import { buildLogModel } from '../../../diagram-models/log/buildLogModel';
+import { describeHoles } from '../../../diagram-models/log/logNotes';
 import { useSession } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import { LogGrid } from '../../../ui/diagrams/log/LogGrid';
@@ -27,6 +28,7 @@ export function BranchLog({ side: { snapshot, name }, slots, stores }: BranchLog
     labels,
     slots: slots.map(({ seq }) => seq),
     fields: ['store'],
+    notes: [describeHoles],
     showsChosen: true,
     showsGarbageCollection: false,
     highlights: {
