@@ -14,6 +14,7 @@ import { useRecycledKeys } from '../../useRecycledKeys';
 import type { Pace } from '../pace';
 import type { SharedRows } from '../rowScale';
 import { getTextWidth } from '../textWidth';
+import { EarlierButton } from './EarlierButton';
 import type { FieldPlace } from './LogFieldView';
 import { LogFooter } from './LogFooter';
 import { renderHead } from './LogHead';
@@ -152,6 +153,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         onScroll={density === 'compact' ? view.onScroll : undefined}
       >
         <div className="log-sheet" style={getSheetStyle(source, top)}>
+          {actions && scale.start > 0 && (
+            <EarlierButton
+              source={source}
+              titleRoom={hasTitle ? top : undefined}
+              onShow={view.show}
+            />
+          )}
           <div
             ref={focus.grid}
             className="log-grid"
