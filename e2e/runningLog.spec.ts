@@ -190,12 +190,12 @@ test.describe('at rest', () => {
       [...'123456789'].map((value) => `a=${value}`),
     );
     const values = page.locator('.log-cell[data-server="1"] .log-value');
-    await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
+    await expect(values).toHaveText(['a=1', 'a=5', 'a=6', 'a=7', 'a=8', 'a=9']);
     await expectLegible(scope);
-    await scope.button('Show 4 more instances').click();
-    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6', 'a=7']);
+    await scope.button('Show 3 more instances').click();
+    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6', 'a=7', 'a=8']);
     await scope.button('Newest').click();
-    await expect(scope.button('Show 4 more instances')).toBeVisible();
+    await expect(scope.button('Show 3 more instances')).toBeVisible();
   });
 });
 

@@ -2,12 +2,13 @@
 
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
+import { findEpisodeStart } from '../../session/facts/episode';
 import {
   getSlotHistory,
   type HistoryEntry,
   type HistorySource,
 } from '../../session/facts/slotHistory';
-import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
+import type { SlotEvent } from '../../session/history/slotTrace';
 import type { Column, ColumnsModel } from '../../ui/diagrams/columns/model';
 
 /** How far the columns beside a round look back. That is more than the arrows ever leave room for. */
@@ -88,16 +89,11 @@ export function omitPastColumns(
   };
 }
 
-/** The count is read on every change of the session's state. */
-const NOTABLE_COUNTS = new WeakMap<SlotEvent, number>();
-
 /** About how many columns will stand beside the round. A leader's short round leaves room for its election. */
 export function countNotableEntries(source: HistorySource): number {
-  const { slotEvents } = source.trace;
-  const latest = slotEvents[countSlotEvents(slotEvents, source.eventIndex) - 1] as SlotEvent;
-  const known = NOTABLE_COUNTS.get(latest);
-  if (known !== undefined) return known;
-  const { entries } = getSlotHistory(source, { minEntries: ENTRIES_BESIDE_ROUND });
+  const start = findEpisodeStart(source);
+  const isLeftOut = ({ eventIndex }: SlotEvent): boolean => eventIndex < start;
+  const { entries } = getSlotHistory(source, { minEntries: ENTRIES_BESIDE_ROUND, isLeftOut });
   const firstElection = entries.find(isElection);
   function isNotable(entry: HistoryEntry): boolean {
     const isRunning = entry.kind === 'unfinished' && entry.overtakenAt === Infinity;
@@ -109,7 +105,5 @@ export function countNotableEntries(source: HistorySource): number {
       getImportance(entry, entries) !== undefined
     );
   }
-  const count = entries.filter(isNotable).length;
-  NOTABLE_COUNTS.set(latest, count);
-  return count;
+  return entries.filter(isNotable).length;
 }

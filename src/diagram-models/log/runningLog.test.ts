@@ -71,9 +71,10 @@ function checkRows(model, snapshot, lastHeld) {
 
 function checkLabels(model, width, rowHeight) {
   const layout = layoutSharedLog(model, { width, density: 'compact' }, rowHeight);
-  const tracks = foldLog(model, listKeptColumns(model, model.columnCount - 1), layout).map(
-    (track) => ({ ...track, column: model.getColumn(track.last) }),
-  );
+  const tracks = foldLog(model, listKeptColumns(model, []), layout).map((track) => ({
+    ...track,
+    column: model.getColumn(track.last),
+  }));
   const { head, rows } = placeLabels({
     model,
     layout,

@@ -1,17 +1,16 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
 import { clamp } from '../../lib/geometry';
-import { getProtocol } from '../../protocols/registry';
+import { hasSeveralRounds } from '../../session/facts/episode';
 import { getRequestedAt } from '../../session/facts/openRound';
-import type { PictureName } from '../../session/facts/pictures';
 import type { HistorySource } from '../../session/facts/slotHistory';
 import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
 import { getHighestSlot } from '../../session/snapshot/logCells';
+import type { SessionState } from '../../session/state/state';
 import { USUAL_KEYS } from '../../ui/diagrams/log/layout';
 import type { LogGridModel } from '../../ui/diagrams/log/model';
-import { FOLD_WIDTH, GAP, type LogMeasures, measureLog } from '../../ui/diagrams/log/sizes';
+import { FOLD_WIDTH, type LogMeasures, measureLog, SPARE_WIDTH } from '../../ui/diagrams/log/sizes';
 import { limitKeys } from '../../ui/diagrams/log/storeField';
-import { countNotableEntries } from '../columns/routineColumns';
 import { getLogShape } from './buildLogModel';
 import { describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
@@ -25,82 +24,53 @@ export const RUNNING_LOG_OPTIONS = {
   notes: [describeHoles, getMinNotes, describeKeptDecisions],
 } as const;
 
-/** The caption's slot, the newest, the first hole and the lowest Min, in the order of their importance. */
-export function listKeptColumns(model: LogGridModel, focusColumn: number): readonly number[] {
+/** The caption's slots, the newest, the first hole and the lowest Min, in the order of their importance. */
+export function listKeptColumns(model: LogGridModel, named: readonly number[]): readonly number[] {
   const { columnCount, firstHole, forgottenCount = 0 } = model;
-  const columns = [focusColumn, columnCount - 1, firstHole ?? -1, forgottenCount];
+  const columns = [...named, columnCount - 1, firstHole ?? -1, forgottenCount];
   return columns.filter((column) => column >= 0 && column < columnCount);
 }
 
 /** The widths in em that the timeline keeps before the log gets more than it needs. */
-const TIMELINE_WIDTHS = { round: 43, roundWithElection: 47, wideRound: 64, columns: 56 };
-/** The slots that the log needs beside a round, and beside columns. */
-const NEEDED_COLUMNS = { round: 6, columns: 4 };
-/** The slots that it keeps in a narrow window. */
-const LEAST_COLUMNS = { round: 3, columns: 2 };
+const TIMELINE_WIDTHS = { round: 43, wide: 64 };
 
-/** A new run is about its round, and its log has room for so many slots. */
-const FIRST_COLUMNS = 3;
+/** The slots that the log has in the narrowest window, in a new run, and beside a wide timeline. */
+const COLUMNS = { least: 2, first: 3, needed: 4 };
 
-/** What a run asks of the width that the timeline and the log share. */
-interface Demand {
-  /** The slots in use, and those of them that are not forgotten. */
-  readonly used: number;
-  readonly kept: number;
-  /** About how many columns stand beside the round. */
-  readonly notable: number;
-  /** Whether there has been a fault or a repair since the latest request. */
-  readonly isDisturbed: boolean;
-}
-
-/** A cluster that is kept busy has no columns beside its round, and its log's edge must not move with each fault. */
-const BUSY_DEMAND: Demand = { used: Infinity, kept: Infinity, notable: 0, isDisturbed: false };
-
-/** The room for the log beside the timeline. Without faults it widens once, at the second request. */
+/**
+ * The room for the log beside the timeline. Once it has outgrown its first columns, it takes what
+ * one round leaves. It gives way only to a request with several rounds, or to the user's choice
+ * of columns, so no fault alone moves its edge.
+ */
 export function measureRunningLog(
   source: LogSource,
-  run: HistorySource & { readonly keepsSending?: boolean },
-  picture: PictureName,
-  isDetailed = false,
+  run: HistorySource & Partial<Pick<SessionState, 'keepsSending' | 'picture'>>,
 ): LogMeasures {
   const whole = getLogShape(source);
   const shape = { ...whole, fields: whole.fields.map((field) => limitKeys(field, USUAL_KEYS)) };
-  const demand = run.keepsSending ? BUSY_DEMAND : findDemand(source, run);
-  const { used, kept, isDisturbed } = demand;
-  const measure = (maxColumns: number): LogMeasures =>
-    measureLog(shape, clamp(used, LEAST_COLUMNS.columns, maxColumns), 'compact');
-  const notable = picture === 'messages' ? demand.notable : Infinity;
-  const neighbour = notable > 1 ? 'columns' : 'round';
-  const needed = measure(NEEDED_COLUMNS[neighbour]);
-  const takesSpareRoom = notable === 0 && !isDisturbed && used > 1;
-  const wantedColumns = clamp(used, FIRST_COLUMNS, NEEDED_COLUMNS.round);
-  const { hasLeader } = getProtocol(source.snapshot.protocol);
-  const routineWidth = TIMELINE_WIDTHS[hasLeader ? 'roundWithElection' : 'round'];
-  const roundWidth = takesSpareRoom ? routineWidth : TIMELINE_WIDTHS.wideRound;
-  // A log of one slot gives up its empty columns before any of the timeline's is folded.
-  const columnsWidth = used > 1 ? TIMELINE_WIDTHS.columns : TIMELINE_WIDTHS.wideRound;
-  // The low lanes of Details need width for the round's labels, and its log scrolls.
-  const leastColumns = LEAST_COLUMNS[isDetailed ? 'columns' : neighbour];
-  const foldRoom = kept > LEAST_COLUMNS[neighbour] ? FOLD_WIDTH + GAP.compact : 0;
+  const measure = (count: number): LogMeasures => measureLog(shape, count, 'compact');
+  const used = run.keepsSending ? Infinity : countUsedSlots(source, run);
+  const isLong = used > COLUMNS.first;
+  const asksForColumns = run.picture === 'instances' || run.picture === 'ballots';
+  // A cluster that is kept busy has no columns beside its round.
+  const givesWay = !run.keepsSending && (asksForColumns || hasSeveralRounds(run));
+  const hasEmptyColumns = used < COLUMNS.first;
+  // In the narrowest log, a fold takes the place of the empty column.
+  const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;
   return {
-    ...needed,
-    compactWidth: measure(leastColumns).minWidth + foldRoom,
-    width: takesSpareRoom ? Infinity : measureLog(shape, wantedColumns, 'compact').minWidth,
-    timelineWidth: picture === 'messages' ? roundWidth : columnsWidth,
+    ...measure(clamp(used, COLUMNS.least, COLUMNS.needed)),
+    compactWidth: measure(COLUMNS.least).minWidth + foldRoom,
+    width: isLong ? Infinity : measure(COLUMNS.first).minWidth,
+    timelineWidth: givesWay || hasEmptyColumns ? TIMELINE_WIDTHS.wide : TIMELINE_WIDTHS.round,
   };
 }
 
 /** The latest request counts before it has a slot, so that the log keeps its width during the round. */
-function findDemand({ snapshot, labels }: LogSource, run: HistorySource): Demand {
-  const { trace, eventIndex } = run;
-  const requestedAt = getRequestedAt(trace, eventIndex);
-  const count = countSlotEvents(trace.slotEvents, requestedAt);
-  const { decidedCount, min } = (trace.slotEvents[count - 1] as SlotEvent).after;
-  const used = Math.max(decidedCount + 1, getHighestSlot(snapshot) - labels.first + 1);
-  return {
-    used,
-    kept: used - (min - labels.first),
-    notable: countNotableEntries(run),
-    isDisturbed: trace.actions.some((at) => at > requestedAt && at <= eventIndex),
-  };
+function countUsedSlots(
+  { snapshot, labels }: LogSource,
+  { trace, eventIndex }: HistorySource,
+): number {
+  const count = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
+  const { decidedCount } = (trace.slotEvents[count - 1] as SlotEvent).after;
+  return Math.max(decidedCount + 1, getHighestSlot(snapshot) - labels.first + 1);
 }

@@ -11,10 +11,10 @@ import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useS
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getLogCellKey, type Highlight } from '../../session/facts/highlight';
-import type { PictureName } from '../../session/facts/pictures';
 import { getApparentSpeed } from '../../session/playback/apparentSpeed';
 import { getHighestSlot } from '../../session/snapshot/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/snapshot/selectionTarget';
+import { listNamedSlots } from '../../session/views/namedSlots';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { LogMeasures } from '../../ui/diagrams/log/sizes';
@@ -66,7 +66,7 @@ const getOptions = ({
 });
 
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */
-export function useLogMeasures(picture: PictureName): LogMeasures {
+export function useLogMeasures(): LogMeasures {
   const choice = useLogFields();
   const labels = useProtocolTerms();
   const fields = choice.fields.filter((id) => isEssentialField(id, choice));
@@ -77,8 +77,6 @@ export function useLogMeasures(picture: PictureName): LogMeasures {
       return measureRunningLog(
         { snapshot, scenario, labels, showsChosen: preferences.observer, ...options },
         state,
-        picture,
-        choice.isDetailed,
       );
     }),
   );
@@ -111,15 +109,15 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       }),
     [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed, isHalted],
   );
-  const currentSlot = useSession((state) => state.currentSlot);
+  const namedSlots = useSession(useShallow((state) => listNamedSlots(state, session.record)));
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
     // A selected slot is revealed only once, so that Newest can leave it.
-    const column = revealColumn === null ? currentSlot - labels.first : newest;
-    // The end of the log comes first with Details open, or if a reconfiguration takes effect there.
-    const followsEnd = isDetailed || newest + labels.first > getHighestSlot(snapshot);
-    return [...(followsEnd ? [newest] : []), ...listKeptColumns(model, column)];
-  }, [model, snapshot, labels, currentSlot, revealColumn, isDetailed]);
+    const named = revealColumn === null ? namedSlots.map((slot) => slot - labels.first) : [];
+    // The end of the log comes first if a reconfiguration takes effect there.
+    const followsEnd = newest + labels.first > getHighestSlot(snapshot);
+    return listKeptColumns(model, followsEnd ? [newest, ...named] : named);
+  }, [model, snapshot, labels, namedSlots, revealColumn]);
   const actions = useMemo<LogGridActions>(
     () => ({
       onSelect(target) {
@@ -153,7 +151,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       rows={rows}
       renderCellOverlay={renderCellLabel}
       pace={getPace(speed, phase !== null)}
-      folds={!isDetailed}
+      folds
       keptColumns={keptColumns}
       revealColumn={revealColumn}
       actions={actions}

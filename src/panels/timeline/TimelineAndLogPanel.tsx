@@ -8,7 +8,6 @@ import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
-import { useShownPicture } from './useShownPicture';
 import './timelineAndLogPanel.css';
 
 interface PictureProps {
@@ -20,7 +19,6 @@ interface PictureProps {
 function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
   // Columns have no clients' lanes, but keep their room, so that the servers stay where they are.
   const lanes = useSession(useShallow(getFocusedLanes));
-  const picture = useShownPicture(false);
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
 
   return (
@@ -28,7 +26,7 @@ function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
       <TimelineWithLog
         lanes={lanes}
         serverCount={serverCount}
-        log={useLogMeasures(picture)}
+        log={useLogMeasures()}
         room={SANDBOX_ROOM}
         renderTimeline={(rows) => (
           <>

@@ -84,11 +84,7 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
   const log = useSession(
     useShallow((state) => {
       const { snapshot, scenario } = state;
-      return measureRunningLog(
-        { snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS },
-        state,
-        choosePicture(state).picture,
-      );
+      return measureRunningLog({ snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS }, state);
     }),
   );
   return (
@@ -150,7 +146,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         model={model}
         density="compact"
         rows={rows}
-        keptColumns={listKeptColumns(model, currentSlot - labels.first)}
+        keptColumns={listKeptColumns(model, [currentSlot - labels.first])}
         pace={isPlaying ? 'watched' : 'still'}
         folds
         showsTitle

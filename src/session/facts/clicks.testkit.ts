@@ -31,7 +31,7 @@ export function layOut(model, source, picture = PICTURE) {
     picture.em,
     model.lanes.map(({ id }) => id),
     snapshot.world.nodes.length,
-    measureRunningLog(log, source, model.hasOnlyColumns ? 'instances' : 'messages'),
+    measureRunningLog(log, source),
     SANDBOX_ROOM,
   );
   const box = { ...picture, width: picture.width * (1 - logShare) };

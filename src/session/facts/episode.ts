@@ -27,11 +27,29 @@ export function findEpisodeStart(source: HistorySource): number {
   const first = requests.findLast(
     (request) =>
       startsAfresh(source, request) &&
+      !followsTakeover(source, request) &&
       !isInEndedOutage(source, request) &&
       !followsLostReply(source, request),
   );
   if (!first) return 0;
   return Math.min(first.eventIndex, findRecentElection(source, first), findUnnamedFault(source));
+}
+
+/**
+ * Whether the latest request has met unfinished work, or has been followed by a round of another
+ * server or in another slot. Once that is true, it stays true until the next request.
+ */
+export function hasSeveralRounds(source: HistorySource): boolean {
+  const { trace, eventIndex } = source;
+  const request = trace.requests[countRequests(trace, eventIndex) - 1];
+  // In a workload, requests overlap and cease to all the time.
+  if (!request || request.isInWorkload) return false;
+  const start = countSlotEvents(trace.slotEvents, request.eventIndex - 1);
+  const end = Math.min(start + MAX_SLOT_EVENTS, countSlotEvents(trace.slotEvents, eventIndex));
+  const rounds = trace.slotEvents
+    .slice(start, end)
+    .flatMap((event) => (event.kind === 'proposal' ? `${event.server} ${event.slot}` : []));
+  return new Set(rounds).size > 1 || !startsAfresh(source, request);
 }
 
 function listEventsBefore({ trace }: HistorySource, request: TracedRequest): readonly SlotEvent[] {
@@ -45,7 +63,7 @@ const findActionBefore = ({ trace }: HistorySource, request: TracedRequest): num
 const getHighestProposed = (events: readonly SlotEvent[]): number =>
   max(events, (event) => (event.kind === 'proposal' ? event.slot : undefined)) ?? -Infinity;
 
-/** Whether a client made this request with nothing left to finish, fill or catch up on, and under no new leader. */
+/** Whether a client made this request with nothing left to finish, fill or catch up on. */
 function startsAfresh(source: HistorySource, request: TracedRequest): boolean {
   const events = listEventsBefore(source, request);
   const servers = events.at(-1)?.after.servers.filter(isPresent) ?? [];
@@ -55,11 +73,16 @@ function startsAfresh(source: HistorySource, request: TracedRequest): boolean {
   const disturbed = getHighestProposed(events.filter(({ eventIndex }) => eventIndex <= actedAt));
   const hasOpenSlot = servers.every(({ lastDecided }) => lastDecided < highest);
   const hasLaggard = servers.some(({ holes, lastDecided }) => holes || lastDecided < disturbed);
-  const news = events.findLast(
+  return request.call !== undefined && !hasOpenSlot && !hasLaggard;
+}
+
+/** Whether this is the first request of a leader that a fault has brought in. */
+function followsTakeover(source: HistorySource, request: TracedRequest): boolean {
+  const actedAt = findActionBefore(source, request);
+  const news = listEventsBefore(source, request).findLast(
     (event) => event.kind === 'lead' || (event.kind === 'decision' && event.isFirst),
   );
-  const followsTakeover = news?.kind === 'lead' && actedAt > 0 && actedAt < news.eventIndex;
-  return request.call !== undefined && !hasOpenSlot && !hasLaggard && !followsTakeover;
+  return news?.kind === 'lead' && actedAt > 0 && actedAt < news.eventIndex;
 }
 
 /** Whether a server that was absent at this request has come back, so that its recovery needs the outage. */

@@ -70,7 +70,7 @@ const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.3, com
 /** A slide with many rows puts each cell on one line if its text is then this much larger. */
 const MIN_ONE_LINE_GAIN = 1.12;
 const PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.6, compact: 0.22 };
-/** A panel's text grows, and its store shows more than the usual keys, only once this many slots fit. */
+/** A panel's text grows only once this many slots fit. */
 const AMPLE_COLUMNS = 7;
 export const USUAL_KEYS = 3;
 /** A hole shows only beside the slot that it blocks. */
@@ -94,7 +94,11 @@ interface FieldsForm {
 }
 
 /** A panel gives up its store's further keys, then its less important fields, and then its slots. */
-function listFieldsForms(all: readonly LogField[], mayOmit: boolean): readonly FieldsForm[] {
+function listFieldsForms(
+  all: readonly LogField[],
+  mayOmit: boolean,
+  keptCount: number,
+): readonly FieldsForm[] {
   const byPriority = sort(all, ({ priority }) => -priority);
   const take = (count: number, keys: number, minColumns: number): FieldsForm => ({
     fields: all
@@ -102,11 +106,15 @@ function listFieldsForms(all: readonly LogField[], mayOmit: boolean): readonly F
       .map((field) => limitKeys(field, keys)),
     minColumns,
   });
-  const forms = [take(all.length, Infinity, AMPLE_COLUMNS - 1)];
+  // Further keys come before the older forgotten entries, but not before those that are kept.
+  const beforeKeys = clamp(keptCount, MIN_COLUMNS + 1, AMPLE_COLUMNS - 1);
+  const forms = [take(all.length, Infinity, beforeKeys)];
   for (let count = all.length; count > ESSENTIAL_FIELDS; count--)
     forms.push(take(count, USUAL_KEYS, MIN_COLUMNS + 1));
-  for (let keys = USUAL_KEYS; keys > 0; keys--)
-    forms.push(take(ESSENTIAL_FIELDS, keys, MIN_COLUMNS));
+  forms.push(take(ESSENTIAL_FIELDS, USUAL_KEYS, MIN_COLUMNS));
+  // Where Done is a label, the field of the lowest priority may be second, but it is not worth a key.
+  const worthKeys = Math.min(ESSENTIAL_FIELDS, all.filter(({ priority }) => priority > 0).length);
+  for (let keys = USUAL_KEYS; keys > 0; keys--) forms.push(take(worthKeys, keys, MIN_COLUMNS));
   for (let count = ESSENTIAL_FIELDS; count >= 0; count--) forms.push(take(count, 1, 1));
   return forms;
 }
@@ -137,8 +145,8 @@ function fitColumns(
       slotsWidth: visibleColumns * (cellWidth + gap),
     };
   }
-  const forms = listFieldsForms(all, !isPhone);
   const keptCount = model.columnCount - (model.forgottenCount ?? 0);
+  const forms = listFieldsForms(all, !isPhone, keptCount);
   const narrowColumn = gap + (keptCount > MIN_COLUMNS ? FOLD_WIDTH : SPARE_WIDTH);
   const leavesRoom = ({ fields, minColumns }: FieldsForm): boolean =>
     count(getRoom(fields) - narrowColumn) >= clamp(model.columnCount, 1, minColumns);

@@ -18,6 +18,11 @@ test('empty columns give way first, then the oldest forgotten ones, and then the
   expect(draw(20, 1, [9, 19, 5, 1], 34)).toBe('1 +3 5 +3 9 +9 19 20');
 });
 
+test('an entry that is kept comes before the empty column', () => {
+  expect(draw(4, 1, [3, 1], 16)).toBe('1 2 3');
+  expect(draw(9, 1, [8, 7, 1], 19)).toBe('1 +5 7 8');
+});
+
 test('any log fits its room, shows its most important column, and skips none unnoticed', () => {
   for (const [count, width] of cross(range(1, 13), range(12, 46, 3)))
     for (const [min, focus] of cross(range(count), range(count))) {

@@ -78,8 +78,12 @@ export function foldLog(extent: Extent, kept: readonly number[], room: Room): re
   );
   const shown = candidates.slice(0, 1);
   for (const column of candidates.slice(1)) {
-    // Where there is room for only one of them, a second entry says more than an empty column.
-    const spareRoom = shown.length > 1 ? SPARE_WIDTH + room.gap : 0;
+    // The empty column gives way to the first few entries, to one that matters, and to one that saves a fold.
+    const isForgotten = column < (extent.forgottenCount ?? 0);
+    const isAmongFirst = shown.length < (isForgotten ? 2 : 3);
+    const savesFold = shown.includes(column - 1);
+    const isNeeded = isAmongFirst || kept.includes(column) || savesFold;
+    const spareRoom = isNeeded ? 0 : SPARE_WIDTH + room.gap;
     const isWanted = kept.includes(column) || shown.includes(column + 1);
     if (isWanted && getFree([...shown, column]) >= spareRoom) shown.push(column);
   }

@@ -1,0 +1,18 @@
+import { explainRun } from '../facts/explainRun';
+import type { BranchRecords } from '../history/branchRecords';
+import type { SessionState } from '../state/state';
+
+/** The slots that the caption is about, the most important first. */
+export function listNamedSlots(state: SessionState, records: BranchRecords): readonly number[] {
+  const { captionTopic, currentSlot, playing } = state;
+  // At full speed no caption can be read, and explaining each frame would cost time.
+  if (captionTopic === 'event' && playing) return [currentSlot];
+  const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
+  // A `min` part has the first slot that is kept, and its caption names the last that is forgotten.
+  const ofParts = parts.flatMap(({ kind, slot }) => {
+    if (slot === undefined) return [];
+    return kind === 'min' ? slot - 1 : slot;
+  });
+  const chosen = explainRun({ ...state, records }).choices.map(({ slot }) => slot);
+  return [...new Set([...ofParts, currentSlot, ...chosen])];
+}
