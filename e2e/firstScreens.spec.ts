@@ -302,7 +302,7 @@ test('the empty sandbox asks for a request once, also with Details', async ({ pa
   await expect(notes).toHaveCount(1);
 });
 
-test('on a laptop, the header and the dock take one row each, with one black button', async ({
+test('on a laptop, the header and the dock’s controls take one row each, with one black button', async ({
   page,
 }) => {
   await page.setViewportSize(WINDOWS[0]);
@@ -311,7 +311,7 @@ test('on a laptop, the header and the dock take one row each, with one black but
   for (const width of [1366, 1280]) {
     await page.setViewportSize({ width, height: 650 });
     expect((await page.getByRole('banner').boundingBox()).height).toBeLessThan(50);
-    expect((await page.getByRole('contentinfo').boundingBox()).height).toBeLessThan(64);
+    expect((await page.getByRole('contentinfo').boundingBox()).height).toBeLessThan(84);
   }
   const black = page.locator('.button-primary');
   await expect(black).toHaveAccessibleName('Put');

@@ -1,4 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
+import { BREAKPOINTS } from '../../ui/breakpoints';
+import { useMediaQuery } from '../../ui/useMediaQuery';
+import { PositionSlider } from './PositionSlider';
 import './dock.css';
 
 interface DockProps {
@@ -8,28 +11,47 @@ interface DockProps {
   readonly keepSending: ReactNode;
   /** The buttons that go back, play and go on. */
   readonly transport: ReactNode;
-  /** The slider, with the buttons for its two ends. */
-  readonly position: ReactNode;
+  /** The buttons for the run's two ends. */
+  readonly toStart: ReactNode;
+  readonly toEnd: ReactNode;
+  /** The buttons that go by single steps, and by a script's slides. */
+  readonly steps?: ReactNode;
+  readonly slides?: ReactNode;
   /** The less common controls. */
   readonly extras: ReactNode;
+  /** The screen needs its height, so the slider gets a row only in a tall window. */
+  readonly savesHeight?: boolean;
 }
 
-/** The controls of a run, in one row where they fit. The sandbox and Present share it. */
-export function Dock({
-  requests,
-  keepSending,
-  transport,
-  position,
-  extras,
-}: DockProps): ReactElement {
+/** The controls of a run, under its slider. The sandbox and Present share it. */
+export function Dock(props: DockProps): ReactElement {
+  const { requests, keepSending, transport, toStart, toEnd, steps, slides, extras } = props;
+  // A phone and a low window cannot spare a row for the slider, so there it stands among the buttons.
+  const isSmall = useMediaQuery(`${BREAKPOINTS.narrow}, ${BREAKPOINTS.short}`);
+  const isTall = useMediaQuery(BREAKPOINTS.tall);
+  const isCompact = isSmall || (props.savesHeight === true && !isTall);
   return (
     <div className="dock-frame">
-      <div className="dock">
+      <div className="dock" data-compact={isCompact}>
         {requests}
         {keepSending}
-        <div className="dock-transport">{transport}</div>
-        <div className="dock-position">{position}</div>
-        <div className="dock-extras">{extras}</div>
+        <div className="dock-transport">
+          {!isCompact && slides}
+          {!isCompact && toStart}
+          {transport}
+          {!isCompact && toEnd}
+          {!isCompact && steps}
+        </div>
+        <div className="dock-position">
+          {isCompact && slides}
+          {isCompact && toStart}
+          <PositionSlider />
+          {isCompact && toEnd}
+        </div>
+        <div className="dock-extras">
+          {isCompact && steps}
+          {extras}
+        </div>
       </div>
     </div>
   );

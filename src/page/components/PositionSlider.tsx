@@ -1,10 +1,14 @@
-import { type CSSProperties, useRef, useState } from 'react';
+import { type CSSProperties, type PointerEvent, useRef, useState } from 'react';
 import { getMainViolationPerStep } from '../../check/mainViolation';
+import { clamp } from '../../lib/geometry';
 import { getForecast } from '../../session/views/forecast';
 import { useSession, useSessionPart } from '../hooks/useSession';
 import { useBranchViolations } from '../hooks/useViolations';
-import { RunMarks } from './RunMarks';
+import { RunMap } from './RunMap';
 import './positionSlider.css';
+
+/** In px, as in positionSlider.css. */
+const THUMB_WIDTH = 16;
 
 /** The event at which a playing run will rest, if the timeline has looked ahead. Otherwise 0. */
 function useForecastEnd(): number {
@@ -16,7 +20,7 @@ function useForecastEnd(): number {
   });
 }
 
-/** A slider with one step per event, and marks for requests, faults, violations and the branch's fork. */
+/** A slider with one step per event, on a map of the run, with marks for violations and the branch's fork. */
 export function PositionSlider() {
   const { seek } = useSessionPart('playback');
   const { markDragStep } = useSessionPart('renderScheduler');
@@ -34,8 +38,18 @@ export function PositionSlider() {
   const [dragValue, setDragValue] = useState(eventIndex);
   const isDragging = slider.current?.matches(':active') === true;
   const value = isDragging ? dragValue : eventIndex;
+  const [pointed, setPointed] = useState<number | null>(null);
+  function point({ currentTarget, clientX }: PointerEvent): void {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    const share = (clientX - left - THUMB_WIDTH / 2) / (width - THUMB_WIDTH);
+    setPointed(Math.round(max * clamp(share, 0, 1)));
+  }
   return (
-    <span className="playback-track" style={{ '--progress': value / max } as CSSProperties}>
+    <span
+      className="playback-track"
+      onPointerLeave={() => setPointed(null)}
+      style={{ '--progress': value / max } as CSSProperties}
+    >
       <input
         ref={slider}
         type="range"
@@ -46,6 +60,7 @@ export function PositionSlider() {
         max={max}
         step={1}
         value={value}
+        onPointerMove={point}
         onPointerDown={() => setDragValue(eventIndex)}
         onChange={({ target }) => {
           const wanted = Number(target.value);
@@ -76,7 +91,7 @@ export function PositionSlider() {
           </svg>
         </svg>
       )}
-      <RunMarks length={max} />
+      <RunMap length={max} current={value} pointed={pointed} onPoint={setPointed} />
     </span>
   );
 }

@@ -7,7 +7,6 @@ import {
 import { ControlsToggle } from '../../page/components/ControlsToggle';
 import { Dock } from '../../page/components/Dock';
 import { DockButton } from '../../page/components/DockButton';
-import { PositionSlider } from '../../page/components/PositionSlider';
 import { useIsNewRun } from '../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../page/hooks/useIsRunOver';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
@@ -27,6 +26,7 @@ export function RunControls({
   readonly presentation: PresentationContext;
 }): ReactElement {
   const { undo } = useSessionPart('actions');
+  const { goToSlide } = useSessionPart('lessonPlayer');
   const title = useSession(({ scenario }) => scenario.title);
   const canUndo = useSession(({ undoable }) => undoable > 0);
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
@@ -42,8 +42,30 @@ export function RunControls({
       <Dock
         requests={hasClients && <RequestBar />}
         keepSending={hasClients && <KeepSendingSwitch />}
+        savesHeight
         transport={<Transport />}
-        position={<Position />}
+        toStart={
+          <DockButton
+            shape="icon"
+            data-command="start"
+            aria-label="Go to start"
+            title="Go to start (Home)"
+            onPress={() => goToSlide(0)}
+          >
+            <ChevronFirst />
+          </DockButton>
+        }
+        toEnd={
+          <DockButton
+            shape="icon"
+            data-command="end"
+            aria-label="Go to end"
+            title="Go to end (End)"
+            onPress={() => goToSlide(Number.POSITIVE_INFINITY)}
+          >
+            <ChevronLast />
+          </DockButton>
+        }
         extras={
           <>
             <NetworkMenu />
@@ -94,33 +116,6 @@ function Transport(): ReactElement {
         onPress={next}
       >
         Next <ChevronRight />
-      </DockButton>
-    </>
-  );
-}
-
-function Position(): ReactElement {
-  const { goToSlide } = useSessionPart('lessonPlayer');
-  return (
-    <>
-      <DockButton
-        shape="icon"
-        data-command="start"
-        aria-label="Go to start"
-        title="Go to start (Home)"
-        onPress={() => goToSlide(0)}
-      >
-        <ChevronFirst />
-      </DockButton>
-      <PositionSlider />
-      <DockButton
-        shape="icon"
-        data-command="end"
-        aria-label="Go to end"
-        title="Go to end (End)"
-        onPress={() => goToSlide(Number.POSITIVE_INFINITY)}
-      >
-        <ChevronLast />
       </DockButton>
     </>
   );

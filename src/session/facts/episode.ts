@@ -5,7 +5,12 @@
 
 import { max } from 'd3-array';
 import { getMessageFateAt, type TracedRequest } from '../history/runTrace';
-import { countSlotEvents, type ServerStanding, type SlotEvent } from '../history/slotTrace';
+import {
+  countSlotEvents,
+  isPresent,
+  type ServerStanding,
+  type SlotEvent,
+} from '../history/slotTrace';
 import { getCutOffByPartition } from '../snapshot/cutOff';
 import { countRequests } from './openRound';
 import type { HistorySource } from './slotHistory';
@@ -16,8 +21,6 @@ const MAX_SLOT_EVENTS = 100;
 
 /** So many slots beside their leader's election show that one phase 1 serves them all. */
 const SLOTS_WITH_ELECTION = 3;
-
-const isPresent = ({ status, isCutOff }: ServerStanding): boolean => status === 'up' && !isCutOff;
 
 /** The first event of the episode that ends at the cursor. */
 export function findEpisodeStart(source: HistorySource): number {

@@ -132,6 +132,9 @@ type Happening = WithoutBase<SlotEvent>;
 const MAX_COUNTED_HOLES = 100;
 const STATUS_KINDS = ['crash', 'restart', 'pause', 'resume'] as const;
 
+export const isPresent = ({ status, isCutOff }: ServerStanding): boolean =>
+  status === 'up' && !isCutOff;
+
 /** How many of the events have happened by this event of the run. */
 export const countSlotEvents = (events: readonly SlotEvent[], eventIndex: number): number =>
   binarySearchFirst(events.length, (i) => (events[i] as SlotEvent).eventIndex > eventIndex);

@@ -12,15 +12,15 @@ import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { CommandButton } from '../../../page/components/CommandButton';
 import { Dock } from '../../../page/components/Dock';
-import { PositionSlider } from '../../../page/components/PositionSlider';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../../page/hooks/useIsRunOver';
-import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { usePageSession, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { showsOnePicture } from '../../../page/layout';
 import { KeepSendingSwitch } from '../../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
+import { openNewRun } from '../../../session/sandbox/newRun';
 import { PlaybackButton } from './PlaybackButton';
 import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
@@ -50,32 +50,46 @@ export function PlaybackBar(): ReactElement {
             <NextPhaseButton />
           </>
         }
-        position={
-          <>
-            <SlideControls />
-            <PlaybackButton command="start">
-              <ChevronFirst />
-            </PlaybackButton>
-            <PositionSlider />
-            <PlaybackButton command="end">
-              <ChevronLast />
-            </PlaybackButton>
-          </>
+        toStart={
+          <PlaybackButton command="start">
+            <ChevronFirst />
+          </PlaybackButton>
         }
-        extras={
+        toEnd={
+          <PlaybackButton command="end">
+            <ChevronLast />
+          </PlaybackButton>
+        }
+        slides={<SlideControls />}
+        steps={
           <>
             <PlaybackButton command="step-back">
               <StepBack />
             </PlaybackButton>
             <PlaybackButton command="step">
+              <span className="dock-optional">Step</span>
               <StepForward />
             </PlaybackButton>
+          </>
+        }
+        extras={
+          <>
             <SpeedSelect />
             {!isEditing && <CommandButton command="undo">Undo</CommandButton>}
+            {!isEditing && !isEmbedded && <StartOverButton />}
           </>
         }
       />
     </div>
+  );
+}
+
+function StartOverButton(): ReactElement {
+  const session = usePageSession();
+  return (
+    <button type="button" className="button dock-optional" onClick={() => openNewRun(session, {})}>
+      Start over
+    </button>
   );
 }
 

@@ -1,0 +1,21 @@
+/* Where a branch first decides a slot or a request, also beyond the cursor. */
+
+import { createAppendOnlyIndex, getItemsAt } from '../history/appendOnlyIndex';
+import type { RunTrace, TracedRequest } from '../history/runTrace';
+import type { DecisionEvent, SlotEvent } from '../history/slotTrace';
+
+const isFirstDecision = (event: SlotEvent): event is DecisionEvent =>
+  event.kind === 'decision' && event.isFirst;
+
+const indexByValue = createAppendOnlyIndex((event: SlotEvent) =>
+  isFirstDecision(event) ? event.value : null,
+);
+
+export function findRequestDecision(
+  { slotEvents }: RunTrace,
+  request: TracedRequest,
+): DecisionEvent | undefined {
+  return getItemsAt(slotEvents, indexByValue(slotEvents).get(request.value))
+    .filter(isFirstDecision)
+    .find(({ eventIndex }) => eventIndex >= request.eventIndex);
+}
