@@ -93,11 +93,11 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   const column = await sandbox.findColumn(/^Instance 0: /);
   await page.mouse.move(...column);
   await expect(page.locator(':is(.timeline-pointer, .reason-card) .click-label')).toHaveText(
-    'show the messages of instance 0',
+    'go to instance 0',
   );
   await page.mouse.click(...column);
   await expect(sandbox.pictureChoice('Messages')).toBeChecked();
-  await expect(sandbox.position).toHaveAttribute('aria-valuetext', position);
+  await expect(sandbox.position).not.toHaveAttribute('aria-valuetext', position);
   await sandbox.pointAtArrow(/^accept 1\.S1, S1 to S2, instance 0/);
   await page.mouse.down();
   await page.mouse.up();
@@ -106,6 +106,94 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
 
   await sandbox.put();
   await expect(sandbox.pictureChoice('Instances')).toBeChecked();
+});
+
+test('each of four clicks takes the whole screen to an instance of an outage, and loses nothing', async ({
+  page,
+}) => {
+  test.slow();
+  const sandbox = new Sandbox(page);
+  const log = page.getByRole('region', { name: 'Log' });
+  const getCell = (name) => log.getByRole('gridcell', { name });
+  await sandbox.begin();
+  await sandbox.put(6);
+  await sandbox.lane('S3').click();
+  await sandbox.put(3);
+  await sandbox.lane('S3', 'restart').click();
+  await sandbox.finish();
+  await sandbox.put(11);
+  await page.clock.resume();
+  const latest = await sandbox.position.inputValue();
+  async function clickEarlier(target, pager) {
+    await expect(async () => {
+      if (!(await target.isVisible())) await pager.first().click();
+      await expect(target).toBeVisible({ timeout: 1000 });
+    }).toPass();
+    await target.click({ force: true });
+  }
+  const earlier = log.getByRole('button', { name: /earlier instances/ });
+  const openByLabel = () => sandbox.button('Go to the outcome of a=q').click();
+  const ways = [
+    () => clickEarlier(log.getByRole('columnheader', { name: /^Instance 7\b/ }), earlier),
+    () => clickEarlier(getCell(/^S2, instance 7,/), earlier),
+    openByLabel,
+    async () => {
+      await sandbox.pictureChoice('Instances').click();
+      const value = sandbox
+        .onTimeline(/^Instance 7: /)
+        .locator('.timeline-chip')
+        .first();
+      await clickEarlier(value, page.locator('.column-fold').last());
+    },
+  ];
+  for (const open of ways) {
+    await open();
+    await expect(sandbox.narration).toHaveText(/^a=q was chosen in instance 7.* S3 was down/);
+    await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 7/)).toBeVisible();
+    await expect(getCell(/^S1, instance 7, decided/)).toBeVisible();
+    await expect(getCell('S1, key/value store: a: q')).toBeVisible();
+    await expect(getCell('S3, key/value store: a: w')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'State machines' })).toContainText(
+      /instance 7.*a=q/,
+    );
+    await page.locator('[data-command="previous-phase"]').click();
+    await expect(sandbox.narration).toHaveText('S1 has applied a=q and replies to C1.');
+    await sandbox.button('Back to the latest').click();
+    await expect(sandbox.position).toHaveValue(latest);
+  }
+  await expect(sandbox.pictureChoice('Instances')).toBeChecked();
+  await openByLabel();
+  await sandbox.put();
+  await expect(getCell(/^S3, instance 20, decided/)).toBeVisible();
+  await expect(sandbox.button('Back to the latest')).toBeHidden();
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } });
+
+  test('a second tap on an instance goes there, and a reload keeps the way back', async ({
+    page,
+  }) => {
+    const sandbox = new Sandbox(page);
+    await page.goto('./#view=sandbox');
+    for (const value of 'xy') {
+      await sandbox.button('Put').tap();
+      await sandbox.withControls(() => sandbox.button('Go to end').tap());
+      await expect(sandbox.narration).toContainText(`a=${value} is answered`);
+    }
+    const latest = await sandbox.position.inputValue();
+    const cell = page.getByRole('gridcell', { name: /^S1, instance 0,/ });
+    await cell.tap();
+    await expect(cell).toContainText('go there');
+    await expect(sandbox.position).toHaveValue(latest);
+    await cell.tap();
+    await expect(page).toHaveURL(/round=0-/);
+    await page.reload();
+    await expect(sandbox.narration).toContainText('was chosen in instance 0');
+    await expect(sandbox.position).not.toHaveValue(latest);
+    await sandbox.button('Back to the latest').tap();
+    await expect(sandbox.position).toHaveValue(latest);
+  });
 });
 
 test('a lane between two columns crashes its server just after the left one', async ({ page }) => {
@@ -142,7 +230,7 @@ test('the keyboard goes through the columns, opens one, and crashes a server aft
   await expect(sandbox.narration).toContainText('was chosen in instance 1');
   await expect(page).toHaveURL(/picture=instances&round=1-\d+$/);
 
-  await sandbox.pictureChoice('Instances').click();
+  await sandbox.button('Back to the latest').click();
   await sandbox.lane('S2').focus();
   for (const key of ['ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
   await sandbox.finish();
@@ -258,7 +346,7 @@ test.describe('on a phone', () => {
     await label.tap();
     await expect(sandbox.onTimeline(/^\d later instances$/)).toBeVisible();
     await page.touchscreen.tap(...(await sandbox.findColumn(/^Instance 2: /)));
-    await expect(label).toHaveText('show the messages of instance 2');
+    await expect(label).toHaveText('go to instance 2');
     await label.tap();
     await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 2/)).toBeVisible();
   });

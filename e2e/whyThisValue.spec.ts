@@ -7,12 +7,14 @@ for (const [width, height] of [
   [390, 844],
   [844, 390],
 ] as const) {
-  test(`at ${width}x${height}, Enter on a slot’s heading shows its votes`, async ({ page }) => {
+  test(`at ${width}x${height}, Enter on a slot’s heading leads to its votes`, async ({ page }) => {
     const scope = new Paxoscope(page);
     await page.setViewportSize({ width, height });
     await page.goto('./#view=sandbox&paused&scenario=lost-decision');
     await scope.toEnd();
     await page.getByRole('columnheader', { name: 'Instance 0' }).press('Enter');
+    await expect(scope.narration).toContainText('was chosen in instance 0');
+    await scope.button('Why this value?').press('Enter');
     const dialog = page.getByRole('dialog', { name: 'Instance 0: why this value?' });
     await expect(dialog.getByRole('columnheader', { name: 'S3' })).toBeInViewport();
     await expect(dialog.getByRole('list', { name: 'Ballots' })).toContainText('was free');
@@ -20,7 +22,7 @@ for (const [width, height] of [
     expect((await axe(page).include('dialog').analyze()).violations).toEqual([]);
 
     await page.keyboard.press('Escape');
-    await expect(page.getByRole('columnheader', { name: 'Instance 0' })).toBeFocused();
+    await expect(scope.button('Why this value?')).toBeFocused();
     await expect(scope.panel('Inspector')).toHaveCount(0);
   });
 }

@@ -16,6 +16,7 @@ import type { RunLoader } from './playback/runLoader';
 import { createRunLoader } from './playback/runLoader';
 import { createSessionCore, type SessionCore, type SessionOptions } from './playback/sessionCore';
 import { createUserActions, type UserActions } from './playback/userActions';
+import { createVisits, type Visits } from './playback/visits';
 import { getEventSummary } from './sentences/eventSummary';
 import { getHighestSlot } from './snapshot/logCells';
 import { isSameTarget, type SelectionTarget } from './snapshot/selectionTarget';
@@ -34,6 +35,7 @@ export interface Session extends Pick<RunLoader, 'openRunPath' | 'isPartlyLoaded
   readonly clock: VirtualClock;
   readonly renderScheduler: RenderScheduler;
   readonly playback: PlaybackControls;
+  readonly visits: Visits;
   readonly lesson: LessonNavigation;
   readonly lessonPlayer: LessonPlayer;
   readonly exercise: ExercisePlayer;
@@ -105,6 +107,7 @@ export function createSession(
   const playback = createPlayback(core, (captionTopic = store.getState().captionTopic) =>
     (options.getCaption ?? getCaption)({ ...store.getState(), captionTopic }, record),
   );
+  const visits = createVisits(core, playback);
   const loader = createRunLoader(core);
   const lesson = createLessonNavigation(core);
   const exercise = createExercisePlayer(core);
@@ -151,6 +154,7 @@ export function createSession(
     clock: core.clock,
     renderScheduler: createRenderScheduler(core, options.frames),
     playback,
+    visits,
     lesson,
     lessonPlayer: createLessonPlayer(core, {
       lesson,
@@ -193,11 +197,14 @@ export function createSession(
     choosePicture,
     lookAt,
     showDrawing({ picture, round }) {
-      const { eventIndex, snapshot } = branch();
+      const { eventIndex, length, snapshot } = branch();
       if (picture) choosePicture(picture);
       if (round === 'latest') lookAt({ showsMessages: true });
       else if (round && round.lastStep <= eventIndex && round.slot <= getHighestSlot(snapshot))
         lookAt({ round, showsMessages: !round.isRedrawn });
+      const isVisit =
+        store.getState().lookBack.round?.lastStep === eventIndex && eventIndex < length;
+      if (isVisit) visits.resume();
     },
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),

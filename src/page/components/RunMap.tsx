@@ -23,7 +23,7 @@ interface RunMapProps {
 
 /** The run's requests, faults and outages along the slider. A click on a label goes there. */
 export function RunMap({ length, current, pointed, onPoint }: RunMapProps): ReactElement {
-  const { playback, record: records } = usePageSession();
+  const { visits, record: records } = usePageSession();
   const [ref, size] = useElementSize<HTMLSpanElement>();
   const { position } = useProtocolTerms();
   const scenario = useSession((state) => state.scenario);
@@ -53,8 +53,8 @@ export function RunMap({ length, current, pointed, onPoint }: RunMapProps): Reac
     width: toShare(to - from),
   });
   function goTo({ request, eventIndex }: MapLabel): void {
-    if (request) playback.goToOutcome(request);
-    else playback.seek(eventIndex, playback.showPhaseCaption);
+    if (request) visits.goToRequest(request);
+    else visits.goToEvent(eventIndex);
   }
   return (
     <span ref={ref} className="run-marks" translate="no">

@@ -83,7 +83,9 @@ export function startAutosave(
     if (moved || isRedrawn || now.selection !== before.selection) scheduleSave();
     else if (!isJsonEqual(getRunPosition(now), getRunPosition(before))) scheduleSave();
     const hasActed = now.undoable > before.undoable || now.redoable > before.redoable;
-    if (hasActed) void save();
+    // The address names an opened round at once, so a reload needs the cursor that goes with it.
+    const hasOpenedRound = now.lookBack.round && now.lookBack.round !== before.lookBack.round;
+    if (hasActed || hasOpenedRound) void save();
   });
   for (const other of others) other.subscribe(scheduleSave);
   storage.onPageHide?.(() => hasMoved && void save());

@@ -5,8 +5,12 @@ import './keepSendingSwitch.css';
 
 /** Keeps the cluster busy. */
 export function KeepSendingSwitch(): ReactElement {
-  const { store, playback } = usePageSession();
+  const { store, playback, visits } = usePageSession();
   const isOn = useStore(store, (state) => state.keepsSending);
+  function toggle(): void {
+    if (!isOn) visits.goBack();
+    playback.setKeepSending(!isOn);
+  }
   return (
     <button
       type="button"
@@ -14,7 +18,7 @@ export function KeepSendingSwitch(): ReactElement {
       className="button button-plain keep-sending"
       title="Keep the cluster busy: each client sends its next request once it has its answer"
       aria-checked={isOn}
-      onClick={() => playback.setKeepSending(!isOn)}
+      onClick={toggle}
     >
       <svg viewBox="0 0 28 16" aria-hidden="true">
         <rect x={0.5} y={0.5} width={27} height={15} rx={7.5} />

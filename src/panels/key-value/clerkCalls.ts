@@ -18,10 +18,10 @@ export interface ClerkCallForm extends RequestOptions {
 const SUGGESTED_VALUES = 'xyzuvwpqrstmn';
 
 /** Each Put or Append of a run gets another value, so that they can be told apart. */
-export function suggestRequestValue({ snapshot, keepsSending }: SessionState): string {
+export function suggestRequestValue({ snapshot, keepsSending, visitOrigin }: SessionState): string {
   // The field would otherwise change by itself, just as the user wants to type in it.
   if (keepsSending) return SUGGESTED_VALUES.charAt(0);
-  const { facts, world } = snapshot;
+  const { facts, world } = visitOrigin?.snapshot ?? snapshot;
   const queued = sum(world.clerks, ({ state }) => state?.context.queue.size ?? 0);
   const written = sum(facts.calls, ({ op }) => Number(op !== 'get'));
   return SUGGESTED_VALUES.charAt((written + queued) % SUGGESTED_VALUES.length);
@@ -33,6 +33,8 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
   if (key === '') return 'A key is missing.';
   if (key.length > MAX_TEXT_LENGTH || form.value.length > MAX_TEXT_LENGTH)
     return `At most ${MAX_TEXT_LENGTH} characters here.`;
+  // A request that is sent during a look at the past must not leave the later ones behind.
+  session.visits.goBack();
   const { clerk, op } = form;
   const value = op === 'get' ? '' : form.value;
   const call = { op, key, value, servers: listServersToTry(session.store.getState(), clerk, form) };

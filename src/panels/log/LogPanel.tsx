@@ -20,8 +20,9 @@ import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { LogMeasures } from '../../ui/diagrams/log/sizes';
 import { getPace } from '../../ui/diagrams/pace';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
-import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
+import { LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
+import { findLogOffer, LOG_OFFER_LABELS } from './logOffers';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
 
@@ -96,6 +97,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const revealColumn = useSession(({ selection, currentSlot }) =>
     selection && selection.kind !== 'server' ? currentSlot - labels.first : null,
   );
+  // A log that was scrolled to find a slot follows the run again once that slot is opened.
+  const openedColumn = useSession(({ lookBack: { round } }) => round && round.slot - labels.first);
   const model = useMemo(
     () =>
       buildLogModel({
@@ -131,28 +134,30 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     [session],
   );
   const hasDetails = useHasDetails();
-  const hovered = useSession(({ hover }) => (hover?.kind === 'cell' ? hover : null));
-  const renderCellLabel = (server: number, seq: number): ReactNode => {
-    const offer =
-      hovered?.server === server && hovered.seq === seq && findCellOffer(snapshot, server, seq);
+  const hovered = useSession(({ hover }) => (hover && 'seq' in hover ? hover : null));
+  function renderClickLabel(row: number | null, slot: number): ReactNode {
+    if (!isSameTarget(hovered, toSelectionTarget({ row, slot }))) return null;
+    const offer = findLogOffer(session.store.getState(), row, slot, hasDetails);
     return (
       offer && (
-        <span className="click-label" aria-hidden="true">
-          {hasDetails && offer !== 'fill' ? 'inspect it' : CELL_OFFER_LABELS[offer]}
+        <span className="click-label" data-offer={offer} aria-hidden="true">
+          {LOG_OFFER_LABELS[offer]}
         </span>
       )
     );
-  };
+  }
   return (
     <LogGrid
       model={model}
       density="compact"
       showsTitle={!isDetailed}
       rows={rows}
-      renderCellOverlay={renderCellLabel}
+      renderCellOverlay={renderClickLabel}
+      renderNumberOverlay={(slot) => renderClickLabel(null, slot)}
       pace={getPace(speed, phase !== null)}
       folds
       keptColumns={keptColumns}
+      focusColumn={openedColumn}
       revealColumn={revealColumn}
       actions={actions}
     />

@@ -1,6 +1,6 @@
 import { LocateFixed } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
+import { useSession, useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { updateDetails } from '../../page/layout';
 import { MenuItem } from '../../ui/Menu';
@@ -8,7 +8,8 @@ import type { TimelineView } from './useTimelineView';
 
 /** Returns to the present after the user has panned away from it. */
 export function FollowButton({ view }: { readonly view: TimelineView }): ReactNode {
-  if (view.isFollowing) return null;
+  const isVisiting = useSession(({ visitOrigin }) => visitOrigin !== null);
+  if (view.isFollowing || isVisiting) return null;
   return (
     <button type="button" className="button button-link" onClick={view.follow}>
       <LocateFixed size={14} aria-hidden="true" /> Follow

@@ -1,5 +1,7 @@
+import { useHasDetails, usePageSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PictureName } from '../../session/facts/pictures';
+import { canVisitSlot } from '../../session/state/visit';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import type { TimelineAction } from '../../ui/diagrams/timeline/useTimelinePointer';
 import type { TimelineView } from './useTimelineView';
@@ -10,12 +12,17 @@ export function useColumnClicks(
   picture: PictureName,
 ): (target: TimelineTarget) => TimelineAction | null {
   const { position } = useProtocolTerms();
+  const { store, visits, select } = usePageSession();
+  const hasDetails = useHasDetails();
   return (target) => {
     if (target.kind === 'column') {
-      const { slot, step } = target;
+      const { slot, step, isDecision } = target;
+      if (hasDetails && isDecision)
+        return { label: 'inspect it', perform: () => select({ kind: 'instance', seq: slot }) };
+      const verb = canVisitSlot(store.getState(), slot) ? 'go to' : 'show the messages of';
       return {
-        label: `show the messages of ${position} ${slot}`,
-        perform: () => view.openColumn(slot, step),
+        label: `${verb} ${position} ${slot}`,
+        perform: () => visits.goToSlot(slot, isDecision ? undefined : step),
       };
     }
     if (target.kind !== 'fold') return null;

@@ -12,7 +12,6 @@ import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { useSession } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { useColumnClicks } from '../../panels/timeline/useColumnClicks';
 import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
 import { useTimelineView } from '../../panels/timeline/useTimelineView';
@@ -109,10 +108,15 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
   const clicks = useTimelineClicks();
   const motion = useTimelineMotion();
-  const getColumnAction = useColumnClicks(view, picture);
-  // Home has no switch that would lead back from another picture, so its folds take no clicks.
-  const getAction = (target: TimelineTarget): TimelineAction | null =>
-    (target.kind === 'column' ? getColumnAction(target) : clicks.getAction?.(target)) ?? null;
+  const { position } = useProtocolTerms();
+  // Home has no controls that would lead back, so a column opens in place and a fold takes no clicks.
+  function getAction(target: TimelineTarget): TimelineAction | null {
+    if (target.kind !== 'column') return clicks.getAction?.(target) ?? null;
+    return {
+      label: `show the messages of ${position} ${target.slot}`,
+      perform: () => view.openColumn(target.slot, target.step),
+    };
+  }
   return (
     // A finger that comes down on an arrow may only want to scroll.
     <section aria-label="Timeline" onPointerCancel={() => run.setPointing(false)}>

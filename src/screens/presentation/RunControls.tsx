@@ -7,6 +7,7 @@ import {
 import { ControlsToggle } from '../../page/components/ControlsToggle';
 import { Dock } from '../../page/components/Dock';
 import { DockButton } from '../../page/components/DockButton';
+import { BackToLatestButton } from '../../page/components/VisitButtons';
 import { useIsNewRun } from '../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../page/hooks/useIsRunOver';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
@@ -36,6 +37,7 @@ export function RunControls({
       <h1 className="visually-hidden">{title}</h1>
       <div className="presented-run-tools">
         <PictureSwitch offersCluster />
+        <BackToLatestButton />
         <NetworkFaults />
         <PresentationTools presentation={presentation} />
       </div>

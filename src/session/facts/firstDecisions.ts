@@ -19,3 +19,14 @@ export function findRequestDecision(
     .filter(isFirstDecision)
     .find(({ eventIndex }) => eventIndex >= request.eventIndex);
 }
+
+const indexBySlot = createAppendOnlyIndex((event: SlotEvent) =>
+  isFirstDecision(event) ? event.slot : null,
+);
+
+export function findSlotDecision(
+  { slotEvents }: RunTrace,
+  slot: number,
+): DecisionEvent | undefined {
+  return getItemsAt(slotEvents, indexBySlot(slotEvents).get(slot)).find(isFirstDecision);
+}

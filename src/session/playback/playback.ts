@@ -201,7 +201,6 @@ export function createPlayback(
   }
 
   function goToOutcome({ eventIndex, call }: TracedRequest): void {
-    const wasWaiting = getMode() !== 'paused';
     let found: Stop | null = null;
     for (const stop of getStops(cursorAt(branch(), eventIndex))) {
       if (stop.step.eventIndex < eventIndex) continue;
@@ -216,7 +215,6 @@ export function createPlayback(
       if (!isOpen) break;
     }
     if (found) goToStop(core, found);
-    if (wasWaiting) player.send({ type: 'REST' });
   }
 
   /** Replays from the nearest cached snapshot, one chunk per frame. */

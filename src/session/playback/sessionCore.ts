@@ -28,6 +28,7 @@ import { FOLLOWING, getRemainingLookBack } from '../state/lookBack';
 import { DEFAULT_PREFERENCES, type PreferenceStorage } from '../state/preferences';
 import { DEFAULT_REQUEST_OPTIONS } from '../state/requestOptions';
 import type { CaptionTopic, Problem, SessionState } from '../state/state';
+import { endsVisit } from '../state/visit';
 import { createVirtualClock, type FrameScheduler } from './clock';
 import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchController';
 import { createPlayer } from './player';
@@ -81,6 +82,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     hover: null,
     picture: null,
     lookBack: FOLLOWING,
+    visitOrigin: null,
     unfolded: null,
     toast: null,
     problem: null,
@@ -153,6 +155,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     if (now.playing && now.isPlayedByHand) store.setState({ isPlayedByHand: false });
     const lookBack = getRemainingLookBack(now, before);
     if (lookBack !== now.lookBack) changeView({ lookBack });
+    if (endsVisit(now, before)) store.setState({ visitOrigin: null });
   });
 
   /** Ends playback, and lets the caption say what came of the run. */

@@ -59,6 +59,12 @@ export type OpenDialog =
 /** What the sandbox's caption describes. Moving the cursor by hand makes it the event at the cursor. */
 export type CaptionTopic = 'event' | 'newRun' | 'outcome' | Milestone;
 
+/** What was on the screen before a click took it to another moment. */
+export type VisitOrigin = Pick<
+  SessionState,
+  'eventIndex' | 'snapshot' | 'captionTopic' | 'picture' | 'lookBack' | 'player'
+>;
+
 /** Everything that views render. Plain data, replaced by the session's actions. */
 export interface SessionState {
   readonly scenarioId: string | null;
@@ -95,6 +101,7 @@ export interface SessionState {
   /** The picture that the user chose for this run; null leaves the choice to the product. */
   readonly picture: PictureName | null;
   readonly lookBack: LookBack;
+  readonly visitOrigin: VisitOrigin | null;
   /** The current slot, which the log, the server cards, the machines and *Why this value?* are about. */
   readonly currentSlot: number;
   /** The server to show as separate roles. `getExpandedServer` checks whether that is possible. */

@@ -78,7 +78,10 @@ function describeTopic(
   const { captionTopic, player, eventIndex, narration, preferences } = state;
   const { round } = state.lookBack;
   if (round)
-    return renderPhrase(describeOpenedRound(round, state.snapshot, record), preferences.words);
+    return renderPhrase(
+      describeOpenedRound(round, { ...state, records: record }),
+      preferences.words,
+    );
   if (state.keepsSending && isAutoplayOn(player))
     return renderPhrase(
       describeBusyCluster({ ...state, records: record }, state.speed),

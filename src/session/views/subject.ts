@@ -1,4 +1,5 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
@@ -117,6 +118,13 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
     describedEvent,
     isPinned: false,
   };
+  const proposingRole = getProtocol(snapshot.protocol).hasLeader ? 'leader' : 'proposer';
+  // After a click on a slot, the caption is about the ballot that got its value chosen.
+  if (state.lookBack.round?.lastStep === eventIndex) {
+    const [choice] = getSlotFacts(snapshot.facts, currentSlot).chosen;
+    const winner = choice?.ballot.server ?? getFollowedProposer(snapshot, currentSlot);
+    return { ...subject, server: winner, seq: currentSlot, role: proposingRole };
+  }
   // An event that the user has stepped onto keeps its own code.
   const isSteppedCode =
     captionTopic === 'event' && isAboutServer && !isScriptCaption(state, records);
@@ -125,7 +133,6 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
     return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
   const isAboutEvent =
     outcome !== undefined && (server === actor || (!mainPart && !hasLastingCaption));
-  const proposingRole = getProtocol(snapshot.protocol).hasLeader ? 'leader' : 'proposer';
   return {
     ...subject,
     role: isAboutEvent ? findEventRole(outcome, mainPart?.kind) : proposingRole,

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
+import { BackToLatestButton, GoThereButton } from '../../../page/components/VisitButtons';
 import { WayBackButton } from '../../../page/course/WayBackButton';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
@@ -40,6 +41,8 @@ export function CaptionTools(): ReactElement {
         {!isEmbedded && <WayBackButton />}
         {!isEmbedded && <NetworkFaults />}
         {hasTimeline && <FollowButton view={view} />}
+        <GoThereButton />
+        <BackToLatestButton />
         <BranchesPopover />
         {showsOnePicture && !isNewRun && <ExplainValueButton />}
         <SafetyStatus />

@@ -11,8 +11,10 @@ const MARGIN = 0.15;
 const contains = (box: Box, { x, y }: Point): boolean =>
   boxesOverlap(box, { x: x - MARGIN, y: y - MARGIN, width: 2 * MARGIN, height: 2 * MARGIN });
 
-export const getColumnTarget = ({ slot, lastStep }: Column): TimelineTarget | null =>
-  slot === undefined ? null : { kind: 'column', slot, step: lastStep };
+export const getColumnTarget = ({ slot, lastStep, group }: Column): TimelineTarget | null =>
+  slot === undefined
+    ? null
+    : { kind: 'column', slot, step: lastStep, isDecision: group === String(slot) };
 
 export function getMarkTarget({ message, own, lane }: ColumnMark): TimelineTarget | null {
   if (message) return { kind: 'arrow', id: message.id };

@@ -59,6 +59,7 @@ function renderHeadings(context: RowContext): ReactNode {
               <span className="log-term">{`${model.slotTerm} `}</span>
             )}
             {column.heading ?? column.slot}
+            {context.overlays.renderNumberOverlay?.(column.slot)}
           </div>
         ),
       )}

@@ -11,6 +11,7 @@ import type { CellRole, GetCellProps, GridCellProps } from './useGridFocus';
 /** What is laid over a cell, a server's name or a field, such as a button. */
 export interface LogOverlays {
   renderCellOverlay?(row: number, slot: number): ReactNode;
+  renderNumberOverlay?(slot: number): ReactNode;
   renderNameOverlay?(row: number): ReactNode;
   renderFieldOverlay?(row: number, field: number): ReactNode;
 }

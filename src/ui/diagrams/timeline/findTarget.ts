@@ -18,7 +18,13 @@ export type TimelineTarget =
   | { readonly kind: 'arrow'; readonly id: number }
   | { readonly kind: 'lane'; readonly lane: number; readonly step: number }
   | { readonly kind: 'ownMark'; readonly lane: number; readonly step: number }
-  | { readonly kind: 'column'; readonly slot: number; readonly step: number }
+  | {
+      readonly kind: 'column';
+      readonly slot: number;
+      readonly step: number;
+      /** It stands for the slot's decision, and not for an attempt, a phase or a catch-up. */
+      readonly isDecision?: boolean;
+    }
   | { readonly kind: 'fold'; readonly direction: -1 | 1; readonly pannedBy: number };
 
 /** A place in the plot, and how close to an arrow or a lane it has to be. All in em. */
