@@ -59,14 +59,14 @@ function isRoundOpener(events: readonly SlotEvent[]): (event: SlotEvent) => bool
     events.findLast(({ kind }) => kind === 'restart' || kind === 'network')?.eventIndex ?? Infinity;
   return (event) => {
     const isCatchUp = event.kind === 'decision' && !event.isFirst && event.eventIndex > repairedAt;
-    const isProposedSince = events.some(
+    const hasRoundSince = events.some(
       (other) =>
-        other.kind === 'proposal' &&
+        (other.kind === 'proposal' || (other.kind === 'decision' && other.isFirst)) &&
         isCatchUp &&
         other.slot === event.slot &&
         other.eventIndex > repairedAt,
     );
-    return event.kind === 'proposal' || (isCatchUp && !isProposedSince);
+    return event.kind === 'proposal' || (isCatchUp && !hasRoundSince);
   };
 }
 
