@@ -59,6 +59,12 @@ describe.each(PROTOCOL_NAMES)('the columns beside a round in %s', (protocol) => 
       run.act(repair);
       finish(run);
       expect(getNames(run).join()).toMatch(/crashed|partition/);
+      const [faultAt, repairAt] = run.state().trace.actions;
+      const missed = getColumns(run).filter(
+        ({ group, firstStep }) => group && firstStep > faultAt && firstStep < repairAt,
+      );
+      expect(missed.length).toBeGreaterThan(2);
+      expect(missed.flatMap(({ marks }) => marks.map(({ lane }) => lane))).not.toContain(node);
 
       put(run, 2);
       expect(getNames(run).join()).not.toMatch(/crashed|restarted|Network|catches up/);

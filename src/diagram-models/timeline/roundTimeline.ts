@@ -4,7 +4,7 @@ import { getStanding } from '../../session/facts/busyRunQueries';
 import { countRequests, findRoundStart } from '../../session/facts/openRound';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
 import { isUnscripted } from '../../session/history/slides';
-import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
+import { countSlotEvents, isPresent, type SlotEvent } from '../../session/history/slotTrace';
 import { getHighestSlot } from '../../session/snapshot/logCells';
 import { microsToMs } from '../../sim/time';
 import type { Stretch } from '../../ui/diagrams/columns/model';
@@ -89,9 +89,10 @@ export function buildRoundTimeline(
   function belongsToRound(event: SlotEvent): boolean {
     if (event.eventIndex < model.firstStep) return false;
     if (!('slot' in event) || event.slot === slot) return true;
-    // In a column, this decision would stand before the restart that made it possible.
-    const wasDown = standing.servers[event.server - 1]?.status !== 'up';
-    if (wasDown && event.kind === 'decision' && !event.isFirst) return true;
+    // In a column, this decision would stand before the repair that made it possible.
+    const server = standing.servers[event.server - 1];
+    const wasAbsent = server !== undefined && !isPresent(server);
+    if (wasAbsent && event.kind === 'decision' && !event.isFirst) return true;
     return isScripted && slot !== null && event.slot > slot;
   }
   // Beside the first request, the thick lane shows the leader, and a click beside its column would undo
