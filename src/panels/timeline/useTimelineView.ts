@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import { findStepAfterMessages } from '../../diagram-models/timeline/visibleEvents';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { findRoundEnd } from '../../session/facts/openRound';
 import type { TimelineFilter } from '../../session/facts/traceSelections';
 import { FOLLOWING, isLookingBack } from '../../session/state/lookBack';
 import type { Spacing } from '../../ui/diagrams/timeline/layout';
@@ -57,11 +56,6 @@ export function useTimelineView() {
     lookAt,
     follow: (): void => lookAt(FOLLOWING),
     showPicture,
-    /** Shows the messages of the round that a slot was in at this event. */
-    openColumn(slot: number, step: number): void {
-      const lastStep = findRoundEnd(store.getState(), slot, step);
-      lookAt({ ...FOLLOWING, round: { slot, lastStep }, showsMessages: true });
-    },
     /** Shows the run up to the cursor at this zoom. */
     zoomAtCursor(zoom: number): void {
       update({ zoom });

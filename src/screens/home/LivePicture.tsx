@@ -9,13 +9,13 @@ import {
 import { getFocusedLanes, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
-import { useSession } from '../../page/hooks/useSession';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
-import { useTimelineView } from '../../panels/timeline/useTimelineView';
 import { choosePicture } from '../../session/facts/choosePicture';
+import { findRoundEnd } from '../../session/facts/openRound';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
 import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
@@ -100,9 +100,10 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
 
 function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const source = useTimelineSource();
-  const view = useTimelineView();
-  const openSlot = view.round?.slot;
-  const lastStep = view.round?.lastStep;
+  const lookAt = useSessionPart('lookAt');
+  const round = useSession(({ lookBack }) => lookBack.round);
+  const openSlot = round?.slot;
+  const lastStep = round?.lastStep;
   const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
   const options = useMemo(() => ({ ...ROUND_OPTIONS, openSlot, lastStep }), [openSlot, lastStep]);
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
@@ -112,9 +113,10 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   // Home has no controls that would lead back, so a column opens in place and a fold takes no clicks.
   function getAction(target: TimelineTarget): TimelineAction | null {
     if (target.kind !== 'column') return clicks.getAction?.(target) ?? null;
+    const opened = { slot: target.slot, lastStep: findRoundEnd(source, target.slot, target.step) };
     return {
       label: `show the messages of ${position} ${target.slot}`,
-      perform: () => view.openColumn(target.slot, target.step),
+      perform: () => lookAt({ round: opened, showsMessages: true }),
     };
   }
   return (
