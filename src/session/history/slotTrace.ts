@@ -194,7 +194,7 @@ export function findSlotEvents(
 }
 
 const isAbsent = (server: ServerStanding | undefined): boolean =>
-  server !== undefined && (server.status !== 'up' || server.isCutOff);
+  server !== undefined && !isPresent(server);
 
 function updateReturns(
   { eventIndex, after }: MarkedStep,
