@@ -126,13 +126,13 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
     return { ...subject, server: winner, seq: currentSlot, role: proposingRole };
   }
   // An event that the user has stepped onto keeps its own code.
-  const isSteppedCode =
-    captionTopic === 'event' && isAboutServer && !isScriptCaption(state, records);
+  const isNarrated = state.lesson.stepping === 'events' && isScriptCaption(state, records);
+const isSteppedCode = captionTopic === 'event' && isAboutServer && !isNarrated;
   const observer = isSteppedCode ? null : findMinObserver(state, records);
   if (observer !== null)
     return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
   const isAboutEvent =
-    outcome !== undefined && (server === actor || (!mainPart && !hasLastingCaption));
+    outcome !== undefined && (server === actor || (!mainPart && !hasLastingCaption && !isNarrated));
   return {
     ...subject,
     role: isAboutEvent ? findEventRole(outcome, mainPart?.kind) : proposingRole,
