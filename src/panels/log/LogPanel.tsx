@@ -75,10 +75,12 @@ export function useLogMeasures(): LogMeasures {
     useShallow((state) => {
       const { snapshot, scenario, preferences } = state;
       const options = getOptions({ ...choice, fields });
-      return measureRunningLog(
+      const measures = measureRunningLog(
         { snapshot, scenario, labels, showsChosen: preferences.observer, ...options },
         state,
       );
+      // Scripts look for the latest slots' cells, and that timeline has no columns or tallies to lose.
+      return choice.isDetailed ? { ...measures, compactWidth: measures.minWidth } : measures;
     }),
   );
 }
