@@ -108,8 +108,8 @@ test.describe('on a phone', () => {
 
     const getTop = async () => (await page.locator('.timeline').boundingBox())?.y ?? 0;
     const top = await getTop();
-    await touch((t) => [{ x, y: y + 150 * t }]);
-    await expect.poll(getTop).toBeGreaterThan(top + 50);
+    await touch((t) => [{ x, y: y - 150 * t }]);
+    await expect.poll(getTop).toBeLessThan(top - 50);
   });
 });
 

@@ -159,16 +159,16 @@ describe('running under another protocol', () => {
 });
 
 describe('comparing', () => {
-  test('reports this run at once and the others frame by frame', async () => {
+  test('reports every variant frame by frame', async () => {
     const { session, state, frames } = await openTestPage('scenario=multi/duel-retry');
     session.playback.goToEnd();
     const results: ComparisonResult[] = [];
     compareProtocolVariants(session, (compared) => results.push(compared));
-    await expect.poll(() => results).toHaveLength(1);
-    expect(results.map(({ variant }) => variant.preemption)).toEqual(['retry']);
-    expect(results[0]?.counters.phaseOneRuns).toBeGreaterThan(50);
+    expect(results).toEqual([]);
     let count = 1;
     while (frames(1)) count++;
+    const own = results.find(({ variant }) => variantOf({ cluster: variant }) === 'multi retry');
+    expect(own?.counters.phaseOneRuns).toBeGreaterThan(50);
     expect(count).toBeGreaterThan(3);
     expect(new Set(results.map(({ variant }) => variant))).toEqual(new Set(COMPARED_VARIANTS));
     for (const { until } of results) expect(until).toBe(state().snapshot.world.now);
@@ -179,7 +179,7 @@ describe('comparing', () => {
     session.playback.goToEnd();
     const results: ComparisonResult[] = [];
     const stop = compareProtocolVariants(session, (compared) => results.push(compared));
-    await expect.poll(() => results).toHaveLength(1);
+    while (results.length === 0 && frames(1));
     stop();
     expect(frames(5)).toBe(false);
     expect(results).toHaveLength(1);
@@ -192,10 +192,13 @@ describe('comparing', () => {
     const before = state();
     const results: ComparisonResult[] = [];
     compareProtocolVariants(session, (compared) => results.push(compared));
-    await expect.poll(() => results).toHaveLength(1);
     while (frames(1));
     expect(results).toHaveLength(COMPARED_VARIANTS.length);
-    for (const { until } of results) expect(until).toBe(before.snapshot.world.now);
+    // The request that is open at the cursor may finish, but no later one is sent.
+    for (const { until, calls } of results) {
+      expect(until).toBeGreaterThanOrEqual(before.snapshot.world.now);
+      expect(calls).toBe(before.snapshot.facts.calls.length);
+    }
     expect(state()).toBe(before);
   });
 });

@@ -30,9 +30,18 @@ export function Dock(props: DockProps): ReactElement {
   const isSmall = useMediaQuery(`${BREAKPOINTS.narrow}, ${BREAKPOINTS.short}`);
   const isTall = useMediaQuery(BREAKPOINTS.tall);
   const isCompact = isSmall || (props.savesHeight === true && !isTall);
+  const position = (
+    <div className="dock-position">
+      {isCompact && slides}
+      {isCompact && toStart}
+      <PositionSlider />
+      {isCompact && toEnd}
+    </div>
+  );
   return (
     <div className="dock-frame">
       <div className="dock" data-compact={isCompact}>
+        {!isCompact && position}
         {requests}
         {keepSending}
         <div className="dock-transport">
@@ -42,12 +51,7 @@ export function Dock(props: DockProps): ReactElement {
           {!isCompact && toEnd}
           {!isCompact && steps}
         </div>
-        <div className="dock-position">
-          {isCompact && slides}
-          {isCompact && toStart}
-          <PositionSlider />
-          {isCompact && toEnd}
-        </div>
+        {isCompact && position}
         <div className="dock-extras">
           {isCompact && steps}
           {extras}

@@ -1,5 +1,4 @@
 import type { ReactElement } from 'react';
-import { useId } from 'react';
 import { withPerform } from '../../page/clicks/clickActions';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { getCommand } from '../../page/commands/command';
@@ -42,8 +41,8 @@ export function InFlightList({ hasNames }: InFlightListProps): ReactElement {
   return (
     <>
       <p className="in-flight-count">
-        {messages.length > 0 ? `${messages.length} in flight` : 'Nothing in flight'}
-        {isPlayedByHand && ' · by hand until you press Play'}
+        <span>{messages.length > 0 ? `${messages.length} in flight` : 'Nothing in flight'}</span>
+        {isPlayedByHand && <span> · by hand until you press Play</span>}
       </p>
       {/* The run pauses at the press, or the row could hold another message by the time of the click. */}
       <ul
@@ -76,7 +75,7 @@ function MessageRow({ envelope, shownSlot, hasNames }: MessageRowProps): ReactEl
   const deliver = getCommand(MESSAGE_COMMANDS, 'deliver');
   const canDeliver = useSession(({ snapshot }) => deliver.isEnabled(snapshot, id));
   const isSelected = useSession(({ selection }) => isSameTarget(selection, target));
-  const labelId = useId();
+  const labelId = `in-flight-message-${id}`;
   const byHand = withPerform(session, session.actions.performByHand);
   const name = `${text(getMessageTitle(message))} from ${formatAddress(from)} to ${formatAddress(to)}`;
   const slot = getMessageSlot(message) ?? shownSlot;

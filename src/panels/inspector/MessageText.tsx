@@ -32,7 +32,7 @@ export const MessageText = memo(function MessageText({
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts are identified by position
     <Fragment key={i}>
       {i > 0 && ' '}
-      {kind === 'value' ? <ValueChip text={text} styleIndex={styleIndex} /> : text}
+      {kind === 'value' ? <ValueChip text={text} styleIndex={styleIndex} /> : <span>{text}</span>}
     </Fragment>
   ));
 });

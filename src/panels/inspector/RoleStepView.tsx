@@ -47,7 +47,7 @@ export function RoleStepView({ subject, role, showsChart, height }: RoleStepView
     <>
       <p className="step-cause">
         {isIdleProposer ? (
-          text('It did not propose here, and only learned the decision.')
+          <span>{text('It did not propose here, and only learned the decision.')}</span>
         ) : (
           <StepCause subject={subject} step={step} />
         )}
@@ -96,7 +96,9 @@ function StepCause({
   const isDown = useSession(({ snapshot }) => isCrashed(snapshot.world, subject.server));
   const { eventIndex, isEarlier, isLocal } = step;
   if (eventIndex === null)
-    return isDown ? 'It is down: only its disk is left.' : 'It did not run in this step.';
+    return (
+      <span>{isDown ? 'It is down: only its disk is left.' : 'It did not run in this step.'}</span>
+    );
   const isElsewhere =
     isEarlier || eventIndex < subject.firstEvent || eventIndex > subject.lastEvent;
   return (
@@ -109,10 +111,13 @@ function StepCause({
             title="Go to that event"
             onClick={() => playback.seek(eventIndex)}
           >{`${isEarlier ? 'Earlier, at' : 'At'} event ${eventIndex}`}</button>
-          {': '}
+          <span>: </span>
         </>
       )}
-      {isLocal ? 'received its own server’s message' : describeArrival(record, eventIndex)}
+      {/* A translating browser replaces text nodes, so React must replace the whole element. */}
+      <span key={`${eventIndex} ${isLocal}`}>
+        {isLocal ? 'received its own server’s message' : describeArrival(record, eventIndex)}
+      </span>
     </>
   );
 }

@@ -25,7 +25,7 @@ export function StepCode({ role, lines, isEarlier }: StepCodeProps): ReactElemen
           style={{ '--indent': line.indent } as CSSProperties}
         >
           <span>
-            {text(line.text)}
+            <span>{text(line.text)}</span>
             {line.isChanged && (
               <>
                 {' '}
@@ -54,7 +54,7 @@ function StepValue({
   const answer = holds ? 'yes' : 'no';
   return (
     <b className="step-value" data-failure={isFailure}>
-      {holds === undefined ? text : `${text} ${answer}`}
+      <span>{holds === undefined ? text : `${text} ${answer}`}</span>
       {value !== undefined && (
         <>
           {' '}

@@ -33,12 +33,15 @@ export function PlaybackBar(): ReactElement {
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const hasRequests = useStore(layout, showsOnePicture) && hasClients;
   // The editor has an Undo button of its own.
+  // Five lanes on a laptop need the height of the slider's row.
+  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers >= 5);
   const isEditing = useStore(layout, ({ view }) => view === 'write');
   const isEmbedded = useEmbeddedIn() !== null;
   const offersKeepSending = hasRequests || (hasClients && !isEditing && !isEmbedded);
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
       <Dock
+        savesHeight={hasManyLanes}
         requests={hasRequests && <RequestBar />}
         keepSending={offersKeepSending && <KeepSendingSwitch />}
         transport={

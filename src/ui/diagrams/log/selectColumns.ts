@@ -20,7 +20,7 @@ export interface Track {
   readonly width: number;
 }
 
-type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap'>;
+type Room = Pick<LogLayout, 'hasRowLabels' | 'slotsWidth' | 'cellWidth' | 'gap'>;
 type Extent = Pick<LogGridModel, 'columnCount' | 'forgottenCount'>;
 
 const toTrack = (column: number, width: number): Track => ({
@@ -82,7 +82,9 @@ export function foldLog(extent: Extent, kept: readonly number[], room: Room): re
     const isForgotten = column < (extent.forgottenCount ?? 0);
     const isAmongFirst = shown.length < (isForgotten ? 2 : 3);
     const savesFold = shown.includes(column - 1);
-    const isNeeded = isAmongFirst || kept.includes(column) || savesFold;
+    // Without labels under the rows, Min is named in the head, which chosen values could fill.
+    const headNeedsRoom = room.hasRowLabels === false;
+    const isNeeded = isAmongFirst || (!headNeedsRoom && (kept.includes(column) || savesFold));
     const spareRoom = isNeeded ? 0 : SPARE_WIDTH + room.gap;
     const isWanted = kept.includes(column) || shown.includes(column + 1);
     if (isWanted && getFree([...shown, column]) >= spareRoom) shown.push(column);
