@@ -289,7 +289,7 @@ test('a chip shows its request’s answer, also if another request was queued be
   run.call();
   run.call(0, 'put', 'y');
   run.rest();
-  run.session.playback.goToOutcome(run.state().trace.requests[0]);
+  run.session.visits.goToRequest(run.state().trace.requests[0]);
   expect([run.caption(), run.state().player]).toEqual([
     expect.stringContaining('a=x is answered'),
     'resting',
