@@ -284,16 +284,18 @@ test('five ordinary demos take at most 65 presses in all', () => {
   expect(presses).toBeLessThanOrEqual(65);
 });
 
-test('a chip shows its request’s answer, also if another request was queued behind it', () => {
+test('a request leads to its own round and answer, also if another request was queued behind it', () => {
   const run = openRun({});
   run.call();
   run.call(0, 'put', 'y');
   run.rest();
   run.session.visits.goToRequest(run.state().trace.requests[0]);
   expect([run.caption(), run.state().player]).toEqual([
-    expect.stringContaining('a=x is answered'),
+    'a=x was chosen in instance 0, in ballot 1.S1.',
     'resting',
   ]);
+  run.session.playback.goToOutcome(run.state().trace.requests[0]);
+  expect(run.caption()).toContain('a=x is answered');
 });
 
 test('a leader’s garbage collection names the slot that it forgets', () => {
