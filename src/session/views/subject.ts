@@ -127,7 +127,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   }
   // An event that the user has stepped onto keeps its own code.
   const isNarrated = state.lesson.stepping === 'events' && isScriptCaption(state, records);
-const isSteppedCode = captionTopic === 'event' && isAboutServer && !isNarrated;
+  const isSteppedCode = captionTopic === 'event' && isAboutServer && !isNarrated;
   const observer = isSteppedCode ? null : findMinObserver(state, records);
   if (observer !== null)
     return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
