@@ -11,10 +11,9 @@ import {
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
 import { clamp } from '../../lib/geometry';
-import type { ClickAction, ClickActions } from '../../page/clicks/clickActions';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
+import { DETAILS_CLICKS } from '../../page/clicks/detailsClicks';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
-import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
@@ -56,18 +55,6 @@ const HELP =
   'Each server has a lane, each message is an arrow or a mark in a column, and time runs to the right. Tab reaches the messages and columns, and the up and down arrows move between them. Enter on a column shows its messages. ' +
   'Enter drops a message or lets a dropped one arrive, and Shift+Enter selects it. On a server’s name, Enter crashes or restarts it, and the up and down arrows pick an earlier moment for that. ' +
   'Shift with left or right pans, plus and minus zoom, and 0 shows the whole run.';
-
-/** With Details open, a click on the past selects it for the inspector. */
-const DETAILS_CLICKS: ClickActions = {
-  ...SANDBOX_CLICKS,
-  atPastMessage: (_, { id }) => inspect('inspect it', { kind: 'message', id }),
-  atMoment: () => null,
-};
-
-const inspect = (label: string, target: SelectionTarget): ClickAction => ({
-  label,
-  perform: (session) => SELECT_COMMAND.perform(session, target),
-});
 
 const MIN_MESSAGES = 12;
 const MESSAGES_PER_KEY_PRESS = 3;

@@ -16,3 +16,9 @@ export function getEventServer(
 }
 
 export const isServer = (address: Address): boolean => address > 0 && address < CLERK_ADDRESS_BASE;
+
+/** The server or client at which an event happened. No server handles a crash, so its record names none. */
+export function findActor(eventIndex: number, records: BranchRecords): Address | null {
+  const event = records.eventAt(eventIndex);
+  return event?.type === 'crash' ? event.node : (records.recordAt(eventIndex)?.node ?? null);
+}

@@ -5,7 +5,6 @@ import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { explainRun } from '../facts/explainRun';
 import { findMinWait } from '../facts/minFacts';
-import type { BranchRecords } from '../history/branchRecords';
 import { getRoleInstance } from '../history/branchRecords';
 import { getMessageFateAt } from '../history/runTrace';
 import { findLastChange } from '../history/visibleChanges';
@@ -22,7 +21,7 @@ import {
   getForgettingRole,
 } from './actingRoles';
 import { isScriptCaption } from './caption';
-import { getEventServer } from './eventServer';
+import { findActor, getEventServer } from './eventServer';
 import { findOutcome } from './findOutcome';
 import type { ServerSlot } from './inspector';
 
@@ -176,12 +175,6 @@ function findAnsweringLeader(state: SessionState, records: CurrentBranchReader):
   const hasActedSince = actions.some(({ eventIndex }) => eventIndex > request.endedAt);
   const isUp = state.snapshot.world.nodes[leader - 1]?.status === 'up';
   return isUp && !hasActedSince && findOutcome(state, records) ? leader : null;
-}
-
-/** No server handles a crash, so its record names none. */
-function findActor(eventIndex: number, records: BranchRecords): Address | null {
-  const event = records.eventAt(eventIndex);
-  return event?.type === 'crash' ? event.node : (records.recordAt(eventIndex)?.node ?? null);
 }
 
 /** The selected server, or that of the selected cell. A selected client does not count. */
