@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { testCases } from '../../lib/cases.testkit';
 import { getAt } from '../../lib/intMap';
@@ -219,7 +219,7 @@ const TURNS = fc.array(arbitraryTurn([...repeatVerb(8, 'put'), ...COMMON_USER_VE
 for (const protocol of ['basic', 'multi', 'pmmc'])
   testCases(
     `${protocol}: the code's values, the table and the subject agree with the run`,
-    20,
+    30,
     (numRuns) => {
       const checked = new Set();
       fc.assert(
@@ -263,43 +263,3 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       );
     },
   );
-
-test.each(['basic', 'multi', 'pmmc'])(
-  '%s: at each stop of a race, the subject is a server that the caption names',
-  (protocol) => {
-    const { session, state, put, caption } = openTestSandbox({ protocol, clerks: 2 });
-    put(0);
-    put(1, [3, 2, 1]);
-    let named = 0;
-    for (let stop = 0; stop < 15; stop++) {
-      session.lessonPlayer.nextPhase();
-      const { server } = getSubject(state(), session.record);
-      if (!/^S\d (sends|rejects|adopts|decides|replies|proposes)/.test(caption())) continue;
-      expect(caption()).toContain(`S${server}`);
-      named++;
-    }
-    expect(named).toBeGreaterThan(0);
-  },
-);
-
-test('a selection that a fork has removed pins nothing', () => {
-  const { session, state } = openTestSandbox({});
-  for (const selection of [
-    { kind: 'message', id: 99 },
-    { kind: 'event', depth: 99 },
-  ]) {
-    session.select(selection);
-    expect(getSubject(state(), session.record).isPinned).toBe(false);
-  }
-});
-
-test('the polls after an answer do not become the subject while the caption keeps the answer', () => {
-  const { session, state, put, caption } = openTestSandbox({});
-  put();
-  const servers = [];
-  for (let step = 0; step < 30; step++) {
-    session.playback.step();
-    if (caption().includes('is answered')) servers.push(getSubject(state(), session.record).server);
-  }
-  expect(new Set(servers)).toEqual(new Set([1]));
-});

@@ -14,10 +14,12 @@ import { findMinStanding } from '../snapshot/minStanding';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
+import type { MilestonePart } from '../stops/milestoneParts';
 import {
   findEventRole,
   findHeadlineSlot,
   findLastActiveRole,
+  getApplyingRole,
   getForgettingRole,
 } from './actingRoles';
 import { isScriptCaption } from './caption';
@@ -93,8 +95,13 @@ function findSelectedSubject(
 export function getCaptionSubject(state: SessionState, records: CurrentBranchReader): Subject {
   const { captionTopic, eventIndex, snapshot, currentSlot } = state;
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
-  const mainPart = parts.length > 0 ? findMainPart(parts) : undefined;
-  const describedEvent = mainPart?.step.eventIndex ?? findDescribedEvent(state, records);
+  const isScripted = isScriptCaption(state, records);
+  // A script's caption is not about a reply that another server happens to send at that moment.
+  const told = isScripted ? parts.filter(({ kind }) => kind !== 'reply') : parts;
+  const mainPart = told.length > 0 ? findMainPart(told) : undefined;
+  const describedEvent = mainPart
+    ? findPartEvent(mainPart, records)
+    : findDescribedEvent(state, records);
   const outcome = describedEvent === null ? undefined : records.recordAt(describedEvent);
   // The slot of a `min` part is the new Min, in which nothing need have happened.
   const partSlot = mainPart?.kind === 'min' ? undefined : mainPart?.slot;
@@ -104,8 +111,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   // A value is chosen by a majority, and not by the acceptor that happens to complete it.
   const isAboutServer = actor !== null && !isClerk(actor) && mainPart?.kind !== 'chosen';
   // These captions stay while one server after another acts.
-  const hasLastingCaption =
-    state.playing && (state.keepsSending || isScriptCaption(state, records));
+  const hasLastingCaption = state.playing && (state.keepsSending || isScripted);
   const proposer = getFollowedProposer(snapshot, seq);
   const described = leader ?? (isAboutServer ? actor : proposer);
   const server = hasLastingCaption ? proposer : described;
@@ -125,17 +131,33 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
     return { ...subject, server: winner, seq: currentSlot, role: proposingRole };
   }
   // An event that the user has stepped onto keeps its own code.
-  const isNarrated = state.lesson.stepping === 'events' && isScriptCaption(state, records);
+  const isNarrated = state.lesson.stepping === 'events' && isScripted;
   const isSteppedCode = captionTopic === 'event' && isAboutServer && !isNarrated;
   const observer = isSteppedCode ? null : findMinObserver(state, records);
   if (observer !== null)
     return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
+  if (mainPart?.kind === 'hole') return { ...subject, role: getApplyingRole(snapshot.protocol) };
+  // A client has no pseudo-code, and the server has yet to receive its request.
+  const isAboutClient = actor !== null && isClerk(actor) && mainPart?.kind === 'request';
+  if (isAboutClient && !hasLastingCaption) return { ...subject, role: null };
   const isAboutEvent =
     outcome !== undefined && (server === actor || (!mainPart && !hasLastingCaption && !isNarrated));
   return {
     ...subject,
     role: isAboutEvent ? findEventRole(outcome, mainPart?.kind) : proposingRole,
   };
+}
+
+/** How many waits, drops and holds a script may put between a server's step and its caption. */
+const MAX_STAGING_EVENTS = 20;
+
+/** A script often arranges the network before it speaks of what a server has just done. */
+function findPartEvent({ kind, step }: MilestonePart, records: CurrentBranchReader): number {
+  const { eventIndex } = step;
+  if (kind !== 'caption') return eventIndex;
+  for (let at = eventIndex; at > Math.max(0, eventIndex - MAX_STAGING_EVENTS); at--)
+    if (findActor(at, records) !== null) return at;
+  return eventIndex;
 }
 
 /** A poll or a heartbeat is described only if the user has stepped onto it. */
