@@ -155,3 +155,24 @@ test('a message’s card gives way to its menu', async ({ page }) => {
   await expect(page.getByRole('menu')).toBeVisible();
   await expect(page.locator('.reason-card')).toBeHidden();
 });
+
+test('pointing says that a lane selects and that a disc crashes', async ({ page }) => {
+  const scope = await openDetails(page);
+  await scope.toEnd();
+  const end = await scope.position.inputValue();
+  const timeline = await scope.panel('Timeline').boundingBox();
+  const name = await scope.panel('Timeline').locator('[data-lane="3"]').first().boundingBox();
+  const onLane = [timeline.x + 0.35 * timeline.width, name.y + name.height / 2];
+  await page.mouse.move(...onLane);
+  await expect(page.locator('.timeline-pointer')).toHaveText(/^inspect S3 at event \d+$/);
+  await page.mouse.click(...onLane);
+  await expect(scope.panel('Inspector')).toContainText('received prepare 1.S1 from S1');
+  await expect(row(scope, 'S3')).toHaveAttribute('aria-current', 'true');
+  await expect(scope.position).toHaveValue(end);
+
+  await scope.server('S3, up').hover();
+  const label = await scope
+    .server('S3, up')
+    .evaluate((disc) => getComputedStyle(disc, '::after').content);
+  expect(label).toContain('crash');
+});

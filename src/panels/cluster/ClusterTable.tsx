@@ -157,7 +157,7 @@ const Disc = memo(function Disc({ server, hasName }: DiscProps): ReactElement {
       aria-label={
         hasName ? `${name}, ${status}${isDeaf ? ', deaf' : ''}` : `${name} in the table: ${action}`
       }
-      title={`Click to ${action}`}
+      data-click-label={action}
       data-status={status}
       data-menu={`server:${server}`}
       {...getButtonProps(session, target)}
