@@ -4,7 +4,7 @@ import { useId } from 'react';
 import { useStore } from 'zustand';
 import { CountersBar } from '../../../dialogs/compare/CountersBar';
 import { BarePanelsContext, Panel } from '../../../page/components/Panel';
-import { ThrottledRender } from '../../../page/components/ThrottledRender';
+import { InViewContext, ThrottledRender } from '../../../page/components/ThrottledRender';
 import type { DrawerState } from '../../../page/details';
 import { useDownload } from '../../../page/hooks/useDownload';
 import { useSessionPart } from '../../../page/hooks/useSession';
@@ -12,6 +12,7 @@ import { updateDetails } from '../../../page/layout';
 import { EventsPanel } from '../../../panels/events/EventsPanel';
 import { RequestList } from '../../../panels/key-value/RequestList';
 import { getTabPanelProps, TabBar } from '../../../ui/TabBar';
+import { useIsOnScreen } from '../../../ui/useIsOnScreen';
 import { PlaybackClock } from '../playback/PlaybackClock';
 import { RunUntilMenu } from '../playback/RunUntilMenu';
 import { ExperimentButtons } from '../toolbar/experiments/ExperimentButtons';
@@ -34,6 +35,8 @@ export function Drawer(): ReactElement {
     setDrawer('events'),
   );
   const prefix = useId();
+  // On a phone the drawer lies far below the picture, where it need not follow every step.
+  const [body, isOnScreen] = useIsOnScreen<HTMLDivElement>();
   const isOpen = drawer !== 'closed';
   const tab = drawer === 'low' ? 'events' : drawer;
   return (
@@ -56,24 +59,26 @@ export function Drawer(): ReactElement {
           onOpen={(id) => setDrawer(id as DrawerState)}
         />
       </RunTools>
-      <div className="drawer-body" hidden={!isOpen} {...getTabPanelProps(prefix, tab)}>
-        <ThrottledRender pace="legible">
-          <BarePanelsContext value={true}>
-            {tab === 'events' && <EventsPanel />}
-            {history && (
-              <Panel name="Requests">
-                <div className="drawer-requests">
-                  <RequestList />
-                  <div>
-                    <div className="safety">
-                      <history.CallHistoryTab />
+      <div ref={body} className="drawer-body" hidden={!isOpen} {...getTabPanelProps(prefix, tab)}>
+        <InViewContext value={isOnScreen}>
+          <ThrottledRender pace="legible">
+            <BarePanelsContext value={true}>
+              {tab === 'events' && <EventsPanel />}
+              {history && (
+                <Panel name="Requests">
+                  <div className="drawer-requests">
+                    <RequestList />
+                    <div>
+                      <div className="safety">
+                        <history.CallHistoryTab />
+                      </div>
                     </div>
                   </div>
-                </div>
-              </Panel>
-            )}
-          </BarePanelsContext>
-        </ThrottledRender>
+                </Panel>
+              )}
+            </BarePanelsContext>
+          </ThrottledRender>
+        </InViewContext>
       </div>
     </div>
   );
