@@ -138,7 +138,8 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
     return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
   if (mainPart?.kind === 'hole') return { ...subject, role: getApplyingRole(snapshot.protocol) };
   // A client has no pseudo-code, and the server has yet to receive its request.
-  const isAboutClient = actor !== null && isClerk(actor) && mainPart?.kind === 'request';
+  const isSending = mainPart?.kind === 'request' || mainPart?.kind === 'action';
+  const isAboutClient = isSending && actor !== null && isClerk(actor);
   if (isAboutClient && !hasLastingCaption) return { ...subject, role: null };
   const isAboutEvent =
     outcome !== undefined && (server === actor || (!mainPart && !hasLastingCaption && !isNarrated));
