@@ -176,3 +176,33 @@ test('pointing says that a lane selects and that a disc crashes', async ({ page 
     .evaluate((disc) => getComputedStyle(disc, '::after').content);
   expect(label).toContain('crash');
 });
+
+test('a selected instance leaves the table in place, and leads to the event that chose its value', async ({
+  page,
+}) => {
+  const scope = await openDetails(page);
+  await scope.toEnd();
+  const table = scope.panel('Cluster').getByRole('table');
+  const place = await table.boundingBox();
+  await scope.button('Why this value?').click();
+  await scope.button('chosen at 40 ms').click();
+  await expect(scope.narration).toContainText('is now chosen in instance 0');
+  expect(await table.boundingBox()).toEqual(place);
+});
+
+test('a phone steps through Details with its controls folded, and shows an arrow with its code', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#view=sandbox');
+  await scope.button('Put').click();
+  await scope.toEnd();
+  await scope.withControls(() => scope.button('Details').click());
+  await scope.position.fill('9');
+  await scope.button('Step').click();
+  await expect(markedLines(scope).filter({ hasText: '1.S1 ≥ 1.S1? yes' })).toBeInViewport({
+    ratio: 1,
+  });
+  await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
+});

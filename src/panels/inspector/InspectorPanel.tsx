@@ -41,7 +41,7 @@ export function InspectorPanel(): ReactElement {
       <div
         ref={scroller}
         className="inspector"
-        data-tall={showsChart || showsSlot}
+        data-tall={showsChart}
         onScroll={({ currentTarget }) => {
           isScrolled.current = currentTarget.scrollTop > 0;
         }}

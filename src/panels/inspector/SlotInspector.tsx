@@ -1,6 +1,8 @@
+import { bisector, range } from 'd3-array';
+import type { ReactElement } from 'react';
 import { getInspector } from '../../cluster/inspectors';
 import { getFirstRetainedSlot, getServerDataAt } from '../../cluster/serverQueries';
-import { useSession } from '../../page/hooks/useSession';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
 import { formatCourseVote } from '../../paxos/courseNotation';
@@ -39,6 +41,7 @@ export function SlotInspector({ seq }: { seq: number }) {
     <>
       <h3 className="subject">
         {terms.Position} {seq}: why this value?
+        {observer && chosen[0] && <ChoiceLink seq={seq} choice={chosen[0]} />}
       </h3>
       <SlotVotesView key={seq} slot={seq} />
       <h4>As only an observer sees it</h4>
@@ -74,6 +77,33 @@ export function SlotInspector({ seq }: { seq: number }) {
         })}
       </ul>
     </>
+  );
+}
+
+interface ChoiceLinkProps {
+  readonly seq: number;
+  readonly choice: ChosenValue;
+}
+
+/** Says when a slot's value was first chosen, and goes to that event. */
+function ChoiceLink({ seq, choice }: ChoiceLinkProps): ReactElement {
+  const { record, playback, store } = usePageSession();
+  const terms = useProtocolTerms();
+
+  function countChoices(eventIndex: number): number {
+    const snapshot = record.snapshotAt(eventIndex);
+    return snapshot ? getSlotFacts(snapshot.facts, seq).chosen.length : 0;
+  }
+
+  function seekChoice(): void {
+    const events = range(store.getState().eventIndex + 1);
+    playback.seek(bisector(countChoices).left(events, 1));
+  }
+
+  return (
+    <button type="button" className="link status" title="Go to that event" onClick={seekChoice}>
+      {`${terms.chosen} at ${formatMs(choice.at)}`}
+    </button>
   );
 }
 
