@@ -168,7 +168,9 @@ export class Paxoscope {
 
   /** Waits for a long seek, which advances one chunk per frame and can be stopped until it ends. */
   async arrived(): Promise<void> {
-    await expect(this.button('Stop')).toHaveCount(0);
+    // The progress toast stays hidden for its first moments.
+    const stop = this.page.getByRole('button', { name: 'Stop', exact: true, includeHidden: true });
+    await expect(stop).toHaveCount(0);
   }
 
   /** The first and the last click are real. Those between come at once, and are drawn together. */
