@@ -52,6 +52,8 @@ export interface Presenter<T extends ProtocolTypes> {
   getRoles?(data: T['data']): readonly ServerRole[];
   /** Whether a cluster uses this role of the machines or of the pseudo-code. */
   hasRole(role: string, cluster: T['settings'] & { readonly clerks: number }): boolean;
+  /** The role that applies the log in order, and so is the one that waits at a hole. */
+  getApplyingRole(cluster: { readonly clerks: number }): string;
   /** Omit if a server cannot be shown as a replica, a leader and an acceptor. */
   readonly unfolding?: {
     /** How the protocol maps onto those roles. */

@@ -1,7 +1,6 @@
 import { getSlotFacts } from '../../check/recordFacts';
 import { findHeadlineRule } from '../../cluster/describeRule';
 import { getPresenter, isRoutineMessage } from '../../cluster/presenters';
-import { getPseudocode } from '../../cluster/pseudocode';
 import type { RolePseudocode } from '../../paxos/pseudocode';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterOutcome } from '../../protocol-api/world';
@@ -118,12 +117,6 @@ export function findHeadlineSlot(outcome: ClusterOutcome | undefined): number | 
 export function getForgettingRole(protocol: ProtocolName): string {
   const rules = Object.keys(getPresenter(protocol).events.notables);
   return getRuleRole(rules.find(isForgetting) ?? '');
-}
-
-/** The role that applies the log in order, and so is the one that waits at a hole. */
-export function getApplyingRole(protocol: ProtocolName): string {
-  const hasReplica = getPseudocode(protocol).some(({ role }) => role === 'replica');
-  return hasReplica ? 'replica' : 'learner';
 }
 
 /** Whether a server knows a slot's decision without ever having proposed there. */

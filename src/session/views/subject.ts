@@ -1,3 +1,4 @@
+import { getPresenter } from '../../cluster/presenters';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
@@ -19,7 +20,6 @@ import {
   findEventRole,
   findHeadlineSlot,
   findLastActiveRole,
-  getApplyingRole,
   getForgettingRole,
 } from './actingRoles';
 import { isScriptCaption } from './caption';
@@ -136,7 +136,9 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const observer = isSteppedCode ? null : findMinObserver(state, records);
   if (observer !== null)
     return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
-  if (mainPart?.kind === 'hole') return { ...subject, role: getApplyingRole(snapshot.protocol) };
+  const { getApplyingRole } = getPresenter(snapshot.protocol);
+  if (mainPart?.kind === 'hole')
+    return { ...subject, role: getApplyingRole(state.scenario.cluster) };
   // A client has no pseudo-code, and the server has yet to receive its request.
   const isSending = mainPart?.kind === 'request' || mainPart?.kind === 'action';
   const isAboutClient = isSending && actor !== null && isClerk(actor);

@@ -20,6 +20,7 @@ export const basicPresenter: Presenter<BasicTypes> = {
   getMessageFields,
   heartbeatKinds: [],
   describeServer,
+  getApplyingRole: ({ clerks }) => (clerks > 0 ? 'replica' : 'learner'),
   hasRole: (role, { clerks }) => role !== 'replica' || clerks > 0,
   log: logPresenter,
   events: eventPresenter,

@@ -35,6 +35,7 @@ export const multiPresenter: Presenter<MultiTypes> = {
     });
     return { promised: adopted, activity, round: null, leadership, scouts: [], commanders: [] };
   },
+  getApplyingRole: () => 'learner',
   hasRole: (role, { clerks }) => role !== 'service' || clerks > 0,
   unfolding: {
     note: 'In the lab, one server plays all these roles. The counts are fields of its leader.',

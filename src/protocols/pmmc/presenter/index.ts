@@ -15,6 +15,7 @@ export const pmmcPresenter: Presenter<PmmcTypes> = {
 
   describeServer,
   getRoles,
+  getApplyingRole: () => 'replica',
   hasRole: (role, { improvements, clerks }) =>
     role === 'lease' ? improvements.includes('lease') : role !== 'service' || clerks > 0,
   unfolding: {
