@@ -45,11 +45,9 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|ValueText|messageModels|courseLength|bugLesson|formatMs|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|ValueText|copyText|messageModels|courseLength|bugLesson|formatMs|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
-            // Practice needs these, and would otherwise download the next two groups for them.
-            { name: 'practice', test: /[\\/](TabBar|copyText)\.tsx?$/ },
             // Every screen with a run draws these.
             {
               name: 'diagrams',
