@@ -109,6 +109,8 @@ test('Help starts with the four diagrams, and lists papers and talks', async ({ 
   for (const diagram of ['.cluster-diagram', '.timeline', '.log', '.votes'])
     await expect(help.locator(`figure ${diagram}`)).toBeInViewport({ ratio: 0.99 });
   await expect(help.locator('.timeline')).toContainText(/prepare.*accepted|accepted.*prepare/);
+  for (const text of ['forgotten', 'Min 1', 'Done 1', 'Done 0', 'Store'])
+    await expect(help.locator('.log')).toContainText(text);
   await help.getByText('Papers and talks').click();
   for (const name of ['Paxos Made Simple', 'The Paxos Algorithm'])
     await expect(link(page, name)).toHaveAttribute('href', /^https:/);

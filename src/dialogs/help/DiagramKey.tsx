@@ -1,11 +1,26 @@
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { BREAKPOINTS } from '../../ui/breakpoints';
 import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
+import type { LogGridModel } from '../../ui/diagrams/log/model';
+import { measureLog } from '../../ui/diagrams/log/sizes';
+import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
+import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { Timeline } from '../../ui/diagrams/timeline/Timeline';
 import { VotesDiagram } from '../../ui/diagrams/votes/VotesDiagram';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { getKeyCluster, getKeyLog, getKeyVotes, KEY_TIMELINE } from './diagramKeyModels';
 import './diagramKey.css';
+
+const LABELS = {
+  Timeline:
+    'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A column stands for an instance or, in Ballots, a phase.',
+  Log: 'A row for each server. Done is the last instance that it has finished with. Min is the lowest Done that it has heard, plus one. It forgets everything before Min.',
+  Cluster: 'A card is a server, here in instance 2. Ballot 1.S1 is S1’s first round.',
+  Votes:
+    'One instance, with a row for each ballot. The outline marks a majority that voted in one ballot.',
+} as const;
 
 /** One moment of a run in the four diagrams, each with a label that says how to read it. */
 export function DiagramKey(): ReactElement {
@@ -16,46 +31,62 @@ export function DiagramKey(): ReactElement {
   );
   return (
     <section className="diagram-key" aria-label="One moment in the four diagrams">
-      <Labelled
-        name="Cluster"
-        label="A card is a server. A solid arrow has arrived, and a dotted one is in flight. Ballot 1.S1 is S1’s first round."
-      >
+      <SandboxExample log={log} />
+      <Labelled names={['Cluster']}>
         <ClusterDiagram model={cluster} density="compact" />
       </Labelled>
-      <Labelled
-        name="Timeline"
-        label="The same run, with time going right. A cross is a dropped message, and a dot or a value on an arrow is in flight. A column stands for a whole instance or, in Ballots, for one phase."
-      >
-        <Timeline model={KEY_TIMELINE} density="compact" name="Example" />
-      </Labelled>
-      <Labelled
-        name="Log"
-        label="A row for each server and a column for each slot, or instance. A value has one colour everywhere."
-      >
-        <LogGrid model={log} density="compact" />
-      </Labelled>
-      <Labelled
-        name="Votes"
-        label="One slot, with a row for each ballot. The outline marks a majority that voted in one ballot."
-      >
+      <Labelled names={['Votes']}>
         <VotesDiagram model={votes} />
       </Labelled>
     </section>
   );
 }
 
+/** As in the sandbox, each lane runs into its row of the log if there is room. */
+function SandboxExample({ log }: { readonly log: LogGridModel }): ReactElement {
+  const isStacked = useMediaQuery(BREAKPOINTS.medium);
+  const renderTimeline = (rows?: SharedRows): ReactElement => (
+    <Timeline model={KEY_TIMELINE} density="compact" name="Example" rows={rows} />
+  );
+  const renderLog = (rows?: SharedRows): ReactElement => (
+    <LogGrid model={log} density="compact" rows={rows} />
+  );
+  if (isStacked)
+    return (
+      <>
+        <Labelled names={['Timeline']}>{renderTimeline()}</Labelled>
+        <Labelled names={['Log']}>{renderLog()}</Labelled>
+      </>
+    );
+  return (
+    <Labelled names={['Timeline', 'Log']}>
+      <TimelineWithLog
+        lanes={KEY_TIMELINE.lanes.map(({ id }) => id)}
+        serverCount={log.rows.length}
+        log={measureLog(log, log.columnCount, 'compact')}
+        room={SANDBOX_ROOM}
+        renderTimeline={renderTimeline}
+        renderLog={renderLog}
+      />
+    </Labelled>
+  );
+}
+
 interface LabelledProps {
-  readonly name: string;
-  readonly label: string;
+  readonly names: readonly (keyof typeof LABELS)[];
   readonly children: ReactNode;
 }
 
 /** The example's servers and cells are hidden from screen readers, which have the real ones. */
-function Labelled({ name, label, children }: LabelledProps): ReactElement {
+function Labelled({ names, children }: LabelledProps): ReactElement {
   return (
-    <figure>
+    <figure data-names={names.join(' ')}>
       <figcaption>
-        <b>{name}.</b> {label}
+        {names.map((name) => (
+          <span key={name}>
+            <b>{name}.</b> {LABELS[name]}
+          </span>
+        ))}
       </figcaption>
       <div aria-hidden="true" inert>
         {children}

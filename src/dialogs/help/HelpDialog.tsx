@@ -21,9 +21,9 @@ export function HelpDialog({ onClose }: { onClose(): void }) {
   return (
     <HelpFrame shortcuts={shortcuts} onClose={onClose}>
       <p>
-        Every server is proposer, acceptor and learner. Click an arrow to drop its message, even
-        after it has arrived, or a lane to crash its server at that moment. Hold Shift to select
-        instead. Whatever you do can be undone, and time runs both ways.
+        Every server is proposer, acceptor and learner. Click an arrow to drop its message, a lane
+        to crash its server at that moment, or a number in the log to go back to that round. With{' '}
+        <b>Details</b>, a click on the past shows the code that ran instead.
       </p>
     </HelpFrame>
   );

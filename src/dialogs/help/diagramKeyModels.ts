@@ -1,18 +1,29 @@
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { ClusterModel, ServerModel } from '../../ui/diagrams/cluster/model';
-import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
-import type { TimelineArrow, TimelineModel } from '../../ui/diagrams/timeline/model';
+import type {
+  LogCell,
+  LogField,
+  LogFieldEntry,
+  LogGridModel,
+  LogRow,
+} from '../../ui/diagrams/log/model';
+import type { TimelineArrow, TimelineLane, TimelineModel } from '../../ui/diagrams/timeline/model';
 import type { VoteCell, VotesModel } from '../../ui/diagrams/votes/model';
 
-// One moment in all four diagrams. S3 has crashed. S1 and S2 have promised ballot 1.S1 and accepted
-// A, so A is chosen, but S2's vote is still in flight and no server knows it.
+// One moment of basic Paxos in all four diagrams. S3 crashed before it could apply instance 1, so
+// only instance 0 is forgotten. In instance 2, S1 and S2 have accepted a=z, which is therefore
+// chosen, but S2's vote is still in flight and no server knows it.
 
-type Terms = Pick<ProtocolLabels, 'promised' | 'accepted' | 'chosen'>;
+type Terms = Pick<ProtocolLabels, 'promised' | 'accepted' | 'chosen' | 'applied'>;
 
 const NAMES = ['S1', 'S2', 'S3'];
+const PROPOSER = 0;
 const CRASHED = 2;
 const BALLOT = '1.S1';
-const VALUE = { text: 'A', styleIndex: 0 };
+const MIN = 1;
+const FORGOTTEN_VALUE = { text: 'a=x', styleIndex: 0 };
+const APPLIED_VALUE = { text: 'a=y', styleIndex: 1 };
+const VALUE = { text: 'a=z', styleIndex: 2 };
 const CHIP = { ...VALUE, kind: 'value' } as const;
 
 export function getKeyCluster({ promised, accepted }: Terms): ClusterModel {
@@ -70,9 +81,9 @@ const MESSAGES = [
 
 const at = (step: number): TimelineArrow['sent'] => ({ step, time: step * 10 });
 
-export const KEY_TIMELINE: TimelineModel = {
-  lanes: NAMES.map((name, id) => ({ id, name })),
-  arrows: MESSAGES.map(([name, from, to, step, status], id) => ({
+const ARROWS = MESSAGES.map(([name, from, to, step, status], id): TimelineArrow => {
+  const isPhase2 = name === 'accept' || name === 'accepted';
+  return {
     id,
     from,
     to,
@@ -80,9 +91,22 @@ export const KEY_TIMELINE: TimelineModel = {
     end: at(step + 1),
     status,
     category: name,
+    value: isPhase2 ? CHIP : undefined,
     lines: [[{ text: name, kind: 'name' }, ...(name === 'accept' ? [CHIP] : [])]],
     name,
-  })),
+  };
+});
+
+const LANE_STATES: Readonly<Record<number, TimelineLane['state']>> = {
+  [PROPOSER]: 'active',
+  [CRASHED]: 'crashed',
+};
+
+export const KEY_TIMELINE: TimelineModel = {
+  title: 'instance 2',
+  lanes: NAMES.map((name, id) => ({ id, name, state: LANE_STATES[id] })),
+  arrows: ARROWS.filter(({ to }) => to !== CRASHED),
+  stubs: ARROWS.filter(({ to }) => to === CRASHED),
   notes: [],
   spans: [{ lane: CRASHED, kind: 'crashed', from: at(-1), to: null, label: 'crashed' }],
   markers: [],
@@ -90,36 +114,85 @@ export const KEY_TIMELINE: TimelineModel = {
   currentStep: 3,
 };
 
-export function getKeyLog({ accepted, chosen }: Terms): LogGridModel {
-  const empty: LogCell = { kind: 'empty', accessibleName: '', value: null, detail: '', status: '' };
-  const vote: LogCell = {
-    ...empty,
-    kind: 'accepted',
-    value: VALUE,
-    detail: BALLOT,
-    status: accepted,
-  };
+const createField = (heading: string, role: LogField['role']): LogField => ({
+  id: heading.toLowerCase(),
+  role,
+  heading,
+  shortHeading: heading,
+  accessibleName: heading,
+  description: '',
+  width: 2.7,
+  inlineWidth: 1.3,
+  priority: 1,
+});
+
+const FIELDS: readonly LogField[] = [
+  createField('Done', 'progress'),
+  createField('Min', 'boundary'),
+  {
+    ...createField('Store', 'store'),
+    width: 3.8,
+    inlineWidth: 2.7,
+    subcolumns: [{ key: 'a', heading: 'a', width: 2.1 }],
+  },
+];
+
+const ROWS = NAMES.map((name, id): LogRow => {
+  const isDown = id === CRASHED;
+  const done = isDown ? 0 : 1;
+  const entries: readonly LogFieldEntry[] = [
+    { text: String(done) },
+    { text: String(MIN) },
+    { key: 'a', text: isDown ? 'x' : 'y' },
+  ];
   return {
-    slotTerm: 'slot',
+    id,
+    name,
+    accessibleName: name,
+    detail: isDown ? 'crashed' : '',
+    isDown,
+    boundary: { column: MIN, slot: MIN },
+    progressCount: done + 1,
+    holdUp: isDown ? 'holds Min back' : undefined,
+    values: entries.map((entry) => ({ accessibleName: '', entries: [entry] })),
+  };
+});
+
+export function getKeyLog({ accepted, chosen, applied }: Terms): LogGridModel {
+  const empty: LogCell = { kind: 'empty', accessibleName: '', value: null, detail: '', status: '' };
+  const vote: LogCell = { ...empty, kind: 'accepted', detail: BALLOT, status: accepted };
+  const forgotten: LogCell = {
+    ...empty,
+    kind: 'forgotten',
+    value: FORGOTTEN_VALUE,
+    status: 'forgotten',
+  };
+  const runningRow: readonly LogCell[] = [
+    forgotten,
+    { ...empty, kind: 'applied', value: APPLIED_VALUE, status: applied },
+    { ...vote, value: VALUE },
+  ];
+  const crashedRow: readonly LogCell[] = [forgotten, { ...vote, value: APPLIED_VALUE }];
+  return {
+    slotTerm: 'instance',
     chosenHeading: chosen,
-    fields: [],
-    rows: NAMES.map((name, id) => ({
-      id,
-      name,
-      accessibleName: name,
-      detail: id === CRASHED ? 'crashed' : '',
-      isDown: id === CRASHED,
-      values: [],
-    })),
-    columnCount: 2,
+    boundaryName: 'Min',
+    forgottenTerm: 'forgotten',
+    forgottenCount: MIN,
+    fields: FIELDS,
+    rows: ROWS,
+    columnCount: runningRow.length,
     isOpenEnded: false,
-    getColumn: (index) => ({
-      slot: index + 1,
-      accessibleName: '',
-      chosen: { accessibleName: '', values: index === 0 ? [VALUE] : [] },
-      cells: NAMES.map((_, id) => (index === 0 && id !== CRASHED ? vote : empty)),
-    }),
-    valueWidth: 2,
+    getColumn(slot) {
+      const value = runningRow[slot]?.value;
+      return {
+        slot,
+        accessibleName: '',
+        chosen: { accessibleName: '', values: value ? [value] : [] },
+        cells: ROWS.map(({ isDown }) => (isDown ? crashedRow : runningRow)[slot] ?? empty),
+      };
+    },
+    valueWidth: 3.5,
     notes: [],
     footerLines: 0,
   };
