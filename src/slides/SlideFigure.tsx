@@ -21,7 +21,7 @@ interface SlideFigureProps extends SlideDiagramsProps {
  * which something can go wrong has that line from its start, so that nothing moves when it does.
  */
 export function SlideFigure({ isLow = false, ...props }: SlideFigureProps): ReactNode {
-  const { showsBug, showsViolation, hasRoomForMachines, diagrams } = props.options;
+  const { showsBug, showsViolation, hasRoomForMachines, diagrams, isGrowing } = props.options;
   const hasStatus = useSession(
     ({ scenario, snapshot: { world, violations } }) =>
       canViolate(scenario) || Boolean(world.broken?.length) || violations.length > 0,
@@ -38,7 +38,7 @@ export function SlideFigure({ isLow = false, ...props }: SlideFigureProps): Reac
       <SlideDiagrams {...props} isTall={isTall} omitsLog={omitted === 'log'} />
       {hasRoomForMachines && omitted !== 'machines' && <SlideMachines {...props} />}
       {hasStatus && (
-        <div className="slide-status" aria-live="polite">
+        <div className="slide-status" data-growing={isGrowing} aria-live="polite">
           <IdeaMark showsBug={showsBug} />
           {showsViolation && <Banner />}
         </div>
