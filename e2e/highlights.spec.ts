@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { LIBRARY_LESSON_IDS, loadBundled } from '../src/scenario/catalogue.testkit';
-import { isTourScenario, TOUR } from '../src/scenario/course/tour';
+import { isTourScenario, TOUR_VERSIONS } from '../src/scenario/course/tour';
 import { type DeckSlide, listSlides } from './courseDeck';
 import { createHighlightCheck } from './highlightCheck';
 import { expect, sharedPageTest, test } from './test';
@@ -10,14 +10,15 @@ import { expect, sharedPageTest, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280, height: 720 } });
 
-sharedPageTest('the tour: what it points at is seen', async ({ page }) => {
-  await page.goto(`./#view=stage&scenario=${TOUR.id}`);
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('The problem');
-  await expectTargetsSeen(page, [
-    ...TOUR.textFirst.map(() => null),
-    ...TOUR.scenarios.flatMap(listSlides),
-  ]);
-});
+for (const tour of TOUR_VERSIONS)
+  sharedPageTest(`the tour ${tour.id}: what it points at is seen`, async ({ page }) => {
+    await page.goto(`./#view=stage&scenario=${tour.id}&slide=1`);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('The problem');
+    await expectTargetsSeen(page, [
+      ...tour.textFirst.map(() => null),
+      ...tour.scenarios.flatMap(listSlides),
+    ]);
+  });
 
 for (const id of LIBRARY_LESSON_IDS.filter((one) => !isTourScenario(one)))
   sharedPageTest(`${id}: what it points at is seen`, async ({ page }) => {

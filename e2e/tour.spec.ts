@@ -8,6 +8,7 @@ import { findDrawnTexts, waitForLayout } from './drawnTexts';
 import { findLayoutProblems } from './layoutProblems';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
+import { CURRENT, type Drawn, FORMER } from './tourSlides';
 
 test.use({
   contextOptions: { reducedMotion: 'reduce' },
@@ -15,26 +16,10 @@ test.use({
   launchOptions: { ...launchOptions(recordedBrowser()), ignoreDefaultArgs: ['--hide-scrollbars'] },
 });
 
-/** Every caption before the recap, with the name of the picture that it belongs to. */
-const SLIDES = [
-  ...TOUR.textFirst.map(({ text }) => ({ text, picture: 'figures' })),
-  ...TOUR.scenarios.flatMap((id) =>
-    getSlides(loadBundled(id)).map(({ text }) => ({ text, picture: id })),
-  ),
-].map(({ text, picture }) => ({ text: text.replaceAll('*', ''), picture }));
-
-const CHAPTERS = [
-  'The problem',
-  'Voting',
-  'Asking first',
-  'The promise',
-  'One request',
-  'Holes',
-  'Forgetting',
-];
+const SLIDES = CURRENT.slides;
 const UNTAUGHT_WORDS = /retr(y|ies)|timed out|timer|\back\b|poll|heartbeat|slot|quorum|leader/i;
 const PHONE_WIDTH = 390;
-const TIMELINE_TEXTS = '.timeline-label, .timeline-result';
+const TIMELINE_TEXTS = '.timeline-label, .timeline-result, .column-text';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const caption = (page: Page) => page.locator('.presentation-caption');
@@ -72,115 +57,11 @@ const readVisible = (elements: Locator): Promise<string[]> =>
 const expectVisible = (elements: Locator, text: RegExp): Promise<void> =>
   expect.poll(() => readVisible(elements)).toContainEqual(expect.stringMatching(text));
 
-/** What a caption mentions. The script's `expect` conditions check the state behind it. */
-interface Drawn {
-  readonly chapter: number;
-  /** The labels, notes and marks of the timeline. */
-  readonly labels?: readonly RegExp[];
-  /** Each server's row of the log, from S1 on. */
-  readonly rows?: readonly RegExp[];
-  /** The machines' strip. A phone has it only on a slide without `rows`. */
-  readonly machines?: RegExp;
-  /** Two values are chosen. No other slide has a banner or names a bug. */
-  readonly showsHarm?: boolean;
-  /** The right answer to the question that comes before the slide. */
-  readonly answer?: RegExp;
-}
-
-const all = (row: RegExp): RegExp[] => [row, row, row];
-const ANY = /./;
-const VOTED_X = /a=x accepted/;
-const VOTED_Y = /a=y accepted/;
-const REPORT = /promise 2.S3 accepted 2.S1 a=x/;
-const NO_VOTE = /promise 1.S3 nothing accepted/;
-
-const DRAWN: readonly Drawn[] = [
-  { chapter: 1, rows: all(/empty/) },
-  { chapter: 1, labels: [/request a=x/, /request a=y/], rows: all(/empty/) },
-  { chapter: 1, labels: [/applies a=x/, /applies a=y/], rows: [/^S1 y$/, /^S2 y$/, /^S3 x$/] },
-  { chapter: 1, rows: all(/a=x.*a=y.* y/) },
-  { chapter: 1, rows: all(/a=x.*a=y/) },
-
-  { chapter: 2, labels: [/accept 1.S1 a=x/], rows: [VOTED_X] },
-  { chapter: 2, labels: [/dropped/, /★ chosen/], rows: [VOTED_X, VOTED_X] },
-  { chapter: 2, rows: [VOTED_X, /a=z accepted/, VOTED_Y] },
-  { chapter: 2, labels: [/accept 2.S1/], rows: [/a=x accepted 2.S1/] },
-  { chapter: 2, labels: [/accept 2.S1 a=x/], rows: [VOTED_X, /a=x accepted 2.S1/, VOTED_Y] },
-  { chapter: 2, labels: [/accept 2.S3 a=y/], rows: [VOTED_X, VOTED_X, /a=y accepted 2.S3/] },
-  {
-    chapter: 2,
-    labels: [/accept 2.S1 a=x/, /accept 2.S3 a=y/],
-    rows: [VOTED_X, VOTED_Y, VOTED_Y],
-    showsHarm: true,
-  },
-
-  { chapter: 3, labels: [/prepare 2.S3/], rows: [VOTED_X, VOTED_X, VOTED_Y] },
-  { chapter: 3, labels: [REPORT], rows: [ANY, /a=x accepted 2.S1/, /a=y accepted 1.S3/] },
-  { chapter: 3, answer: /^B a=x$/, labels: [REPORT, /accept 2.S3 a=x/], rows: all(VOTED_X) },
-  { chapter: 3, labels: [REPORT], rows: all(VOTED_X) },
-
-  { chapter: 4, labels: [/accept 1.S1 a=x/], rows: [VOTED_X, /promised/] },
-  { chapter: 4, labels: [NO_VOTE], rows: [VOTED_X, /promised/, /promised/] },
-  { chapter: 4, labels: [/accept 1.S1 a=x/, /accept 1.S3 a=y/], rows: [VOTED_X, VOTED_X, VOTED_Y] },
-  {
-    chapter: 4,
-    labels: [/accept 1.S1 a=x/, /accept 1.S3 a=y/],
-    rows: [VOTED_X, VOTED_Y, VOTED_Y],
-    showsHarm: true,
-  },
-  { chapter: 4, labels: [NO_VOTE], rows: [VOTED_X, /1.S3 promised/] },
-  { chapter: 4, labels: [/reject 1.S1 promised 1.S3/], rows: [VOTED_X, /1.S3 promised/, VOTED_Y] },
-  { chapter: 4, labels: [/accept 1.S3 a=y/], rows: [VOTED_X, VOTED_Y, VOTED_Y] },
-
-  { chapter: 5, labels: [/request a=x/], machines: /^S1.*Proposer.*Acceptor.*Learner/ },
-  {
-    chapter: 5,
-    labels: [/prepare 1.S1/, /nothing accepted/],
-    rows: all(/promised/),
-    machines: /^S1.*it has a value to propose/,
-  },
-  {
-    chapter: 5,
-    labels: [/accept 1.S1 a=x/, /★ chosen/],
-    rows: all(VOTED_X),
-    machines: /^S1.*a majority promised/,
-  },
-  {
-    chapter: 5,
-    labels: [/accepted/, /decided a=x/],
-    rows: all(/a=x ✓ decided/),
-    machines: /^S1.*told of the decision/,
-  },
-  { chapter: 5, labels: [/accept 1.S1 a=x/, /reply/], rows: all(/a=x ✓✓.* x/) },
-
-  { chapter: 6, labels: [/prepare 1.S1/, /crashed/], rows: all(/promised/) },
-  {
-    chapter: 6,
-    labels: [/decided a=y/],
-    rows: [ANY, /hole.*a=y ✓ dec.*empty/, /hole.*a=y ✓ dec.*empty/],
-  },
-  {
-    chapter: 6,
-    answer: /Run Paxos/,
-    labels: [/prepare 1.S3/, NO_VOTE],
-    rows: [ANY, /hole/, /hole/],
-  },
-  { chapter: 6, labels: [/accept 1.S3 no-op/], rows: [ANY, /no-op.*accepted/, /no-op.*accepted/] },
-  {
-    chapter: 6,
-    labels: [/decided no-op/],
-    rows: [ANY, /no-op ✓✓.*a=y ✓✓.* y/, /no-op ✓✓.*a=y ✓✓.* y/],
-  },
-
-  { chapter: 7, labels: [/crashed/, /decided a=x/], rows: [/a=x ✓✓/, /a=x ✓✓/, /empty/] },
-  { chapter: 7, labels: [/restarted/, /decided a=x/], rows: all(/a=x ✓✓.* x (Done )?0/) },
-  { chapter: 7, labels: [/decided.*relays Done 0/], rows: all(/forgotten.* x (Done )?0/) },
-];
-
 async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<void> {
-  const { chapter, labels = [], rows = [], machines, showsHarm } = drawn;
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    `${chapter} of 7 · ${CHAPTERS[chapter - 1]}`,
+  const { labels = [], columns = [], majorities = [], rows = [], machines, showsHarm } = drawn;
+  for (const name of columns) await expect(page.getByLabel(name).first()).toBeAttached();
+  await expect(page.locator('.column-quorum')).toHaveText(
+    majorities.map((servers) => `Quorum of ${servers}`),
   );
   for (const label of labels) await expectVisible(page.locator(TIMELINE_TEXTS), label);
   const hasRoomForMachines = !isPhone || rows.length === 0;
@@ -227,6 +108,55 @@ async function expectWhole(page: Page, slide: string): Promise<void> {
   expect.soft(await findLayoutProblems(page), slide).toEqual([]);
 }
 
+/** Goes from the first slide to the recap. */
+async function checkEverySlide(page: Page, tour: typeof CURRENT): Promise<void> {
+  const isPhone = page.viewportSize().width === PHONE_WIDTH;
+  expect(tour.drawn).toHaveLength(tour.slides.length);
+  const nextButton = new Paxoscope(page).button('Next');
+  await expect(nextButton).toBeEnabled();
+  await waitForLayout(page);
+  const nextBox = await nextButton.boundingBox();
+  async function checkLayout(slide: string): Promise<void> {
+    await expectWhole(page, slide);
+    expect.soft(await nextButton.boundingBox(), slide).toEqual(nextBox);
+  }
+  const places = new Map<string, string>();
+  for (const [i, drawn] of tour.drawn.entries()) {
+    const { text, picture } = tour.slides[i];
+    if (drawn.answer) {
+      await expect(caption(page)).toHaveText(/\?$/);
+      await expect(page.locator('.slide-body')).not.toContainText(/adopts|no-op/);
+      await checkLayout(`the question before slide ${i + 1}`);
+      await page.getByRole('button', { name: drawn.answer }).click();
+      await next(page);
+    }
+    await expect(caption(page)).toHaveText(text);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+      `${drawn.chapter} of ${tour.chapters.length} · ${tour.chapters[drawn.chapter - 1]}`,
+    );
+    await test.step(text, () => expectDrawn(page, drawn, isPhone));
+    // Where a phone shows the machines in place of the log, the timeline has more room.
+    const showsMachines = isPhone && drawn.machines !== undefined && drawn.rows === undefined;
+    // A phone keeps no room for an answer either.
+    const givesRoom = showsMachines || (isPhone && drawn.answer !== undefined);
+    for (const [name, place] of givesRoom ? [] : await readPlaces(page)) {
+      const item = `${name} of ${picture}`;
+      expect(place, `${item} on slide ${i + 1}`).toBe(places.get(item) ?? place);
+      places.set(item, place);
+    }
+    await checkLayout(`slide ${i + 1}`);
+    await next(page);
+  }
+  expect([...places.keys()]).toEqual(
+    expect.arrayContaining(['S1 of figures', `arrow 1 of ${tour.id}`]),
+  );
+  await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
+  await expectWhole(page, 'the recap');
+  await expect(nextButton).toBeHidden();
+  await expect(new Paxoscope(page).button('Open the sandbox')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: /sandbox/ })).toHaveText(['Open the sandbox']);
+}
+
 for (const [width, height, tag] of [
   [1366, 650, ['@fast']],
   [1536, 730, []],
@@ -235,56 +165,13 @@ for (const [width, height, tag] of [
   [820, 1100, []],
   [PHONE_WIDTH, 664, []],
 ] as const) {
-  const isPhone = width === PHONE_WIDTH;
-
   test(`the tour draws what it says, is whole, and holds still at ${width} px`, {
     tag: [...tag],
   }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./');
     await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
-    expect(DRAWN).toHaveLength(SLIDES.length);
-    const nextButton = new Paxoscope(page).button('Next');
-    await expect(nextButton).toBeEnabled();
-    await waitForLayout(page);
-    const nextBox = await nextButton.boundingBox();
-    async function checkLayout(slide: string): Promise<void> {
-      await expectWhole(page, slide);
-      expect.soft(await nextButton.boundingBox(), slide).toEqual(nextBox);
-    }
-    const places = new Map<string, string>();
-    for (const [i, drawn] of DRAWN.entries()) {
-      const { text, picture } = SLIDES[i];
-      if (drawn.answer) {
-        await expect(caption(page)).toHaveText(/\?$/);
-        await expect(page.locator('.slide-body')).not.toContainText(/adopts|no-op/);
-        await checkLayout(`the question before slide ${i + 1}`);
-        await page.getByRole('button', { name: drawn.answer }).click();
-        await next(page);
-      }
-      await expect(caption(page)).toHaveText(text);
-      await test.step(text, () => expectDrawn(page, drawn, isPhone));
-      // On one slide, a phone shows the machines in place of the log, which leaves the timeline more room.
-      const showsMachines = isPhone && i === findSlide('three roles');
-      // A phone keeps no room for an answer or a banner either.
-      const hasExtraLine = drawn.answer !== undefined || drawn.showsHarm;
-      const givesRoom = showsMachines || (isPhone && hasExtraLine);
-      for (const [name, place] of givesRoom ? [] : await readPlaces(page)) {
-        const item = `${name} of ${picture}`;
-        expect(place, `${item} on slide ${i + 1}`).toBe(places.get(item) ?? place);
-        places.set(item, place);
-      }
-      await checkLayout(`slide ${i + 1}`);
-      await next(page);
-    }
-    expect([...places.keys()]).toEqual(
-      expect.arrayContaining(['S1 of figures', `arrow 1 of ${TOUR.id}`]),
-    );
-    await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
-    await expectWhole(page, 'the recap');
-    await expect(nextButton).toBeHidden();
-    await expect(new Paxoscope(page).button('Open the sandbox')).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('button', { name: /sandbox/ })).toHaveText(['Open the sandbox']);
+    await checkEverySlide(page, CURRENT);
     await page.getByRole('button', { name: 'Open the sandbox' }).click();
     await expect(page).toHaveURL(/#view=sandbox$/);
     await expect(new Paxoscope(page).button('Put')).toBeVisible();
@@ -393,20 +280,27 @@ test('axe finds nothing in the stores or the two chosen values', async ({ page }
   }
 });
 
-test('the second tour keeps its chapters, its columns and its way on', async ({ page }) => {
+for (const [width, height] of [
+  [1366, 650],
+  [820, 1100],
+  [PHONE_WIDTH, 664],
+])
+  test(`the second tour draws what it says, is whole, and holds still at ${width} px`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(`./#view=stage&scenario=${FORMER.id}&slide=1`);
+    await checkEverySlide(page, FORMER);
+    await expect(page.getByRole('button', { name: 'Start lesson 1' })).toBeVisible();
+  });
+
+test('the second tour shows a phone no bare value under a prepare', async ({ page }) => {
   await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
   await page.goto('./#view=stage&scenario=ten-minutes&slide=20');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('3 of 5 · A second proposer');
-  await expect(page.locator('.column-quorum')).toHaveText([
-    'Quorum of S1 and S2',
-    'Quorum of S2 and S3',
-  ]);
   await expectVisible(page.locator('.column-text'), /^has a=x$/);
   // S3 only wants this value, and its prepare does not carry it.
   expect((await readVisible(page.locator('.column-text'))).join()).not.toContain('a=y');
   expect((await axe(page).analyze()).violations).toEqual([]);
-  await page.goto('./#view=stage&scenario=ten-minutes&slide=32');
-  await expect(page.getByRole('button', { name: 'Start lesson 1' })).toBeVisible();
 });
 
 test('the first tour still opens with its slides', async ({ page }) => {

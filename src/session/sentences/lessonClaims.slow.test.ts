@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LESSON_IDS, LIBRARY_LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
+import { FORMER_TOUR } from '../../scenario/course/tour';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import { runToVerdict } from '../../scenario/verdict';
 import { resolveSlideHighlight } from '../facts/slideHighlight';
@@ -22,7 +23,7 @@ test('a library lesson keeps its diagrams from slide to slide, except for the le
   expect(changing.filter((id) => id !== 'pmmc/lease')).toEqual([]);
 });
 
-describe.each(LESSON_IDS)('%s', (id) => {
+describe.each([...LESSON_IDS, ...FORMER_TOUR.scenarios])('%s', (id) => {
   const scenario = loadBundled(id);
   const slides = scenario.script.flatMap((step) => (step.verb === 'say' ? [step.arg] : []));
 
