@@ -171,7 +171,7 @@ function messageAction(world: ClusterWorld, verb: MessageVerb, match: MessageMat
   const found = findMatchingMessages(world, verb, match)[match.nth - 1];
   // A failed step's message is part of the snapshot's digest, so its words cannot change.
   if (!found)
-    return reject(`no message ${describe(match)} is ${verb === 'release' ? 'held' : 'under way'}`);
+    return reject(`no message ${describe(match)} is ${verb === 'release' ? 'held' : 'in flight'}`);
   const status = findServer(world, found.to)?.status;
   if (verb === 'deliver' && status === 'paused')
     return reject(`S${found.to} is paused: it handles nothing`);

@@ -271,7 +271,7 @@ const COMMANDS = [
       lesson.setSteppingMode(store.getState().lesson.stepping === 'beats' ? 'events' : 'beats'),
   },
   {
-    id: 'leave-story',
+    id: 'leave-lesson',
     label: 'Leave the lesson',
     hint: 'Leave the lesson at this event',
     keys: { events: '', beats: 'Escape' },

@@ -16,10 +16,10 @@ export interface VisitInfo {
 
 /** True for the bare URL or `#view=stage`, with no saved session. */
 export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
-  return !hasSavedSession && (isBareUrl(link) || isBareStageUrl(link));
+  return !hasSavedSession && (isBareUrl(link) || isBarePresentationUrl(link));
 }
 
-export const isBareStageUrl = (link: UrlOptions): boolean =>
+export const isBarePresentationUrl = (link: UrlOptions): boolean =>
   link.view === 'stage' && isBareUrl({ ...link, view: null });
 
 /** A link's own view wins, then a returning visitor's last view. A first visit opens Home, and other links the sandbox. */

@@ -11,7 +11,12 @@ import { lessonColumns, type PageView } from '../layout';
 import type { PageOptions } from '../pageSession';
 import type { ScenarioOpener } from '../scenarios/scenarioOpener';
 import { setLinkPatterns } from '../trace/savedPatterns';
-import { DEFAULT_SCENARIO_ID, FIRST_LESSON_ID, isBareStageUrl, isBareUrl } from './initialView';
+import {
+  DEFAULT_SCENARIO_ID,
+  FIRST_LESSON_ID,
+  isBarePresentationUrl,
+  isBareUrl,
+} from './initialView';
 import {
   createPlace,
   type LinkPlace,
@@ -308,7 +313,7 @@ async function openDefault(
 ): Promise<void> {
   const { problem } = session.store.getState();
   const opener = sources.createOpener(session.open);
-  const id = isBareStageUrl(place) ? FIRST_LESSON_ID : DEFAULT_SCENARIO_ID;
+  const id = isBarePresentationUrl(place) ? FIRST_LESSON_ID : DEFAULT_SCENARIO_ID;
   if (place.view === 'sandbox' && !place.scenario) await opener.openSandbox(place);
   else if (id !== place.scenario || place.run) await opener.openById(id, place.seed, place);
   if (problem) session.notices.report(problem);

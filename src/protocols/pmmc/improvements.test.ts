@@ -53,7 +53,7 @@ describe('garbage collection', () => {
       .run(({ to }) => to !== 3);
     cleared.fire(1, PROGRESS_REPORT_TIMER).fire(2, PROGRESS_REPORT_TIMER).run();
     expect(cleared.accepted(1)).toBe('');
-    expect(cleared.wishes(2)).toBe('');
+    expect(cleared.proposals(2)).toBe('');
     expect(cleared.state(1).acceptor?.context.cleared).toBe(2);
   });
 

@@ -92,7 +92,7 @@ export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCa
   }
 
   /** A leader's proposals: "1=a 2=b". */
-  wishes(server: Address): string {
+  proposals(server: Address): string {
     return showSlots(this.state(server).leader?.context.proposals, ({ value }) => value);
   }
 

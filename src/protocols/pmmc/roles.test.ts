@@ -27,7 +27,7 @@ describe('the roles at work', () => {
     const cluster = led().propose(1, 'c').pass('propose', 1, 3, 4);
     expect(cluster.commanders(3)).toEqual(['0.S3 slot 1 c, waits for S5 S6 S7']);
     expect(cluster.commanders(4)).toEqual([]);
-    expect(cluster.wishes(4)).toBe('1=c');
+    expect(cluster.proposals(4)).toBe('1=c');
   });
 
   test('every replica hears the decision and performs it', () => {
@@ -57,10 +57,10 @@ describe('the roles at work', () => {
     cluster.lose(({ message }) => message.kind === 'p2a' && message.slot < 3);
     cluster.ask('p2a', 3, 5, 6);
     expect(cluster.leader(3)).toBe('scouting 1.S3');
-    expect(cluster.wishes(4)).toBe('1=c 2=y 3=y');
+    expect(cluster.proposals(4)).toBe('1=c 2=y 3=y');
     cluster.pass('p1b', 6, 4).pass('p1b', 7, 4);
     expect(cluster.leader(4)).toBe('active 0.S4');
-    expect(cluster.wishes(4)).toBe('1=c 2=x 3=y');
+    expect(cluster.proposals(4)).toBe('1=c 2=x 3=y');
     expect(cluster.commanders(4)).toHaveLength(3);
   });
 
