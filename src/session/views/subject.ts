@@ -111,7 +111,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   // A value is chosen by a majority, and not by the acceptor that happens to complete it.
   const isAboutServer = actor !== null && !isClerk(actor) && mainPart?.kind !== 'chosen';
   // These captions stay while one server after another acts.
-  const hasLastingCaption = state.playing && (state.keepsSending || isScripted);
+  const hasLastingCaption = state.playing && (state.keepsSending || (isScripted && !mainPart));
   const proposer = getFollowedProposer(snapshot, seq);
   const described = leader ?? (isAboutServer ? actor : proposer);
   const server = hasLastingCaption ? proposer : described;
