@@ -49,7 +49,7 @@ test('a clerk’s request shows its operation and attempt number', () => {
   const operation = { op: 'append', key: 'k', value: 'v', clerk: 101, id: 3 } as const;
   expect(factsOf({ kind: 'request', operation, attempt: 1 })).toEqual([
     ['call', 'C1.3'],
-    ['asks for', 'k+=v'],
+    ['operation', 'k+=v'],
     ['attempt', '2'],
   ]);
 });

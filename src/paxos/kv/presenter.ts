@@ -21,5 +21,5 @@ export function getKvMessageFields(message: KvMessage): readonly MessageField[] 
   }
   const { clerk, id } = message.operation;
   const call = formatOperation(encodeOperation(message.operation));
-  return [['call', `${formatAddress(clerk)}.${id}`], ['asks for', call], attempt];
+  return [['call', `${formatAddress(clerk)}.${id}`], ['operation', call], attempt];
 }
