@@ -52,8 +52,8 @@ export function getTravelState(journey: Journey, hop: Hop | null): TravelState {
   if (hop && endsIn(journey, hop)) return 'travelling';
   const shownStep = getShownStep(hop);
   if (journey.sent.step > shownStep) return 'unsent';
-  const isUnderWay = journey.status === 'pending' || getEndStep(journey) > shownStep;
-  return isUnderWay ? 'travelling' : 'ended';
+  const isInFlight = journey.status === 'pending' || getEndStep(journey) > shownStep;
+  return isInFlight ? 'travelling' : 'ended';
 }
 
 /** A token reaches the share `target` of its way while a clock goes from `start` to `end`. */
