@@ -206,3 +206,13 @@ test('a phone steps through Details with its controls folded, and shows an arrow
   });
   await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
 });
+
+test('Details opens at the Safety tab that an earlier release stored', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.addInitScript(() =>
+    localStorage.setItem('paxoscope.regions', '{"hidden":[],"front":["Safety","Cluster"]}'),
+  );
+  await page.goto('./#view=sandbox');
+  await scope.button('Details').click();
+  await expect(scope.tab('Safety')).toHaveAttribute('aria-selected', 'true');
+});

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { isJsonEqual } from '../lib/json';
 import { trackLessonProgress } from '../page/course/courseProgress';
 import { createLessonDecks } from '../page/course/lessonDecks';
 import { openPlaylistText } from '../page/course/playlists';
@@ -14,6 +15,7 @@ import {
   type PageView,
   showDetailsTab,
   syncLayoutWithLesson,
+  toSavedLayout,
 } from '../page/layout';
 import { loadCode } from '../page/loadCode';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
@@ -312,20 +314,24 @@ function createPageLayout(
   view: PageView,
   storage: LayoutStorage | undefined,
 ): LayoutStore {
+  const { areChartsFolded = false, front = [] } = storage?.load() ?? {};
+  // An address that opens Details also says which tab.
+  const tab = view !== 'bench' && front.includes('Safety') ? 'safety' : FULL_DETAILS.tab;
   const layout = createLayoutStore({
-    ...storage?.load(),
+    areChartsFolded,
     columns: link.regions,
     full: link.full,
-    details: link.details ?? FULL_DETAILS,
+    details: link.details ?? { ...FULL_DETAILS, tab },
     practice: { problem: link.problem, table: link.table },
     view,
   });
   syncLayoutWithLesson(layout, session);
   followScreenPolicy(session, layout);
   continueLessonsInSandbox(session, layout);
-  layout.subscribe(({ areChartsFolded, view }, before) => {
-    if (areChartsFolded !== before.areChartsFolded) storage?.save({ areChartsFolded });
-    storage?.saveView(view);
+  layout.subscribe((now, before) => {
+    const saved = toSavedLayout(now);
+    if (!isJsonEqual(saved, toSavedLayout(before))) storage?.save(saved);
+    storage?.saveView(now.view);
   });
   storage?.saveView(view);
   return layout;

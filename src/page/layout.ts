@@ -61,7 +61,10 @@ export type LibraryMode = 'all' | 'course' | 'library';
 
 export type LayoutStore = StoreApi<PageLayout>;
 
-export type SavedLayout = Pick<PageLayout, 'areChartsFolded'>;
+export interface SavedLayout extends Pick<PageLayout, 'areChartsFolded'> {
+  /** Names Safety if that was the open tab of Details. */
+  readonly front: readonly PanelName[];
+}
 
 export const DEFAULT_LAYOUT: PageLayout = {
   view: 'bench',
@@ -87,11 +90,19 @@ export interface LayoutStorage {
 /** Accepts any version and ignores invalid parts. */
 export function parseSavedLayout(text: string | null): Partial<SavedLayout> {
   try {
-    const { areChartsFolded } = JSON.parse(text ?? '{}') as Record<string, unknown>;
-    return areChartsFolded === true ? { areChartsFolded } : {};
+    const { areChartsFolded, front } = JSON.parse(text ?? '{}') as Record<string, unknown>;
+    const showsSafety = Array.isArray(front) && front.includes('Safety');
+    return {
+      ...(areChartsFolded === true && { areChartsFolded }),
+      ...(showsSafety && { front: ['Safety'] }),
+    };
   } catch {
     return {};
   }
+}
+
+export function toSavedLayout({ areChartsFolded, details }: PageLayout): SavedLayout {
+  return { areChartsFolded, front: details.tab === 'safety' ? ['Safety'] : [] };
 }
 
 export function createLayoutStore(first: Partial<PageLayout> = {}): LayoutStore {

@@ -3,7 +3,7 @@ import { useCommand } from '../../../page/hooks/useCommand';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { showDetailsTab, showPlainSandbox } from '../../../page/layout';
 
-/** Opens or closes the side panel. After a violation, it opens on Safety. */
+/** Opens the side panel at its last tab, or closes it. After a violation, it opens on Safety. */
 export function DetailsToggle(): ReactElement {
   const layout = useSessionPart('layout');
   const close = useCommand('close-details');
@@ -14,7 +14,7 @@ export function DetailsToggle(): ReactElement {
     if (isOpen) close.perform();
     else {
       showPlainSandbox(layout);
-      showDetailsTab(layout, isViolated ? 'safety' : 'inspector');
+      showDetailsTab(layout, isViolated ? 'safety' : layout.getState().details.tab);
     }
   }
 
