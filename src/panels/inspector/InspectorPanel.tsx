@@ -36,6 +36,9 @@ export function InspectorPanel(): ReactElement {
     if (isScrolled.current) scroller.current?.scrollTo({ top: 0 });
   }, [server, seq, role, selection, subject.isPinned || describedEvent]);
 
+  const roleStep = !showsSlot && role !== null && (
+    <RoleStepView subject={subject} role={role} showsChart={showsChart} height={height} />
+  );
   return (
     <Panel name="Inspector">
       <div
@@ -53,10 +56,13 @@ export function InspectorPanel(): ReactElement {
           hasChart={hasChart}
         />
         {showsSlot && <SlotInspector seq={seq} />}
-        {!showsSlot && role !== null && (
-          <RoleStepView subject={subject} role={role} showsChart={showsChart} height={height} />
+        {message ? (
+          <MessageInspector key={message.id} message={message}>
+            {roleStep}
+          </MessageInspector>
+        ) : (
+          roleStep
         )}
-        {message && <MessageInspector key={message.id} message={message} />}
         {showsEvent && describedEvent !== null && <EventInspector eventIndex={describedEvent} />}
       </div>
     </Panel>

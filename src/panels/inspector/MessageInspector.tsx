@@ -1,3 +1,4 @@
+import type { ReactElement, ReactNode } from 'react';
 import { useMemo } from 'react';
 import { getMessageCategory } from '../../cluster/messages';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
@@ -20,8 +21,14 @@ import { SelectionLink } from './SelectionLink';
 import { SendingEventLink } from './SendingEventLink';
 import { WhatIfButtons } from './WhatIfButtons';
 
-/** Details of one message, including why it was sent. */
-export function MessageInspector({ message }: { message: TracedMessage }) {
+interface MessageInspectorProps {
+  readonly message: TracedMessage;
+  /** The step that handled it, if it has arrived. */
+  readonly children: ReactNode;
+}
+
+/** One message: its fields, what it did, and why it was sent. */
+export function MessageInspector({ message, children }: MessageInspectorProps): ReactElement {
   const session = usePageSession();
   const eventIndex = useSession((state) => state.eventIndex);
   const snapshot = useSession((state) => state.snapshot);
@@ -45,6 +52,15 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
         <span className="mono">{text(getMessageTitle(message.message))}</span>
         <span className="status">{describeFate(fate, held)}</span>
       </h3>
+      <dl className="facts">
+        {getMessageFields(message.message, terms, currentSlot).map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {children}
       {fate === 'underWay' && <ActionButtons actions={MESSAGE_COMMANDS} target={message.id} />}
       <WhatIfButtons target={{ kind: 'message', id: message.id }} />
       <dl className="rows">
@@ -62,12 +78,6 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
             </dd>
           </div>
         )}
-        {getMessageFields(message.message, terms, currentSlot).map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd className="mono">{value}</dd>
-          </div>
-        ))}
         <div>
           <dt>sent</dt>
           <dd>
