@@ -170,8 +170,9 @@ export function findMatchingMessages(
 function messageAction(world: ClusterWorld, verb: MessageVerb, match: MessageMatch): StepAction {
   const found = findMatchingMessages(world, verb, match)[match.nth - 1];
   // A failed step's message is part of the snapshot's digest, so its words cannot change.
+  // This text is part of a run's digest, so its wording cannot change.
   if (!found)
-    return reject(`no message ${describe(match)} is ${verb === 'release' ? 'held' : 'in flight'}`);
+    return reject(`no message ${describe(match)} is ${verb === 'release' ? 'held' : 'under way'}`);
   const status = findServer(world, found.to)?.status;
   if (verb === 'deliver' && status === 'paused')
     return reject(`S${found.to} is paused: it handles nothing`);
