@@ -41,7 +41,7 @@ describe('opening the page', () => {
   test('again restores the last view, or the sandbox in another tab', () => {
     expect(getInitialView(at('', true, 'stage'))).toBe('stage');
     expect(getInitialView(at('', true, 'bench'))).toBe('bench');
-    expect(getInitialView(at('', true))).toBe('bench');
+    expect(getInitialView(at('', true))).toBe('sandbox');
   });
 });
 

@@ -22,13 +22,14 @@ export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
 export const isBarePresentationUrl = (link: UrlOptions): boolean =>
   link.view === 'stage' && isBareUrl({ ...link, view: null });
 
-/** A link's own view wins, then a returning visitor's last view. A first visit opens Home, and other links the sandbox. */
+/** A link's own view wins, then a returning visitor's last view. A first visit opens Home, and only a link opens Details. */
 export function getInitialView(visit: VisitInfo): PageView {
   const { link, hasSavedSession, lastView } = visit;
   if (link.view) return link.view;
   if (hasSavedSession && lastView) return lastView;
   if (link.draft) return 'write';
-  return isFirstVisit(visit) ? 'home' : 'bench';
+  if (!isBareUrl(link)) return 'bench';
+  return hasSavedSession ? 'sandbox' : 'home';
 }
 
 /** The theme does not count, because it selects no content. */
