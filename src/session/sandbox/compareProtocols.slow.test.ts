@@ -141,6 +141,11 @@ describe('actions that are carried over', () => {
   const script = [call('C1', 0), call('C2', 40), { at: 60, kill: 'S1' }, call('C1', 300)];
   const branch = played(scenario([...script, { run: 1500 }], cluster));
 
+  test('a call to PMMC’s replicas reaches the leader of Multi-Paxos', () => {
+    const input = toComparisonInput(played(getBundledScenarios('pmmc').load('decided-twice.json')));
+    expect(runVariantToEnd(input, WAITS)).toMatchObject({ answered: 2, calls: 2 });
+  });
+
   test('the same calls at the same times', () => {
     const externalEvents = branch.externalEvents();
     expect(externalEvents.map(({ type, at }) => `${type} ${at / 1000}`)).toEqual([

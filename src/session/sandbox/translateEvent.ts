@@ -19,10 +19,10 @@ export function translateEventToProtocol(
   if (action.type === 'rules') return from === to ? action : null;
   if (action.type !== 'call') return action;
   const { request } = action;
-  // Clients of a leader-based protocol find the leader by asking every server. Only basic Paxos
-  // clients know a subset.
+  // Clients of a leader-based protocol find the leader by asking every server. The servers that
+  // a client knew under another protocol need not include it.
   const adapt = (call: QueuedCall): QueuedCall =>
-    !getProtocol(from).hasLeader && getProtocol(to).hasLeader ? { ...call, servers } : call;
+    from !== to && getProtocol(to).hasLeader ? { ...call, servers } : call;
   switch (request.type) {
     case 'call':
       return { ...action, request: { ...request, call: adapt(request.call) } };
