@@ -255,6 +255,48 @@ test('a rejection that stands before the promise which caused it names that ball
   ]);
 });
 
+test('a message to a crashed server is drawn while a restart could still let it arrive', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  run.act({ type: 'crash', node: 3 });
+  const findMark = () =>
+    buildBallotsTimeline(run.source(), 0).columns.columns[0].marks.find(({ lane }) => lane === 3);
+  expect(findMark().kind).toBe('pending');
+  run.goByPhase();
+  expect(findMark()).toBeUndefined();
+});
+
+test('a brief prepare says what it wants only if no accept shows that value', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  run.goByPhase(2);
+  run.act({ type: 'crash', node: 1 });
+  start(run, 3, 'Y');
+  run.goByPhase();
+  const { columns } = buildBallotsTimeline(run.source(), 0).columns;
+  const prepares = columns.filter((column) => getPhase(column) === 'prepare');
+  expect(prepares.map(({ brief }) => getText(brief.heading))).toEqual([
+    'prepare 1.S1',
+    'prepare 1.S3 wants Y',
+  ]);
+});
+
+test('a fold shows which servers decide in it', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  run.act({ type: 'crash', node: 3 });
+  run.goByPhase();
+  const model = buildBallotsTimeline(run.source(), 0);
+  const { columns, lanes } = layoutTimeline(
+    { ...model, columns: { ...model.columns, pannedBy: 1 } },
+    { width: 60, height: 20, zoom: 1, maxStretch: 1, spacing: 'even' },
+  );
+  const checks = columns.folds[0].texts.filter(({ label }) => getText([label]) === '✓');
+  expect(checks.map(({ box }) => box.y + box.height / 2)).toEqual(
+    [1, 2].map((lane) => expect.closeTo(lanes.yOf(lane))),
+  );
+});
+
 test('a rejection that is in flight or lost does not look like one that has arrived', () => {
   const run = openRun({});
   start(run, 1, 'X');

@@ -266,6 +266,8 @@ interface Detail {
   readonly word?: string;
   /** The word matters more than the phase, as "adopts" does. */
   readonly isKeyWord?: boolean;
+  /** No other column shows the value, so even a brief heading must. */
+  readonly isOnlyMention?: boolean;
   readonly value: Label;
 }
 
@@ -279,7 +281,8 @@ function abbreviate(title: Label, detail: Detail, footer: Label): Column['brief'
   const [phase, ballot] = title as [LabelPart, LabelPart];
   const text = (detail.isKeyWord && detail.word) || phase.text;
   // Without its word, the value that a proposer wants would seem to travel with the prepare.
-  const value = detail.word === 'wants' ? [] : detail.value;
+  const wanted = detail.isOnlyMention ? formatDetail(detail) : [];
+  const value = detail.word === 'wants' ? wanted : detail.value;
   const rows = [[{ ...phase, text }], [ballot], value];
   return {
     heading: rows.filter((row) => row.length > 0),
@@ -333,14 +336,22 @@ function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: Contest
   );
 }
 
+/** Whether this is the first ballot to adopt a value in place of one that no ballot proposes. */
+function givesUpValue({ ballots }: Contest, ballot: ContestBallot): boolean {
+  const { ownValue } = ballot;
+  const isProposed = ballots.some(({ proposal }) => proposal?.value === ownValue);
+  return !isProposed && ballots.find((one) => one.ownValue === ownValue && one.proposal) === ballot;
+}
+
 /** The value, with where it comes from. */
 function describeValue(context: Context, { kind, ballot }: BallotPhase): Detail {
   const { ownValue, proposal } = ballot;
   if (kind === 'prepare') {
     if (context.hidesOrigins) return { value: [] };
-    return ownValue === null
-      ? { word: 'election', value: [] }
-      : { word: 'wants', value: [getChip(context, ownValue)] };
+    if (ownValue === null) return { word: 'election', value: [] };
+    // A slide's caption says what its proposer wants.
+    const isOnlyMention = isUnscripted(context.scenario) && givesUpValue(context.contest, ballot);
+    return { word: 'wants', isOnlyMention, value: [getChip(context, ownValue)] };
   }
   if (!proposal) return { value: [] };
   const value = [getChip(context, proposal.value)];
@@ -464,7 +475,7 @@ function getLook(
   { phase, origin, laterRejections }: PhaseEntry,
   response: AcceptorResponse,
 ): Pick<ColumnMark, 'kind' | 'label' | 'briefLabel' | 'reply'> | null {
-  const { result, vote, replyFate, keptValue } = response;
+  const { request, result, vote, replyFate, keptValue } = response;
   const { proposal } = phase.ballot;
   const reply = replyFate === 'counted' ? undefined : replyFate;
   switch (result) {
@@ -512,8 +523,11 @@ function getLook(
       return { kind: 'pending' };
     case 'lost':
       return { kind: 'lost' };
-    case 'unreachable':
-      return null;
+    case 'unreachable': {
+      // The user can still restart the server in time. A script leaves such messages undelivered.
+      const isInFlight = request && getMessageFateAt(request, context.eventIndex) === 'underWay';
+      return isInFlight && isUnscripted(context.scenario) ? { kind: 'pending' } : null;
+    }
   }
 }
 

@@ -387,6 +387,7 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
   return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom, dots };
 }
 
+const CHECK: Label = [{ text: '✓', tone: 'strong' }];
 const STAR: Label = [{ text: '★', tone: 'chosen' }];
 
 function placeFold(
@@ -404,6 +405,10 @@ function placeFold(
   // The later ballots make no sense unless one sees that a value was chosen before them.
   const hidesChoice = hidden.some(({ footer }) => footer?.some(({ tone }) => tone === 'chosen'));
   if (hidesChoice) texts.push(centreText('footer', STAR, x, rows.footerTop));
+  // A server whose decision is folded would seem never to have learned it.
+  const learners = hidden.flatMap(({ marks }) => marks.filter(({ kind }) => kind === 'learned'));
+  for (const lane of new Set(learners.map((mark) => mark.lane)))
+    texts.push(centreText('word', CHECK, x, rows.lanes.yOf(lane) - LINE_HEIGHT / 2));
   return {
     x1,
     x2,
