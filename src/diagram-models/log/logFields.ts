@@ -69,6 +69,7 @@ function sizeField({ contentWidth, ...field }: FieldDefinition, source: LogSourc
     ...field,
     width,
     isReserved: source.reservedFields?.includes(field.id) ?? false,
+    isOptional: source.optionalFields?.includes(field.id) ?? false,
     priority: isRequested ? BY_PRIORITY.length : BY_PRIORITY.indexOf(field.id),
   };
 }

@@ -20,6 +20,8 @@ export interface LogSource {
   readonly fields: readonly LogFieldId[];
   /** Those that the user has asked for, which a narrow panel omits last. */
   readonly requestedFields?: readonly LogFieldId[];
+  /** These take only the room that the slots leave. */
+  readonly optionalFields?: readonly LogFieldId[];
   readonly showsLeader?: boolean;
   readonly showsChosen: boolean;
   /** Whether to draw a question mark instead of what is chosen in this slot. */

@@ -7,7 +7,7 @@ import type { HistorySource } from '../../session/facts/slotHistory';
 import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
 import { getHighestSlot } from '../../session/snapshot/logCells';
 import type { SessionState } from '../../session/state/state';
-import { USUAL_KEYS } from '../../ui/diagrams/log/layout';
+import { USUAL_COLUMNS, USUAL_KEYS } from '../../ui/diagrams/log/layout';
 import type { LogGridModel } from '../../ui/diagrams/log/model';
 import { FOLD_WIDTH, type LogMeasures, measureLog, SPARE_WIDTH } from '../../ui/diagrams/log/sizes';
 import { limitKeys } from '../../ui/diagrams/log/storeField';
@@ -35,7 +35,7 @@ export function listKeptColumns(model: LogGridModel, named: readonly number[]): 
 const TIMELINE_WIDTHS = { round: 43, wide: 64 };
 
 /** The slots that the log has in the narrowest window, in a new run, and beside a wide timeline. */
-const COLUMNS = { least: 2, first: 3, needed: 4 };
+const COLUMNS = { least: 2, first: 3, needed: USUAL_COLUMNS };
 
 /**
  * The room for the log beside the timeline. Once it has outgrown its first columns, it takes what

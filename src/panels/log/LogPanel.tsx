@@ -16,8 +16,9 @@ import { getHighestSlot } from '../../session/snapshot/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/snapshot/selectionTarget';
 import { listNamedSlots } from '../../session/views/namedSlots';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
+import { USUAL_COLUMNS } from '../../ui/diagrams/log/layout';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
-import type { LogMeasures } from '../../ui/diagrams/log/sizes';
+import { FOLD_WIDTH, type LogMeasures, SPARE_WIDTH } from '../../ui/diagrams/log/sizes';
 import { getPace } from '../../ui/diagrams/pace';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { LogMenus } from './LogMenus';
@@ -60,6 +61,7 @@ const getOptions = ({
 }: Omit<LogFieldChoice, 'toggle'>): ChosenOptions => ({
   fields,
   requestedFields: fields.filter((id) => toggled[id]),
+  optionalFields: fields.filter((id) => !isEssentialField(id, { toggled, isDetailed })),
   showsGarbageCollection: true,
   showsRequestIds: fields.includes('duplicates') || undefined,
   explainsMin: isDetailed ? 'always' : 'at rest',
@@ -79,8 +81,13 @@ export function useLogMeasures(): LogMeasures {
         { snapshot, scenario, labels, showsChosen: preferences.observer, ...options },
         state,
       );
+      if (!choice.isDetailed) return measures;
       // Scripts look for the latest slots' cells, and that timeline has no columns or tallies to lose.
-      return choice.isDetailed ? { ...measures, compactWidth: measures.minWidth } : measures;
+      const mayFold = getHighestSlot(snapshot) - labels.first >= USUAL_COLUMNS;
+      return {
+        ...measures,
+        compactWidth: measures.minWidth + (mayFold ? FOLD_WIDTH - SPARE_WIDTH : 0),
+      };
     }),
   );
 }
@@ -140,8 +147,10 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   function renderClickLabel(row: number | null, slot: number): ReactNode {
     if (!isSameTarget(hovered, toSelectionTarget({ row, slot }))) return null;
     const offer = findLogOffer(session.store.getState(), row, slot, hasDetails);
+    const isAlreadyThere = offer === 'visit' && slot - labels.first === openedColumn;
     return (
-      offer && (
+      offer &&
+      !isAlreadyThere && (
         <span className="click-label" data-offer={offer} aria-hidden="true">
           {LOG_OFFER_LABELS[offer]}
         </span>

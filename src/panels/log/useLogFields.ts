@@ -26,7 +26,7 @@ export interface LogFieldChoice {
   readonly fields: readonly LogFieldId[];
   /** What the user has switched on or off. */
   readonly toggled: Partial<Record<LogFieldId, boolean>>;
-  /** The address asks for all details, so fields count for more than slots. */
+  /** The address asks for all details, so further fields are shown where they fit. */
   readonly isDetailed: boolean;
   toggle(id: LogFieldId): void;
 }
@@ -47,7 +47,7 @@ export function useLogFields(): LogFieldChoice {
 /** Whether the field needs room even at the timeline's expense. */
 export const isEssentialField = (
   id: LogFieldId,
-  { toggled, isDetailed }: LogFieldChoice,
+  { toggled, isDetailed }: Pick<LogFieldChoice, 'toggled' | 'isDetailed'>,
 ): boolean => !isDetailed || BASIC_FIELDS.includes(id) || toggled[id] === true;
 
 /** The window explains when a reconfiguration takes effect. A slide can point at the other fields. */

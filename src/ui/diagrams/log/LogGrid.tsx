@@ -122,6 +122,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     scale.start <= (model.forgottenCount ?? 0) &&
     scale.end >= model.columnCount &&
     !layout.overflows;
+  const offersNewest = view.isScrolledAway && (actions !== undefined || props.folds === true);
   // Without cells that take focus, the keyboard needs another way to scroll.
   const isScrollStop = !actions && (layout.overflows || density === 'compact');
   return (
@@ -175,11 +176,11 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
             {model.rows.map((row, i) => renderServerRow(context, row, i))}
           </div>
           {renderFolds(source, view.show)}
-          <LogFooter context={context} isClipped={isBesideLanes} />
+          <LogFooter context={context} isClipped={isBesideLanes} hasButton={offersNewest} />
         </div>
         {density === 'compact' && <i style={{ flex: `0 0 ${view.scrollRange}px` }} />}
       </div>
-      {view.isScrolledAway && (actions || props.folds) && (
+      {offersNewest && (
         <button type="button" className="button log-newest" onClick={view.follow}>
           Newest
         </button>

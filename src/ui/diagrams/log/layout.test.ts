@@ -35,6 +35,23 @@ test('a narrow panel omits fields, the least important first, to keep its slots'
   expect(shown).toEqual(['min,max,store', 'min,max,store', 'min,store', 'min,store']);
 });
 
+test('an optional field takes no room from the latest slots', () => {
+  const [, max, store] = createModel(3).fields;
+  const model = {
+    ...createModel(3),
+    columnCount: 4,
+    fields: [{ ...max, isOptional: true }, store],
+  };
+  const layouts = [[store], model.fields].map((fields) => {
+    const { minWidth } = measureLog({ ...model, fields }, 4, 'compact');
+    return layoutSharedLog(model, { width: minWidth, density: 'compact' }, 5);
+  });
+  expect(layouts).toMatchObject([
+    { visibleColumns: 4, fields: [{ id: 'store' }] },
+    { visibleColumns: 4, fields: [{ id: 'max' }, { id: 'store' }] },
+  ]);
+});
+
 test('only a phone puts the fields below the cells, and it keeps them all', () => {
   expect(layOutPanel(3, 26, 40, true)).toMatchObject({
     hasFieldsBelow: true,

@@ -72,6 +72,7 @@ const MIN_ONE_LINE_GAIN = 1.12;
 const PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.6, compact: 0.22 };
 /** A panel's text grows only once this many slots fit. */
 const AMPLE_COLUMNS = 7;
+export const USUAL_COLUMNS = 4;
 export const USUAL_KEYS = 3;
 /** A hole shows only beside the slot that it blocks. */
 const MIN_COLUMNS = 2;
@@ -111,10 +112,8 @@ function listFieldsForms(
   const forms = [take(all.length, Infinity, beforeKeys)];
   for (let count = all.length; count > ESSENTIAL_FIELDS; count--)
     forms.push(take(count, USUAL_KEYS, MIN_COLUMNS + 1));
-  forms.push(take(ESSENTIAL_FIELDS, USUAL_KEYS, MIN_COLUMNS));
-  // Where Done is a label, the field of the lowest priority may be second, but it is not worth a key.
-  const worthKeys = Math.min(ESSENTIAL_FIELDS, all.filter(({ priority }) => priority > 0).length);
-  for (let keys = USUAL_KEYS; keys > 0; keys--) forms.push(take(worthKeys, keys, MIN_COLUMNS));
+  for (let keys = USUAL_KEYS; keys > 0; keys--)
+    forms.push(take(ESSENTIAL_FIELDS, keys, MIN_COLUMNS));
   for (let count = ESSENTIAL_FIELDS; count >= 0; count--) forms.push(take(count, 1, 1));
   return forms;
 }
@@ -146,7 +145,11 @@ function fitColumns(
     };
   }
   const keptCount = model.columnCount - (model.forgottenCount ?? 0);
-  const forms = listFieldsForms(all, !isPhone, keptCount);
+  const narrowColumns = gap + SPARE_WIDTH + (keptCount > USUAL_COLUMNS ? gap + FOLD_WIDTH : 0);
+  const hasSpareRoom =
+    count(getRoom(all) - narrowColumns) >= clamp(model.columnCount, 1, USUAL_COLUMNS);
+  const offered = isPhone || hasSpareRoom ? all : all.filter(({ isOptional }) => !isOptional);
+  const forms = listFieldsForms(offered, !isPhone, keptCount);
   const narrowColumn = gap + (keptCount > MIN_COLUMNS ? FOLD_WIDTH : SPARE_WIDTH);
   const leavesRoom = ({ fields, minColumns }: FieldsForm): boolean =>
     count(getRoom(fields) - narrowColumn) >= clamp(model.columnCount, 1, minColumns);

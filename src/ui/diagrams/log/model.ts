@@ -66,6 +66,8 @@ export interface LogField {
   readonly inlineWidth: number;
   /** A panel that is short of room omits the lowest first. */
   readonly priority: number;
+  /** It gets a column only if that costs none of the latest slots. */
+  readonly isOptional?: boolean;
   /** It keeps its room, but is not drawn yet. */
   readonly isReserved?: boolean;
 }

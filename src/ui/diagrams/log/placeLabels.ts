@@ -65,9 +65,9 @@ export function findGroundEnd({ model, tracks, scale }: LabelSource, row: number
 /** One line of labels. */
 function createLine(from: number, to: number) {
   const labels: PlacedLabel[] = [];
-  const isFree = (left: number, width: number): boolean =>
+  const isFree = (left: number, width: number, overhang: number): boolean =>
     left >= from - 0.01 &&
-    left + width <= to + 0.01 &&
+    left + width <= to + overhang + 0.01 &&
     labels.every((one) => left + width <= one.left + 0.01 || left >= one.left + one.width - 0.01);
   return {
     labels,
@@ -76,9 +76,10 @@ function createLine(from: number, to: number) {
       kind: PlacedLabel['kind'],
       text: string,
       getPlaces: (width: number) => readonly number[],
+      overhang = 0,
     ): boolean {
       const width = getTextWidth(text) + PADDING[kind];
-      const left = getPlaces(width).find((one) => isFree(one, width));
+      const left = getPlaces(width).find((one) => isFree(one, width, overhang));
       if (left !== undefined) labels.push({ kind, text, left, width });
       return left !== undefined;
     },
@@ -143,6 +144,7 @@ function placeBoundaries(
   const isPointedAt = (row: LogRow): boolean =>
     layout.hasRowLabels && row.values[field]?.highlight !== undefined;
   const hasOwnField = layout.fields.some(({ role }) => role === 'boundary');
+  const overhang = hasSecondHeadRow(model) ? getRoomAboveFirstField(layout) : 0;
   const namedInHead = new Set<number>();
   let stepStart = 0;
   for (const [i, row] of rows.entries()) {
@@ -180,12 +182,18 @@ function placeBoundaries(
         [isFirstStep ? text : owned, rightFirst],
         [owned, aside],
         [text, rightFirst],
-        [`${owners}: ${number}`, aside],
-        [`${step[0]?.name}…: ${number}`, aside],
+        [`${owners}: ${number}`, aside, overhang],
+        [`${step[0]?.name}…: ${number}`, aside, overhang],
       ] as const;
-      forms.some(([wording, getPlaces]) => head.add('boundary', wording, getPlaces));
+      forms.some(([wording, getPlaces, extra]) => head.add('boundary', wording, getPlaces, extra));
     }
   }
+}
+
+/** A field whose heading has one line leaves the line above it free. */
+function getRoomAboveFirstField({ fields: [first], hasFieldsBelow }: LogLayout): number {
+  const isFree = first && !hasFieldsBelow && !first.subheading && !first.subcolumns;
+  return isFree ? first.width : 0;
 }
 
 /** "S2, S5", or "S2–S5" for a range. */

@@ -5,8 +5,8 @@ import { createSlotScale } from './slotScale';
 
 const getRoom = (slotsWidth) => ({ slotsWidth, cellWidth: 5, gap: 0.3 });
 
-const draw = (columnCount, forgottenCount, kept, width) =>
-  foldLog({ columnCount, forgottenCount }, kept, getRoom(width))
+const draw = (columnCount, forgottenCount, kept, width, start = 0) =>
+  foldLog({ columnCount, forgottenCount }, kept, getRoom(width), start)
     .map(({ first, last, isFold }) => (isFold ? `+${last - first + 1}` : first))
     .join(' ');
 
@@ -21,6 +21,11 @@ test('empty columns give way first, then the oldest forgotten ones, and then the
 test('an entry that is kept comes before the empty column', () => {
   expect(draw(4, 1, [3, 1], 16)).toBe('1 2 3');
   expect(draw(9, 1, [8, 7, 1], 19)).toBe('1 +5 7 8');
+});
+
+test('a given start leaves out older entries only if they are forgotten', () => {
+  expect(draw(9, 8, [8], 34, 6)).toBe('6 7 8 9 10 11');
+  expect(draw(9, 4, [8, 4], 34, 6)).toBe('4 5 6 7 8 9 10');
 });
 
 test('any log fits its room, shows its most important column, and skips none unnoticed', () => {

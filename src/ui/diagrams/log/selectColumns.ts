@@ -20,7 +20,7 @@ export interface Track {
   readonly width: number;
 }
 
-type Room = Pick<LogLayout, 'hasRowLabels' | 'slotsWidth' | 'cellWidth' | 'gap'>;
+type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap'>;
 type Extent = Pick<LogGridModel, 'columnCount' | 'forgottenCount'>;
 
 const toTrack = (column: number, width: number): Track => ({
@@ -66,13 +66,20 @@ function listTracks(columns: readonly number[], extent: Extent, room: Room): rea
 /**
  * Shows the kept columns, and then as many of the newest as fit.
  * @param kept the most important first
+ * @param start forgotten columns before this one are left out, unless they are kept
  */
-export function foldLog(extent: Extent, kept: readonly number[], room: Room): readonly Track[] {
+export function foldLog(
+  extent: Extent,
+  kept: readonly number[],
+  room: Room,
+  start = 0,
+): readonly Track[] {
   const { columnCount } = extent;
   const getFree = (columns: readonly number[]): number =>
     getFreeWidth(listTracks(columns, extent, room), room);
   const maxCells = Math.floor(room.slotsWidth / (room.cellWidth + room.gap));
-  const newest = range(columnCount - 1, columnCount - 2 - maxCells, -1);
+  const oldest = Math.max(columnCount - 1 - maxCells, Math.min(start, extent.forgottenCount ?? 0));
+  const newest = range(columnCount - 1, oldest - 1, -1);
   const candidates = [...new Set([...kept, ...newest])].filter(
     (column) => column >= 0 && column < columnCount,
   );
@@ -82,9 +89,7 @@ export function foldLog(extent: Extent, kept: readonly number[], room: Room): re
     const isForgotten = column < (extent.forgottenCount ?? 0);
     const isAmongFirst = shown.length < (isForgotten ? 2 : 3);
     const savesFold = shown.includes(column - 1);
-    // Without labels under the rows, Min is named in the head, which chosen values could fill.
-    const headNeedsRoom = room.hasRowLabels === false;
-    const isNeeded = isAmongFirst || (!headNeedsRoom && (kept.includes(column) || savesFold));
+    const isNeeded = isAmongFirst || kept.includes(column) || savesFold;
     const spareRoom = isNeeded ? 0 : SPARE_WIDTH + room.gap;
     const isWanted = kept.includes(column) || shown.includes(column + 1);
     if (isWanted && getFree([...shown, column]) >= spareRoom) shown.push(column);

@@ -63,6 +63,9 @@ export function useColumnWindow(
     null,
   );
   const kept = pinned?.columnCount === columnCount ? pinned.kept : (options.keptColumns ?? []);
+  /** Going to a column shortens the log, and older entries must not push that column from under the pointer. */
+  const [anchor, setAnchor] = useState<{ column: number; start: number } | null>(null);
+  const isAnchored = anchor !== null && [columnCount - 1, columnCount].includes(anchor.column);
 
   const end = isOpenEnded ? Math.max(columnCount, layout.visibleColumns) : columnCount;
   const total = Math.max(end, columnCount + (hasSpareColumn ? 1 : 0));
@@ -75,7 +78,8 @@ export function useColumnWindow(
   const step = Math.min(PIXELS_PER_COLUMN, MAX_SCROLL_WIDTH / Math.max(1, hidden));
 
   function listTracks(): readonly Track[] {
-    if (folds && scrolledStart === null) return foldLog(model, kept, layout);
+    if (folds && scrolledStart === null)
+      return foldLog(model, kept, layout, isAnchored ? anchor.start : 0);
     const window = listWindow(start, visible, layout);
     const lacksSpare = hasSpareColumn && start + visible === columnCount;
     return lacksSpare ? addEmptyColumns(window, columnCount, layout) : window;
@@ -100,6 +104,12 @@ export function useColumnWindow(
   const [previous, setPrevious] = useState({ focus, reveal });
   if (previous.focus !== focus || previous.reveal !== reveal) {
     setPrevious({ focus, reveal });
+    if (focus !== null && previous.focus !== focus) {
+      const place = drawn.current.tracks.findIndex(
+        ({ first, isFold }) => first === focus && !isFold,
+      );
+      setAnchor(place < 0 ? null : { column: focus, start: focus - place });
+    }
     if (previous.focus !== focus || reveal === null) follow();
     else if (hasColumn(drawn.current.tracks, reveal))
       setPinned({ kept: drawn.current.kept, columnCount });
