@@ -162,6 +162,11 @@ test('each of four clicks takes the whole screen to an instance of an outage, an
     await expect(sandbox.position).toHaveValue(latest);
   }
   await expect(sandbox.pictureChoice('Instances')).toBeChecked();
+  await sandbox.pictureChoice('Messages').click();
+  const number = log.getByRole('columnheader', { name: /^Instance 15\b/ });
+  await number.dblclick();
+  await expect(sandbox.narration).toContainText('was chosen in instance 15');
+  await expect(number.and(page.locator(':hover'))).toHaveText('★15');
   await openByLabel();
   await sandbox.put();
   await expect(getCell(/^S3, instance 20, decided/)).toBeVisible();
@@ -336,7 +341,7 @@ test('a finished round shrinks towards the log when the next begins', async ({ p
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 
-  test('taps pan to the folded instances and open a column', async ({ page }) => {
+  test('taps reach a folded instance by its column, the menu and the log', async ({ page }) => {
     const sandbox = new Sandbox(page);
     await sandbox.begin();
     await sandbox.put(8);
@@ -349,5 +354,18 @@ test.describe('on a phone', () => {
     await expect(label).toHaveText('go to instance 2');
     await label.tap();
     await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 2/)).toBeVisible();
+
+    await page.clock.resume();
+    await sandbox.button('Go to instance').tap();
+    await page.getByRole('menuitem', { name: '6 a=p' }).tap();
+    await expect(sandbox.narration).toContainText('a=p was chosen in instance 6');
+
+    // The label of this number lies where the log names its Min.
+    await sandbox.button('5 earlier instances').tap();
+    await page.getByRole('columnheader', { name: /^Instance 4\b/ }).tap();
+    const note = await page.locator('.log-footer p').first().boundingBox();
+    expect(note.x + note.width).toBeLessThan((await sandbox.button('Newest').boundingBox()).x);
+    await page.getByText('go there').tap();
+    await expect(sandbox.narration).toContainText('was chosen in instance 4');
   });
 });

@@ -4,7 +4,7 @@ import { createAppendOnlyIndex, getItemsAt } from '../history/appendOnlyIndex';
 import type { RunTrace, TracedRequest } from '../history/runTrace';
 import type { DecisionEvent, SlotEvent } from '../history/slotTrace';
 
-const isFirstDecision = (event: SlotEvent): event is DecisionEvent =>
+export const isFirstDecision = (event: SlotEvent): event is DecisionEvent =>
   event.kind === 'decision' && event.isFirst;
 
 const indexByValue = createAppendOnlyIndex((event: SlotEvent) =>
