@@ -107,8 +107,43 @@ test('a short word fits the dock’s fields, with one client and with two', asyn
   await scope.button('+ Client').click();
   await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
   await expectWordToFit();
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await expectWordToFit();
   await page.setViewportSize({ width: 390, height: 664 });
   await scope.withControls(expectWordToFit);
+});
+
+test('the dock names the running request’s server after another is chosen', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const clients = page.getByRole('button', { name: /Requests and clients$/ });
+  async function chooseServers(name: string): Promise<void> {
+    await clients.click();
+    await scope.button('Request options').click();
+    await page.getByRole('menuitemradio', { name }).click();
+    await clients.click();
+  }
+  await page.goto('./#view=sandbox');
+  await scope.lane('S3').click();
+  await chooseServers('S3 only');
+  await scope.button('Put').click();
+  await chooseServers('S2 only');
+  await expect(clients).toContainText('C1→S3');
+  await scope.lane('S3', 'restart').click();
+  await scope.button('Go to end').click();
+  await expect(clients).toContainText('C1→S2');
+});
+
+test('folded controls keep the switch in reach while it is on', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const keepSending = page.getByRole('switch', { name: 'Keep sending' });
+  await page.setViewportSize({ width: 683, height: 325 });
+  await page.goto('./#view=sandbox');
+  await scope.button('Controls').click();
+  await keepSending.click();
+  await scope.button('Controls').click();
+  await expect(scope.button('Undo')).toBeInViewport({ ratio: 1 });
+  await keepSending.click();
+  await expect(keepSending).toBeHidden();
 });
 
 test('Send many requests has a button in the dock, and starts playing', async ({ page }) => {

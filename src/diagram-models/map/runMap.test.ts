@@ -6,7 +6,7 @@ import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { buildFocusedTimeline } from '../timeline/focusedTimeline';
 import { describeSegment, placeMapLabels } from './mapLabels';
-import { findSegment, listOutages, listSegments } from './segments';
+import { findCurrentRequest, findSegment, listOutages, listSegments } from './segments';
 
 function playDemo() {
   const run = openRun({});
@@ -56,6 +56,24 @@ test('overlapping requests share a segment', () => {
   run.call(0);
   run.goByPhase();
   expect(listSegments(run.source(), 55).map(({ requests }) => requests.length)).toEqual([2, 1]);
+});
+
+test('a shared segment takes the colour of its latest request, and then of the one that wins', () => {
+  const run = openRun({});
+  function proposeAndGo(node, value, phases) {
+    run.act({ type: 'call', node, request: { type: 'start', seq: 0, value } });
+    run.goByPhase(phases);
+  }
+  proposeAndGo(3, 'X', 0);
+  proposeAndGo(1, 'Y', 40);
+  const source = run.source();
+  const [segment] = listSegments(source, 55);
+  const moments = [...segment.requests.map(({ eventIndex }) => eventIndex), source.length];
+  expect(moments.map((at) => findCurrentRequest(source, segment, at).value)).toEqual([
+    'X',
+    'Y',
+    'X',
+  ]);
 });
 
 test('the whole run has a label for each of them', () => {

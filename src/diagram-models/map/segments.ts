@@ -1,5 +1,6 @@
 /* The slider's track as a map of the run: a segment for each request, and a line under each outage. */
 
+import { greatest } from 'd3-array';
 import { findRequestDecision } from '../../session/facts/firstDecisions';
 import { countRequests } from '../../session/facts/openRound';
 import type { BranchRecords } from '../../session/history/branchRecords';
@@ -92,4 +93,20 @@ export function listOutages({ trace, length }: MapSource): readonly Extent[] {
     from = isComplete ? null : (from ?? at);
   }
   return from === null ? outages : [...outages, { from, to: length }];
+}
+
+/** The request that gives a segment its colour: the last to be sent or decided, so that a loser does not keep it. */
+export function findCurrentRequest(
+  { trace }: MapSource,
+  { requests }: Segment,
+  eventIndex: number,
+): TracedRequest | undefined {
+  function getLatestEvent(request: TracedRequest): number {
+    const decidedAt = findRequestDecision(trace, request)?.eventIndex ?? Infinity;
+    return decidedAt <= eventIndex ? decidedAt : request.eventIndex;
+  }
+  return greatest(
+    requests.filter((request) => request.eventIndex <= eventIndex),
+    getLatestEvent,
+  );
 }

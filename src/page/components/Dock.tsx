@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { useMediaQuery } from '../../ui/useMediaQuery';
+import { useSession } from '../hooks/useSession';
 import { PositionSlider } from './PositionSlider';
 import './dock.css';
 
@@ -19,8 +20,6 @@ interface DockProps {
   readonly slides?: ReactNode;
   /** The less common controls. */
   readonly extras: ReactNode;
-  /** The screen needs its height, so the slider gets a row only in a tall window. */
-  readonly savesHeight?: boolean;
 }
 
 /** The controls of a run, under its slider. The sandbox and Present share it. */
@@ -29,7 +28,9 @@ export function Dock(props: DockProps): ReactElement {
   // A phone and a low window cannot spare a row for the slider, so there it stands among the buttons.
   const isSmall = useMediaQuery(`${BREAKPOINTS.narrow}, ${BREAKPOINTS.short}`);
   const isTall = useMediaQuery(BREAKPOINTS.tall);
-  const isCompact = isSmall || (props.savesHeight === true && !isTall);
+  // Five lanes on a laptop need that height too.
+  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers >= 5);
+  const isCompact = isSmall || (hasManyLanes && !isTall);
   const position = (
     <div className="dock-position">
       {isCompact && slides}

@@ -2,6 +2,7 @@ import { type CSSProperties, type ReactElement, useMemo } from 'react';
 import { describeSegment, type MapLabel, placeMapLabels } from '../../diagram-models/map/mapLabels';
 import {
   type Extent,
+  findCurrentRequest,
   findSegment,
   listOutages,
   listSegments,
@@ -40,9 +41,7 @@ export function RunMap({ length, current, pointed, onPoint }: RunMapProps): Reac
     [source, width],
   );
   const currentSegment = findSegment(source, current);
-  // A shared segment has no colour, which would suggest that one of its values has won.
-  const currentRequest =
-    currentSegment?.requests.length === 1 ? currentSegment.requests[0] : undefined;
+  const currentRequest = currentSegment && findCurrentRequest(source, currentSegment, current);
   const look =
     currentRequest && (getValueBadge(scenario, currentRequest.value).styleIndex ?? 'none');
   const pointedSegment = pointed === null ? null : findSegment(source, pointed);

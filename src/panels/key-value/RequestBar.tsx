@@ -3,6 +3,7 @@ import { Popover } from 'radix-ui';
 import { memo, type ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import type { SessionState } from '../../session/state/state';
 import { type Address, formatAddress } from '../../sim/address';
 import { ClientCallForm } from './ClientCallForm';
 import { ClientTools } from './ClientTools';
@@ -18,6 +19,7 @@ export const RequestBar = memo(function RequestBar(): ReactElement {
   const clients = useSession(
     useShallow(({ snapshot }) => snapshot.world.clerks.map(({ address }) => address)),
   );
+  const runningTarget = useSession(findRunningTarget);
   return (
     <section className="request-bar" aria-label="Key/value">
       <Popover.Root>
@@ -25,7 +27,7 @@ export const RequestBar = memo(function RequestBar(): ReactElement {
           className="button button-plain request-bar-more"
           title="Earlier requests, more clients, and where requests go"
         >
-          <ClientLabel clients={clients} target={options.first} />
+          <ClientLabel clients={clients} target={runningTarget ?? options.first} />
           <span className="visually-hidden"> Requests and clients</span>
           <ChevronDown size={14} aria-hidden="true" />
         </Popover.Trigger>
@@ -58,9 +60,16 @@ export const RequestBar = memo(function RequestBar(): ReactElement {
   );
 });
 
+/** A request that was sent to one server alone keeps trying it, whatever is chosen for later ones. */
+function findRunningTarget({ snapshot: { world } }: SessionState): Address | undefined {
+  if (world.nodes.length === 1) return undefined;
+  const contexts = world.clerks.flatMap(({ state }) => state?.context ?? []);
+  return contexts.find(({ operation, servers }) => operation && servers.length === 1)?.servers[0];
+}
+
 interface ClientLabelProps {
   readonly clients: readonly Address[];
-  /** The server that the user has chosen for requests. */
+  /** The running request's server, or else the one that the user has chosen for the next. */
   readonly target: Address | null;
 }
 

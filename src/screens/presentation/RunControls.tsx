@@ -44,7 +44,6 @@ export function RunControls({
       <Dock
         requests={hasClients && <RequestBar />}
         keepSending={hasClients && <KeepSendingSwitch />}
-        savesHeight
         transport={<Transport />}
         toStart={
           <DockButton

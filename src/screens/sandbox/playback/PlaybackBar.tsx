@@ -43,7 +43,6 @@ export function PlaybackBar(): ReactElement {
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
       <Dock
-        savesHeight={hasManyLanes}
         requests={hasRequests && <RequestBar />}
         keepSending={offersKeepSending && <KeepSendingSwitch />}
         transport={
