@@ -8,6 +8,7 @@ import {
   type ReactNode,
 } from 'react';
 import { BREAKPOINTS } from '../../breakpoints';
+import { isTouch } from '../../isTouch';
 import { useElementSize } from '../../useElementSize';
 import { useMediaQuery } from '../../useMediaQuery';
 import { useRecycledKeys } from '../../useRecycledKeys';
@@ -297,7 +298,11 @@ function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGr
       event.preventDefault();
     },
     onPointerOver: ({ target }: MouseEvent) => actions.onHover(getLogTargetOfElement(target)),
-    onPointerLeave: () => actions.onHover(null),
+    onPointerLeave(event: MouseEvent): void {
+      // A finger leaves before its click, which must still find the label that it has tapped.
+      const isTapping = isTouch(event) && event.currentTarget.matches(':focus-within');
+      if (!isTapping) actions.onHover(null);
+    },
     onFocus(event: FocusEvent<HTMLElement>): void {
       focus.onFocus(event);
       actions.onHover(getLogTargetOfElement(event.target));
