@@ -96,6 +96,38 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
     });
 });
 
+test('beside columns, a full log’s edge does not follow the width of its values', () => {
+  const run = openRun({ protocol: 'multi', peers: 3 });
+  put(run, 5);
+  const shares = ['1', '100000', '111', '88888'].map((value) => {
+    run.call(0, 'put', value);
+    run.rest();
+    const log = measureRunningLog(getSource(run), { ...run.state(), picture: 'instances' });
+    return layoutSharedRows(
+      { width: 1232, height: HEIGHT },
+      EM,
+      [101, 1, 2, 3],
+      3,
+      log,
+      SANDBOX_ROOM,
+    ).logShare;
+  });
+  expect(new Set(shares).size).toBe(1);
+});
+
+test('a single event’s slot counts as named, also if it is not the current one', () => {
+  const run = openRun({ protocol: 'multi', peers: 3 });
+  for (const value of range(12)) run.call(0, 'put', String(value));
+  const earlierSlots = range(150).flatMap(() => {
+    run.step(1);
+    const slot = Number(run.caption().match(/applied everything up to slot (\d+)/)?.[1]);
+    if (!(slot < run.state().currentSlot)) return [];
+    expect(listNamedSlots(run.state(), run.session.record)).toContain(slot);
+    return slot;
+  });
+  expect(earlierSlots).not.toEqual([]);
+});
+
 test.each(WIDTHS)('a hole after ten Puts shows its cause and its tallies in %i px', (width) => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   put(run, 10);

@@ -1,6 +1,5 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
-import { clamp } from '../../lib/geometry';
 import { hasSeveralRounds } from '../../session/facts/episode';
 import { getRequestedAt } from '../../session/facts/openRound';
 import type { HistorySource } from '../../session/facts/slotHistory';
@@ -8,9 +7,9 @@ import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace
 import { getHighestSlot } from '../../session/snapshot/logCells';
 import type { SessionState } from '../../session/state/state';
 import { USUAL_COLUMNS, USUAL_KEYS } from '../../ui/diagrams/log/layout';
-import type { LogGridModel } from '../../ui/diagrams/log/model';
+import type { LogField, LogGridModel, LogShape } from '../../ui/diagrams/log/model';
 import { FOLD_WIDTH, type LogMeasures, measureLog, SPARE_WIDTH } from '../../ui/diagrams/log/sizes';
-import { limitKeys } from '../../ui/diagrams/log/storeField';
+import { createStoreField, getKeyWidth, limitKeys } from '../../ui/diagrams/log/storeField';
 import { getLogShape } from './buildLogModel';
 import { describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
@@ -57,12 +56,28 @@ export function measureRunningLog(
   const hasEmptyColumns = used < COLUMNS.first;
   // In the narrowest log, a fold takes the place of the empty column.
   const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;
+  const needed =
+    used > COLUMNS.needed ? measureFullLog(whole) : measure(Math.max(used, COLUMNS.least));
   return {
-    ...measure(clamp(used, COLUMNS.least, COLUMNS.needed)),
+    ...needed,
     compactWidth: measure(COLUMNS.least).minWidth + foldRoom,
     width: isLong ? Infinity : measure(COLUMNS.first).minWidth,
     timelineWidth: givesWay || hasEmptyColumns ? TIMELINE_WIDTHS.wide : TIMELINE_WIDTHS.round,
   };
+}
+
+/** Values come and go in a log that has filled its columns, so its room is measured for usual ones, and for a fold. */
+function measureFullLog(shape: LogShape): LogMeasures {
+  const usual = { ...shape, valueWidth: 0, fields: shape.fields.map(withUsualValues) };
+  const measures = measureLog(usual, COLUMNS.needed, 'compact');
+  return { ...measures, minWidth: measures.minWidth + FOLD_WIDTH - SPARE_WIDTH };
+}
+
+function withUsualValues(field: LogField): LogField {
+  const { role, subcolumns = [], hasMoreKeys } = field;
+  if (role !== 'store') return field;
+  const keys = subcolumns.map((key) => ({ ...key, width: getKeyWidth(['000']) }));
+  return limitKeys({ ...field, ...createStoreField(keys, hasMoreKeys) }, USUAL_KEYS);
 }
 
 /** The latest request counts before it has a slot, so that the log keeps its width during the round. */

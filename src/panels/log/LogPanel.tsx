@@ -16,9 +16,8 @@ import { getHighestSlot } from '../../session/snapshot/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/snapshot/selectionTarget';
 import { listNamedSlots } from '../../session/views/namedSlots';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
-import { USUAL_COLUMNS } from '../../ui/diagrams/log/layout';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
-import { FOLD_WIDTH, type LogMeasures, SPARE_WIDTH } from '../../ui/diagrams/log/sizes';
+import type { LogMeasures } from '../../ui/diagrams/log/sizes';
 import { getPace } from '../../ui/diagrams/pace';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { LogMenus } from './LogMenus';
@@ -83,11 +82,7 @@ export function useLogMeasures(): LogMeasures {
       );
       if (!choice.isDetailed) return measures;
       // Scripts look for the latest slots' cells, and that timeline has no columns or tallies to lose.
-      const mayFold = getHighestSlot(snapshot) - labels.first >= USUAL_COLUMNS;
-      return {
-        ...measures,
-        compactWidth: measures.minWidth + (mayFold ? FOLD_WIDTH - SPARE_WIDTH : 0),
-      };
+      return { ...measures, compactWidth: Math.max(measures.minWidth, measures.compactWidth ?? 0) };
     }),
   );
 }

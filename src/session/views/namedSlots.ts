@@ -14,5 +14,19 @@ export function listNamedSlots(state: SessionState, records: BranchRecords): rea
     return kind === 'min' ? slot - 1 : slot;
   });
   const chosen = explainRun({ ...state, records }).choices.map(({ slot }) => slot);
-  return [...new Set([...ofParts, currentSlot, ...chosen])];
+  const ofEvent = captionTopic === 'event' ? listEventSlots(records, state.eventIndex) : [];
+  return [...new Set([...ofParts, currentSlot, ...ofEvent, ...chosen])];
+}
+
+/** The facts of a rule that hold a slot's number. */
+const SLOT_FACTS = ['slot', 'seq', 'hole', 'last', 'executed', 'decidedUpTo', 'bound', 'cleared'];
+/** More would crowd the newest slots out of a narrow log. */
+const MAX_EVENT_SLOTS = 2;
+
+function listEventSlots(records: BranchRecords, eventIndex: number): readonly number[] {
+  const explanations = records.recordAt(eventIndex)?.explanations ?? [];
+  return explanations
+    .flatMap(({ because }) => SLOT_FACTS.map((name) => because[name]))
+    .filter((fact) => typeof fact === 'number')
+    .slice(0, MAX_EVENT_SLOTS);
 }
