@@ -100,6 +100,8 @@ export interface LogPresenter<T extends ProtocolTypes> {
     server: ServerContext<T>,
     settings: T['settings'],
   ): GarbageCollectionView;
+  /** Whether these settings switch garbage collection off. */
+  keepsEverything?(settings: T['settings']): boolean;
   /** The value that a replica wants in a slot. Omit if replicas do not choose slots. */
   getOwnProposal?(data: T['data'], slot: number): Value | undefined;
   /** The commands that a replica has not yet given a slot. */

@@ -96,6 +96,7 @@ function checkLabels(model, width, rowHeight) {
   expect(labelled).toEqual(
     model.rows.map(({ progressCount }) => layout.hasRowLabels && progressCount > 0),
   );
+  return head;
 }
 
 /** A log of two slots and one key, in em. */
@@ -308,4 +309,34 @@ test('a halted request explains a step in the Min line, and a playing one does n
   expect(buildLogModel({ ...source, isHalted: true }).notes).toMatchObject([
     { text: 'S1’s Min is 0 + 1: the lowest Done that it has heard is 0, from every server.' },
   ]);
+});
+
+test.each([
+  [[], true],
+  [['clearing'], false],
+])(
+  'PMMC with the improvements %j says that garbage collection is off: %s',
+  (improvements, isOff) => {
+    const run = openRun({ protocol: 'pmmc', improvements });
+    run.call();
+    run.rest();
+    expect(getNotes(run).join().includes('Garbage collection is off')).toBe(isOff);
+  },
+);
+
+test('in low rows, a higher Min is named to the right of a lower one', () => {
+  const run = openRun({});
+  for (const value of 'uvwxyz') {
+    run.call(0, 'put', value);
+    run.rest();
+  }
+  const whole = build(run.state());
+  const rows = whole.rows.map((row, i) =>
+    i === 1 ? { ...row, boundary: { column: 6, slot: 6 } } : row,
+  );
+  for (const width of range(26, 40)) {
+    const head = checkLabels({ ...whole, rows }, width, 3);
+    const texts = sort(head, ({ left }) => left).map(({ text }) => text);
+    expect(texts.join(), `${width} em`).toMatch(/Min 5.* 6/);
+  }
 });

@@ -36,6 +36,7 @@ export const SANDBOX_NOTES: readonly NoteWriter[] = [
   describeKeptDecisions,
   getWindowNotes,
   getEmptyStoreNotes,
+  getUncollectedNotes,
 ];
 
 /** Points out the first hole that will stay until the user fills it. */
@@ -145,4 +146,18 @@ function getEmptyStoreNotes({ snapshot }: LogSource): readonly LogNote[] {
   const hasData = world.nodes.some((node) => getNodeKvState(node)?.database.length);
   const text = 'Only requests fill the store.';
   return hasApplied && !hasData ? [{ kind: 'info', text }] : [];
+}
+
+/** Explains a Min line that will never move. */
+function getUncollectedNotes({
+  snapshot,
+  scenario,
+  labels,
+  model,
+}: NoteContext): readonly LogNote[] {
+  const isOff = getPresenter(snapshot.protocol).log.keepsEverything?.(scenario.cluster);
+  const hasLine = model.columnCount > 0 && model.rows.some(({ boundary }) => boundary);
+  if (!isOff || !hasLine) return [];
+  const text = `Garbage collection is off, so every ${labels.position} is kept.`;
+  return [{ kind: 'info', text, briefText: 'Garbage collection is off.' }];
 }

@@ -16,6 +16,7 @@ export const logPresenter: LogPresenter<PmmcTypes> = {
     const collects = improvements.includes('clearing') && (acceptor || leader);
     return collects ? view : { ...view, blockers: [] };
   },
+  keepsEverything: ({ improvements }) => !improvements.includes('clearing'),
   getOwnProposal: ({ replica }, slot) =>
     replica ? getAt(replica.context.proposals, slot) : undefined,
   getQueuedValues: ({ replica }) => replica?.context.requests ?? [],

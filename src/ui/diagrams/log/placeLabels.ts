@@ -178,10 +178,15 @@ function placeBoundaries(
       const owned = `${owners}: ${text}`;
       const aside = (width: number): number[] =>
         sort(head.listPlacesBeside(width), (left) => Math.abs(left - x));
+      // A higher number to the left of a lower one would seem to belong to the slots below it.
+      const topX = scale.getEdge(rows[0]?.boundary?.column ?? column);
+      const inOrder = (width: number): number[] =>
+        aside(width).filter((left) => x === topX || Math.sign(left - topX) === Math.sign(x - topX));
       const forms = [
         [isFirstStep ? text : owned, rightFirst],
-        [owned, aside],
+        [owned, inOrder],
         [text, rightFirst],
+        [`${owners}: ${number}`, inOrder, overhang],
         [`${owners}: ${number}`, aside, overhang],
         [`${step[0]?.name}…: ${number}`, aside, overhang],
       ] as const;
