@@ -66,17 +66,16 @@ export function measureRunningLog(
   };
 }
 
-/** Values come and go in a log that has filled its columns, so its room is measured for usual ones, and for a fold. */
+/** Values come and go in a log that has filled its columns, so its room is measured for short ones. */
 function measureFullLog(shape: LogShape): LogMeasures {
   const usual = { ...shape, valueWidth: 0, fields: shape.fields.map(withUsualValues) };
-  const measures = measureLog(usual, COLUMNS.needed, 'compact');
-  return { ...measures, minWidth: measures.minWidth + FOLD_WIDTH - SPARE_WIDTH };
+  return measureLog(usual, COLUMNS.needed, 'compact');
 }
 
 function withUsualValues(field: LogField): LogField {
   const { role, subcolumns = [], hasMoreKeys } = field;
   if (role !== 'store') return field;
-  const keys = subcolumns.map((key) => ({ ...key, width: getKeyWidth(['000']) }));
+  const keys = subcolumns.map((key) => ({ ...key, width: getKeyWidth([]) }));
   return limitKeys({ ...field, ...createStoreField(keys, hasMoreKeys) }, USUAL_KEYS);
 }
 
