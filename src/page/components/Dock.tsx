@@ -22,14 +22,16 @@ interface DockProps {
   readonly extras: ReactNode;
 }
 
+/** On a laptop, more servers than this need the height of the slider's row. */
+const MAX_ROOMY_LANES = 4;
+
 /** The controls of a run, under its slider. The sandbox and Present share it. */
 export function Dock(props: DockProps): ReactElement {
   const { requests, keepSending, transport, toStart, toEnd, steps, slides, extras } = props;
   // A phone and a low window cannot spare a row for the slider, so there it stands among the buttons.
   const isSmall = useMediaQuery(`${BREAKPOINTS.narrow}, ${BREAKPOINTS.short}`);
   const isTall = useMediaQuery(BREAKPOINTS.tall);
-  // Five lanes on a laptop need that height too.
-  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers >= 5);
+  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers > MAX_ROOMY_LANES);
   const isCompact = isSmall || (hasManyLanes && !isTall);
   const position = (
     <div className="dock-position">

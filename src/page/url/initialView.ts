@@ -28,8 +28,8 @@ export function getInitialView(visit: VisitInfo): PageView {
   if (link.view) return link.view;
   if (hasSavedSession && lastView) return lastView;
   if (link.draft) return 'write';
-  if (!isBareUrl(link)) return 'bench';
-  return hasSavedSession ? 'sandbox' : 'home';
+  if (isFirstVisit(visit)) return 'home';
+  return isBareUrl(link) ? 'sandbox' : 'bench';
 }
 
 /** The theme does not count, because it selects no content. */

@@ -26,16 +26,12 @@ import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
 import './playbackBar.css';
 
-/** On a laptop, more servers than this need the height of the slider's row. */
-const MAX_ROOMY_LANES = 4;
-
 /** The sandbox's dock. */
 export function PlaybackBar(): ReactElement {
   const layout = useSessionPart('layout');
 
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const hasRequests = useStore(layout, showsOnePicture) && hasClients;
-  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers > MAX_ROOMY_LANES);
   // The editor has an Undo button of its own.
   const isEditing = useStore(layout, ({ view }) => view === 'write');
   const isEmbedded = useEmbeddedIn() !== null;
