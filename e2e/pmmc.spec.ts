@@ -206,16 +206,14 @@ test('garbage collection is an option of a new run, and the expanded acceptor co
   await stepTo(page, apart(page, 'S2').getByText('keeps 0 votes in all'));
 });
 
-test('the comparison explains an idle leader, and when this PMMC variant elects one', async ({
+test('the comparison lets a stable leader answer, and says when this PMMC variant elects one', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('pmmc/decided-twice');
   await scope.toEnd();
   await scope.choose('More', 'Compare protocols on this run…');
-  await expect(page.getByRole('row', { name: /^Stable leader waits/ })).toContainText(
-    'the run is too short',
-  );
+  await expect(page.getByRole('row', { name: /^Stable leader waits/ })).toContainText('2 of 2');
   await expect(page.getByRole('row', { name: /^An election begins/ })).toContainText('preempted');
 });
 
