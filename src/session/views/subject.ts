@@ -111,7 +111,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   // A value is chosen by a majority, and not by the acceptor that happens to complete it.
   const isAboutServer = actor !== null && !isClerk(actor) && mainPart?.kind !== 'chosen';
   // These captions stay while one server after another acts.
-  const hasLastingCaption = state.playing && (state.keepsSending || (isScripted && !mainPart));
+  const hasLastingCaption = state.playing && !mainPart && (state.keepsSending || isScripted);
   const proposer = getFollowedProposer(snapshot, seq);
   const described = leader ?? (isAboutServer ? actor : proposer);
   const server = hasLastingCaption ? proposer : described;
@@ -142,7 +142,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   // A client has no pseudo-code, and the server has yet to receive its request.
   const isSending = mainPart?.kind === 'request' || mainPart?.kind === 'action';
   const isAboutClient = isSending && actor !== null && isClerk(actor);
-  if (isAboutClient && !hasLastingCaption) return { ...subject, role: null };
+  if (isAboutClient) return { ...subject, role: null };
   const isAboutEvent =
     outcome !== undefined && (server === actor || (!mainPart && !hasLastingCaption && !isNarrated));
   return {
