@@ -495,6 +495,18 @@ test('a deciding vote gets a late column if a later ballot has begun before it',
   expect(listLateColumns(true)).toEqual(['accept 1.S1, late X, ★ again: S1 S3']);
 });
 
+test('the outcome tells an adoption before the choice that followed it', () => {
+  const run = openRun({});
+  runPhase1(run, 1, 2, 'X');
+  runPhase1(run, 2, 1, 'Y');
+  deliver(run, 'accept', 1, 3);
+  run.rest();
+  expect(run.caption()).toMatch(
+    /^Y lost because S2 had to adopt X from 1.S1. X was chosen only after that adoption, in both 1.S1 and \d.S2/,
+  );
+  checkCaption(run);
+});
+
 test('a retry competes only until a majority knows the decision', () => {
   function isThirdRival(doesMajorityKnow) {
     const run = openRun({});

@@ -48,18 +48,72 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
     const votes = phrase`a majority accepted ${formatValue(scattered)}, but never in the same ballot`;
     return [{ ...about, text: votes }, { ...about, text: result, isListed: true }, ...answers];
   }
+  const losses = describeLosers(contest, choice, source).map((text) => ({
+    ...about,
+    text,
+    isListed: true,
+    isCompound: true,
+  }));
+  // Told first, the choice would seem to be the reason for an adoption that came before it.
+  const adopter = losses.length === 1 ? findEarlyAdopter(contest, choice, source) : undefined;
+  const told = adopter
+    ? [
+        ...losses,
+        {
+          ...about,
+          text: describeLateChoice(contest, adopter, place, source),
+          isListed: true,
+          isCompound: true,
+        },
+      ]
+    : [{ ...about, text: result }, ...losses];
   return [
-    { ...about, text: result },
-    ...describeLosers(contest, choice, source).map((text) => ({
-      ...about,
-      text,
-      isListed: true,
-      isCompound: true,
-    })),
+    ...told,
     ...describeLateMessages(source).map(({ text }) => ({ at: contest.lastEvent, text })),
     ...answers,
   ];
 }
+
+/** Names the adopter's ballot too, if that has chosen the value again. */
+function describeLateChoice(
+  { slot }: Contest,
+  adopter: ContestBallot,
+  place: string,
+  { snapshot }: RunSource,
+): PhraseOrString {
+  const { chosen } = getSlotFacts(snapshot.facts, slot);
+  const { value, ballot } = chosen[0] as ChosenValue;
+  const isChosenAgain = chosen.some((one) => isSameBallot(one.ballot, adopter.ballot));
+  const first = formatBallot(ballot);
+  const ballots = isChosenAgain
+    ? `both ${first} and ${formatBallot(adopter.ballot)}`
+    : `ballot ${first}`;
+  return phrase`${formatValue(value)} was chosen only after that adoption,${place} in ${ballots}`;
+}
+
+/** A rival ballot that gave up its own value for the choosing ballot's, before that had its majority. */
+function findEarlyAdopter(
+  contest: Contest,
+  choice: ChosenValue,
+  source: RunSource,
+): ContestBallot | undefined {
+  const { ballots } = contest;
+  const chosenAt = findChoosingEvent(listPhases(source, contest));
+  return ballots.find(({ ownValue, proposal }) => {
+    if (proposal?.basis !== 'forced' || !proposal.highest || ownValue === null) return false;
+    const isGivenUp =
+      listLosers(contest).includes(ownValue) &&
+      ballots.every((one) => one.proposal?.value !== ownValue);
+    return (
+      isGivenUp &&
+      isSameBallot(proposal.highest.ballot, choice.ballot) &&
+      proposal.eventIndex < chosenAt
+    );
+  });
+}
+
+const findChoosingEvent = (phases: readonly BallotPhase[]): number =>
+  min(phases, (phase) => findDecidingVote(phase)?.eventIndex) ?? 0;
 
 /** A value that has lost although it looks chosen, because its votes in all ballots add up to a majority. */
 function findScatteredMajority(contest: Contest, { snapshot }: RunSource): Value | undefined {
@@ -139,7 +193,7 @@ function listCutOffServers(
   { trace }: RunSource,
   phases: readonly BallotPhase[],
 ): readonly Address[] {
-  const chosenAt = min(phases, (phase) => findDecidingVote(phase)?.eventIndex) ?? 0;
+  const chosenAt = findChoosingEvent(phases);
   const standing = trace.slotEvents[countSlotEvents(trace.slotEvents, chosenAt) - 1]?.after;
   return standing?.servers.flatMap(({ isCutOff }, index) => (isCutOff ? index + 1 : [])) ?? [];
 }

@@ -2,6 +2,7 @@ import { getMessageBallot } from '../../../cluster/messages';
 import { getServerDataAt } from '../../../cluster/serverQueries';
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { formatValue } from '../../../paxos/ruleText';
+import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { getProtocolOf } from '../../../protocols/registry';
 import { isLinkCut } from '../../../sim/links';
 import { getAdoptedBallot } from '../../facts/valueRoute';
@@ -172,6 +173,25 @@ export const CONTEST_CLAIMS = [
     (run, value, slot, ballot) => {
       const { chosen } = slot ? run.slots[slot] : run.slots.find((one) => one.chosen.length > 0);
       return isVote(chosen[0], value, ballot);
+    },
+  ],
+  [
+    /^(.+) was chosen only after that adoption,(?: in \w+ (\d+),)? in (?:ballot|both) (\S+)(?: and (\S+))?$/,
+    (run, value, named, ballot, again) => {
+      const { slot, chosen } = named
+        ? run.slots[named]
+        : run.slots.find((one) => one.chosen.length > 0);
+      const wasAdoptedEarlier = run.messages.some(
+        ({ category, sentEventIndex }) =>
+          category === 'accept' &&
+          getStatedOrigin(run.record, sentEventIndex, slot) === ballot &&
+          getSlotFacts(run.record.snapshotAt(sentEventIndex).facts, slot).chosen.length === 0,
+      );
+      return (
+        wasAdoptedEarlier &&
+        isVote(chosen[0], value, ballot) &&
+        (!again || chosen.some((one) => isVote(one, value, again)))
+      );
     },
   ],
   [/^(.+) was then chosen in \w+ (\d+)$/, (run, value, slot) => has(run.slots[slot].chosen, value)],
