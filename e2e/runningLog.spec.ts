@@ -171,6 +171,22 @@ test.describe('at rest', () => {
     await expect(page.locator('.log-title')).toBeHidden();
   });
 
+  test('a toast stays off a log that has no room for a title', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.clock.install();
+    await page.goto('./#view=sandbox');
+    await scope.select('Servers', '9');
+    await sendAll(scope, ['a=1']);
+    await expect(page.locator('.log-title')).toHaveCount(0);
+    await scope.stopClock();
+    await scope.lane('S3').click();
+    await scope.playUntil(page.locator('.toast'));
+    const toast = await page.locator('.toast').last().boundingBox();
+    expect(toast.x + toast.width).toBeLessThanOrEqual(
+      (await scope.panel('Log').boundingBox()).x + 1,
+    );
+  });
+
   test('words are whole in the cells and in the store', async ({ page }) => {
     const scope = new Paxoscope(page);
     const requests = ['name=alice', 'city=paris', 'lang=go'];
