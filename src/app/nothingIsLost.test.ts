@@ -7,7 +7,7 @@ import { getPageCommand } from '../page/commands/pageCommands';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
 import { TOUR_ID } from '../scenario/course/tour';
 import { openNewRun } from '../session/sandbox/newRun';
-import { SANDBOX_SPEED } from '../session/stops/busySpeed';
+import { SANDBOX_SPEED } from '../session/state/speed';
 import { getCaption } from '../session/views/caption';
 import { openTestPage } from './createPageSession.testkit';
 import { openTab, reload, reloadAtOnce, reloadSlowly, reopenTab } from './tab.testkit';

@@ -2,7 +2,7 @@ import type { Run } from '../scenario/run';
 import { isLesson, isOwnRun } from '../session/history/slides';
 import type { Session } from '../session/session';
 import { DEFAULT_POLICY, type PlaybackPolicy } from '../session/state/playerMachine';
-import { SANDBOX_SPEED } from '../session/stops/busySpeed';
+import { SANDBOX_SPEED } from '../session/state/speed';
 import type { LayoutStore, PageView } from './layout';
 import { isSandboxView } from './saving/sandboxRuns';
 

@@ -59,8 +59,6 @@ export interface FocusedTimelineOptions {
    */
   readonly closesRounds?: boolean | undefined;
   readonly openSlot?: number | undefined;
-  /** The rounds are closed, but their columns are not drawn. */
-  readonly hidesColumns?: boolean | undefined;
 }
 
 /** One round beside the run's columns, for the screens that have no filters. */
@@ -212,7 +210,6 @@ export function buildFocusedTimeline(
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
     exempt: scripted ? undefined : stepped?.id,
     delayed: [...held, ...released],
-    hidesColumns: options.hidesColumns ?? false,
     isScripted: scripted !== null,
   });
   return nameOwnVote(model, explanation);

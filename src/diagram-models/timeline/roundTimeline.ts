@@ -38,7 +38,6 @@ export interface OpenRound {
   readonly exempt: number | undefined;
   /** The ids of messages that outlast their round, because the user holds them or has just released them. */
   readonly delayed: readonly number[];
-  readonly hidesColumns: boolean;
   /** A script has chosen this round. The slots that follow it get no column, which would stand before it. */
   readonly isScripted: boolean;
 }
@@ -50,7 +49,7 @@ export interface OpenRound {
 export function buildRoundTimeline(
   source: TimelineSource,
   options: TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis' | 'focusStep'>>,
-  { slot, requestedAt, exempt, delayed, hidesColumns, isScripted }: OpenRound,
+  { slot, requestedAt, exempt, delayed, isScripted }: OpenRound,
 ): TimelineModel {
   const { trace } = source;
   const { lastStep } = options;
@@ -67,7 +66,7 @@ export function buildRoundTimeline(
   }
   // The election that opens a new run stays plain, because the experiments' cards stand above it.
   const isOpening = !isScripted && trace.requests.length + trace.actions.length === 0;
-  const race = hidesColumns || isScripted || isOpening ? null : findTimerRace(seen, slot, start);
+  const race = isScripted || isOpening ? null : findTimerRace(seen, slot, start);
   function getEmphasis(message: TracedMessage): ReturnType<typeof options.getEmphasis> {
     if (!isInRound(message)) return 'absent';
     const emphasis = options.getEmphasis(message);
@@ -142,7 +141,7 @@ export function buildRoundTimeline(
     namesFirstStub: namesCauses,
     namesPhases: true,
     spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],
-    columns: hidesColumns ? undefined : columns,
+    columns,
     openSlot: slot,
     title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,
   };

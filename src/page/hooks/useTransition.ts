@@ -9,7 +9,7 @@ import {
   type SlideTransition,
   type TransitionPhase,
 } from '../../session/lesson/slideTransition';
-import { getApparentSpeed } from '../../session/playback/apparentSpeed';
+import { getApparentSpeed } from '../../session/playback/pace';
 import { msToMicros } from '../../sim/time';
 import type { TimelineMotion } from '../../ui/diagrams/timeline/motion';
 import { useRenderClock, useSession, useSessionPart } from './useSession';

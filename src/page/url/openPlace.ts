@@ -364,7 +364,7 @@ function restoreCaption({ store, playback }: Session, position: RunPosition | nu
   const { caption } = position;
   const isTopic = caption === 'event' || caption === 'newRun' || caption === 'outcome';
   store.setState({ captionTopic: isTopic ? caption : 'event' });
-  if (!isTopic) playback.showPhaseCaption();
+  if (!isTopic) playback.showLatestPhaseCaption();
 }
 
 /** Applies the theme of a link, and keeps its patterns for reading logs. */

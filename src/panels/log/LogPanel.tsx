@@ -11,7 +11,7 @@ import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useS
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getLogCellKey, type Highlight } from '../../session/facts/highlight';
-import { getApparentSpeed } from '../../session/playback/apparentSpeed';
+import { getApparentSpeed } from '../../session/playback/pace';
 import { getHighestSlot } from '../../session/snapshot/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/snapshot/selectionTarget';
 import { listNamedSlots } from '../../session/views/namedSlots';

@@ -247,8 +247,6 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       isStepping: isPaused && isPresent,
       milestone: isPresent ? milestone : undefined,
       closesRounds,
-      // The columns of old faults would push each round to another place.
-      hidesColumns: isBusy,
       openSlot,
     };
   }, [
@@ -262,7 +260,6 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     isPaused,
     milestone,
     closesRounds,
-    isBusy,
     openSlot,
   ]);
   const slot = openedRound?.slot ?? column;

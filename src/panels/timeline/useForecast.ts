@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { isExperiment } from '../../session/history/slides';
-import { SANDBOX_SPEED } from '../../session/stops/busySpeed';
+import { SANDBOX_SPEED } from '../../session/state/speed';
 import { type Forecast, getForecast } from '../../session/views/forecast';
 
 /** At a higher speed, a request is over before anyone could follow it. */

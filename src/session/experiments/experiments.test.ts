@@ -11,7 +11,7 @@ import { runToVerdict } from '../../scenario/verdict';
 import { getPace } from '../../ui/diagrams/pace';
 import { resolveSlideHighlight } from '../facts/slideHighlight';
 import { getSlides } from '../history/slides';
-import { getApparentSpeed } from '../playback/apparentSpeed';
+import { getApparentSpeed } from '../playback/pace';
 import { createReader } from '../playback/readingTime';
 import { createSandboxScenario } from '../sandbox/newRun';
 import { createTestSession } from '../session.testkit';

@@ -5,7 +5,7 @@ import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
 import { formatQuotedBugTitles } from '../sentences/bugLabels';
 import type { Session } from '../session';
-import { SANDBOX_SPEED } from '../stops/busySpeed';
+import { SANDBOX_SPEED } from '../state/speed';
 import {
   withBlockableGarbageCollection,
   writeBlockedGarbageCollection,

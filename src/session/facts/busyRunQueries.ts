@@ -12,7 +12,6 @@ import {
 } from '../history/slotTrace';
 import { listConnected } from '../snapshot/connectedServers';
 import { getLeaders } from '../snapshot/requestOutlook';
-import { countRequests } from './openRound';
 import type { RunSource } from './recentEvents';
 
 /** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
@@ -31,14 +30,17 @@ export const getStanding = (
   (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
 
 /** The event of the latest fault or repair, or 0. */
-export const findLastAction = ({ trace, eventIndex }: RunSource): number =>
+export const findLastAction = ({
+  trace,
+  eventIndex,
+}: Pick<RunSource, 'trace' | 'eventIndex'>): number =>
   trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
 
-/** An event that lies about one whole request of each client back. */
-export function findRecentPast({ trace, eventIndex, snapshot }: RunSource): number {
-  const index = countRequests(trace, eventIndex) - snapshot.world.clerks.length - 1;
-  return trace.requests[index]?.eventIndex ?? 0;
-}
+export const losesMessages = ({ world }: Snapshot): boolean =>
+  world.weather.loss + world.weather.replyLoss > 0;
+
+export const hasAbsentServer = (snapshot: Snapshot): boolean =>
+  listConnected(snapshot).length < snapshot.world.nodes.length;
 
 export const listDecisionsSince = (
   { trace, eventIndex }: RunSource,

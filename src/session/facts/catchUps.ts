@@ -52,6 +52,9 @@ export function listCatchUps(position: Position): readonly CatchUp[] {
 export const isInProgress = ({ until, lostSlot }: CatchUp): boolean =>
   until === null && lostSlot === null;
 
+export const awaitsLongCatchUp = (position: Position): boolean =>
+  listCatchUps(position).some((one) => isInProgress(one) && isLongCatchUp(one.missed.length));
+
 function findCatchUp(position: Position, server: Address): CatchUp | null {
   const { eventIndex, snapshot } = position;
   const latest = getStanding(position, eventIndex).returns.find((one) => one.server === server);

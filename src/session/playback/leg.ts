@@ -1,7 +1,8 @@
 /*
- * The one rule that paces a request, an experiment, a presented run and Home's film. The way from a
- * stop to the next takes a second for each drawn hop, or its caption's reading time if that is
- * longer. The extra time goes to the messages, so that they travel throughout, and not to the waits.
+ * The one rule that paces a request, an experiment, Keep sending, a presented run and Home's film.
+ * The way from a stop to the next takes a second for each drawn hop, or its caption's reading time
+ * if that is longer. The extra time goes to the messages, so that they travel throughout,
+ * and not to the waits.
  */
 
 import { cumsum, sum } from 'd3-array';
@@ -13,7 +14,7 @@ import { type Micros, microsToMs } from '../../sim/time';
 import { findServer } from '../../sim/world';
 import type { BranchStep } from '../history/branch';
 import { isNewsworthy } from '../history/visibleChanges';
-import { SANDBOX_SPEED } from '../stops/busySpeed';
+import { SANDBOX_SPEED } from '../state/speed';
 
 /** How virtual time passes on the way to the next stop. */
 export interface Leg {
@@ -26,6 +27,7 @@ interface LegOptions {
   readonly from: Micros;
   readonly speed: number;
   readonly minMs: number;
+  readonly maxTravelMs?: number | undefined;
 }
 
 /** A period in which drawn messages travel, or in which none does. */
@@ -43,7 +45,10 @@ const WAIT_SHARE = 0.15;
 const MAX_TRAVEL_MS = 3500;
 
 /** @param steps from the cursor to the stop */
-export function planLeg(steps: readonly BranchStep[], { from, speed, minMs }: LegOptions): Leg {
+export function planLeg(
+  steps: readonly BranchStep[],
+  { from, speed, minMs, maxTravelMs = MAX_TRAVEL_MS }: LegOptions,
+): Leg {
   const periods = findPeriods(steps, from);
   if (periods.length === 0) return { durationMs: minMs, getTime: () => from };
 
@@ -52,7 +57,7 @@ export function planLeg(steps: readonly BranchStep[], { from, speed, minMs }: Le
     return isWait ? Math.min(MAX_WAIT_MS, WAIT_SHARE * ms) : ms;
   }
   const usualMs = sum(periods, getUsualMs);
-  const maxMs = MAX_TRAVEL_MS * Math.max(1, SANDBOX_SPEED / speed);
+  const maxMs = maxTravelMs * Math.max(1, SANDBOX_SPEED / speed);
   const durationMs = Math.max(minMs, Math.min(usualMs, maxMs));
   const flights = periods.filter(({ isWait }) => !isWait);
   const slowsOnlyFlights = durationMs > usualMs && flights.length > 0;

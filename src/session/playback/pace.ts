@@ -1,14 +1,9 @@
 import { isExperiment } from '../history/slides';
+import { isClockRunning } from '../state/playerMachine';
+import { SANDBOX_SPEED } from '../state/speed';
 import type { SessionState } from '../state/state';
-import { SANDBOX_SPEED } from '../stops/busySpeed';
 
-/**
- * How autoplay spends real time. With `reading` each stop waits for its caption (`milestonePacer.ts`), `busy` is
- * the pace of Keep sending (`busySpeed.ts`), and `constant` is the chosen speed.
- */
-export type Pace = 'reading' | 'busy' | 'constant';
-
-type PacedState = Pick<SessionState, 'speed' | 'lesson' | 'keepsSending' | 'scenario'>;
+type PacedState = Pick<SessionState, 'speed' | 'lesson' | 'scenario'>;
 
 interface PaceOptions {
   /** The screen's policy. */
@@ -26,13 +21,8 @@ export const playsExperiment = ({ scenario, lesson, speed }: PacedState): boolea
   lesson.leftAtSlide === null &&
   speed <= (scenario.playback?.speed ?? SANDBOX_SPEED);
 
-export function choosePace(state: PacedState, options: PaceOptions): Pace {
-  if (waitsForReader(state, options)) return 'reading';
-  return state.keepsSending ? 'busy' : 'constant';
-}
-
 /** At a speed that the user has raised, no stop waits for its reader. */
-function waitsForReader(
+export function waitsForReader(
   state: PacedState,
   { pacesStops, isAtScriptCaption }: PaceOptions,
 ): boolean {
@@ -42,4 +32,15 @@ function waitsForReader(
   if (lesson.slide === lesson.slides - 1) return false;
   // A script's own captions are what it is played for, at any speed and on any screen.
   return isAtScriptCaption || (pacesStops && playsExperiment(state));
+}
+
+/**
+ * The speed by which a diagram decides whether its motion can be followed; 0 while the clock stands.
+ * A bug's run has a higher speed of its own, but its captions slow it to the pace of any experiment.
+ */
+export function getApparentSpeed(state: SessionState): number {
+  const { player, speed } = state;
+  if (!isClockRunning(player)) return 0;
+  const isSlowedDown = player === 'autoplaying' && playsExperiment(state);
+  return isSlowedDown ? Math.min(speed, SANDBOX_SPEED) : speed;
 }

@@ -15,11 +15,13 @@ import { resumeMilestones } from '../stops/milestones';
 import { findStopToPlay, getStopsUntilRest } from '../stops/rest';
 import type { Stop } from '../stops/stops';
 import { findCurrentStop, findNextStop, findPreviousStop, getStops } from '../stops/stops';
+import { playsRoutineRequest } from '../views/caption';
 import { createAutoplayPacer } from './autoplayPacer';
 import { runInFrameChunks, startTimeBudget } from './chunkedWork';
 import { simulateFirstElection } from './firstElection';
 import { createGoalRunner, describeBreakpointHit } from './goalRunner';
 import { advanceTo, describeIdleRun, goToStop, playToEnd, playUntilReached } from './moves';
+import { isNarrated } from './pace';
 import { createPlaybackLoop } from './playbackLoop';
 import { createRequestSender } from './requestSender';
 import type { RunGoal } from './runGoal';
@@ -56,6 +58,8 @@ export interface PlaybackControls {
   previousPhase(): void;
   /** Shows the caption that stepping by phase shows at the cursor, if it has one there. */
   showPhaseCaption(): void;
+  /** Shows the caption that playing leaves standing at the cursor, also between two stops. */
+  showLatestPhaseCaption(): void;
   /** Goes to where a request has its answer or, without one, comes to rest. */
   goToOutcome(request: TracedRequest): void;
   goToStart(): void;
@@ -109,14 +113,17 @@ export function createPlayback(
       // A proposal is meant for the state that the user saw when opening its form.
       return form?.kind === 'start' ? null : pacer.getTarget(now, elapsedMs);
     },
-    onEvent: () => isAutoplaying() && (pacer.noteEvent() || sender.isRequestDue()),
+    onEvent: () => isAutoplaying() && pacer.noteEvent(),
     onFrameEnd() {
-      if (isAutoplaying()) sendDueRequests();
+      if (isAutoplaying()) keepSending();
       if (isAutoplaying() && pacer.isOver()) core.rest('REST');
     },
     isPlaying: () => getMode() === 'playing' || isAutoplaying(),
-    stopsAtViolations: () => !(isAutoplaying() && pacer.isNarrating()),
-    onMoved: () => core.show(undefined, (isAutoplaying() && pacer.getMilestone()) || 'event'),
+    stopsAtViolations: () => !(isAutoplaying() && isNarrated(store.getState())),
+    onMoved() {
+      if (isAutoplaying()) showTopic();
+      else core.show();
+    },
     onViolation: violated,
     getStopReason: () =>
       describeBreakpointHit(branch(), store.getState().breakpoints) ??
@@ -135,19 +142,32 @@ export function createPlayback(
     onEnd: stopped,
   });
 
-  function sendDueRequests(): void {
-    if (!sender.isRequestDue()) return;
-    while (sender.sendDueRequest()) pacer.noteRequest();
+  function showTopic(): void {
+    core.show(undefined, pacer.getTopic() ?? 'event');
+  }
+
+  /** Sends the requests that are due. The caption may also change while the run stands still, as for an outcome. */
+  function keepSending(): void {
+    if (!store.getState().keepsSending) return;
+    const isDue = pacer.admitsRequests() && sender.isRequestDue();
+    while (isDue && sender.sendDueRequest()) pacer.noteRequests();
     const hasReachedLimit = !store.getState().keepsSending;
     if (hasReachedLimit) pacer.reset();
-    core.show(undefined, pacer.getMilestone() ?? 'event');
+    if (isDue || pacer.getTopic() !== store.getState().captionTopic) showTopic();
+  }
+
+  /** A routine request that stands still, or has become an ordinary one, is told by its phase. */
+  function leaveRoutine(leave: () => void): void {
+    const wasRoutine = playsRoutineRequest(store.getState());
+    leave();
+    if (wasRoutine) showLatestPhaseCaption();
   }
 
   function setKeepSending(isOn: boolean): void {
     const { keepsSending, player: mode } = store.getState();
     if (isOn === keepsSending || mode === 'loading') return;
     if (isOn) sender.switchOn();
-    else sender.switchOff();
+    else leaveRoutine(sender.switchOff);
     if (isOn || isAutoplaying()) autoplay();
   }
 
@@ -255,10 +275,10 @@ export function createPlayback(
   }
 
   function startAutoplay(type: 'AUTOPLAY' | 'PLAY_STOPS'): void {
-    const captionTopic = pacer.getMilestone() ?? store.getState().captionTopic;
+    const captionTopic = pacer.getTopic() ?? store.getState().captionTopic;
     if (player.send({ type }, { captionTopic }) !== 'autoplaying') return;
     loop.start();
-    sendDueRequests();
+    keepSending();
   }
 
   function autoplay(): void {
@@ -268,9 +288,18 @@ export function createPlayback(
 
   function showPhaseCaption(): void {
     if (getMode() === 'loading' || store.getState().captionTopic !== 'event') return;
-    const { current } = resumeMilestones(branch());
+    const { current, latest } = resumeMilestones(branch());
+    const { eventIndex } = branch();
     if (current) core.show(undefined, current);
     else if (findCurrentStop(branch())) core.show(undefined, 'outcome');
+    // A run that was paused on a heartbeat or a poll was not telling of that.
+    else if (latest && findLastChange(branch(), eventIndex) < eventIndex)
+      core.show(undefined, latest);
+  }
+
+  function showLatestPhaseCaption(): void {
+    const { latest } = resumeMilestones(branch());
+    if (latest) core.show(undefined, latest);
   }
 
   /** @param wasAutoplaying whether the user's next action should play by itself */
@@ -308,8 +337,8 @@ export function createPlayback(
     setKeepSending,
     setPolicy: player.setPolicy,
     noteAiming: pacer.noteAiming,
-    pause,
-    cancel: () => void player.send({ type: 'CANCEL' }),
+    pause: () => leaveRoutine(pause),
+    cancel: () => leaveRoutine(() => player.send({ type: 'CANCEL' })),
     suspend() {
       const before = getMode();
       const { keepsSending } = store.getState();
@@ -329,6 +358,7 @@ export function createPlayback(
     nextPhase,
     previousPhase: () => goToStop(core, findPreviousStop(branch())),
     showPhaseCaption,
+    showLatestPhaseCaption,
     goToOutcome,
     goToStart: () => moveCursor(() => branch().seek(0)),
     goToEnd: (arrived) => playToEnd(core, arrived),

@@ -26,7 +26,7 @@ const stepper = createRoleStepper<{ policy: PlaybackPolicy }, never, PlayerEvent
 export function createPlayer(store: StoreApi<SessionState>): Player {
   let screenPolicy = DEFAULT_POLICY;
 
-  /** Keep sending plays alike on every screen, and lingers at no milestone. */
+  /** Keep sending plays alike on every screen. */
   const getPolicy = (): PlaybackPolicy =>
     store.getState().keepsSending ? DEFAULT_POLICY : screenPolicy;
 

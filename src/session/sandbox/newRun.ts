@@ -9,7 +9,7 @@ import { formatAddress } from '../../sim/address';
 import { isExperiment } from '../history/slides';
 import { describeCluster } from '../sentences/describeCluster';
 import type { Session } from '../session';
-import { SANDBOX_SPEED } from '../stops/busySpeed';
+import { SANDBOX_SPEED } from '../state/speed';
 
 export const SERVER_COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 

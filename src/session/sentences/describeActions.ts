@@ -84,7 +84,7 @@ function describeEarlierFaults({ world }: Snapshot): readonly Consequence[] {
   return faults.map((fault) => ({ at: -1, text: toPhrase(fault), isCause: true }));
 }
 
-export function summarizeActions(actions: readonly Action[]): readonly Consequence[] {
+function summarizeActions(actions: readonly Action[]): readonly Consequence[] {
   const faults = groupFaults(actions);
   const about = { at: (actions[0] as Action).eventIndex, isCause: true };
   const repairs = actions.some(isRepair) ? ' and repairs' : '';

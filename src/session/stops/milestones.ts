@@ -183,6 +183,8 @@ export function findScanStart({ eventIndex, eventAt }: RunCursor): number {
 export function resumeMilestones(cursor: RunCursor): {
   readonly find: MilestoneFinder;
   readonly current: Milestone | null;
+  /** The one whose caption stays until the next, if the cursor is between two. */
+  readonly latest: Milestone | null;
 } {
   const find = createMilestoneFinder();
   const steps: BranchStep[] = [];
@@ -191,6 +193,11 @@ export function resumeMilestones(cursor: RunCursor): {
       steps.push(step);
       if (step.eventIndex === cursor.eventIndex) break;
     }
-  const current = [...groupSteps(steps)].map(find).at(-1) ?? null;
-  return { find, current: isMilestone(current) ? current : null };
+  const found = [...groupSteps(steps)].map(find);
+  const current = found.at(-1) ?? null;
+  return {
+    find,
+    current: isMilestone(current) ? current : null,
+    latest: found.findLast(isMilestone) ?? null,
+  };
 }

@@ -94,7 +94,8 @@ const beginStretch = (start: number): Stretch => ({ start, lastChange: null, fir
 
 const getLastActivity = ({ lastChange, start }: Stretch): number => lastChange?.eventIndex ?? start;
 
-function* findCandidates(cursor: RunCursor): Generator<Candidate> {
+/** Unlike `getStops`, this gives an answer without simulating what follows it. */
+export function* findCandidates(cursor: RunCursor): Generator<Candidate> {
   const findMilestone = createMilestoneFinder();
   let stretch = beginStretch(findScanStart(cursor));
 

@@ -37,6 +37,13 @@ export function isScriptCaption(state: SessionState, record: CurrentBranchReader
   return playing || findLastChange(record, eventIndex) <= saidAt;
 }
 
+/** Whether Keep sending has nothing to tell but how the cluster stands. */
+export const playsRoutineRequest = ({
+  keepsSending,
+  player,
+  captionTopic,
+}: SessionState): boolean => keepsSending && player === 'autoplaying' && captionTopic === 'event';
+
 /**
  * The sentence above the sandbox's diagrams.
  * @param describesRoutine whether a heartbeat that the user has stepped to gets its own sentence
@@ -82,17 +89,16 @@ function describeTopic(
       describeOpenedRound(round, { ...state, records: record }),
       preferences.words,
     );
-  if (state.keepsSending && isAutoplayOn(player))
-    return renderPhrase(
-      describeBusyCluster({ ...state, records: record }, state.speed),
-      preferences.words,
-    );
+  if (playsRoutineRequest(state))
+    return renderPhrase(describeBusyCluster({ ...state, records: record }), preferences.words);
   if (captionTopic === 'newRun') return undefined;
   const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
   const fold = typeof captionTopic === 'object' ? describeFold(captionTopic) : undefined;
   if (fold) return fold;
-  const outcome = findOutcome(state, record);
+  // Keep sending gives the outcome a stop of its own, and it must not cut short the caption before it.
+  const awaitsOutcome = state.keepsSending && state.playing && captionTopic !== 'outcome';
+  const outcome = awaitsOutcome ? null : findOutcome(state, record);
   if (outcome) return renderPhrase(outcome, preferences.words);
   if (typeof captionTopic === 'object')
     return (

@@ -13,9 +13,10 @@ export function NarrationBar(): ReactElement {
   const text = useSession((state) => getCaption(withoutLessonText(state), record, hasDetails));
   const isScripted = useSession((state) => isScriptCaption(withoutLessonText(state), record));
   // Not announced during playback, where each event would interrupt the last, nor at the start of a
-  // slide, where the lesson's caption is announced instead.
+  // slide, where the lesson's caption is announced instead. The captions of Keep sending wait for their reader.
   const silent = useSession(
-    ({ playing, lesson }) => playing || (lesson.stepping === 'beats' && lesson.isAtSlideStart),
+    ({ playing, keepsSending, lesson }) =>
+      (playing && !keepsSending) || (lesson.stepping === 'beats' && lesson.isAtSlideStart),
   );
   const isLesson = useSession(
     ({ lesson }) => lesson.stepping === 'beats' && lesson.leftAtEvent === null,
