@@ -118,3 +118,25 @@ test('with three clients, the outcome of a leader’s crash names the takeover',
     expectTrueOutcome(run, /S2 crashed.*S[13] took over/);
   }
 });
+
+test(
+  'a minority’s attempts in slots that it has missed are no catch-up, so each request ends',
+  SLOW,
+  () => {
+    const run = openRun({ peers: 5 });
+    run.act(MINORITY);
+    for (const index of range(5)) {
+      run.act({
+        type: 'call',
+        node: 101,
+        request: {
+          type: 'call',
+          call: { op: 'put', key: 'a', value: `v${index}`, servers: [4, 5, 1] },
+        },
+      });
+      if (index < 3) run.rest();
+      else expect(listCaptions(run).join()).not.toMatch(/catch(es)? up/);
+      expect(run.state().snapshot.facts.calls[index].returnedAt).not.toBeNull();
+    }
+  },
+);

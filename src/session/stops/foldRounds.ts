@@ -12,6 +12,7 @@ import { type Micros, msToMicros } from '../../sim/time';
 import { isLongCatchUp } from '../facts/catchUps';
 import type { BranchStep } from '../history/branch';
 import { getNotableKind } from '../history/visibleChanges';
+import { listConnected } from '../snapshot/connectedServers';
 import { isMissing, type Lag, listLags, listMissingSlots } from '../snapshot/missingSlots';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
@@ -72,6 +73,8 @@ export function createCatchUpFolder(): (
   let current: OpenFold | null = null;
   /** A scan that begins in the middle of a catch-up must not take that for its start. */
   let hasSeenStart = false;
+  /** Attempts that have led nowhere must not begin one catch-up after another, or the run would never rest. */
+  let hasStalled = false;
 
   function advance(fold: OpenFold, group: readonly BranchStep[]): void {
     const { after } = group.at(-1) as BranchStep;
@@ -88,6 +91,8 @@ export function createCatchUpFolder(): (
     const first = group[0] as BranchStep;
     const isInterrupted = parts.some(({ kind }) => INTERRUPTIONS.includes(kind));
     hasSeenStart ||= isInterrupted || first.eventIndex === 1;
+    if (isInterrupted) hasStalled = false;
+    else if (current) hasStalled = isStalled(current, first);
     if (isInterrupted || (current && isOver(current, first))) current = null;
     if (isInterrupted) return { parts, isCatchingUp: false };
     if (current) {
@@ -96,6 +101,7 @@ export function createCatchUpFolder(): (
     }
 
     for (const part of parts.filter(mayBeginCatchUp)) {
+      if (hasStalled && part.kind !== 'catchUp') continue;
       const lags = listLongLags(first.before, part.step.outcome.node as Address);
       if (lags.length === 0) continue;
       current = { lags, firstEvent: first.eventIndex, advancedAt: first.event.at };
@@ -108,18 +114,21 @@ export function createCatchUpFolder(): (
   };
 }
 
-function isOver({ lags, advancedAt, firstEvent }: OpenFold, step: BranchStep): boolean {
-  const hasStalled = step.event.at - advancedAt > MAX_STALL;
-  return (
-    countMissing(lags) === 0 || hasStalled || step.eventIndex - firstEvent > MAX_CATCH_UP_EVENTS
-  );
+const isStalled = ({ advancedAt }: OpenFold, step: BranchStep): boolean =>
+  step.event.at - advancedAt > MAX_STALL;
+
+function isOver(fold: OpenFold, step: BranchStep): boolean {
+  const isTooLong = step.eventIndex - fold.firstEvent > MAX_CATCH_UP_EVENTS;
+  return countMissing(fold.lags) === 0 || isStalled(fold, step) || isTooLong;
 }
 
-/** A server learns a slot that it has missed or, without a leader, proposes in one to find out. */
+/** A server learns a slot that it has missed or, without a leader, asks a majority by proposing in one. */
 function mayBeginCatchUp({ kind, slot, step }: MilestonePart): boolean {
   if (kind === 'catchUp') return true;
   if (kind !== 'prepare' || slot === undefined) return false;
-  return !getProtocol(step.before.protocol).hasLeader && isKnown(step.before, slot);
+  const { before, outcome } = step;
+  if (getProtocol(before.protocol).hasLeader || !isKnown(before, slot)) return false;
+  return listConnected(before).includes(outcome.node ?? 0);
 }
 
 const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
