@@ -36,6 +36,11 @@ export const countMissingSlots = (
   server: Address,
 ): number => decidedCount - (servers[server - 1] as ServerStanding).decidedCount;
 
+export const findReturn = (
+  { returns }: ClusterStanding,
+  server: Address,
+): ServerReturn | undefined => returns.find((one) => one.server === server);
+
 /** The pace and the caption ask on every frame, and a snapshot determines the answer. */
 const CATCH_UPS = new WeakMap<Position['snapshot'], readonly CatchUp[]>();
 
@@ -57,7 +62,7 @@ export const awaitsLongCatchUp = (position: Position): boolean =>
 
 function findCatchUp(position: Position, server: Address): CatchUp | null {
   const { eventIndex, snapshot } = position;
-  const latest = getStanding(position, eventIndex).returns.find((one) => one.server === server);
+  const latest = findReturn(getStanding(position, eventIndex), server);
   if (!latest || latest.missed.length === 0) return null;
   const { since, missed } = latest;
   const decisions = findDecisions(position, latest);

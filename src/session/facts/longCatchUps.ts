@@ -1,9 +1,9 @@
 /* In a busy cluster, new slots are decided while a server catches up, which cuts its catch-up into pieces. */
 
-import { bisectRight, sum } from 'd3-array';
+import { bisectRight } from 'd3-array';
 import type { Address } from '../../sim/address';
 import type { DecisionEvent } from '../history/slotTrace';
-import { isLongCatchUp } from './catchUps';
+import { findReturn, isLongCatchUp } from './catchUps';
 import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory';
 
 /**
@@ -12,7 +12,7 @@ import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory';
  */
 export function joinLongCatchUps(history: SlotHistory): SlotHistory {
   const { entries } = history;
-  const groups = groupPieces(entries).filter(isLongAndCut);
+  const groups = groupPieces(entries).filter((pieces) => pieces.length > 1);
   if (groups.length === 0) return history;
   const joined: (HistoryEntry | null)[] = [...entries];
   for (const pieces of groups) {
@@ -37,16 +37,13 @@ export function joinLongCatchUps(history: SlotHistory): SlotHistory {
   return { ...history, entries: joined.filter((entry) => entry !== null), changes };
 }
 
-const isLongAndCut = (pieces: readonly CatchUpEntry[]): boolean =>
-  pieces.length > 1 && isLongCatchUp(sum(pieces, ({ decisions }) => decisions.length));
-
 /** Where a position lies once only the entries with these indexes are left. */
 function movePosition(position: number, kept: readonly number[]): number {
   if (position < 0) return position;
   return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
 }
 
-/** A piece joins an earlier one if it has a slot that was missing then, and no fault or election lies between them. */
+/** The pieces of a long catch-up belong together, unless a fault or election lies between them. */
 function groupPieces(entries: readonly HistoryEntry[]): readonly CatchUpEntry[][] {
   const groups: CatchUpEntry[][] = [];
   const open = new Map<Address, CatchUpEntry[]>();
@@ -54,9 +51,9 @@ function groupPieces(entries: readonly HistoryEntry[]): readonly CatchUpEntry[][
     if (entry.kind === 'status') open.clear();
     // A slot's first decision is what its entry stands for, so it cannot be taken out.
     if (entry.kind === 'decided') open.delete((entry.decisions[0] as DecisionEvent).server);
-    if (entry.kind !== 'catchUp') continue;
+    if (entry.kind !== 'catchUp' || !entry.decisions.some(isInLongCatchUp)) continue;
     const pieces = open.get(entry.server);
-    if (pieces && continues(pieces[0] as CatchUpEntry, entry)) {
+    if (pieces) {
       pieces.push(entry);
       continue;
     }
@@ -67,8 +64,7 @@ function groupPieces(entries: readonly HistoryEntry[]): readonly CatchUpEntry[][
   return groups;
 }
 
-function continues(first: CatchUpEntry, next: CatchUpEntry): boolean {
-  const servers = first.decisions[0]?.after.servers ?? [];
-  const end = Math.max(...servers.map(({ lastDecided }) => lastDecided));
-  return next.decisions.some(({ slot }) => slot <= end);
+function isInLongCatchUp({ after, server, slot }: DecisionEvent): boolean {
+  const missed = findReturn(after, server)?.missed ?? [];
+  return isLongCatchUp(missed.length) && missed.includes(slot);
 }

@@ -150,6 +150,8 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   let settling: UnfinishedEntry[] = [];
   const lanes = createLaneOrder();
   let latestNetworkChange = -1;
+  /** The slots that a server learns in one step have no order, so they bind its lane only after that step. */
+  const simultaneous: { readonly decision: DecisionEvent; readonly position: number }[] = [];
 
   const push = (entry: HistoryEntry): number => entries.push(entry) - 1;
 
@@ -284,9 +286,12 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   return {
     /** Returns the event's position. */
     add(event: SlotEvent): number {
+      if (simultaneous[0]?.decision.eventIndex !== event.eventIndex)
+        for (const { decision, position } of simultaneous.splice(0))
+          lanes.addMark(decision.server, position);
       if (event.kind === 'decision') {
         const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);
-        lanes.addMark(event.server, position);
+        simultaneous.push({ decision: event, position });
         return position;
       }
       if (event.kind === 'ignored') {

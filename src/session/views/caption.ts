@@ -2,6 +2,7 @@ import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
+import { listCatchUps } from '../facts/catchUps';
 import { isExperiment } from '../history/slides';
 import { findLastChange } from '../history/visibleChanges';
 import { describeBusyCluster } from '../sentences/describeBusyCluster';
@@ -94,7 +95,8 @@ function describeTopic(
   if (captionTopic === 'newRun') return undefined;
   const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
-  const fold = typeof captionTopic === 'object' ? describeFold(captionTopic) : undefined;
+  const fold =
+    typeof captionTopic === 'object' ? describeFold(captionTopic, listCatchUps(state)) : undefined;
   if (fold) return fold;
   // Keep sending gives the outcome a stop of its own, and it must not cut short the caption before it.
   const awaitsOutcome = state.keepsSending && state.playing && captionTopic !== 'outcome';
