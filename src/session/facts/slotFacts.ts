@@ -13,7 +13,7 @@ import { type ClusterStanding, countSlotEvents, type SlotEvent } from '../histor
 import { getHighestSlot } from '../snapshot/logCells';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
 import { choosePicture } from './choosePicture';
-import { findContest } from './contest';
+import { findContest, listDecisions } from './contest';
 import type { ExplainedRun } from './explainRun';
 import type { SlotFact, SlotValue } from './facts';
 import { getRecentEvents } from './recentEvents';
@@ -160,7 +160,8 @@ function findSlotResult(source: ExplainedRun, now: ClusterStanding, slot: number
       ? { kind: 'unnoticedChoices', entries: [{ slot, value: choice.value }] }
       : { kind: 'undecided', slots };
   }
-  if (value === NO_OP && hasHoleIn(now, slot)) {
+  // A no-op that was decided before any later slot has filled no hole.
+  if (value === NO_OP && hasHoleIn(listDecisions(source, slot)[0]?.after ?? now, slot)) {
     const lost = proposed.find((one) => one !== NO_OP && !isChosenAnywhere(snapshot, one));
     return { kind: 'filledHoles', slots, lost: lost ?? null };
   }
