@@ -5,7 +5,7 @@ import type { Branch, BranchStep } from '../history/branch';
 import { SANDBOX_SPEED } from '../state/speed';
 import type { CaptionTopic, SessionState } from '../state/state';
 import { type BusyProgress, type BusyStop, findBusyStop, toActionStop } from '../stops/busyStops';
-import { resumeMilestones } from '../stops/milestones';
+import { hasPart, resumeMilestones } from '../stops/milestones';
 import type { LegPlayer, Way } from './legPlayer';
 import type { Pacer } from './pacer';
 import { findIdleClient } from './requestSender';
@@ -19,8 +19,9 @@ export interface BusyPacer extends Pacer {
 
 /** A round takes no longer than this, so a request is as fast in every protocol. */
 const ROUND_MS = 4000;
-/** The waits and rounds of a long catch-up take no longer than their captions do. */
-const CATCH_UP_MS = 1500;
+/** With these, the row of a server that has missed many slots is full within five seconds of its restart. */
+const BEFORE_CATCH_UP_MS = 1500;
+const CATCH_UP_MS = 2400;
 /** The next request clears the picture, so even a familiar outcome stays for a look at it. */
 const MIN_OUTCOME_MS = 3000;
 
@@ -57,6 +58,11 @@ export function createBusyPacer(
     legs.beginCaption(minMs);
   }
 
+  /** From one routine request to the next, only a new wording needs time. */
+  function showRoutine(): void {
+    show('event', topic === 'event' ? 0 : undefined);
+  }
+
   function arrive(stop: BusyStop): void {
     const { isRecovering, told } = progress;
     if (stop.kind === 'fault') {
@@ -70,14 +76,15 @@ export function createBusyPacer(
       progress = { isRecovering: false, told: told.filter((news) => !news.startsWith('catchUp')) };
       const hasOutcome = stop.kind === 'rest' && (isRecovering || !hasIdleClient());
       if (hasOutcome) show('outcome', MIN_OUTCOME_MS);
-      else show('event', 0);
+      else showRoutine();
     }
   }
 
   function findWay(): Way | null {
     const branch = getBranch();
+    const isAtRest = getNext().kind === 'rest' && getNext().eventIndex === branch.eventIndex;
     // Only heartbeats are left of a recorded run, and the next request comes after them.
-    if (getNext().eventIndex === branch.eventIndex && !progress.isRecovering && hasIdleClient())
+    if (isAtRest && !progress.isRecovering && hasIdleClient())
       next = { kind: 'routine', eventIndex: branch.length };
     const end = getNext().eventIndex;
     if (end === branch.eventIndex) return null;
@@ -86,8 +93,11 @@ export function createBusyPacer(
       steps.push(step);
       if (step.eventIndex === end) break;
     }
-    const isCatchingUp = topic !== 'event' && awaitsLongCatchUp(branch);
-    return { steps, maxTravelMs: isCatchingUp ? CATCH_UP_MS : ROUND_MS };
+    if (typeof topic !== 'object' || !awaitsLongCatchUp(branch))
+      return { steps, maxTravelMs: ROUND_MS };
+    return hasPart(topic, 'catchUp')
+      ? { steps, maxTravelMs: CATCH_UP_MS, keepsCaption: true }
+      : { steps, maxTravelMs: BEFORE_CATCH_UP_MS };
   }
 
   /** Takes up a run in which the user has acted or moved. */
@@ -124,28 +134,29 @@ export function createBusyPacer(
       const { speed } = getState();
       // A raised speed shortens all stops alike.
       const haste = Math.max(1, speed / SANDBOX_SPEED);
-      // An outcome is true only of its own moment.
-      const standsStill = topic === 'outcome';
+      // An outcome is true only of its own moment. In a recorded run, the next action follows at that moment.
+      const { eventIndex, length } = getBranch();
+      const standsStill = topic === 'outcome' && (eventIndex === length || !legs.isRead());
       const target = standsStill
         ? null
         : legs.travel(now, travelMs * haste, Math.min(speed, SANDBOX_SPEED), findWay);
       legs.read(readingMs * haste);
       if (legs.isRead()) {
         if (target === undefined) arrive(getNext());
-        else if (standsStill && !isIdle()) show('event', 0);
+        else if (standsStill && eventIndex === length && !isIdle()) showRoutine();
       }
       return target ?? null;
     },
     noteEvent() {
       notePosition();
       if (getBranch().eventIndex !== next?.eventIndex) return false;
-      arrive(next);
+      if (legs.isRead()) arrive(next);
       return true;
     },
     admitsRequests: () => topic === 'event' && !progress.isRecovering && next === null,
     noteRequests() {
       notePosition();
-      show('event', 0);
+      showRoutine();
     },
     getTopic: () => topic,
     isOver: isIdle,

@@ -70,7 +70,8 @@ export function createLegPlayer(getBranch: () => Branch, getCaption: () => strin
 
   return {
     beginCaption(minMs = MIN_STOP_MS) {
-      minCaptionMs = minMs;
+      // Two stops within one frame publish one caption.
+      minCaptionMs = leftMs === null ? Math.max(minCaptionMs, minMs) : minMs;
       leftMs = null;
       leg = undefined;
     },

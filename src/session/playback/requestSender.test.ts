@@ -1,61 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import { addClient } from '../../panels/key-value/addClient';
-import type { ClusterCall } from '../../protocol-api/world';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
-import type { UntimedEvent } from '../../sim/events';
 import { getSlotHistory } from '../facts/slotHistory';
-import type { NewRunOptions } from '../sandbox/newRun';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { getReplicaViews } from '../snapshot/keyValue';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
 import { getShownPicture } from '../state/lookBack';
 import { getCaptionSubject } from '../views/subject';
-
-const FRAMES_PER_SECOND = 20;
-
-function openBusySandbox(options: Partial<NewRunOptions> = {}, speed = 0.1) {
-  const sandbox = openTestSandbox(options);
-  const { session, state, frames } = sandbox;
-  const calls = () => state().snapshot.facts.calls;
-
-  function act(action: UntimedEvent<ClusterCall>): void {
-    expect(session.actions.perform(action, '')).toBe(true);
-  }
-
-  /** Returns the number of frames that it took. */
-  function playUntil(isReached: () => boolean, onFrame = (): unknown => null): number {
-    let count = 0;
-    for (; !isReached(); count++) {
-      if (count > 5000) throw new Error(`Stuck at: ${sandbox.caption()}`);
-      frames(1);
-      onFrame();
-    }
-    return count;
-  }
-
-  function playRequests(count: number, onFrame?: () => unknown): number {
-    const wanted = calls().length + count;
-    return playUntil(() => calls().length >= wanted, onFrame);
-  }
-
-  /** The stores must agree while requests keep coming, on more than any of them holds now. */
-  function expectRecovery(): void {
-    const replicas = () => getReplicaViews(state().snapshot);
-    const highest = Math.max(...replicas().map(({ applied }) => applied));
-    playUntil(() =>
-      replicas().every(({ applied }, _, [first]) => applied > highest && applied === first.applied),
-    );
-    for (const { entries } of replicas()) expect(entries).toEqual(replicas()[0].entries);
-    expect(state().snapshot.violations).toEqual([]);
-    expect(state().keepsSending).toBe(true);
-  }
-
-  session.playback.setSpeed(speed);
-  session.playback.setKeepSending(true);
-  return { ...sandbox, calls, act, playUntil, playRequests, expectRecovery };
-}
+import { FRAMES_PER_SECOND, openBusySandbox } from './busySandbox.testkit';
 
 describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   test('a request takes about four seconds, under one caption and one server’s machines', () => {
@@ -83,7 +37,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     act({ type: 'crash', node: 1 });
     act({ type: 'crash', node: 2 });
     playUntil(() => !state().playing);
-    expect(caption()).toBe('S1 and S2 are down.');
+    expect(caption()).toBe('S1 and S2 crashed. C1 is still waiting.');
     act({ type: 'restart', node: 2 });
     playRequests(3);
     expect(caption()).toMatch(/^S1 is down\./);
@@ -150,10 +104,9 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
           const highest = Math.max(...listApplied());
           const shown = [];
           playRequests(5, () => {
-            if (caption().includes('has caught up'))
+            if (caption().includes('caught up'))
               expect(listApplied()[node - 1]).toBeGreaterThanOrEqual(highest);
-            // The sentence on a catch-up changes only its end.
-            const text = caption().replace(/(has caught|must catch) up.*/, '');
+            const text = caption();
             if (shown.at(-1)?.text !== text) shown.push({ text, frameCount: 0 });
             shown.at(-1).frameCount++;
           });
@@ -213,90 +166,88 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   });
 });
 
-test('the caption follows a crash, a recovery and a drop', () => {
-  const { state, caption, act, playUntil, playRequests } = openBusySandbox();
+test('a crash is told once, and the restart has its catch-up, Min and outcome', () => {
+  const { state, act, listCaptions, playRequests } = openBusySandbox();
   playRequests(2);
   act({ type: 'crash', node: 3 });
-  playRequests(3);
-  const min = getHighestMin(state().snapshot);
-  expect(caption()).toBe(
+  expect(listCaptions(3)).toEqual([
+    'S3 crashes, but keeps its disk.',
+    expect.stringMatching(/^S3 crashed.*S1 and S2 were still a majority/),
     'S3 is down. A majority can still decide, but S3 is holding up garbage collection.',
-  );
-  playRequests(1);
+  ]);
+  const min = getHighestMin(state().snapshot);
+  playRequests(3);
   expect(getHighestMin(state().snapshot)).toBe(min);
   act({ type: 'restart', node: 3 });
-  const shown = new Set([caption()]);
-  playUntil(
-    () => caption().includes('has caught up'),
-    () => shown.add(caption()),
-  );
-  expect([...shown]).toEqual([
-    'All servers are up. S3 missed 4 instances and must catch up.',
-    'All servers are up. S3 missed 4 instances and has caught up from S1.',
+  expect(listCaptions(3)).toEqual([
+    'S3 restarts from its disk.',
+    'S3 catches up on the 6 instances that it missed.',
+    expect.stringContaining('Min moves to'),
+    expect.stringContaining('S3 caught up'),
+    expect.stringMatching(/^All servers are up/),
   ]);
-  playRequests(1);
-  act({ type: 'drop', wire: state().snapshot.world.sent });
-  expect(caption()).toMatch(/request.* was dropped\./);
-  playRequests(2);
-  expect(caption()).toMatch(/^All servers are up/);
 });
 
-test('the caption names a hole that no server has decided', () => {
-  const { caption, act, playUntil } = openBusySandbox();
+test('the caption names a hole that the user’s proposal leaves', () => {
+  const { act, listCaptions } = openBusySandbox();
   act({ type: 'call', node: 2, request: { type: 'start', seq: 5, value: 'X' } });
-  playUntil(() => caption().includes('hole'));
-  expect(caption()).toMatch(/Instance [01] is a hole, so the stores wait\.$/);
+  expect(listCaptions(1).join()).toMatch(/are holes, because instance 5/);
 });
 
-test('after a proposer’s crash, the caption names the hole and then what filled it', () => {
-  const { state, caption, act, playUntil } = openBusySandbox({}, 0.01);
-  playUntil(() => state().snapshot.world.wires.some(({ message }) => message.kind === 'promise'));
+test('a proposer’s crash is told before the next request, and again after a rewind', () => {
+  const { session, act, awaitMessage, listCaptions } = openBusySandbox();
+  awaitMessage('accept');
   act({ type: 'crash', node: 1 });
-  playUntil(() => caption().includes('is a hole'));
-  playUntil(() => !caption().includes('is a hole'));
-  expect(caption()).toBe('S1 is down. A no-op filled the hole in instance 0.');
+  const captions = listCaptions(1);
+  expect(captions).toEqual([
+    'S1 crashes, but keeps its disk.',
+    'C1 has no reply, so it resends a=1 to S2.',
+    'Instance 0 is a hole, because instance 1 is decided first.',
+    'S2 proposes a no-op for the hole in instance 0.',
+    'S2 must propose a=1, which was already accepted in instance 0.',
+    expect.stringContaining('a=1 was decided in instances 0 and 1 but applied only once'),
+    expect.stringMatching(/^S1 is down/),
+  ]);
+  session.playback.goToStart();
+  session.playback.playOn();
+  expect(listCaptions(2).slice(1)).toEqual(captions);
 });
 
-test('the caption says when a catch-up is fast-forwarded', () => {
-  const { session, caption, act, playRequests, playUntil } = openBusySandbox();
-  act({ type: 'crash', node: 3 });
-  playRequests(6);
-  session.playback.setSpeed(0.01);
-  act({ type: 'restart', node: 3 });
-  expect(caption()).toMatch(/must catch up\. Fast-forwarding…$/);
-  playUntil(() => caption().includes('has caught up'));
-  expect(caption()).not.toContain('Fast-forwarding');
-});
-
-test('a store that only waits for its poll is not said to have missed anything', () => {
-  const { state, caption, act, playRequests, playUntil } = openBusySandbox();
-  act({ type: 'crash', node: 1 });
-  playRequests(3);
-  act({ type: 'crash', node: 3 });
-  playUntil(() => !state().playing);
-  act({ type: 'restart', node: 1 });
-  const shown = new Set<string>();
-  playRequests(8, () => shown.add(caption()));
-  expect([...shown]).toContain(
-    'S3 is down. S2 will apply the new decisions at the next poll of the log.',
+test('a pause changes none of a recovery’s captions', () => {
+  const [played, paused] = [false, true].map((pauses) => {
+    const { session, caption, act, playRequests } = openBusySandbox({ protocol: 'multi' });
+    act({ type: 'crash', node: 2 });
+    const shown = new Set([caption()]);
+    playRequests(1, () => {
+      shown.add(caption());
+      if (!pauses) return;
+      session.playback.pause();
+      session.playback.playOn();
+    });
+    return [...shown];
+  });
+  expect(played.join()).toMatch(
+    /starts an election.*is elected.*took over.*S2 is down\. S[13] leads/,
   );
-  expect([...shown]).not.toContain('S3 is down. S2 must catch up.');
+  expect(paused).toEqual(played);
 });
 
-test('the caption names all drops of one request', () => {
-  const { state, caption, act, playUntil } = openBusySandbox({}, 0.01);
-  playUntil(() => state().snapshot.world.wires.some(({ message }) => message.kind === 'promise'));
+test('a paused request is told by its phase, also when it is reopened on a heartbeat', () => {
+  const { session, state, caption, playUntil } = openBusySandbox({ protocol: 'pmmc' }, 0.01);
+  playUntil(() => session.record.isRoutineAt(state().eventIndex));
+  session.playback.pause();
+  const paused = caption();
+  expect(paused).toMatch(/\w=\d/);
+  session.playback.seek(state().eventIndex);
+  session.playback.showPhaseCaption();
+  expect(caption()).toBe(paused);
+});
+
+test('the outcome names all drops of one request', () => {
+  const { state, act, awaitMessage, listCaptions } = openBusySandbox();
+  awaitMessage('promise');
   for (const { id } of state().snapshot.world.wires) act({ type: 'drop', wire: id });
-  expect(caption()).toMatch(/promises.* were dropped\./);
-});
-
-test('the caption follows an election', () => {
-  const { caption, act, playRequests } = openBusySandbox({ protocol: 'multi' });
-  expect(caption()).toContain('S2 leads');
-  act({ type: 'crash', node: 2 });
-  expect(caption()).toBe('S2 is down. The cluster has to elect a leader.');
-  playRequests(2);
-  expect(caption()).toMatch(/^S2 is down\. S[13] leads/);
+  expect(listCaptions(1).at(-2)).toMatch(/promises.* were dropped.*tried again/);
 });
 
 test('a request first tries the server that last answered, unless the user has chosen one', () => {

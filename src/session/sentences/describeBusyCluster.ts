@@ -41,7 +41,7 @@ export function describeBusyCluster(source: RunSource): PhraseOrString {
     eventIndex,
     snapshot: records.snapshotAt(eventIndex) ?? snapshot,
   };
-  return phrase`${faults ?? describeHealth(snapshot)} ${describeLag(start) ?? describeProgress(start)}.`;
+  return phrase`${faults ?? describeHealth(snapshot)} ${describeLag(source) ?? describeProgress(start)}.`;
 }
 
 function describeFaults(snapshot: Snapshot): string | null {

@@ -42,31 +42,29 @@ function* listBusyStops(branch: Branch, { isRecovering, told }: BusyProgress): G
   const cursor = cursorAt(branch, branch.eventIndex);
   const catchUps = listCatchUps(branch);
   let restsAt = cursor.eventIndex;
-  /** A run rests before its last collections (`rest.ts`), so they count only once another stop follows. */
-  const collections: BusyStop[] = [];
 
   function findUntold(part: MilestonePart): News | null {
     const news = (isRecovering ? findNews : findLateNews)(part, catchUps);
     return news !== null && !told.includes(news) ? news : null;
   }
 
+  const awaitsRequest = ({ step, milestone }: Stop): boolean =>
+    hasPart(milestone, 'answered') && cursor.eventAt(step.eventIndex + 1)?.type !== 'call';
+
   for (const stop of isRecovering ? getStops(cursor) : findCandidates(cursor)) {
     const { step, milestone } = stop;
     const { eventIndex } = step;
     if (eventIndex <= cursor.eventIndex) continue;
     const news = toNewsStop(stop, findUntold);
-    if (isCollectionStop(stop)) {
-      if (news) collections.push(news);
-      continue;
-    }
-    yield* collections.splice(0);
+    // A routine collection is no reason to play on (`rest.ts`).
+    if (!news && isCollectionStop(stop)) continue;
     const action = milestone && toActionStop(milestone);
     // In a recorded run, the outcome was read just before the next request.
     if (action?.kind === 'routine' && isRecovering)
       yield { kind: 'rest', eventIndex: eventIndex - 1 };
     else if (action) yield action;
     else if (news) yield news;
-    else if (!isRecovering && hasPart(milestone, 'answered')) yield { kind: 'routine', eventIndex };
+    else if (!isRecovering && awaitsRequest(stop)) yield { kind: 'routine', eventIndex };
     restsAt = eventIndex;
     // A script may wait for ever.
     if (!milestone && !cursor.isScriptOver(eventIndex, step.after)) break;
@@ -79,7 +77,11 @@ function toNewsStop(
   { step, milestone }: Stop,
   findUntold: (part: MilestonePart) => News | null,
 ): BusyStop | null {
-  const parts = milestone?.parts.filter((part) => findUntold(part) !== null) ?? [];
+  const all = milestone?.parts ?? [];
+  const untold = all.filter((part) => findUntold(part) !== null);
+  // Min may move twice at one instant, and the caption must name where it ends.
+  const movesMin = untold.some(({ kind }) => kind === 'min');
+  const parts = all.filter((part) => untold.includes(part) || (movesMin && part.kind === 'min'));
   if (!parts[0]) return null;
   return {
     kind: 'news',

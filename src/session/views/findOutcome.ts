@@ -58,8 +58,9 @@ export function findOutcome(
   if (!isKnown && trace.actions.length === 0 && explanation.requests.length === 0) return null;
   const changedAt = findLastChange(records, eventIndex);
   const [event, outcome] = [records.eventAt(changedAt), records.recordAt(changedAt)];
-  // Garbage collection is played only when the user asks for it.
-  if (event && outcome && isCollection(event, outcome)) return null;
+  // Garbage collection is played only when the user asks for it, or when Keep sending ends a recovery with it.
+  const endsRecovery = state.keepsSending && captionTopic === 'outcome';
+  if (!endsRecovery && event && outcome && isCollection(event, outcome)) return null;
   if (!isKnown) {
     // Routine events change nothing, so one look ahead serves them all.
     const changed = records.snapshotAt(changedAt) ?? snapshot;

@@ -1,0 +1,111 @@
+import { describe, expect, test } from 'vitest';
+import { keyedHash, randomIntBetween } from '../../lib/random';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { testSeeds } from '../../scenario/seeds.testkit';
+import { findFalseLastingClauses } from '../sentences/claims/busy.testkit';
+import { findFalseMilestoneSentences } from '../sentences/claims/milestones.testkit';
+import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
+import { FRAMES_PER_SECOND, openBusySandbox } from './busySandbox.testkit';
+import { createReader } from './readingTime';
+
+const FRAME_MS = 1000 / FRAMES_PER_SECOND;
+
+/** When the latest request would have been answered without the actions that it met. */
+function simulateAnswer({ session: { record }, state }) {
+  const { trace, snapshot } = state();
+  const { run } = record.getCurrentRun();
+  const actedAt = trace.actions.find((at) => at > trace.requests.at(-1).eventIndex);
+  const getCall = ({ facts }) => facts.calls[snapshot.facts.calls.length - 1];
+  let undisturbed = record.snapshotAt(actedAt - 1);
+  while (getCall(undisturbed).returnedAt === null)
+    undisturbed = run.step(undisturbed, run.next(undisturbed)).state;
+  return getCall(undisturbed).returnedAt;
+}
+
+function findFalsehoods(sandbox) {
+  const { snapshot, captionTopic } = sandbox.state();
+  const caption = sandbox.caption();
+  if (captionTopic === 'event') return findFalseLastingClauses(caption, snapshot);
+  const run = observeRun(sandbox, () => simulateAnswer(sandbox));
+  if (captionTopic === 'outcome') return findFalseSentences(caption, run);
+  return captionTopic.parts[0].fold
+    ? findFalseLastingClauses(caption, run)
+    : findFalseMilestoneSentences(caption, captionTopic, run);
+}
+
+/** Plays like a reader, who checks each caption and notes any that is replaced too early. */
+function watch(sandbox) {
+  const { state, caption, calls, playUntil } = sandbox;
+  const getReadingMs = createReader();
+  const complaints = new Set();
+  let shown = { text: '', leftMs: 0 };
+
+  function look() {
+    const isNew = caption() !== shown.text;
+    if (isNew && shown.leftMs > 0) complaints.add(`Too short: ${shown.text} Then: ${caption()}`);
+    if (isNew) shown = { text: caption(), leftMs: getReadingMs(caption()) };
+    // How the cluster stands must be true for as long as it is shown.
+    if (isNew || state().captionTopic === 'event')
+      for (const clause of findFalsehoods(sandbox)) complaints.add(`“${clause}” in: ${caption()}`);
+    shown.leftMs -= FRAME_MS;
+  }
+
+  look();
+  return {
+    complaints,
+    play(requests, furtherFrames = 0) {
+      const wanted = calls().length + requests;
+      let left = furtherFrames;
+      playUntil(() => !state().playing || (calls().length >= wanted && left-- <= 0), look);
+    },
+    act(action) {
+      sandbox.act(action);
+      shown.leftMs = 0;
+      look();
+    },
+  };
+}
+
+function pickFault({ nodes, wires, weather }, pick) {
+  const servers = nodes.map(({ address }) => address);
+  const node = pick(nodes.filter(({ status }) => status === 'up')).address;
+  const crash = { type: 'crash', node };
+  const drop = wires.length > 0 ? { type: 'drop', wire: pick(wires).id } : crash;
+  const partition = { type: 'partition', groups: [[node], servers.filter((one) => one !== node)] };
+  const loss = { type: 'weather', weather: { ...weather, loss: 0.1 } };
+  return pick([crash, crash, crash, drop, drop, partition, partition, loss]);
+}
+
+describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
+  testSeeds('every caption is true and can be read, with one or two faults', 14, (seed) => {
+    let draws = 0;
+    const draw = (max) => randomIntBetween(keyedHash(seed, draws++), 0, max);
+    const pick = (list) => list[draw(list.length - 1)];
+    const sandbox = openBusySandbox(
+      { protocol, peers: pick([3, 3, 5]), clerks: pick([1, 1, 2]) },
+      0.01,
+    );
+    const getWorld = () => sandbox.state().snapshot.world;
+    const { play, act, complaints } = watch(sandbox);
+    for (let fault = 0; fault <= seed % 2; fault++) {
+      play(draw(1), 1 + draw(80));
+      act(pickFault(getWorld(), pick));
+    }
+    play(pick([1, 5]), draw(80));
+    if (getWorld().cuts.length > 0) act({ type: 'heal' });
+    for (const { address, status } of getWorld().nodes)
+      if (status !== 'up') act({ type: 'restart', node: address });
+    play(3);
+    expect([...complaints]).toEqual([]);
+    expect(sandbox.state().playing).toBe(true);
+  });
+
+  test('a harmless drop takes ten seconds at most, and a proposer’s crash thirty', () => {
+    const { state, act, awaitMessage, playRequests } = openBusySandbox({ protocol }, 0.01);
+    act({ type: 'drop', wire: awaitMessage('accept') });
+    expect(playRequests(1) / FRAMES_PER_SECOND).toBeLessThanOrEqual(10);
+    const accept = awaitMessage('accept');
+    act({ type: 'crash', node: state().trace.messages[accept - 1].from });
+    expect(playRequests(1) / FRAMES_PER_SECOND).toBeLessThanOrEqual(30);
+  });
+});

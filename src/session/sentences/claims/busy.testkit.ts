@@ -1,0 +1,81 @@
+// Checks the sentences that last through a request of Keep sending, or through a long catch-up, against the raw run.
+
+import { range } from 'd3-array';
+import { getFirstRetainedSlot, isLeading } from '../../../cluster/serverQueries';
+import { getSlotFacts } from '../../../protocol-api/historyVariables';
+
+const toAddresses = (names) => names.match(/\d/g).map(Number);
+const listUp = ({ world }) =>
+  world.nodes.flatMap(({ address, status }) => (status === 'up' ? address : []));
+const isUp = (run, server) => listUp(run).includes(server);
+const leads = (run, server) => isUp(run, server) && isLeading(run.world.nodes[server - 1].state);
+const isLossy = ({ world }) => world.weather.loss > 0;
+
+function reachesMajority(run, server) {
+  const { cuts, nodes } = run.world;
+  const reached = listUp(run).filter(
+    (other) => !cuts.some(({ from, to }) => from === server && to === other),
+  );
+  return isUp(run, server) && 2 * reached.length > nodes.length;
+}
+
+const listUnlearned = ({ facts }, server) =>
+  range(90).filter((slot) => {
+    const { learned } = getSlotFacts(facts, slot);
+    return learned.length > 0 && learned.every((one) => one.server !== server);
+  });
+
+function holdsUpCollection(run, server) {
+  const [lacked = Infinity] = listUnlearned(run, server);
+  const isKept = listUp(run).every(
+    (one) => getFirstRetainedSlot(run.world.nodes[one - 1].state) <= lacked,
+  );
+  return !reachesMajority(run, server) && isKept;
+}
+
+const hasMissed = (run, server, count) =>
+  run.actions
+    .filter(({ event }) => ['restart', 'heal', 'partition'].includes(event.type))
+    .map(({ index }) => listUnlearned(run.record.snapshotAt(index), server).length)
+    .some((missed) => (count ? missed === Number(count) : missed > 0));
+
+/** What a clause says of each server that it begins with. */
+const SERVER_CLAIMS = [
+  ['(?:is|are) down', (run, server) => !isUp(run, server)],
+  ['(?:is|are) cut off', (run, server) => isUp(run, server) && !reachesMajority(run, server)],
+  [
+    'leads(?: and reaches a majority| the majority)?',
+    (run, server) => leads(run, server) && reachesMajority(run, server),
+  ],
+  [
+    'still believes that it leads',
+    (run, server) => leads(run, server) && !reachesMajority(run, server),
+  ],
+  ['(?:is|are) holding up garbage collection', holdsUpCollection],
+  ['(?:is|are) still behind the others', (run, server) => listUnlearned(run, server).length > 0],
+  ['catch(?:es)? up on the (?:(\\d+) )?\\w+ that (?:it|they) missed', hasMissed],
+];
+
+const CLUSTER_CLAIMS = {
+  'all servers are up': (run) => listUp(run).length === run.world.nodes.length,
+  'a majority can still decide': (run) => listUp(run).some((one) => reachesMajority(run, one)),
+  'the network is partitioned': ({ world }) => world.cuts.length > 0,
+  'the network loses messages': isLossy,
+  'a request may need several tries': isLossy,
+  'try crashing a server or dropping a message': (run) => listUp(run).length > 0,
+};
+
+function isTrue(clause, run) {
+  for (const [predicate, holds] of SERVER_CLAIMS) {
+    const match = clause.match(new RegExp(`^(S\\d(?:(?:, | and )S\\d)*) ${predicate}$`));
+    if (match) return toAddresses(match[1]).every((server) => holds(run, server, match[2]));
+  }
+  return CLUSTER_CLAIMS[clause.toLowerCase()]?.(run) ?? false;
+}
+
+/** A clause that no claim covers counts as false. */
+export const findFalseLastingClauses = (caption, run) =>
+  caption
+    .slice(0, -1)
+    .split(/\. |, (?:and|but) /)
+    .filter((clause) => !isTrue(clause, run));
