@@ -42,7 +42,7 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   expect(await countStores()).toBeGreaterThan(1);
 
   await scope.lane('S3', 'restart').press('Enter');
-  await scope.playUntil(scope.narration.getByText('has caught up'));
+  await scope.playUntil(scope.narration.getByText('S3 caught up'));
   const hasRecovered = async () =>
     Math.min(...(await readMins())) > 6 && (await countStores()) === 1;
   for (let frame = 0; frame < 100 && !(await hasRecovered()); frame++)
@@ -63,9 +63,23 @@ test('the log’s edge stays in place through a crash and a catch-up', async ({ 
   expect(await getEdge()).toBe(edge);
   await scope.playUntil(scope.cell(/^S1, instance 8, decided/));
   await scope.lane('S3', 'restart').press('Enter');
-  await scope.playUntil(scope.narration.getByText('has caught up'));
+  await scope.playUntil(scope.narration.getByText('S3 caught up'));
   expect(await getEdge()).toBe(edge);
+  await scope.playUntil(scope.cell(/^S1, instance 11, decided/));
   await expect(page.locator('.column-body')).toHaveCount(0);
+});
+
+test('its captions are announced, and the focus stays in the timeline', async ({ page }) => {
+  const scope = await openSandbox(page);
+  const timeline = scope.panel('Timeline');
+  const request = timeline.getByRole('button', { name: /^request/ });
+  await scope.stopClock();
+  await getSwitch(page).click();
+  await scope.playUntil(request);
+  await request.focus();
+  await scope.playUntil(scope.cell(/^S1, instance 2, decided/));
+  await expect(timeline.locator(':focus')).toHaveCount(1);
+  await expect(page.locator('.narration')).toHaveAttribute('aria-live', 'polite');
 });
 
 test('a request of the user’s is not shown the answer to an earlier one', async ({ page }) => {

@@ -27,6 +27,7 @@ import { getArrowPoints } from './paths';
 import { type Tokens as PlacedTokens, placeTokens } from './placeTokens';
 import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
+import { useKeptFocus } from './useKeptFocus';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
 import { findTargetKey, useTimelinePointer } from './useTimelinePointer';
@@ -98,6 +99,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const [probeRef, probe] = useElementSize<HTMLSpanElement>();
   const svgRef = useRef<SVGSVGElement>(null);
   const [focusedKey, setFocusedKey] = useState<string | null>(null);
+  useKeptFocus(svgRef);
   const isMeasured = measured.width > 0 && measured.height > 0 && probe.width > 0;
   const box = isMeasured
     ? { ...measured, em: probe.width / PROBE_WIDTH_EM }
