@@ -29,6 +29,7 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
+import { findBusyRound } from './busyRound';
 import { findDoneCarriers } from './doneCarriers';
 import { getAccepts } from './focusLabels';
 import { buildRoundTimeline, isReplicasProposal } from './roundTimeline';
@@ -59,6 +60,8 @@ export interface FocusedTimelineOptions {
    */
   readonly closesRounds?: boolean | undefined;
   readonly openSlot?: number | undefined;
+  /** Whether Keep sending is on. */
+  readonly isBusy?: boolean | undefined;
 }
 
 /** One round beside the run's columns, for the screens that have no filters. */
@@ -99,7 +102,14 @@ export function buildFocusedTimeline(
   };
   const whole = explainRun(seen, filter.slot);
   const followsRun = options.closesRounds && filter.slot === null;
-  const openSlot = options.openSlot ?? (followsRun ? findLaterSlot(seen, whole.slot) : undefined);
+  const busy =
+    options.isBusy && followsRun && options.openSlot === undefined ? findBusyRound(seen) : null;
+  const laterSlot = followsRun ? findLaterSlot(seen, whole.slot) : undefined;
+  // The rounds of a catch-up pass too quickly to take the picture in turn.
+  const isCatchUpRound = busy?.catchUps.some(({ missed }) =>
+    missed.includes(laterSlot ?? whole.slot ?? -1),
+  );
+  const openSlot = options.openSlot ?? (isCatchUpRound ? getHighestSlot(seen.snapshot) : laterSlot);
   const isOtherSlot = openSlot !== undefined && openSlot !== whole.slot;
   const explanation = isOtherSlot ? explainRun(seen, openSlot) : whole;
   const scripted = applySlide(seen, explanation, options);
@@ -136,6 +146,7 @@ export function buildFocusedTimeline(
   const { held, released } = showsDelays
     ? listDelayedMessages(seen, whole.actions)
     : { held: [], released: [] };
+  const late = [...released, ...(busy?.carriers ?? [])];
   const timeline = {
     filter,
     lastStep,
@@ -147,7 +158,7 @@ export function buildFocusedTimeline(
       // What a script delivers is part of its point, even a routine message such as the grant of a lease.
       ...delivered,
       ...held,
-      ...released,
+      ...late,
       ...landmarks,
       ...focus.messages,
       ...told,
@@ -167,7 +178,7 @@ export function buildFocusedTimeline(
       // It causes nothing, and its arrow would cross all later requests.
       if (untouched.includes(id) && !filter.showsRoutine) return 'absent';
       if (isAboutMin && doneCarriers.has(id)) return 'pointed';
-      if (landmarks.has(id) || told.includes(id) || released.includes(id)) return 'evidence';
+      if (landmarks.has(id) || told.includes(id) || late.includes(id)) return 'evidence';
       if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
@@ -194,6 +205,14 @@ export function buildFocusedTimeline(
       ],
     },
     showsWait({ node, timer, setEventIndex, endEventIndex }, kind, matters) {
+      // The round that such a timeout starts is not drawn.
+      if (
+        busy?.catchUps.some(
+          ({ server, decisions }) =>
+            server === node && setEventIndex >= (decisions[0]?.eventIndex ?? 0),
+        )
+      )
+        return false;
       const isAwaited = endEventIndex === null && node === awaited?.node && timer === awaited.timer;
       if (isAwaited) return true;
       if (endEventIndex === null)
@@ -210,6 +229,7 @@ export function buildFocusedTimeline(
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
     exempt: scripted ? undefined : stepped?.id,
     delayed: [...held, ...released],
+    busy,
     isScripted: scripted !== null,
   });
   return nameOwnVote(model, explanation);

@@ -6,7 +6,7 @@ import type { TimelineSource } from './buildTimelineModel';
 
 /** Followers ignore every request, which is worth a note only if no copy has reached a leader. One note serves all retries. */
 export function noteIgnoredRequest(
-  { records }: TimelineSource,
+  { records, trace }: TimelineSource,
   arrows: readonly TimelineArrow[],
 ): readonly TimelineNote[] {
   function isIgnored({ status, end }: TimelineArrow): boolean {
@@ -17,7 +17,16 @@ export function noteIgnoredRequest(
   }
   const requests = arrows.filter(({ from, status }) => isClerk(from) && status !== 'dropped');
   const attempts = groups(requests, ({ sent }) => sent.step).map(([, copies]) => copies);
-  const ignored = attempts.find((copies) => copies.every(isIgnored))?.at(-1);
+  // The copy that reached the leader may have started another round, and so not be drawn.
+  const hasUndrawnCopy = ([copy]: readonly TimelineArrow[]): boolean =>
+    (records.recordAt(copy?.sent.step ?? 0)?.posted ?? []).some(
+      ({ wire }) =>
+        trace.messages[wire.id - 1]?.fate === 'received' &&
+        arrows.every(({ id }) => id !== wire.id),
+    );
+  const ignored = attempts
+    .find((copies) => copies.every(isIgnored) && !hasUndrawnCopy(copies))
+    ?.at(-1);
   if (!ignored) return [];
   const lines = [[{ text: 'ignored:' }], [{ text: 'not the leader' }]];
   return [{ lane: ignored.to, at: ignored.end, lines, kinds: ['decision'], importance: 'normal' }];

@@ -23,6 +23,7 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
+import { type BusyRound, noteCatchUp } from './busyRound';
 import { toColumnSource } from './columnTimeline';
 import { noteIgnoredRequest } from './ignoredRequest';
 import { getRoundPhases } from './roundPhases';
@@ -38,6 +39,8 @@ export interface OpenRound {
   readonly exempt: number | undefined;
   /** The ids of messages that outlast their round, because the user holds them or has just released them. */
   readonly delayed: readonly number[];
+  /** Null unless Keep sending is on. */
+  readonly busy: BusyRound | null;
   /** A script has chosen this round. The slots that follow it get no column, which would stand before it. */
   readonly isScripted: boolean;
 }
@@ -49,7 +52,7 @@ export interface OpenRound {
 export function buildRoundTimeline(
   source: TimelineSource,
   options: TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis' | 'focusStep'>>,
-  { slot, requestedAt, exempt, delayed, isScripted }: OpenRound,
+  { slot, requestedAt, exempt, delayed, busy, isScripted }: OpenRound,
 ): TimelineModel {
   const { trace } = source;
   const { lastStep } = options;
@@ -58,6 +61,7 @@ export function buildRoundTimeline(
   function isInRound(traced: TracedMessage): boolean {
     const { id, message, sentEventIndex, from, endEventIndex } = traced;
     if (id === exempt || delayed.includes(id)) return true;
+    if (busy?.carriers.includes(id)) return sentEventIndex >= start;
     const isAboutRound = slot !== null && isMessageAboutSlot(message, slot);
     if (getMessageSlots(message) && !isAboutRound) return false;
     // The message that starts a round may have been sent before the last round closed.
@@ -66,9 +70,13 @@ export function buildRoundTimeline(
   }
   // The election that opens a new run stays plain, because the experiments' cards stand above it.
   const isOpening = !isScripted && trace.requests.length + trace.actions.length === 0;
-  const race = isScripted || isOpening ? null : findTimerRace(seen, slot, start);
+  // Columns that come and go would push each routine round to another place.
+  const hidesColumns = busy?.isRoutine === true;
+  const race = hidesColumns || isScripted || isOpening ? null : findTimerRace(seen, slot, start);
   function getEmphasis(message: TracedMessage): ReturnType<typeof options.getEmphasis> {
-    if (!isInRound(message)) return 'absent';
+    if (!isInRound(message)) return busy?.isAlongside(message) ? 'pale' : 'absent';
+    if (busy?.isStaleReply(message)) return 'absent';
+    if (busy?.isSpareCopy(message)) return 'pale';
     const emphasis = options.getEmphasis(message);
     const isNeeded = emphasis === 'evidence' || emphasis === 'pointed';
     return !isNeeded && race?.isLosersMessage(message) ? 'absent' : emphasis;
@@ -95,10 +103,11 @@ export function buildRoundTimeline(
     return isScripted && slot !== null && event.slot > slot;
   }
   // Beside the first request, the thick lane shows the leader, and a click beside its column would undo
-  // that request. Beside later ones, the column shows that one phase 1 serves them all.
-  const isFirstRequest = countRequests(trace, lastStep) < 2;
+  // that request. Beside later ones, the column shows that one phase 1 serves them all. Under Keep
+  // sending it would appear only with a fault, which has nothing to do with it.
+  const omitsElection = busy !== null || countRequests(trace, lastStep) < 2;
   const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
-    isFirstRequest && kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
+    omitsElection && kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
   const { columns: history, notes } = buildRoundHistory(seen, {
     minEntries: ENTRIES_BESIDE_ROUND,
     isBesideRound: true,
@@ -118,9 +127,10 @@ export function buildRoundTimeline(
   });
   /** Under the round's title, a delayed message would seem to belong to the round's slot. */
   function nameOtherSlot(arrow: TimelineArrow): TimelineArrow {
-    if (!delayed.includes(arrow.id)) return arrow;
-    const own = getMessageSlots((trace.messages[arrow.id - 1] as TracedMessage).message)?.[0];
-    if (own === undefined || own === slot) return arrow;
+    if (!delayed.includes(arrow.id) && !busy?.carriers.includes(arrow.id)) return arrow;
+    const [own, last] =
+      getMessageSlots((trace.messages[arrow.id - 1] as TracedMessage).message) ?? [];
+    if (own === undefined || own === slot || own !== last) return arrow;
     // A forgotten slot is rejected whatever its ballot, so the promise would suggest a false reason.
     const lines = arrow.category === 'reject' ? arrow.lines.slice(0, 1) : arrow.lines;
     return {
@@ -132,16 +142,21 @@ export function buildRoundTimeline(
   const namesCauses = isUnscripted(source.scenario);
   const ignored =
     namesCauses && !options.filter.showsRoutine ? noteIgnoredRequest(seen, arrows) : [];
+  const catchUps = (busy?.catchUps ?? [])
+    .filter(({ since }) => since >= model.firstStep)
+    .flatMap((catchUp) => noteCatchUp(seen, catchUp));
   return {
     ...model,
     arrows,
-    notes: [...model.notes, ...notes, ...ignored].sort((a, b) => a.at.step - b.at.step),
+    notes: [...model.notes, ...notes, ...catchUps, ...ignored].sort(
+      (a, b) => a.at.step - b.at.step,
+    ),
     phases: isOpening ? [] : getRoundPhases(seen, slot, arrows),
     stubs,
     namesFirstStub: namesCauses,
     namesPhases: true,
     spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],
-    columns,
+    columns: hidesColumns ? undefined : columns,
     openSlot: slot,
     title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,
   };

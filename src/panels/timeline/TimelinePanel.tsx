@@ -247,6 +247,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       isStepping: isPaused && isPresent,
       milestone: isPresent ? milestone : undefined,
       closesRounds,
+      isBusy,
       openSlot,
     };
   }, [
@@ -260,6 +261,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     isPaused,
     milestone,
     closesRounds,
+    isBusy,
     openSlot,
   ]);
   const slot = openedRound?.slot ?? column;

@@ -25,7 +25,7 @@ export function useTimelinePlan(
   options: FocusedTimelineOptions,
   runForecast: Forecast | null,
 ): TimelineModel | null {
-  const { filter, zoom, minMessages, isBare, lastStep, closesRounds } = options;
+  const { filter, zoom, minMessages, isBare, lastStep, closesRounds, isBusy } = options;
   const { scenario, vocabulary } = source;
   const forecast = !model.hasOnlyColumns && lastStep === undefined ? runForecast : null;
   // What a script's caption will point at needs room for its labels.
@@ -51,7 +51,7 @@ export function useTimelinePlan(
             !closesRounds && comparesRequests(scenario),
           )
         : null;
-      const view = { filter, zoom, minMessages, isBare, closesRounds };
+      const view = { filter, zoom, minMessages, isBare, closesRounds, isBusy };
       return buildFocusedTimeline(
         {
           ...forecast,
@@ -74,6 +74,7 @@ export function useTimelinePlan(
       minMessages,
       isBare,
       closesRounds,
+      isBusy,
       followsScript,
       slide,
     ],

@@ -1,0 +1,102 @@
+/* Keep sending stays on Messages, so a round also has to show what would otherwise get another picture. */
+
+import { extent } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getProtocol } from '../../protocols/registry';
+import { findConnectedLeader, findLastAction } from '../../session/facts/busyRunQueries';
+import { type CatchUp, isLongCatchUp, listCatchUps } from '../../session/facts/catchUps';
+import { getRequestedAt } from '../../session/facts/openRound';
+import type { RunSource } from '../../session/facts/recentEvents';
+import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import type { DecisionEvent } from '../../session/history/slotTrace';
+import { listConnected } from '../../session/snapshot/connectedServers';
+import { getMessageSlot } from '../../session/snapshot/messageTitles';
+import { microsToMs } from '../../sim/time';
+import type { TimelineNote } from '../../ui/diagrams/timeline/model';
+
+export interface BusyRound {
+  /** Nothing has happened since the latest request that a column would explain. */
+  readonly isRoutine: boolean;
+  /** Those that have advanced since that request, with only their decisions since then. */
+  readonly catchUps: readonly CatchUp[];
+  /** The ids of the first messages that brought these decisions. */
+  readonly carriers: readonly number[];
+  /** Whether a message is drawn although it belongs to another client's round. */
+  isAlongside(message: TracedMessage): boolean;
+  /** A replica that catches up answers every old request again, which nobody waits for. */
+  isStaleReply(message: TracedMessage): boolean;
+  /** Several clients' requests to all servers would be a black smear, so one copy of each stands out. */
+  isSpareCopy(message: TracedMessage): boolean;
+}
+
+/** For each server. A note or a column has the rest of its catch-up. */
+const MAX_CARRIERS = 2;
+const PHASES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted'];
+
+export function findBusyRound(source: RunSource): BusyRound {
+  const { trace, eventIndex, snapshot } = source;
+  const requestedAt = getRequestedAt(trace, eventIndex);
+  const isRecent = (decision: DecisionEvent): boolean => decision.eventIndex > requestedAt;
+  const catchUps = listCatchUps(source)
+    .map((one) => ({ ...one, decisions: one.decisions.filter(isRecent) }))
+    .filter(({ decisions }) => decisions.length > 0);
+  const isRoutine = findLastAction(source) < requestedAt && catchUps.length === 0;
+  const { clerks } = snapshot.world;
+  const hasManyCopies = clerks.length > 1 && getProtocol(snapshot.protocol).hasLeader;
+  const mainReceiver = findConnectedLeader(snapshot) ?? listConnected(snapshot)[0];
+  return {
+    isRoutine,
+    catchUps,
+    carriers: catchUps.flatMap((catchUp) => listCarriers(source, catchUp)),
+    isStaleReply: ({ message, from, to }) =>
+      message.kind === 'reply' &&
+      catchUps.some(({ server }) => server === from) &&
+      message.id !== snapshot.facts.calls.findLast(({ clerk }) => clerk === to)?.id,
+    isSpareCopy: (one) =>
+      hasManyCopies &&
+      isClerk(one.from) &&
+      one.to !== mainReceiver &&
+      getMessageFateAt(one, eventIndex) === 'underWay',
+    isAlongside({ message, sentAt }) {
+      const slot = getMessageSlot(message);
+      if (slot === null || clerks.length < 2) return false;
+      const [choice] = getSlotFacts(snapshot.facts, slot).chosen;
+      const wasOpen = !choice || sentAt <= choice.at;
+      // A recovery needs the room, and has columns for the rest.
+      const category = getMessageCategory(message);
+      return wasOpen && (isRoutine ? PHASES.includes(category) : category === 'accept');
+    },
+  };
+}
+
+/** A vote for the server's own round would make no sense without that round. */
+function listCarriers({ trace }: RunSource, { decisions }: CatchUp): readonly number[] {
+  const causes = decisions.flatMap(({ causeId }) => trace.messages[(causeId ?? 0) - 1] ?? []);
+  return [...new Set(causes)]
+    .filter(({ message }) => getMessageCategory(message) !== 'accepted')
+    .slice(0, MAX_CARRIERS)
+    .map(({ id }) => id);
+}
+
+/** For a catch-up whose repair stands among the arrows, so that it can have no column before them. */
+export function noteCatchUp(
+  { records }: RunSource,
+  { server, missed, decisions, until }: CatchUp,
+): readonly TimelineNote[] {
+  const toNote = (step: number, text: string): TimelineNote => ({
+    lane: server,
+    at: { step, time: microsToMs(records.eventAt(step)?.at ?? 0) },
+    lines: [[{ text }]],
+    kinds: ['decision'],
+    importance: 'essential',
+  });
+  const [first = 0, last = 0] = extent(missed);
+  const isRange = missed.length > 1 && missed.length === last - first + 1;
+  const beganAt = (decisions[0] as DecisionEvent).eventIndex;
+  const beginning = toNote(beganAt, isRange ? `catches up on ${first}–${last}` : 'catches up');
+  // Its last messages are not drawn, so the server's holes would seem to go on.
+  const needsEnd = until !== null && until > beganAt && isLongCatchUp(missed.length);
+  return needsEnd ? [beginning, toNote(until, 'caught up')] : [beginning];
+}
