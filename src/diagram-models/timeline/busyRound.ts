@@ -2,6 +2,7 @@
 
 import { extent } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
+import { isRoutineMessage } from '../../cluster/presenters';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
@@ -14,6 +15,7 @@ import type { DecisionEvent } from '../../session/history/slotTrace';
 import { listConnected } from '../../session/snapshot/connectedServers';
 import { getMessageSlot } from '../../session/snapshot/messageTitles';
 import { microsToMs } from '../../sim/time';
+import type { Column, ColumnsModel } from '../../ui/diagrams/columns/model';
 import type { TimelineNote } from '../../ui/diagrams/timeline/model';
 
 export interface BusyRound {
@@ -32,7 +34,7 @@ export interface BusyRound {
 }
 
 /** For each server. A note or a column has the rest of its catch-up. */
-const MAX_CARRIERS = 2;
+const MAX_CARRIERS = 3;
 const PHASES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted'];
 
 export function findBusyRound(source: RunSource): BusyRound {
@@ -54,11 +56,11 @@ export function findBusyRound(source: RunSource): BusyRound {
       message.kind === 'reply' &&
       catchUps.some(({ server }) => server === from) &&
       message.id !== snapshot.facts.calls.findLast(({ clerk }) => clerk === to)?.id,
-    isSpareCopy: (one) =>
-      hasManyCopies &&
-      isClerk(one.from) &&
-      one.to !== mainReceiver &&
-      getMessageFateAt(one, eventIndex) === 'underWay',
+    isSpareCopy(one) {
+      if (!hasManyCopies || !isClerk(one.from) || one.to === mainReceiver) return false;
+      const fate = getMessageFateAt(one, eventIndex);
+      return fate === 'underWay' || (fate === 'received' && isRoutineMessage(one.message));
+    },
     isAlongside({ message, sentAt }) {
       const slot = getMessageSlot(message);
       if (slot === null || clerks.length < 2) return false;
@@ -78,6 +80,18 @@ function listCarriers({ trace }: RunSource, { decisions }: CatchUp): readonly nu
     .filter(({ message }) => getMessageCategory(message) !== 'accepted')
     .slice(0, MAX_CARRIERS)
     .map(({ id }) => id);
+}
+
+/** A catch-up is what the captions tell, so its column is folded last, and an earlier adoption gives way. */
+export function citeCatchUps(model: ColumnsModel, { catchUps }: BusyRound): ColumnsModel {
+  const isTold = ({ key, firstStep }: Column): boolean =>
+    key.startsWith('catch-up') && catchUps.some(({ since }) => since < firstStep);
+  if (!model.columns.some(isTold)) return model;
+  const columns = model.columns.map((column): Column => {
+    if (isTold(column)) return { ...column, importance: 'cited' };
+    return column.importance === 'cited' ? { ...column, importance: 'kept' } : column;
+  });
+  return { ...model, columns };
 }
 
 /** For a catch-up whose repair stands among the arrows, so that it can have no column before them. */

@@ -146,7 +146,9 @@ export function buildFocusedTimeline(
   const { held, released } = showsDelays
     ? listDelayedMessages(seen, whole.actions)
     : { held: [], released: [] };
-  const late = [...released, ...(busy?.carriers ?? [])];
+  const carriers = busy?.carriers ?? [];
+  // One label serves all the messages of a catch-up.
+  const late = [...released, ...carriers.slice(0, 1)];
   const timeline = {
     filter,
     lastStep,
@@ -158,7 +160,8 @@ export function buildFocusedTimeline(
       // What a script delivers is part of its point, even a routine message such as the grant of a lease.
       ...delivered,
       ...held,
-      ...late,
+      ...released,
+      ...carriers,
       ...landmarks,
       ...focus.messages,
       ...told,
@@ -205,14 +208,6 @@ export function buildFocusedTimeline(
       ],
     },
     showsWait({ node, timer, setEventIndex, endEventIndex }, kind, matters) {
-      // The round that such a timeout starts is not drawn.
-      if (
-        busy?.catchUps.some(
-          ({ server, decisions }) =>
-            server === node && setEventIndex >= (decisions[0]?.eventIndex ?? 0),
-        )
-      )
-        return false;
       const isAwaited = endEventIndex === null && node === awaited?.node && timer === awaited.timer;
       if (isAwaited) return true;
       if (endEventIndex === null)

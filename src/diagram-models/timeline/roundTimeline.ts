@@ -23,7 +23,7 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
-import { type BusyRound, noteCatchUp } from './busyRound';
+import { type BusyRound, citeCatchUps, noteCatchUp } from './busyRound';
 import { toColumnSource } from './columnTimeline';
 import { noteIgnoredRequest } from './ignoredRequest';
 import { getRoundPhases } from './roundPhases';
@@ -117,7 +117,8 @@ export function buildRoundTimeline(
     arrowsFrom: model.arrows.find(({ category }) => category === 'prepare' || category === 'accept')
       ?.sent.step,
   });
-  const columns = race ? { ...history, columns: [...history.columns, race.column] } : history;
+  const all = race ? { ...history, columns: [...history.columns, race.column] } : history;
+  const columns = busy ? citeCatchUps(all, busy) : all;
   const stubs = model.arrows.filter(({ id, focus }) => {
     const message = trace.messages[id - 1] as TracedMessage;
     // A client's request to a server that is down is why the client has to retry.

@@ -116,10 +116,8 @@ export function createBusyPacer(
     const isRecovering =
       !isOutcomeRead && findLastAction(branch) > getRequestedAt(trace, eventIndex);
     if (!hasOnlyActed) progress = { isRecovering, told: [] };
-    if (isOutcomeRead) {
-      arrive({ kind: 'rest', eventIndex });
-      legs.markAsRead();
-    } else if (action) arrive(action);
+    if (isOutcomeRead) arrive({ kind: 'rest', eventIndex });
+    else if (action) arrive(action);
     else show(isRecovering && latest ? latest : 'event');
   }
 
@@ -154,10 +152,7 @@ export function createBusyPacer(
       return true;
     },
     admitsRequests: () => topic === 'event' && !progress.isRecovering && next === null,
-    noteRequests() {
-      notePosition();
-      showRoutine();
-    },
+    noteRequests: notePosition,
     getTopic: () => topic,
     isOver: isIdle,
     isIdle,

@@ -70,8 +70,7 @@ export function createLegPlayer(getBranch: () => Branch, getCaption: () => strin
 
   return {
     beginCaption(minMs = MIN_STOP_MS) {
-      // Two stops within one frame publish one caption.
-      minCaptionMs = leftMs === null ? Math.max(minCaptionMs, minMs) : minMs;
+      minCaptionMs = minMs;
       leftMs = null;
       leg = undefined;
     },

@@ -8,7 +8,7 @@ import { hasAbsentServer, losesMessages } from '../facts/busyRunQueries';
 import type { CatchUp } from '../facts/catchUps';
 import { isUndecided } from '../facts/slotFacts';
 import { listServers } from '../snapshot/connectedServers';
-import { getHighestMin } from '../snapshot/logMarkers';
+import { getLogProgress } from '../snapshot/logMarkers';
 import { findClusterObstacle, getCutOffServers } from '../snapshot/obstacles';
 import { getLeaders } from '../snapshot/requestOutlook';
 import type { MilestonePart } from './milestoneParts';
@@ -90,9 +90,12 @@ const isFutile = ({ step: { after, outcome } }: MilestonePart): boolean =>
   findClusterObstacle(after) !== null ||
   getCutOffServers(after, listServers(after)).includes(outcome.node ?? 0);
 
-/** Whether Min jumps into the slots that the server had missed, or leaves the last of them behind. */
-function isFreedBy({ missed }: CatchUp, { step, slot: min = 0 }: MilestonePart): boolean {
-  const earlier = getHighestMin(step.before);
+/** Whether a server's Min jumps into the slots that were missed, or leaves the last of them behind. */
+function isFreedBy({ server, missed }: CatchUp, { step, slot: min = 0 }: MilestonePart): boolean {
+  // An earlier stop would hold up the store that is still filling.
+  const applied = getLogProgress(step.after, server).applied ?? -1;
+  if (missed.some((slot) => slot > applied)) return false;
+  const earlier = getLogProgress(step.before, step.outcome.node ?? 0).firstKept;
   const freed = missed.filter((slot) => slot >= earlier && slot < min);
   return freed.length > 1 || freed[0] === missed.at(-1);
 }
