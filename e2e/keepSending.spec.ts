@@ -56,7 +56,7 @@ test('the log’s edge stays in place through a crash and a catch-up', async ({ 
   const getEdge = async () => (await scope.panel('Log').boundingBox()).x;
   await scope.stopClock();
   await getSwitch(page).click();
-  await scope.playUntil(scope.cell(/^S1, instance 3, decided/));
+  await scope.playUntil(scope.cell(/^S1, instance 3, (decided|forgotten)/));
   const edge = await getEdge();
   await scope.lane('S3').press('Enter');
   await scope.playUntil(scope.narration.getByText('S3 is down'));
@@ -65,7 +65,7 @@ test('the log’s edge stays in place through a crash and a catch-up', async ({ 
   await scope.lane('S3', 'restart').press('Enter');
   await scope.playUntil(scope.narration.getByText('S3 caught up'));
   expect(await getEdge()).toBe(edge);
-  await scope.playUntil(scope.cell(/^S1, instance 11, decided/));
+  await scope.playUntil(scope.cell(/^S1, instance 11, (decided|forgotten)/));
   await expect(page.locator('.column-body')).toHaveCount(0);
 });
 
@@ -77,7 +77,7 @@ test('its captions are announced, and the focus stays in the timeline', async ({
   await getSwitch(page).click();
   await scope.playUntil(request);
   await request.focus();
-  await scope.playUntil(scope.cell(/^S1, instance 2, decided/));
+  await scope.playUntil(scope.cell(/^S1, instance 2, (decided|forgotten)/));
   await expect(timeline.locator(':focus')).toHaveCount(1);
   await expect(page.locator('.narration')).toHaveAttribute('aria-live', 'polite');
 });

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SessionState } from '../state/state';
+import { playsRoutineRequest } from '../views/caption';
 import { createVirtualClock, type FrameScheduler, type VirtualClock } from './clock';
 import { getApparentSpeed } from './pace';
 
@@ -38,7 +39,10 @@ const READING_SPEED = 0.02;
 /** A milestone's caption and its picture must appear together, so they do not take turns. */
 function isNewCaption(now: SessionState, before: SessionState): boolean {
   const speed = now.player === 'autoplaying' ? getApparentSpeed(now) : now.speed;
-  return now.captionTopic !== before.captionTopic && speed <= READING_SPEED;
+  // The phases of a routine request share one caption.
+  const isNewPhase =
+    playsRoutineRequest(now) && now.snapshot.facts.instances !== before.snapshot.facts.instances;
+  return (isNewPhase || now.captionTopic !== before.captionTopic) && speed <= READING_SPEED;
 }
 
 function shouldFastForward(now: SessionState, before: SessionState): boolean {
