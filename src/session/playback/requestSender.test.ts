@@ -243,6 +243,16 @@ test('a paused request is told by its phase, also when it is reopened on a heart
   expect(caption()).toBe(paused);
 });
 
+test('followers that learn a slot as usual do not catch up because of a release', () => {
+  const { act, awaitMessage, playRequests, listCaptions } = openBusySandbox({ protocol: 'multi' });
+  playRequests(2);
+  const wire = awaitMessage('accept');
+  act({ type: 'hold', wire });
+  playRequests(2);
+  act({ type: 'release', wire });
+  expect(listCaptions(1).join()).not.toContain('catches up');
+});
+
 test('the outcome names all drops of one request', () => {
   const { state, act, awaitMessage, listCaptions } = openBusySandbox();
   awaitMessage('promise');

@@ -136,6 +136,10 @@ function findLogChanges(
   if (!state) return [];
   const { first, hasLeader } = getProtocol(after.protocol);
   const parts: Omit<MilestonePart, 'step'>[] = [];
+  // A release accounts only for what its own message brings.
+  const causes = actions.filter(
+    (one) => one.event.type !== 'release' || one.event.wire === outcome.ended?.wire.id,
+  );
   const touched =
     before.facts.instances === after.facts.instances
       ? []
@@ -146,7 +150,7 @@ function findLogChanges(
     if (old.chosen.length === 0 && now.chosen.length > 0) parts.push({ kind: 'chosen', slot });
     if (now.learned.length === old.learned.length) continue;
     const isFirstToLearn = old.learned.length === 0;
-    const wasKeptFromIt = actions.some((action) => isMissed(after, node, slot, action));
+    const wasKeptFromIt = causes.some((action) => isMissed(after, node, slot, action));
     if (isFirstToLearn) parts.push({ kind: 'decided', slot });
     else if (wasKeptFromIt || hasMissedSlot(before, node, slot))
       parts.push({ kind: 'catchUp', slot });
