@@ -10,6 +10,7 @@ import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import { findContest, findReply } from '../../session/facts/contest';
 import { findEpisodeStart } from '../../session/facts/episode';
+import { getRequestedAt } from '../../session/facts/openRound';
 import { type AcceptorResponse, findDecidingVote, listPhases } from '../../session/facts/phases';
 import { getCause } from '../../session/facts/recentEvents';
 import {
@@ -104,7 +105,11 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
       isAdopted ? { ...options, explainsWaiting: false } : options,
     );
     if (!isAdopted) return { ...column, importance: getImportance(entry, entries) };
-    return { ...column, footer: column.footer ?? [{ text: 'adopted' }], importance: 'cited' };
+    // Once Keep sending has moved on, an adoption must not fold away the faults and elections after it.
+    const isPast =
+      options.isBusy && column.firstStep < getRequestedAt(source.trace, source.eventIndex);
+    const footer = column.footer ?? [{ text: 'adopted' }];
+    return { ...column, footer, importance: isPast ? 'kept' : 'cited' };
   });
   const newest = allColumns.at(-1);
   if (options.isBusy && newest) allColumns.splice(-1, 1, { ...newest, minWidth: RUNNING_WIDTH });

@@ -245,7 +245,11 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     if (entry?.kind === 'decided') {
       const neededNetworkChange = latestNetworkChange > position && !isOnTime(decision, entry);
       const isRepeated = entry.decisions.some((one) => one.server === server);
-      if (lanes.allows(server, position) && !neededNetworkChange && !isRepeated) {
+      // Decisions of one step must not stand on both sides of a fault or an election.
+      const splitsStep = simultaneous.some((other) =>
+        entries.slice(position, other.position).some(({ kind }) => kind === 'status'),
+      );
+      if (lanes.allows(server, position) && !splitsStep && !neededNetworkChange && !isRepeated) {
         entry.decisions.push(decision);
         return position;
       }
