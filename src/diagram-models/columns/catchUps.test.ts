@@ -73,3 +73,13 @@ test('followers that learn two slots at once need no catch-up, in whatever order
   expect(firsts.map(({ slot }) => slot)).toEqual([2, 1]);
   expect(listCatchUps(run, 'instances')).toEqual([]);
 });
+
+test('after a heal, only the server that was cut off catches up', () => {
+  const run = openRun({ protocol: 'multi', peers: 3 });
+  run.act({ type: 'partition', groups: [[1], [2, 3]] });
+  run.call();
+  while (getSlotFacts(run.state().snapshot.facts, 1).learned.length === 0) run.step();
+  run.act({ type: 'heal' });
+  run.rest();
+  expect(listCatchUps(run, 'instances')).toEqual(['catches up from S2']);
+});

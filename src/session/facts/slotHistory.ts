@@ -29,6 +29,7 @@ import {
   type SlotEvent,
   type StatusEvent,
 } from '../history/slotTrace';
+import { findReturn } from './catchUps';
 import { createLaneOrder } from './laneOrder';
 import { joinLongCatchUps } from './longCatchUps';
 import type { RunSource } from './recentEvents';
@@ -124,6 +125,23 @@ export function getSlotHistory(source: HistorySource, options: HistoryOptions): 
 }
 
 const opensEntry = ({ isFirst, isConflict }: DecisionEvent): boolean => isFirst || isConflict;
+
+/** Whether a partition has spared both the proposer and this server, which therefore learns the slot as usual. */
+function isBesidePartition(
+  decision: DecisionEvent,
+  { proposer, decisions }: DecidedEntry,
+): boolean {
+  const cutOff = [decisions[0] as DecisionEvent, decision].flatMap(({ after }) =>
+    after.servers.flatMap(({ isCutOff }, index) => (isCutOff ? index + 1 : [])),
+  );
+  const hasMissed = findReturn(decision.after, decision.server)?.missed.includes(decision.slot);
+  return (
+    cutOff.length > 0 &&
+    !cutOff.includes(proposer) &&
+    !cutOff.includes(decision.server) &&
+    !hasMissed
+  );
+}
 
 function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: number): number {
   const earliest = Math.max(1, end - minEntries * MAX_EVENTS_PER_ENTRY);
@@ -243,7 +261,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     );
     const entry = entries[position];
     if (entry?.kind === 'decided') {
-      const neededNetworkChange = latestNetworkChange > position && !isOnTime(decision, entry);
+      const neededNetworkChange =
+        latestNetworkChange > position &&
+        !isOnTime(decision, entry) &&
+        !isBesidePartition(decision, entry);
       const isRepeated = entry.decisions.some((one) => one.server === server);
       // Decisions of one step must not stand on both sides of a fault or an election.
       const splitsStep = simultaneous.some((other) =>
