@@ -58,22 +58,6 @@ test('a request that had to wait for a catch-up heads its column', () => {
   expect(listCatchUps(run, 'messages')).toEqual(['request get a must catch up']);
 });
 
-test('followers that learn two slots at once need no catch-up, in whatever order those were decided', () => {
-  const run = openRun({ protocol: 'multi', peers: 3, clerks: 2 });
-  const listAccepts = () =>
-    run
-      .state()
-      .snapshot.world.wires.filter(({ message }) => describeMessage(message).category === 'accept');
-  run.call();
-  while (listAccepts().length === 0) run.step();
-  for (const { id } of listAccepts()) run.act({ type: 'drop', wire: id });
-  run.call(1, 'put', 'y');
-  run.rest();
-  const firsts = run.state().trace.slotEvents.filter(({ isFirst }) => isFirst);
-  expect(firsts.map(({ slot }) => slot)).toEqual([2, 1]);
-  expect(listCatchUps(run, 'instances')).toEqual([]);
-});
-
 test('after a heal, only the server that was cut off catches up', () => {
   const run = openRun({ protocol: 'multi', peers: 3 });
   run.act({ type: 'partition', groups: [[1], [2, 3]] });

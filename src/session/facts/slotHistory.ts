@@ -168,8 +168,6 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   let settling: UnfinishedEntry[] = [];
   const lanes = createLaneOrder();
   let latestNetworkChange = -1;
-  /** The slots that a server learns in one step have no order, so they bind its lane only after that step. */
-  const simultaneous: { readonly decision: DecisionEvent; readonly position: number }[] = [];
 
   const push = (entry: HistoryEntry): number => entries.push(entry) - 1;
 
@@ -266,11 +264,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
         !isOnTime(decision, entry) &&
         !isBesidePartition(decision, entry);
       const isRepeated = entry.decisions.some((one) => one.server === server);
-      // Decisions of one step must not stand on both sides of a fault or an election.
-      const splitsStep = simultaneous.some((other) =>
-        entries.slice(position, other.position).some(({ kind }) => kind === 'status'),
-      );
-      if (lanes.allows(server, position) && !splitsStep && !neededNetworkChange && !isRepeated) {
+      if (lanes.allows(server, position) && !neededNetworkChange && !isRepeated) {
         entry.decisions.push(decision);
         return position;
       }
@@ -311,12 +305,9 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   return {
     /** Returns the event's position. */
     add(event: SlotEvent): number {
-      if (simultaneous[0]?.decision.eventIndex !== event.eventIndex)
-        for (const { decision, position } of simultaneous.splice(0))
-          lanes.addMark(decision.server, position);
       if (event.kind === 'decision') {
         const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);
-        simultaneous.push({ decision: event, position });
+        lanes.addMark(event.server, position);
         return position;
       }
       if (event.kind === 'ignored') {
