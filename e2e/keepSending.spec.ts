@@ -25,6 +25,14 @@ function readField(scope: Paxoscope, field: string): Promise<string[]> {
   );
 }
 
+/** At a higher speed, a caption may pass between two renders. */
+async function restartAndCatchUp(scope: Paxoscope): Promise<void> {
+  await scope.select('Speed', '0.02');
+  await scope.lane('S3', 'restart').press('Enter');
+  await scope.playUntil(scope.narration.getByText('S3 caught up'));
+  await scope.select('Speed', '0.1');
+}
+
 test('a busy log outgrows Min while a server is down, and all catch up after its restart', {
   tag: '@fast',
 }, async ({ page }) => {
@@ -41,8 +49,7 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   await expect(scope.narration).toHaveText(/S3 is down.*S3 is holding up garbage collection/);
   expect(await countStores()).toBeGreaterThan(1);
 
-  await scope.lane('S3', 'restart').press('Enter');
-  await scope.playUntil(scope.narration.getByText('S3 caught up'));
+  await restartAndCatchUp(scope);
   const hasRecovered = async () =>
     Math.min(...(await readMins())) > 6 && (await countStores()) === 1;
   for (let frame = 0; frame < 100 && !(await hasRecovered()); frame++)
@@ -62,10 +69,10 @@ test('the log’s edge stays in place through a crash and a catch-up', async ({ 
   await scope.playUntil(scope.narration.getByText('S3 is down'));
   expect(await getEdge()).toBe(edge);
   await scope.playUntil(scope.cell(/^S1, instance 8, decided/));
-  await scope.lane('S3', 'restart').press('Enter');
-  await scope.playUntil(scope.narration.getByText('S3 caught up'));
+  await restartAndCatchUp(scope);
   expect(await getEdge()).toBe(edge);
-  await scope.playUntil(scope.cell(/^S1, instance 11, (decided|forgotten)/));
+  await scope.playUntil(scope.narration.getByText('All servers are up'));
+  await scope.playUntil(scope.panel('Timeline').filter({ hasNotText: 'restarted' }));
   await expect(page.locator('.column-body')).toHaveCount(0);
 });
 
