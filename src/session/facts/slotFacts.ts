@@ -12,6 +12,7 @@ import type { Action } from '../history/externalEvents';
 import { type ClusterStanding, countSlotEvents, type SlotEvent } from '../history/slotTrace';
 import { getHighestSlot } from '../snapshot/logCells';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
+import { getStanding } from './busyRunQueries';
 import { choosePicture } from './choosePicture';
 import { findContest, listDecisions } from './contest';
 import type { ExplainedRun } from './explainRun';
@@ -160,8 +161,7 @@ function findSlotResult(source: ExplainedRun, now: ClusterStanding, slot: number
       ? { kind: 'unnoticedChoices', entries: [{ slot, value: choice.value }] }
       : { kind: 'undecided', slots };
   }
-  // A no-op that was decided before any later slot has filled no hole.
-  if (value === NO_OP && hasHoleIn(listDecisions(source, slot)[0]?.after ?? now, slot)) {
+  if (value === NO_OP && wasHole(source, slot)) {
     const lost = proposed.find((one) => one !== NO_OP && !isChosenAnywhere(snapshot, one));
     return { kind: 'filledHoles', slots, lost: lost ?? null };
   }
@@ -184,6 +184,13 @@ function wasChosenByAdoption(source: ExplainedRun, slot: number): boolean {
     choice &&
     findContest(source, slot)?.ballots.find(({ ballot }) => isSameBallot(ballot, choice.ballot));
   return winner?.proposal?.basis === 'forced';
+}
+
+/** A slot that was decided before any later one has never been a hole, unless a new leader found it empty. */
+function wasHole(source: ExplainedRun, slot: number): boolean {
+  const { hasLeader } = getProtocol(source.snapshot.protocol);
+  const decidedAt = hasLeader ? undefined : listDecisions(source, slot)[0]?.eventIndex;
+  return hasHoleIn(getStanding(source, decidedAt ?? source.eventIndex), slot);
 }
 
 /** Null unless one clause can tell both. */

@@ -15,7 +15,7 @@ import { type Address, formatAddress } from '../../sim/address';
 import type { Fact, Forgetting, MovingDone, SlotValue } from '../facts/facts';
 import { isOrAre } from '../snapshot/obstacles';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
-import { nameValue } from './nameValue';
+import { nameNewValue, nameValue } from './nameValue';
 
 const MAX_NAMED_SERVERS = 3;
 
@@ -179,7 +179,7 @@ function describeEntries(
 ): PhraseOrString {
   const parts = entries.map(
     ({ slot, value }, index) =>
-      phrase`${formatValue(value)}${index === 0 ? phrase` ${verb}` : ''} in ${position} ${slot}`,
+      phrase`${nameNewValue(value)}${index === 0 ? phrase` ${verb}` : ''} in ${position} ${slot}`,
   );
   const last = parts.pop() ?? '';
   return parts.length > 0 ? phrase`${joinPhrases(parts)} and ${last}` : last;

@@ -364,3 +364,12 @@ test('the claims notice a false clause beside a true one', () => {
   expect(check('S3 is down. C1 got its answer, and instance 0 is a hole.')).not.toEqual([]);
   expect(check('S3 is down, and nobody minds. C1 got its answer.')).not.toEqual([]);
 });
+
+test('a no-op that is decided before the next instance fills no hole', () => {
+  const run = openRun({});
+  for (const [seq, value] of ['no-op', 'X'].entries())
+    run.act({ type: 'call', node: 1, request: { type: 'start', seq, value } });
+  run.rest();
+  expect(run.caption()).toBe('A no-op was decided in instance 0 and X in instance 1.');
+  expect(findFalseSentences(run.caption(), observeRun(run))).toEqual([]);
+});

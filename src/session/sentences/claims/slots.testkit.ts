@@ -45,10 +45,10 @@ const holdsForAll = (check) => (run, names) => listSlots(names).every((slot) => 
 const listSlotsOf = (run, value) =>
   run.slots.filter(({ chosen }) => chosen.some((one) => formatValue(one.value) === value));
 
-const VALUE = '((?:get )?\\S+)';
+const VALUE = '(?:[Aa] (?=no-op))?((?:get )?\\S+)';
 const SLOTS = '(?:[Ii]nstance|[Ss]lot)s? (\\d+(?:(?:, | and | to )\\d+)*)';
 const pattern = (source) => new RegExp(`^${source}$`);
-const MORE_ENTRIES = '(?:(?:, | and )(?:get )?\\S+ in \\w+ \\d+)*';
+const MORE_ENTRIES = '(?:(?:, | and )(?:get |a (?=no-op))?\\S+ in \\w+ \\d+)*';
 const listEntries = (list) =>
   list
     .replace(/ was decided| is chosen/, '')
