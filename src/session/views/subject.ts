@@ -6,6 +6,7 @@ import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { explainRun } from '../facts/explainRun';
 import { findMinWait } from '../facts/minFacts';
+import { getRequestedAt } from '../facts/openRound';
 import { getRoleInstance } from '../history/branchRecords';
 import { getMessageFateAt } from '../history/runTrace';
 import { findLastChange } from '../history/visibleChanges';
@@ -22,7 +23,7 @@ import {
   findLastActiveRole,
   getForgettingRole,
 } from './actingRoles';
-import { isScriptCaption } from './caption';
+import { isScriptCaption, playsRoutineRequest } from './caption';
 import { findActor, getEventServer } from './eventServer';
 import { findOutcome } from './findOutcome';
 import type { ServerSlot } from './inspector';
@@ -115,10 +116,14 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const proposer = getFollowedProposer(snapshot, seq);
   const described = leader ?? (isAboutServer ? actor : proposer);
   const server = hasLastingCaption ? proposer : described;
+  // A routine request of Keep sending is one stop, so all of its transitions count as just taken.
+  const stopStart = playsRoutineRequest(state)
+    ? getRequestedAt(state.trace, eventIndex)
+    : eventIndex;
   const subject = {
     server,
     seq,
-    firstEvent: Math.min(eventIndex, ...parts.map(({ step }) => step.eventIndex)),
+    firstEvent: Math.min(stopStart, ...parts.map(({ step }) => step.eventIndex)),
     lastEvent: eventIndex,
     describedEvent,
     isPinned: false,
