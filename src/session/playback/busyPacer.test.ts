@@ -109,3 +109,18 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     expect(playRequests(1) / FRAMES_PER_SECOND).toBeLessThanOrEqual(30);
   });
 });
+
+test.each(['basic', 'pmmc'])(
+  'in %s, a recovery ends on the rule that a lost disk broke',
+  (protocol) => {
+    const { session, state, caption, act, playRequests, playUntil } = openBusySandbox({ protocol });
+    playRequests(2);
+    act({ type: 'crash', node: 1 });
+    playRequests(1);
+    act({ type: 'restart', node: 1, storage: 'lost' });
+    playUntil(() => state().snapshot.violations.length > 0);
+    if (!state().playing) session.playback.play();
+    playUntil(() => state().captionTopic === 'outcome');
+    expect(caption()).toMatch(/^Rule broken: S1 (forgot|went back)/);
+  },
+);

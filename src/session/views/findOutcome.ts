@@ -1,3 +1,4 @@
+import { getMainViolation } from '../../check/mainViolation';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
 import { isInProgress, listCatchUps } from '../facts/catchUps';
@@ -12,6 +13,7 @@ import {
 } from '../history/visibleChanges';
 import { describeHarm } from '../sentences/describeHarm';
 import { describeBallotReuse, describeResult, getResultEvent } from '../sentences/outcome';
+import { describeViolation } from '../sentences/violationSummaries';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import type { SessionState } from '../state/state';
 import { hasPart } from '../stops/milestones';
@@ -53,13 +55,15 @@ export function findOutcome(
   const explanation = explainRun({ trace, records, eventIndex, snapshot });
   const violations = snapshot.violations.filter(({ step }) => step >= explanation.firstStep);
   const harm = violations.find(({ kind }) => kind === 'outcome');
-  if (violations.length > 0 && !harm) return null;
+  const brokenRule = harm ? null : getMainViolation(violations);
+  const endsRecovery = state.keepsSending && captionTopic === 'outcome';
+  // Keep sending plays on past a broken rule, so the last event of its recovery has nothing to do with it.
+  if (brokenRule) return endsRecovery ? describeViolation(brokenRule, snapshot.protocol) : null;
   // A run that nobody has touched is described event by event.
   if (!isKnown && trace.actions.length === 0 && explanation.requests.length === 0) return null;
   const changedAt = findLastChange(records, eventIndex);
   const [event, outcome] = [records.eventAt(changedAt), records.recordAt(changedAt)];
   // Garbage collection is played only when the user asks for it, or when Keep sending ends a recovery with it.
-  const endsRecovery = state.keepsSending && captionTopic === 'outcome';
   if (!endsRecovery && event && outcome && isCollection(event, outcome)) return null;
   if (!isKnown) {
     // Routine events change nothing, so one look ahead serves them all.
