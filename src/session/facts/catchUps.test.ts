@@ -109,6 +109,18 @@ test.each(['basic', 'multi'])(
   },
 );
 
+// In Multi-Paxos, a deaf server elects itself and so misses nothing.
+test.each([
+  ['basic', 3],
+  ['pmmc', 1],
+])('in %s, a heal ends on the catch-up of a server that was deaf', (protocol, server) => {
+  const run = missRequests({ protocol }, { type: 'deaf', nodes: [server] }, 2);
+  run.call();
+  run.act({ type: 'heal' });
+  expect(listCatchUps(run.state())).toMatchObject([{ server, missed: listUnlearned(run, server) }]);
+  expectTrueOutcome(run, new RegExp(`S${server} caught up`));
+});
+
 test('with three clients, the outcome of a leader’s crash names the takeover', SLOW, () => {
   for (const steps of range(0, 12, 2)) {
     const run = openRun({ protocol: 'multi', clerks: 3 });

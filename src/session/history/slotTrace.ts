@@ -90,7 +90,7 @@ export interface ClusterStanding {
   readonly min: number;
   /** The servers for which Min waits because they are, or were, down or cut off. */
   readonly minHeldBy: readonly Address[];
-  /** The latest return of each server that has been down or cut off, oldest first. */
+  /** The latest return of each server that has been down, cut off or deaf, oldest first. */
   readonly returns: readonly ServerReturn[];
 }
 
@@ -197,13 +197,15 @@ const isAbsent = (server: ServerStanding | undefined): boolean =>
   server !== undefined && !isPresent(server);
 
 function updateReturns(
-  { eventIndex, after }: MarkedStep,
+  { eventIndex, before, after }: MarkedStep,
   servers: readonly ServerStanding[],
   previous: ClusterStanding,
 ): readonly ServerReturn[] {
-  const returned = servers.flatMap((standing, index) =>
-    isAbsent(previous.servers[index]) && !isAbsent(standing) ? index + 1 : [],
-  );
+  const returned = servers.flatMap((standing, index) => {
+    const hearsAgain = before.world.nodes[index]?.deaf && !after.world.nodes[index]?.deaf;
+    const wasAway = isAbsent(previous.servers[index]) || hearsAgain;
+    return wasAway && isPresent(standing) ? index + 1 : [];
+  });
   if (returned.length === 0) return previous.returns;
   return [
     ...previous.returns.filter(({ server }) => !returned.includes(server)),

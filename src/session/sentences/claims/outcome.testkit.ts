@@ -177,7 +177,9 @@ const hasCutAt = (run, server) =>
       event.type === 'partition' || [event.link?.from, event.link?.to].includes(server),
   );
 const isAbsent = (run, server) =>
-  !isUp(run, server) || run.world.cuts.some(({ from, to }) => [from, to].includes(server));
+  !isUp(run, server) ||
+  run.world.nodes[server - 1].deaf ||
+  run.world.cuts.some(({ from, to }) => [from, to].includes(server));
 const areAbsent = (run, names) => toAddresses(names).every((one) => isAbsent(run, one));
 const hasHighestMin = (run, name, min) =>
   [getMin(run), getLogProgress(run.snapshot, toAddress(name)).firstKept].every(
