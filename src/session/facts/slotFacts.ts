@@ -37,12 +37,12 @@ export function listHolesBelow(snapshot: Snapshot, decided: number): readonly nu
 }
 
 /** The events of the slots that a caption is about, each with how the cluster stood before it. */
-interface Story {
+interface RecentHistory {
   readonly events: readonly (SlotEvent & { readonly before: ClusterStanding })[];
   readonly now: ClusterStanding;
 }
 
-function getStory(source: ExplainedRun): Story {
+function getRecentHistory(source: ExplainedRun): RecentHistory {
   const { trace, eventIndex, firstStep, requests } = source;
   const all = trace.slotEvents;
   // Proposals that overlap are told together, although the explanation follows only the latest.
@@ -67,7 +67,7 @@ const hasHoleIn = ({ servers }: ClusterStanding, slot: number): boolean =>
 export function findSlotResults(source: ExplainedRun): readonly SlotFact[] {
   const slots = listToldSlots(source);
   if (slots.length < 2) return [];
-  const { now } = getStory(source);
+  const { now } = getRecentHistory(source);
   const results: SlotFact[] = [];
   for (const slot of slots) {
     const result = findSlotResult(source, now, slot);
@@ -104,7 +104,7 @@ const getChosenAt = ({ facts }: Snapshot, slot: number): number =>
 /** In ascending order. */
 function listToldSlots(source: ExplainedRun): readonly number[] {
   const { snapshot, requests, actions } = source;
-  const involved = getStory(source).events.flatMap((event) => {
+  const involved = getRecentHistory(source).events.flatMap((event) => {
     const isNews =
       event.kind === 'proposal' ? !event.isRedundant : event.kind === 'decision' && event.isFirst;
     return isNews && 'slot' in event ? event : [];
@@ -282,7 +282,7 @@ export function findLearningByProposing(source: ExplainedRun): TimedFact | null 
 
 /** Null unless the last thing that happened is that a server learned a decision which it had missed. */
 export function findFilledOwnHole(source: ExplainedRun): TimedFact | null {
-  const last = getStory(source).events.findLast(({ kind }) => kind === 'decision');
+  const last = getRecentHistory(source).events.findLast(({ kind }) => kind === 'decision');
   if (last?.kind !== 'decision' || last.isFirst) return null;
   const { server, slot, eventIndex, before } = last;
   const hadHole = before.servers[server - 1]?.holes?.[0] === slot;
