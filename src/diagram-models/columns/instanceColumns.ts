@@ -40,6 +40,7 @@ import type {
 } from '../../session/history/slotTrace';
 import { isCrashed } from '../../session/history/visibleChanges';
 import { findLostSlot } from '../../session/snapshot/missingSlots';
+import { hasNoMajority } from '../../session/snapshot/obstacles';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../../ui/diagrams/columns/model';
 import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
@@ -504,7 +505,9 @@ function getUnfinishedColumn(
   });
   const wasRejected = responses.some(({ result }) => result === 'rejected');
   const ending = wasRejected ? 'preempted' : 'unfinished';
-  const state = isChosen ? terms.chosen : isRunning ? 'in progress' : ending;
+  const isStuck = options.isBesideRound && hasNoMajority(source.snapshot);
+  const progress = isStuck ? 'no majority' : 'in progress';
+  const state = isChosen ? terms.chosen : isRunning ? progress : ending;
   const results = groups(responses, ({ result }) => result).flatMap(([result, alike]) => {
     const isTold = result === 'promised' || result === 'accepted';
     return isTold

@@ -29,6 +29,30 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
     expect(decided.map(({ slot }) => slot).filter((slot) => !drawn.has(slot))).toEqual([]);
   });
 
+  test('leaves futile attempts to one column once a majority is back', () => {
+    const sandbox = openBusySandbox({ protocol });
+    const { state, act, playRequests, playUntil } = sandbox;
+    const followers = { basic: [2, 3], multi: [1, 3], pmmc: [1, 2] }[protocol];
+    playRequests(2);
+    for (const node of followers) act({ type: 'crash', node });
+    playUntil(() => !state().playing);
+    act({ type: 'restart', node: followers[0] });
+    const repairedAt = state().eventIndex;
+    playUntil(() => state().captionTopic === 'outcome');
+    const { arrows, stubs, columns } = build(sandbox);
+    const attempts = [...arrows, ...stubs].filter(({ category }) =>
+      /^(prepare|accept)$/.test(category),
+    );
+    expect(attempts.length).toBeGreaterThan(0);
+    expect(attempts.filter(({ sent }) => sent.step < repairedAt)).toEqual([]);
+    const names = columns.columns.map(({ name }) => name);
+    expect(
+      names.filter((name) => name.includes('no majority')),
+      String(names),
+    ).toHaveLength(1);
+    expect(String(names)).not.toContain('chosen');
+  });
+
   test.each([2, 8])('shows a catch-up on %i requests beside its outcome', (missed) => {
     const sandbox = openBusySandbox({ protocol });
     const { state, act, playRequests, playUntil } = sandbox;

@@ -1,3 +1,4 @@
+import { findClusterObstacle } from '../../session/snapshot/obstacles';
 /* Keep sending stays on Messages, so a round also has to show what would otherwise get another picture. */
 
 import { extent } from 'd3-array';
@@ -21,6 +22,8 @@ import type { TimelineNote } from '../../ui/diagrams/timeline/model';
 export interface BusyRound {
   /** Nothing has happened since the latest request that a column would explain. */
   readonly isRoutine: boolean;
+  /** The event that ended a request's futile attempts, which are then left to a column; otherwise 0. */
+  readonly resumedAt: number;
   /** Those that have advanced since that request, with only their decisions since then. */
   readonly catchUps: readonly CatchUp[];
   /** The ids of the first messages that brought these decisions. */
@@ -50,6 +53,7 @@ export function findBusyRound(source: RunSource): BusyRound {
   const mainReceiver = findConnectedLeader(snapshot) ?? listConnected(snapshot)[0];
   return {
     isRoutine,
+    resumedAt: findResumption(source, requestedAt),
     catchUps,
     carriers: catchUps.flatMap((catchUp) => listCarriers(source, catchUp)),
     isStaleReply: ({ message, from, to }) =>
@@ -71,6 +75,17 @@ export function findBusyRound(source: RunSource): BusyRound {
       return wasOpen && (isRoutine ? PHASES.includes(category) : category === 'accept');
     },
   };
+}
+
+/** The repair that brought a majority back since this request, or 0. */
+function findResumption(source: RunSource, requestedAt: number): number {
+  const { trace, records, snapshot, eventIndex } = source;
+  if (findClusterObstacle(snapshot)) return 0;
+  const repairedAt = trace.actions.findLast((at) => {
+    const before = at > requestedAt && at <= eventIndex && records.snapshotAt(at - 1);
+    return before && findClusterObstacle(before) !== null;
+  });
+  return repairedAt ?? 0;
 }
 
 /** A vote for the server's own round would make no sense without that round. */

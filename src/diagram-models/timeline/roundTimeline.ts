@@ -57,7 +57,8 @@ export function buildRoundTimeline(
   const { trace } = source;
   const { lastStep } = options;
   const seen = toColumnSource(goBackTo(source, lastStep));
-  const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, findRoundStart(seen, slot)));
+  const roundStart = Math.max(findRoundStart(seen, slot), busy?.resumedAt ?? 0);
+  const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, roundStart));
   function isInRound(traced: TracedMessage): boolean {
     const { id, message, sentEventIndex, from, endEventIndex } = traced;
     if (id === exempt || delayed.includes(id)) return true;
@@ -108,7 +109,10 @@ export function buildRoundTimeline(
   const omitsElection = busy !== null || countRequests(trace, lastStep) < 2;
   const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
     omitsElection && kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
-  const { columns: history, notes } = buildRoundHistory(seen, {
+  // The column of futile attempts must not take the votes that the repair has made possible.
+  const followsRepair = start > 0 && start === busy?.resumedAt;
+  const past = followsRepair ? toColumnSource(goBackTo(source, start - 1)) : seen;
+  const { columns: history, notes } = buildRoundHistory(past, {
     minEntries: ENTRIES_BESIDE_ROUND,
     isBesideRound: true,
     isLeftOut: (event) =>

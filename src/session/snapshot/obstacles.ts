@@ -52,6 +52,10 @@ export function findObstacleClause(snapshot: Snapshot): Obstacle | null {
   );
 }
 
+/** Whether too many servers are down or apart for anything to be chosen. */
+export const hasNoMajority = (snapshot: Snapshot): boolean =>
+  (findMissingMajority(snapshot) ?? findSplitNetwork(snapshot)) !== null;
+
 const getAddress = ({ address }: { readonly address: Address }): Address => address;
 
 export const isUp = (world: ClusterWorld, node: Address): boolean =>
