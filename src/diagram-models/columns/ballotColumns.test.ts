@@ -507,6 +507,24 @@ test('the outcome tells an adoption before the choice that followed it', () => {
   checkCaption(run);
 });
 
+test('an outcome that only counts the losers refers to no adoption', () => {
+  const run = openRun({ peers: 5 });
+  function gatherPromises(proposer, value, others) {
+    start(run, proposer, value);
+    for (const other of others) {
+      deliver(run, 'prepare', proposer, other);
+      deliver(run, 'promise', other, proposer);
+    }
+  }
+  start(run, 1, 'V');
+  start(run, 2, 'W');
+  gatherPromises(3, 'X', [1, 2]);
+  gatherPromises(5, 'Y', [3, 4]);
+  for (const acceptor of [1, 2]) deliver(run, 'accept', 3, acceptor);
+  run.rest();
+  expect(run.caption()).toMatch(/^X was chosen in ballot 1.S3. 3 other values lost/);
+});
+
 test('a retry competes only until a majority knows the decision', () => {
   function isThirdRival(doesMajorityKnow) {
     const run = openRun({});

@@ -55,7 +55,8 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
     isCompound: true,
   }));
   // Told first, the choice would seem to be the reason for an adoption that came before it.
-  const adopter = losses.length === 1 ? findEarlyAdopter(contest, choice, source) : undefined;
+  const hasOneLoser = listLosers(contest).length === 1;
+  const adopter = hasOneLoser ? findEarlyAdopter(contest, choice, source) : undefined;
   const told = adopter
     ? [
         ...losses,
