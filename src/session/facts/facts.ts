@@ -44,19 +44,16 @@ export interface Forgetting {
   readonly servers: readonly Address[];
   readonly from: number;
   readonly min: number;
-  /** Null if the forgetting is routine, so that its cause needs no telling. */
-  readonly cause: MovingDone | null;
+  /** A routine forgetting needs no cause. */
+  readonly isNotable: boolean;
+  /** Null unless one message has brought the very Done that the new Min follows from. */
+  readonly carrier: DoneCarrier | null;
 }
 
-/** The Done that has moved a Min. */
-export interface MovingDone {
-  readonly done: number;
-  /** The message that carried it; null if it is the server's own. */
-  readonly carrier: {
-    readonly from: Address;
-    readonly category: MessageCategory;
-    readonly isRelayed: boolean;
-  } | null;
+export interface DoneCarrier {
+  readonly from: Address;
+  readonly category: MessageCategory;
+  readonly isRelayed: boolean;
 }
 
 /** The observer's Min waits for absent servers, or has moved now that they are back. */

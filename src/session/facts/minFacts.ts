@@ -13,7 +13,7 @@ import {
 } from '../snapshot/minStanding';
 import { choosePicture } from './choosePicture';
 import type { ExplainedRun } from './explainRun';
-import type { Forgetting, HolderFact, MinFormula, MinReason, MinWait, MovingDone } from './facts';
+import type { DoneCarrier, Forgetting, HolderFact, MinFormula, MinReason, MinWait } from './facts';
 import { isRepair } from './recentEvents';
 
 type MinSource = ExplainedRun & { readonly run: Run };
@@ -26,33 +26,38 @@ export function isNotableForgetting({ before }: BranchStep, min: number): boolea
   return earlier === getProtocol(before.protocol).first || min > earlier + 1;
 }
 
-/** @param steps in each of them, a server has moved its Min to this slot */
-export function findForgetting(steps: readonly BranchStep[], min: number): Forgetting {
-  const step = steps[0] as BranchStep;
-  const servers = [...new Set(steps.map(({ outcome }) => outcome.node ?? 0))];
-  const { hasLeader } = getProtocol(step.before.protocol);
+/** @param moves in each of these steps of one instant, a server has moved its Min */
+export function findForgetting(moves: readonly BranchStep[]): Forgetting {
+  const getMin = ({ after, outcome }: BranchStep): number =>
+    getLogProgress(after, outcome.node ?? 0).firstKept;
+  const min = Math.max(...moves.map(getMin));
+  const lastMoves = moves.filter((step) => getMin(step) === min);
+  const last = lastMoves[0] as BranchStep;
+  // A server's Min may move twice at one instant, and its log shows only the whole jump.
+  const first = moves.find(({ outcome }) => outcome.node === last.outcome.node) as BranchStep;
+  const servers = [...new Set(lastMoves.map(({ outcome }) => outcome.node ?? 0))];
   // With a bug, a server may forget for another reason.
-  const hasBug = (step.before.world.broken ?? []).length > 0;
-  const hasCause = !hasLeader && !hasBug && isNotableForgetting(step, min);
+  const hasBug = (first.before.world.broken ?? []).length > 0;
   return {
     kind: 'forgetting',
     servers: servers.toSorted((a, b) => a - b),
-    from: getLogProgress(step.before, step.outcome.node ?? 0).firstKept,
+    from: getLogProgress(first.before, first.outcome.node ?? 0).firstKept,
     min,
-    cause: hasCause ? findMovingDone(step, min) : null,
+    isNotable: !hasBug && isNotableForgetting(first, min),
+    carrier: findDoneCarrier(last, min),
   };
 }
 
-function findMovingDone({ outcome, before, after }: BranchStep, min: number): MovingDone {
-  const server = outcome.node ?? 0;
+function findDoneCarrier({ outcome, before }: BranchStep, min: number): DoneCarrier | null {
   const wire = outcome.ended?.wire;
   const carried = wire && findCarriedDone(wire.message, min);
-  const wasLastToFinish = (getLogProgress(before, server).done ?? -1) < min - 1;
-  if (!carried || wasLastToFinish)
-    return { done: getLogProgress(after, server).done ?? -1, carrier: null };
-  const { done, isRelayed } = carried;
-  const category = getMessageCategory(wire.message);
-  return { done, carrier: { from: wire.from, category, isRelayed } };
+  const wasLastToFinish = (getLogProgress(before, outcome.node ?? 0).done ?? -1) < min - 1;
+  if (carried?.done !== min - 1 || !wire || wasLastToFinish) return null;
+  return {
+    from: wire.from,
+    category: getMessageCategory(wire.message),
+    isRelayed: carried.isRelayed,
+  };
 }
 
 /**

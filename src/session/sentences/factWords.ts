@@ -12,7 +12,7 @@ import type { Vote } from '../../paxos/vote';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import type { Fact, Forgetting, MovingDone, SlotValue } from '../facts/facts';
+import type { DoneCarrier, Fact, Forgetting, SlotValue } from '../facts/facts';
 import { isOrAre } from '../snapshot/obstacles';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { nameNewValue, nameValue } from './nameValue';
@@ -194,16 +194,16 @@ function describeCollection({ servers, min }: Forgetting, { position }: Terms): 
 }
 
 /** Without a leader, only the first server whose Min moves is news. */
-function describeMovedMin({ servers, from, min, cause }: Forgetting, { position }: Terms): string {
+function describeMovedMin(fact: Forgetting, { position }: Terms): string {
+  const { servers, from, min, isNotable, carrier } = fact;
   const server = formatAddress(servers[0] ?? 0);
   const slots = from === min - 1 ? `${position} ${from}` : `${position}s ${from}–${min - 1}`;
-  if (!cause) return `${server}’s Min moves to ${min}, so it forgets ${slots}`;
-  const whose = cause.carrier ? `${server}’s` : 'its';
-  return `${describeDone(server, cause)}, so ${whose} Min moves to ${min}: it forgets ${slots}`;
+  if (!isNotable) return `${server}’s Min moves to ${min}, so it forgets ${slots}`;
+  return `${describeDone(min - 1, carrier)}, so ${server}’s Min moves to ${min}: it forgets ${slots}`;
 }
 
-function describeDone(server: string, { done, carrier }: MovingDone): string {
-  if (!carrier) return `${server} reaches Done ${done}`;
+function describeDone(done: number, carrier: DoneCarrier | null): string {
+  if (!carrier) return `All servers have reached Done ${done}`;
   const { from, category, isRelayed } = carrier;
   const noun = ['prepare', 'promise', 'accept'].includes(category) ? category : 'message';
   return `${formatAddress(from)}’s ${noun} ${isRelayed ? 'relays' : 'brings'} Done ${done}`;

@@ -333,9 +333,7 @@ function describeLoss({ outcome }: Context): Wording | null {
 /** A leader's followers forget together. */
 function describeForgetting({ parts, after }: Context): Wording {
   const moves = parts.filter(({ kind }) => kind === 'min');
-  const min = Math.max(...moves.map(({ slot = 0 }) => slot));
-  const steps = moves.flatMap(({ slot, step }) => (slot === min ? step : []));
-  const fact = findForgetting(steps, min);
+  const fact = findForgetting(moves.map(({ step }) => step));
   const full = describeFact(fact, after.protocol);
   const [subject = 0, other] = fact.servers;
   const hasRoom = getProtocol(after.protocol).hasLeader && other === undefined;

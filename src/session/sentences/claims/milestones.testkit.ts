@@ -284,6 +284,7 @@ const CLAUSES = [
     /^S(\d)’s (\w+) (brings|relays) Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
     (run, sender, name, verb, done, server, min, last) =>
       hasForgotten(run, server, min, last) &&
+      done === last &&
       run.parts.some(({ kind, step }) => {
         const { from, to, message } = step.outcome.ended?.wire ?? {};
         const isRoute = kind === 'min' && from === Number(sender) && to === Number(server);
@@ -295,9 +296,8 @@ const CLAUSES = [
       }),
   ],
   [
-    /^S(\d) reaches Done (\d+), so its Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
-    (run, server, done, min, last) =>
-      hasForgotten(run, server, min, last) && run.facts.done[server - 1] >= Number(done),
+    /^All servers have reached Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
+    (run, done, server, min, last) => hasForgotten(run, server, min, last) && done === last,
   ],
   LOST_SLOT_CLAIM,
   ...CONTEST_CLAIMS,
