@@ -54,14 +54,19 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
   const { request, requests, actions } = source;
   const end = request?.endedAt ?? -1;
   const met = request && (actions[0]?.eventIndex ?? 0) <= end ? request : undefined;
-  const changes = [
-    describeAdoption(source),
-    describeTakeover(source),
+  const adoption = describeAdoption(source);
+  const takeover = describeTakeover(source);
+  const catchUp = describeCatchUp(source);
+  const others = [
     met && describeRetry(source, met),
     met && describeRepeat(met),
     describeStepDown(source),
-    describeCatchUp(source),
-  ].filter((one) => one !== undefined);
+  ];
+  // A server's catch-up is what the user has brought it back for.
+  const ranked = hasCaughtUpAfterLastAction(source)
+    ? [catchUp, takeover, adoption, ...others]
+    : [adoption, takeover, ...others, catchUp];
+  const changes = ranked.filter((one) => one !== undefined);
   const sentAt = met?.answer?.sentEventIndex ?? end;
   const isUndisturbed =
     met?.choice &&
@@ -79,6 +84,11 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
   const isToldAsLate = describeLateMessages(source).length > 0;
   return isToldAsLate ? all : [...all, { at: Infinity, text: release, isFinal: true }];
 }
+
+const hasCaughtUpAfterLastAction = (source: OutcomeSource): boolean =>
+  listCatchUps(source).some(
+    ({ since, until }) => since === source.actions.at(-1)?.eventIndex && until !== null,
+  );
 
 /** How the cluster got over the user's latest action: by a new leader, or by a catch-up. */
 export function findRecoveries(source: OutcomeSource): readonly Consequence[] {

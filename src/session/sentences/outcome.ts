@@ -6,6 +6,7 @@ import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
+import { listCatchUps } from '../facts/catchUps';
 import { choosePicture } from '../facts/choosePicture';
 import { findContest, findLatestContest } from '../facts/contest';
 import type { RunExplanation } from '../facts/explainRun';
@@ -50,8 +51,13 @@ export function describeResult(source: OutcomeSource): PhraseOrString | null {
   const { snapshot, request } = source;
   const rivalry = findRivalry(source);
   const remarks = findRemarks(source);
+  const recoveries = findRecoveries(source).map((one) => ({ ...one, isRequired: true }));
   // A contest takes many faults to set up. They are drawn, and a partial list would mislead.
-  if (rivalry.length > 0) return joinConsequences(rivalry);
+  if (rivalry.length > 0) {
+    // A contest tells of one slot, so it cannot stand for a catch-up on several.
+    const hasMissedSeveral = listCatchUps(source).some(({ missed }) => missed.length > 1);
+    return joinConsequences(hasMissedSeveral ? [...rivalry, ...recoveries] : rivalry);
+  }
   const slots = describeSlots(source);
   if (slots.length > 0) {
     const results = [
@@ -61,7 +67,6 @@ export function describeResult(source: OutcomeSource): PhraseOrString | null {
       ...remarks.filter(({ isRequired }) => isRequired),
     ];
     const filled = findFilledOwnHole(source);
-    const recoveries = findRecoveries(source).map((one) => ({ ...one, isRequired: true }));
     if (filled && recoveries.length === 0)
       return joinConsequences([...results, toConsequence(source, filled.fact, filled.eventIndex)]);
     // Several values were chosen, so a crash is not timed by one of them.
@@ -124,7 +129,9 @@ export function findRivalry(source: OutcomeSource): readonly Consequence[] {
   if (!contest || !hasRivalValues(contest) || picture === 'instances') return [];
   const endedAt = Math.max(contest.lastEvent, ...source.requests.map((one) => one.endedAt));
   const hasMovedOn = (source.actions[0]?.eventIndex ?? 0) > endedAt;
-  return hasMovedOn ? [] : describeContest(contest, source);
+  // Requests that keep overlapping leave one contest on the picture, long after it was settled.
+  const precedesFault = source.actions.length > 0 && contest.lastEvent < source.firstStep;
+  return hasMovedOn || precedesFault ? [] : describeContest(contest, source);
 }
 
 /**
