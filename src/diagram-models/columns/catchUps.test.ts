@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { buildPicture, openRun } from '../../session/facts/clicks.testkit';
+import { openBusySandbox } from '../../session/playback/busySandbox.testkit';
 import { getText } from '../../ui/diagrams/timeline/model';
 
 const listCatchUps = (run, picture) =>
@@ -38,7 +40,7 @@ test('a value that a new leader proposes again is no catch-up', () => {
     run.step();
   run.act({ type: 'crash', node: 2 });
   run.rest();
-  expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3', 'catches up from S3']);
+  expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3', 'learns from S3']);
 });
 
 test('a request that had to wait for a catch-up heads its column', () => {
@@ -67,3 +69,25 @@ test('after a heal, only the server that was cut off catches up', () => {
   run.rest();
   expect(listCatchUps(run, 'instances')).toEqual(['catches up from S2']);
 });
+
+test.each(PROTOCOL_NAMES)(
+  'in %s, three clients without a fault let nobody catch up',
+  { tags: ['slow'] },
+  (protocol) => {
+    for (const delay of [
+      [10, 10],
+      [2, 20],
+    ]) {
+      const { session, state, act, playRequests } = openBusySandbox({ protocol, clerks: 3 });
+      act({ type: 'weather', weather: { ...state().snapshot.world.weather, delay } });
+      const source = () => ({ ...state(), records: session.record, vocabulary: 'papers' });
+      const headings = new Set();
+      playRequests(15, () => {
+        for (const picture of ['messages', 'instances'])
+          for (const heading of listCatchUps({ source }, picture)) headings.add(heading);
+      });
+      // A server that proposes in a decided slot is behind, although it has missed no message.
+      expect([...headings].filter((heading) => heading.startsWith('catches up'))).toEqual([]);
+    }
+  },
+);

@@ -8,6 +8,7 @@ import { formatList, formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
+import { wasMissed } from '../../session/facts/catchUps';
 import { findContest, findReply } from '../../session/facts/contest';
 import { findEpisodeStart } from '../../session/facts/episode';
 import { getRequestedAt } from '../../session/facts/openRound';
@@ -357,7 +358,7 @@ function addAnnouncements(
 
 function getCatchUpColumn(
   source: ColumnSource,
-  { server, decisions, lostValue }: CatchUpEntry,
+  { server, decisions, lostValue, proposal }: CatchUpEntry,
   { arrowsFrom = Infinity }: InstanceOptions,
 ): Column {
   const { trace, terms } = source;
@@ -380,12 +381,13 @@ function getCatchUpColumn(
       ? `${inOrder.length} ${terms.position}s`
       : `${terms.position}${inOrder.length > 1 ? 's' : ''} ${formatList(inOrder.map(({ slot }) => String(slot)))}`;
   const from = others.length > 0 ? [`from ${origin}`] : [];
-  const canCatchUp = findLostSlot(source.snapshot, server) === null;
-  const verb = canCatchUp ? 'catches up' : 'learns';
+  const wasBehind = proposal !== undefined || decisions.some((one) => wasMissed(source, one));
+  const isCatchUp = wasBehind && findLostSlot(source.snapshot, server) === null;
+  const verb = isCatchUp ? 'catches up' : 'learns';
   const title = first.eventIndex > arrowsFrom ? `${verb} later` : verb;
   const column: Column = {
     key: `catch-up ${server} ${first.eventIndex}`,
-    name: [`${name} ${canCatchUp ? 'catches up on' : verb} ${slots}`, ...from].join(' '),
+    name: [`${name} ${isCatchUp ? 'catches up on' : verb} ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
     heading: [title, ...from].map((text) => [{ text }]),

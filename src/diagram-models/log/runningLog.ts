@@ -51,7 +51,7 @@ export function measureRunningLog(
   const used = run.keepsSending ? Infinity : countUsedSlots(source, run);
   const isLong = used > COLUMNS.first;
   const asksForColumns = run.picture === 'instances' || run.picture === 'ballots';
-  // A cluster that is kept busy has no columns beside its round.
+  // Under Keep sending, the edge would otherwise move with every recovery.
   const givesWay = !run.keepsSending && (asksForColumns || hasSeveralRounds(run));
   const hasEmptyColumns = used < COLUMNS.first;
   // In the narrowest log, a fold takes the place of the empty column.

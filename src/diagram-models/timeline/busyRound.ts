@@ -1,4 +1,3 @@
-import { findClusterObstacle } from '../../session/snapshot/obstacles';
 /* Keep sending stays on Messages, so a round also has to show what would otherwise get another picture. */
 
 import { extent } from 'd3-array';
@@ -15,6 +14,7 @@ import { getMessageFateAt, type TracedMessage } from '../../session/history/runT
 import type { DecisionEvent } from '../../session/history/slotTrace';
 import { listConnected } from '../../session/snapshot/connectedServers';
 import { getMessageSlot } from '../../session/snapshot/messageTitles';
+import { findClusterObstacle } from '../../session/snapshot/obstacles';
 import { microsToMs } from '../../sim/time';
 import type { Column, ColumnsModel } from '../../ui/diagrams/columns/model';
 import type { TimelineNote } from '../../ui/diagrams/timeline/model';
@@ -24,6 +24,10 @@ export interface BusyRound {
   readonly isRoutine: boolean;
   /** The event that ended a request's futile attempts, which are then left to a column; otherwise 0. */
   readonly resumedAt: number;
+  /** The arrows begin at this event, so that a long catch-up is a column from its first decision on; otherwise 0. */
+  readonly longCatchUpAt: number;
+  /** The event at which a server that has missed slots came back during this request; otherwise 0. */
+  readonly returnedAt: number;
   /** Those that have advanced since that request, with only their decisions since then. */
   readonly catchUps: readonly CatchUp[];
   /** The ids of the first messages that brought these decisions. */
@@ -54,6 +58,8 @@ export function findBusyRound(source: RunSource): BusyRound {
   return {
     isRoutine,
     resumedAt: findResumption(source, requestedAt),
+    longCatchUpAt: Math.max(0, ...catchUps.map(findLongStart)),
+    returnedAt: listCatchUps(source).find(({ since }) => since > requestedAt)?.since ?? 0,
     catchUps,
     carriers: catchUps.flatMap((catchUp) => listCarriers(source, catchUp)),
     isStaleReply: ({ message, from, to }) =>
@@ -77,6 +83,9 @@ export function findBusyRound(source: RunSource): BusyRound {
   };
 }
 
+const findLongStart = ({ missed, decisions }: CatchUp): number =>
+  isLongCatchUp(missed.length) ? (decisions[0]?.eventIndex ?? 0) : 0;
+
 /** The repair that brought a majority back since this request, or 0. */
 function findResumption(source: RunSource, requestedAt: number): number {
   const { trace, records, snapshot, eventIndex } = source;
@@ -97,35 +106,39 @@ function listCarriers({ trace }: RunSource, { decisions }: CatchUp): readonly nu
     .map(({ id }) => id);
 }
 
-/** A catch-up is what the captions tell, so its column is folded last, and an earlier adoption gives way. */
-export function citeCatchUps(model: ColumnsModel, { catchUps }: BusyRound): ColumnsModel {
-  const isTold = ({ key, firstStep }: Column): boolean =>
-    key.startsWith('catch-up') && catchUps.some(({ since }) => since < firstStep);
-  if (!model.columns.some(isTold)) return model;
+/** A catch-up is what the captions tell. The rounds that it has missed have been told, and give way to it. */
+export function rankColumns(
+  model: ColumnsModel,
+  { catchUps, returnedAt }: BusyRound,
+): ColumnsModel {
+  const isTold = ({ key, firstStep, lastStep, marks }: Column): boolean =>
+    key.startsWith('catch-up') &&
+    catchUps.some(
+      ({ server, decisions }) =>
+        marks[0]?.lane === server &&
+        decisions.some(({ eventIndex }) => eventIndex >= firstStep && eventIndex <= lastStep),
+    );
   const columns = model.columns.map((column): Column => {
-    if (isTold(column)) return { ...column, importance: 'cited' };
-    return column.importance === 'cited' ? { ...column, importance: 'kept' } : column;
+    if (isTold(column)) return { ...column, importance: 'topic' };
+    const isMissedRound = column.slot !== undefined && column.lastStep < returnedAt;
+    return isMissedRound ? { ...column, importance: undefined } : column;
   });
   return { ...model, columns };
 }
 
-/** For a catch-up whose repair stands among the arrows, so that it can have no column before them. */
+/** For a short catch-up whose repair stands among the arrows, so that it can have no column before them. */
 export function noteCatchUp(
   { records }: RunSource,
-  { server, missed, decisions, until }: CatchUp,
-): readonly TimelineNote[] {
-  const toNote = (step: number, text: string): TimelineNote => ({
-    lane: server,
-    at: { step, time: microsToMs(records.eventAt(step)?.at ?? 0) },
-    lines: [[{ text }]],
-    kinds: ['decision'],
-    importance: 'essential',
-  });
+  { server, missed, decisions }: CatchUp,
+): TimelineNote {
   const [first = 0, last = 0] = extent(missed);
   const isRange = missed.length > 1 && missed.length === last - first + 1;
-  const beganAt = (decisions[0] as DecisionEvent).eventIndex;
-  const beginning = toNote(beganAt, isRange ? `catches up on ${first}–${last}` : 'catches up');
-  // Its last messages are not drawn, so the server's holes would seem to go on.
-  const needsEnd = until !== null && until > beganAt && isLongCatchUp(missed.length);
-  return needsEnd ? [beginning, toNote(until, 'caught up')] : [beginning];
+  const step = (decisions[0] as DecisionEvent).eventIndex;
+  return {
+    lane: server,
+    at: { step, time: microsToMs(records.eventAt(step)?.at ?? 0) },
+    lines: [[{ text: isRange ? `catches up on ${first}–${last}` : 'catches up' }]],
+    kinds: ['decision'],
+    importance: 'essential',
+  };
 }

@@ -23,7 +23,7 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
-import { type BusyRound, citeCatchUps, noteCatchUp } from './busyRound';
+import { type BusyRound, noteCatchUp, rankColumns } from './busyRound';
 import { toColumnSource } from './columnTimeline';
 import { noteIgnoredRequest } from './ignoredRequest';
 import { getRoundPhases } from './roundPhases';
@@ -57,7 +57,11 @@ export function buildRoundTimeline(
   const { trace } = source;
   const { lastStep } = options;
   const seen = toColumnSource(goBackTo(source, lastStep));
-  const roundStart = Math.max(findRoundStart(seen, slot), busy?.resumedAt ?? 0);
+  const roundStart = Math.max(
+    findRoundStart(seen, slot),
+    busy?.resumedAt ?? 0,
+    busy?.longCatchUpAt ?? 0,
+  );
   const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, roundStart));
   function isInRound(traced: TracedMessage): boolean {
     const { id, message, sentEventIndex, from, endEventIndex } = traced;
@@ -94,8 +98,11 @@ export function buildRoundTimeline(
   });
 
   const standing = getStanding(seen, Math.max(0, model.firstStep - 1));
+  const inColumns = (busy?.catchUps ?? []).filter(({ since }) => since < model.firstStep);
   function belongsToRound(event: SlotEvent): boolean {
     if (event.eventIndex < model.firstStep) return false;
+    // The column has as many slots as the caption counts, even if one of them is the round's.
+    if (inColumns.some(({ decisions }) => decisions.some((one) => one === event))) return false;
     if (!('slot' in event) || event.slot === slot) return true;
     // In a column, this decision would stand before the repair that made it possible.
     const server = standing.servers[event.server - 1];
@@ -112,17 +119,18 @@ export function buildRoundTimeline(
   // The column of futile attempts must not take the votes that the repair has made possible.
   const followsRepair = start > 0 && start === busy?.resumedAt;
   const past = followsRepair ? toColumnSource(goBackTo(source, start - 1)) : seen;
+  const firstPhase = model.arrows.find(({ category }) => ['prepare', 'accept'].includes(category));
   const { columns: history, notes } = buildRoundHistory(past, {
     minEntries: ENTRIES_BESIDE_ROUND,
     isBesideRound: true,
     isLeftOut: (event) =>
       belongsToRound(event) || isFirstElection(event) || race?.isLosersProposal(event) === true,
     requestsFrom: requestedAt,
-    arrowsFrom: model.arrows.find(({ category }) => category === 'prepare' || category === 'accept')
-      ?.sent.step,
+    // A note before the picture's first event would have no place.
+    arrowsFrom: firstPhase && Math.max(firstPhase.sent.step, model.firstStep),
   });
   const all = race ? { ...history, columns: [...history.columns, race.column] } : history;
-  const columns = busy ? citeCatchUps(all, busy) : all;
+  const columns = busy ? rankColumns(all, busy) : all;
   const stubs = model.arrows.filter(({ id, focus }) => {
     const message = trace.messages[id - 1] as TracedMessage;
     // A client's request to a server that is down is why the client has to retry.
@@ -149,7 +157,11 @@ export function buildRoundTimeline(
     namesCauses && !options.filter.showsRoutine ? noteIgnoredRequest(seen, arrows) : [];
   const catchUps = (busy?.catchUps ?? [])
     .filter(({ since }) => since >= model.firstStep)
-    .flatMap((catchUp) => noteCatchUp(seen, catchUp));
+    .map((catchUp) => noteCatchUp(seen, catchUp));
+  // To the right of the column that has filled it, a hole would seem to have come back.
+  const holes = getHoleSpans(seen, model.firstStep, belongsToRound).filter(
+    ({ lane, to }) => to === null || inColumns.every(({ server }) => server !== lane),
+  );
   return {
     ...model,
     arrows,
@@ -160,7 +172,7 @@ export function buildRoundTimeline(
     stubs,
     namesFirstStub: namesCauses,
     namesPhases: true,
-    spans: [...model.spans, ...getHoleSpans(seen, model.firstStep, belongsToRound)],
+    spans: [...model.spans, ...holes],
     columns: hidesColumns ? undefined : columns,
     openSlot: slot,
     title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,

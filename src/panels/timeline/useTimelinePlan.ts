@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
+import { findBusyRound } from '../../diagram-models/timeline/busyRound';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
@@ -32,7 +33,7 @@ export function useTimelinePlan(
   const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
   const roundEnd =
     forecast && closesRounds
-      ? findRoundEnd(forecast, model.openSlot ?? null, source.eventIndex)
+      ? findArrowsEnd(forecast, model.openSlot ?? null, source.eventIndex, isBusy)
       : forecast?.eventIndex;
   const point = options.slide?.point;
   const at = options.slide?.at ?? 0;
@@ -93,6 +94,18 @@ export function useTimelinePlan(
   const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
   const current = plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
   return usePlanBeforeFaults(source, model, current) ?? current;
+}
+
+/** Under Keep sending, a long catch-up replaces the arrows before their round has ended. */
+function findArrowsEnd(
+  forecast: Forecast,
+  slot: number | null,
+  eventIndex: number,
+  isBusy = false,
+): number {
+  const roundEnd = findRoundEnd(forecast, slot, eventIndex);
+  const replacedAt = isBusy ? findBusyRound(forecast).longCatchUpAt : 0;
+  return replacedAt > eventIndex ? Math.min(roundEnd, replacedAt - 1) : roundEnd;
 }
 
 /** What the script's caption will point at when a round ends, unless a later caption leads back to an earlier round. */

@@ -1,6 +1,8 @@
 /* Who has come back from a fault, which slots it lacks, since when and until when. */
 
+import { isMessageAboutSlot } from '../../cluster/messages';
 import type { Address } from '../../sim/address';
+import { getMessageFateAt, type TracedMessage } from '../history/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
@@ -26,6 +28,8 @@ export interface CatchUp extends ServerReturn {
 }
 
 const MAX_SHORT_CATCH_UP = 3;
+/** Bounds the search for a message that a server has missed. */
+const MAX_EARLIER_MESSAGES = 300;
 
 /** A long catch-up is one column, one stop and one caption. */
 export const isLongCatchUp = (slotCount: number): boolean => slotCount > MAX_SHORT_CATCH_UP;
@@ -40,6 +44,26 @@ export const findReturn = (
   { returns }: ClusterStanding,
   server: Address,
 ): ServerReturn | undefined => returns.find((one) => one.server === server);
+
+/**
+ * Whether the server was away when the slot was decided, or an earlier message about it did not reach it.
+ * Otherwise it has learned the decision as usual, however much has happened meanwhile.
+ */
+export function wasMissed(
+  { trace }: Pick<RunSource, 'trace'>,
+  { after, server, slot, eventIndex, causeId }: DecisionEvent,
+): boolean {
+  if (findReturn(after, server)?.missed.includes(slot)) return true;
+  const cause = trace.messages[(causeId ?? 0) - 1];
+  if (!cause) return false;
+  const wasHeld = (cause.endedAt ?? 0) > cause.dueAt;
+  const earlier = trace.messages.slice(Math.max(0, cause.id - MAX_EARLIER_MESSAGES), cause.id);
+  const hasNotArrived = (one: TracedMessage): boolean =>
+    one.to === server &&
+    getMessageFateAt(one, eventIndex) !== 'received' &&
+    isMessageAboutSlot(one.message, slot);
+  return wasHeld || earlier.some(hasNotArrived);
+}
 
 /** The pace and the caption ask on every frame, and a snapshot determines the answer. */
 const CATCH_UPS = new WeakMap<Position['snapshot'], readonly CatchUp[]>();

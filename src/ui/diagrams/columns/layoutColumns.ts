@@ -311,18 +311,21 @@ function chooseFolding(model: ColumnsModel, { headingCount }: Rows, room: Column
   const foldings = [usual, foldAt(NARROW_FOLD_WIDTH, GAP), foldAt(NARROW_FOLD_WIDTH, NARROW_GAP)];
   const last = columns.at(-1);
   const isLastRoutine = !last?.importance && !last?.request;
-  if (isLastRoutine && !room.isWholePlot)
-    foldings.push(foldAt(NARROW_FOLD_WIDTH, NARROW_GAP, true));
+  const mayFoldLast = isLastRoutine || columns.some(isTopic);
+  if (mayFoldLast && !room.isWholePlot) foldings.push(foldAt(NARROW_FOLD_WIDTH, NARROW_GAP, true));
   const count = ({ folded }: Folding, matters: (column: Column) => boolean): number =>
     folded.filter(({ first, fold }) => !fold && matters(columns[first] as Column)).length;
   return sort(
     foldings.filter((one) => one === usual || count(one, () => true) > 0),
+    (one) => -count(one, isTopic),
     (one) => -count(one, ({ importance }) => importance === 'cited' || importance === 'pointed'),
     (one) => -count(one, ({ importance }) => importance === 'kept'),
     (one) => -count(one, (column) => column === last),
     countFolds,
   )[0] as Folding;
 }
+
+export const isTopic = ({ importance }: Column): boolean => importance === 'topic';
 
 const countFolds = ({ folded }: Folding): number => folded.filter(({ fold }) => fold).length;
 

@@ -60,9 +60,9 @@ export interface Column {
   readonly group?: string | undefined;
   /**
    * In the order of folding, with ordinary columns after `minor`. A closing caption rests on a
-   * `cited` column, and a slide points at a `pointed` one.
+   * `cited` column, and a slide points at a `pointed` one. A `topic` also takes room from a round's arrows.
    */
-  readonly importance?: 'minor' | 'kept' | 'cited' | 'pointed' | undefined;
+  readonly importance?: 'minor' | 'kept' | 'cited' | 'pointed' | 'topic' | undefined;
   /** Room for marks that may still come, in em, so that later columns need not move. */
   readonly minWidth?: number | undefined;
   /** The lanes of a quorum, which are framed. */

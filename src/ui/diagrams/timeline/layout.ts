@@ -19,6 +19,7 @@ import {
   type ColumnsLayout,
   FOOTER_ROOM,
   HEADING_ROOM,
+  isTopic,
   layoutColumns,
   measureColumns,
   NARROW_GAP,
@@ -118,6 +119,8 @@ const MIN_ARROWS_WIDTH = 9;
 /** With the gutter, about five columns, and a fold with two. */
 const MAX_SHORT_HISTORY = 19;
 const FOLDED_HISTORY = 11.5;
+/** With the gutter, a short catch-up between two folds, a long one, one with a label for its holes, and all that the arrows can spare. */
+const TOPIC_SHARES = [15, 19, 24, Infinity];
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const worded = abbreviateIfCrowded(given, options.width);
@@ -267,10 +270,28 @@ function divideWidth(
     );
     const fit = fitToPlan(whole, lanes, { ...options, wantedLeft });
     const columns = placeColumns(fit.left - gutter, fit.left);
+    const fitBeside = (left: number): Fit =>
+      fitToPlan(whole, lanes, {
+        ...options,
+        width: width - left,
+        wantedLeft: 0,
+        isRemainder: true,
+      });
+    // A few fixed shares let the arrows stay in place while the column grows.
+    const lacksTopic = whole.columns?.columns.some(isTopic) && !showsTopic(columns);
+    for (const share of lacksTopic ? TOPIC_SHARES : []) {
+      const left = Math.min(share, width - MIN_ARROWS_WIDTH);
+      const beside = placeColumns(left - gutter, left);
+      if (beside && showsTopic(beside))
+        return {
+          fit: omitRepeatedSpanNames({ ...fitBeside(left), left }, beside),
+          columns: beside,
+        };
+    }
     // A short history, or one that the caption cites, is worth shorter labels, as long as the round keeps all of them.
     const isWorthRoom =
       wantedLeft <= MAX_SHORT_HISTORY ||
-      wanted.columns.some(({ importance }) => importance === 'cited');
+      wanted.columns.some((column) => column.importance === 'cited' || isTopic(column));
     const mayGainColumns = isWorthRoom && columns?.folds.length !== 0;
     // A leader's round has the heading of only one phase.
     const hasOnePhase = (whole.plan ?? whole).phases?.length === 1;
@@ -283,12 +304,8 @@ function divideWidth(
       const left = width - rest;
       const beside = placeColumns(left - gutter, left);
       if (!beside || beside.columns.length <= (columns?.columns.length ?? 0)) break;
-      const tight = fitToPlan(whole, lanes, {
-        ...options,
-        width: rest,
-        wantedLeft: 0,
-        isRemainder: true,
-      });
+      if (showsTopic(columns) && !showsTopic(beside)) break;
+      const tight = fitBeside(left);
       const isWhole =
         !tight.detail.omitted?.size &&
         tight.detail.form !== 'narrow' &&
@@ -300,6 +317,9 @@ function divideWidth(
   }
   return { fit: fitToPlan(whole, lanes, { ...options, wantedLeft: 0 }), columns: null };
 }
+
+const showsTopic = (layout: ColumnsLayout | null): boolean =>
+  layout?.columns.some(({ column }) => isTopic(column)) ?? false;
 
 /** A crash, a hole or a leader that a column in view has named needs no second name among the arrows. */
 function omitRepeatedSpanNames(fit: ArrowsFit, { stretches, folds }: ColumnsLayout): ArrowsFit {
