@@ -1,6 +1,7 @@
 import { ALL_PRESENTERS } from '../../cluster/presenters';
 import { isRoutineKind, type NotableKind } from '../../paxos/presenter';
 import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../../protocol-api/world';
+import type { Address } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 import { findServer } from '../../sim/world';
 import { isRoutineHeartbeat } from '../snapshot/heartbeats';
@@ -62,6 +63,9 @@ export const hasMessageInFlight = (
 /** Whether a client has a call outstanding or queued. */
 export const hasBusyClient = ({ clerks }: ClusterWorld): boolean =>
   clerks.some(({ state }) => state && (state.context.operation || state.context.queue.size > 0));
+
+export const findIdleClient = ({ clerks }: ClusterWorld): Address | undefined =>
+  clerks.find(({ state }) => state?.value === 'idle')?.address;
 
 /** The step that led to an event index, by default the cursor's. Null at the start. */
 export function getStep(branch: Branch, eventIndex = branch.eventIndex): BranchStep | null {

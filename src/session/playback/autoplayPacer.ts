@@ -58,5 +58,7 @@ export function createAutoplayPacer(
     isIdle: () => getPacer().isIdle(),
     admitsRequests: busy.admitsRequests,
     noteRequests: busy.noteRequests,
+    goToNextStop: busy.goToNextStop,
+    goToPreviousStop: busy.goToPreviousStop,
   };
 }

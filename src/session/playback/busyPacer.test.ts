@@ -25,12 +25,10 @@ function simulateAnswer({ session: { record }, state }) {
 function findFalsehoods(sandbox) {
   const { snapshot, captionTopic } = sandbox.state();
   const caption = sandbox.caption();
-  if (captionTopic === 'event') return findFalseLastingClauses(caption, snapshot);
+  if (captionTopic === 'routine') return findFalseLastingClauses(caption, snapshot);
   const run = observeRun(sandbox, () => simulateAnswer(sandbox));
   if (captionTopic === 'outcome') return findFalseSentences(caption, run);
-  return captionTopic.parts[0].fold
-    ? findFalseLastingClauses(caption, run)
-    : findFalseMilestoneSentences(caption, captionTopic, run);
+  return findFalseMilestoneSentences(caption, captionTopic, run);
 }
 
 /** Plays like a reader, who checks each caption and notes any that is replaced too early. */
@@ -45,7 +43,7 @@ function watch(sandbox) {
     if (isNew && shown.leftMs > 0) complaints.add(`Too short: ${shown.text} Then: ${caption()}`);
     if (isNew) shown = { text: caption(), leftMs: getReadingMs(caption()) };
     // How the cluster stands must be true for as long as it is shown.
-    if (isNew || state().captionTopic === 'event')
+    if (isNew || state().captionTopic === 'routine')
       for (const clause of findFalsehoods(sandbox)) complaints.add(`“${clause}” in: ${caption()}`);
     shown.leftMs -= FRAME_MS;
   }

@@ -2,19 +2,36 @@ import { findLastAction } from '../facts/busyRunQueries';
 import { awaitsLongCatchUp } from '../facts/catchUps';
 import { getRequestedAt } from '../facts/openRound';
 import type { Branch, BranchStep } from '../history/branch';
+import { findIdleClient } from '../history/visibleChanges';
 import { SANDBOX_SPEED } from '../state/speed';
 import type { CaptionTopic, SessionState } from '../state/state';
-import { type BusyProgress, type BusyStop, findBusyStop, toActionStop } from '../stops/busyStops';
+import {
+  type BusyState,
+  type BusyStop,
+  findBusyStop,
+  isPhaseStop,
+  passStop,
+  ROUTINE_STATE,
+  toActionStop,
+} from '../stops/busyStops';
 import { hasPart, resumeMilestones } from '../stops/milestones';
+import { findPreviousBusyStop } from '../stops/previousBusyStop';
 import type { LegPlayer, Way } from './legPlayer';
+import { advanceTo } from './moves';
 import type { Pacer } from './pacer';
-import { findIdleClient } from './requestSender';
 
 /** Plays the stops of Keep sending (`busyStops.ts`), and says when its next requests may be sent. */
 export interface BusyPacer extends Pacer {
   admitsRequests(): boolean;
   /** Must be called after they have been sent, in place of `noteEvent`. */
   noteRequests(): void;
+  /**
+   * Moves the cursor to the stop that playing would reach next, and returns its topic. Null if the run rests.
+   * @param sendRequests sends those that are due
+   */
+  goToNextStop(sendRequests: () => void): CaptionTopic | null;
+  /** Likewise backwards. Without an earlier stop, it goes to the start of the run. */
+  goToPreviousStop(): CaptionTopic;
 }
 
 /** A round takes no longer than this, so a request is as fast in every protocol. */
@@ -30,9 +47,7 @@ export function createBusyPacer(
   getState: () => SessionState,
   legs: LegPlayer,
 ): BusyPacer {
-  /** During a routine request it is `event`, for which the caption says how the cluster stands. */
-  let topic: CaptionTopic = 'event';
-  let progress: BusyProgress = { isRecovering: false, told: [] };
+  let state = ROUTINE_STATE;
   /** It is simulated when first needed. */
   let next: BusyStop | null = null;
   /** Where playback last was, so that it can go on after a pause. */
@@ -44,48 +59,38 @@ export function createBusyPacer(
   }
 
   function getNext(): BusyStop {
-    next ??= findBusyStop(getBranch(), progress);
+    const branch = getBranch();
+    next ??= findBusyStop(branch, state);
+    const isAtRest = next.kind === 'rest' && next.eventIndex === branch.eventIndex;
+    const isRecorded = branch.eventIndex < branch.length;
+    // Only heartbeats are left of a recorded run, and the next request comes after them.
+    if (isAtRest && isRecorded && !state.isRecovering && hasIdleClient())
+      next = { kind: 'request', eventIndex: branch.length };
     return next;
   }
 
   const hasIdleClient = (): boolean => findIdleClient(getBranch().snapshot.world) !== undefined;
   const isIdle = (): boolean =>
-    topic === 'outcome' && !hasIdleClient() && getNext().eventIndex === getBranch().eventIndex;
+    state.topic === 'outcome' &&
+    !hasIdleClient() &&
+    getNext().eventIndex === getBranch().eventIndex;
+  const admitsRequests = (): boolean =>
+    state.topic === 'routine' && !state.isRecovering && next === null;
 
-  function show(shown: CaptionTopic, minMs?: number): void {
-    topic = shown;
+  function show(shown: BusyState): void {
+    // From one routine request to the next, only a new wording needs time.
+    const staysRoutine = shown.topic === 'routine' && state.topic === 'routine';
+    if (staysRoutine) legs.beginCaption(0);
+    else legs.beginCaption(shown.topic === 'outcome' ? MIN_OUTCOME_MS : undefined);
+    state = shown;
     next = null;
-    legs.beginCaption(minMs);
   }
 
-  /** From one routine request to the next, only a new wording needs time. */
-  function showRoutine(): void {
-    show('event', topic === 'event' ? 0 : undefined);
-  }
-
-  function arrive(stop: BusyStop): void {
-    const { isRecovering, told } = progress;
-    if (stop.kind === 'fault') {
-      progress = { isRecovering: true, told: [] };
-      show(stop.milestone);
-    } else if (stop.kind === 'news') {
-      progress = { isRecovering, told: [...told, ...stop.news] };
-      show(stop.milestone);
-    } else {
-      // A server that is still behind gets another stop when it goes on.
-      progress = { isRecovering: false, told: told.filter((news) => !news.startsWith('catchUp')) };
-      const hasOutcome = stop.kind === 'rest' && (isRecovering || !hasIdleClient());
-      if (hasOutcome) show('outcome', MIN_OUTCOME_MS);
-      else showRoutine();
-    }
-  }
+  const showRoutine = (): void => show({ ...state, topic: 'routine' });
+  const arrive = (stop: BusyStop): void => show(passStop(stop, state, getBranch().snapshot));
 
   function findWay(): Way | null {
     const branch = getBranch();
-    const isAtRest = getNext().kind === 'rest' && getNext().eventIndex === branch.eventIndex;
-    // Only heartbeats are left of a recorded run, and the next request comes after them.
-    if (isAtRest && !progress.isRecovering && hasIdleClient())
-      next = { kind: 'routine', eventIndex: branch.length };
     const end = getNext().eventIndex;
     if (end === branch.eventIndex) return null;
     const steps: BranchStep[] = [];
@@ -93,6 +98,7 @@ export function createBusyPacer(
       steps.push(step);
       if (step.eventIndex === end) break;
     }
+    const { topic } = state;
     if (typeof topic !== 'object' || !awaitsLongCatchUp(branch))
       return { steps, maxTravelMs: ROUND_MS };
     return hasPart(topic, 'catchUp')
@@ -107,7 +113,7 @@ export function createBusyPacer(
     const { current, latest } = resumeMilestones(branch);
     const action = current && toActionStop(current);
     const hasOnlyActed = action !== null && eventIndex - 1 === played?.eventIndex;
-    if (hasOnlyActed && action.kind === 'routine' && topic !== 'outcome') {
+    if (hasOnlyActed && action.kind === 'request' && state.topic !== 'outcome') {
       // The user's own request interrupts no recovery.
       next = null;
       return;
@@ -115,26 +121,62 @@ export function createBusyPacer(
     const isOutcomeRead = getState().captionTopic === 'outcome';
     const isRecovering =
       !isOutcomeRead && findLastAction(branch) > getRequestedAt(trace, eventIndex);
-    if (!hasOnlyActed) progress = { isRecovering, told: [] };
+    if (!hasOnlyActed) state = { ...state, isRecovering, told: [] };
     if (isOutcomeRead) arrive({ kind: 'rest', eventIndex });
     else if (action) arrive(action);
-    else show(isRecovering && latest ? latest : 'event');
+    else show({ ...state, topic: isRecovering && latest ? latest : 'routine' });
+  }
+
+  function reset(): void {
+    const { snapshot, trace } = getBranch();
+    if (snapshot !== played?.snapshot || trace !== played.trace) resume();
+    legs.forgetWay();
+    notePosition();
+  }
+
+  /** A stop that the user has stepped to has been read. */
+  function endStep(): CaptionTopic {
+    legs.markAsRead();
+    notePosition();
+    return state.topic;
+  }
+
+  function goToNextStop(sendRequests: () => void): CaptionTopic | null {
+    reset();
+    if (isIdle()) return null;
+    const branch = getBranch();
+    const from = branch.eventIndex;
+    if (state.topic === 'outcome') showRoutine();
+    while (getState().keepsSending) {
+      if (admitsRequests()) sendRequests();
+      const stop = getNext();
+      advanceTo(branch, stop.eventIndex);
+      arrive(stop);
+      const isSameAnswer = stop.kind === 'answer' && branch.eventIndex === from;
+      if (isPhaseStop(stop, state) && !isSameAnswer) return endStep();
+    }
+    // The switch has reached its limit.
+    return endStep();
+  }
+
+  function goToPreviousStop(): CaptionTopic {
+    const previous = findPreviousBusyStop(getBranch(), getState().captionTopic === 'outcome');
+    getBranch().seek(previous?.eventIndex ?? 0);
+    show(previous?.state ?? ROUTINE_STATE);
+    return endStep();
   }
 
   return {
-    reset() {
-      const { snapshot, trace } = getBranch();
-      if (snapshot !== played?.snapshot || trace !== played.trace) resume();
-      legs.forgetWay();
-      notePosition();
-    },
+    reset,
+    goToNextStop,
+    goToPreviousStop,
     getTarget(now, { readingMs, travelMs }) {
       const { speed } = getState();
       // A raised speed shortens all stops alike.
       const haste = Math.max(1, speed / SANDBOX_SPEED);
       // An outcome is true only of its own moment. In a recorded run, the next action follows at that moment.
       const { eventIndex, length } = getBranch();
-      const standsStill = topic === 'outcome' && (eventIndex === length || !legs.isRead());
+      const standsStill = state.topic === 'outcome' && (eventIndex === length || !legs.isRead());
       const target = standsStill
         ? null
         : legs.travel(now, travelMs * haste, Math.min(speed, SANDBOX_SPEED), findWay);
@@ -151,9 +193,9 @@ export function createBusyPacer(
       if (legs.isRead()) arrive(next);
       return true;
     },
-    admitsRequests: () => topic === 'event' && !progress.isRecovering && next === null,
+    admitsRequests,
     noteRequests: notePosition,
-    getTopic: () => topic,
+    getTopic: () => state.topic,
     isOver: isIdle,
     isIdle,
   };

@@ -15,7 +15,6 @@ import { resumeMilestones } from '../stops/milestones';
 import { findStopToPlay, getStopsUntilRest } from '../stops/rest';
 import type { Stop } from '../stops/stops';
 import { findCurrentStop, findNextStop, findPreviousStop, getStops } from '../stops/stops';
-import { playsRoutineRequest } from '../views/caption';
 import { createAutoplayPacer } from './autoplayPacer';
 import { runInFrameChunks, startTimeBudget } from './chunkedWork';
 import { simulateFirstElection } from './firstElection';
@@ -124,7 +123,7 @@ export function createPlayback(
       if (isAutoplaying()) showTopic();
       else core.show();
     },
-    onViolation: violated,
+    onViolation: () => leaveRoutine(violated),
     getStopReason: () =>
       describeBreakpointHit(branch(), store.getState().breakpoints) ??
       getRunLimitWarning(branch(), core.isMemoryTight),
@@ -146,11 +145,15 @@ export function createPlayback(
     core.show(undefined, pacer.getTopic() ?? 'event');
   }
 
+  function sendDueRequests(): void {
+    while (sender.sendDueRequest()) pacer.noteRequests();
+  }
+
   /** Sends the requests that are due. The caption may also change while the run stands still, as for an outcome. */
   function keepSending(): void {
     if (!store.getState().keepsSending) return;
     const isDue = pacer.admitsRequests() && sender.isRequestDue();
-    while (isDue && sender.sendDueRequest()) pacer.noteRequests();
+    if (isDue) sendDueRequests();
     const hasReachedLimit = !store.getState().keepsSending;
     if (hasReachedLimit) pacer.reset();
     if (isDue || pacer.getTopic() !== store.getState().captionTopic) showTopic();
@@ -158,7 +161,7 @@ export function createPlayback(
 
   /** A routine request that stands still, or has become an ordinary one, is told by its phase. */
   function leaveRoutine(leave: () => void): void {
-    const wasRoutine = playsRoutineRequest(store.getState());
+    const wasRoutine = isAutoplaying() && store.getState().captionTopic === 'routine';
     leave();
     if (wasRoutine) showLatestPhaseCaption();
   }
@@ -202,22 +205,35 @@ export function createPlayback(
     if (justViolated()) violated();
   }
 
-  /** With Keep sending, the next request follows the last stop. */
-  function stopAtNextRequest(): Stop | null {
-    return sender.sendDueRequest()
-      ? findNextStop(cursorAt(branch(), branch().eventIndex - 1))
-      : null;
+  /** Keep sending has stops of its own. `move` goes to one, and returns its topic or null. */
+  function goToBusyStop(move: () => CaptionTopic | null): boolean {
+    const topic = core.beginMove() ? move() : null;
+    if (topic === null) return false;
+    core.clock.set(branch().snapshot.world.now);
+    core.show(undefined, topic);
+    return true;
+  }
+
+  function goToNextStop(): boolean {
+    if (store.getState().keepsSending)
+      return goToBusyStop(() => pacer.goToNextStop(sendDueRequests));
+    const stop = findNextStop(branch());
+    if (stop) goToStop(core, stop);
+    return stop !== null;
   }
 
   function nextPhase(): boolean {
-    const stop = findNextStop(branch()) ?? stopAtNextRequest();
-    if (stop) goToStop(core, stop);
-    else {
+    const hasMoved = goToNextStop();
+    if (!hasMoved) {
       pause();
       core.showToast(NOTHING_WILL_CHANGE);
-    }
-    if (stop && justViolated()) violated();
-    return stop !== null;
+    } else if (justViolated()) violated();
+    return hasMoved;
+  }
+
+  function previousPhase(): void {
+    if (store.getState().keepsSending) goToBusyStop(pacer.goToPreviousStop);
+    else goToStop(core, findPreviousStop(branch()));
   }
 
   function goToOutcome({ eventIndex, call }: TracedRequest): void {
@@ -356,7 +372,7 @@ export function createPlayback(
     stepBackToChange: () =>
       moveCursor(() => branch().seek(findLastChange(branch(), branch().eventIndex - 1))),
     nextPhase,
-    previousPhase: () => goToStop(core, findPreviousStop(branch())),
+    previousPhase,
     showPhaseCaption,
     showLatestPhaseCaption,
     goToOutcome,

@@ -1,6 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SessionState } from '../state/state';
-import { playsRoutineRequest } from '../views/caption';
 import { createVirtualClock, type FrameScheduler, type VirtualClock } from './clock';
 import { getApparentSpeed } from './pace';
 
@@ -41,7 +40,8 @@ function isNewCaption(now: SessionState, before: SessionState): boolean {
   const speed = now.player === 'autoplaying' ? getApparentSpeed(now) : now.speed;
   // The phases of a routine request share one caption.
   const isNewPhase =
-    playsRoutineRequest(now) && now.snapshot.facts.instances !== before.snapshot.facts.instances;
+    now.captionTopic === 'routine' &&
+    now.snapshot.facts.instances !== before.snapshot.facts.instances;
   return (isNewPhase || now.captionTopic !== before.captionTopic) && speed <= READING_SPEED;
 }
 

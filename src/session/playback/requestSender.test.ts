@@ -43,14 +43,14 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     expect(caption()).toMatch(/^S1 is down\./);
   });
 
-  test('Next phase gives the usual stops, and goes on into the next request', () => {
+  test('Next phase takes a routine request as one stop, at its answer', () => {
     const { session, caption, calls } = openBusySandbox({ protocol });
-    const captions: string[] = [];
-    while (calls().length < 2) {
+    for (const count of [1, 2, 3]) {
       expect(session.playback.nextPhase()).toBe(true);
-      captions.push(caption());
+      expect(calls().filter(({ returnedAt }) => returnedAt !== null)).toHaveLength(count);
+      expect(calls()).toHaveLength(count);
+      expect(caption()).toMatch(/^All servers are up\./);
     }
-    expect(captions.join('\n')).toMatch(/chosen.*is answered.*b=2/s);
   });
 
   test('the run replays exactly, with the switch off', async () => {

@@ -1,5 +1,5 @@
-import type { ClusterWorld } from '../../protocol-api/world';
 import type { Address } from '../../sim/address';
+import { findIdleClient } from '../history/visibleChanges';
 import { getPossibleOptions, listServersToTry } from '../state/requestOptions';
 import { generateRequest } from './generateRequest';
 import type { SessionCore } from './sessionCore';
@@ -17,9 +17,6 @@ export interface RequestSender {
   /** Adds a request to the branch if one is due, and returns whether it did. */
   sendDueRequest(): boolean;
 }
-
-export const findIdleClient = ({ clerks }: ClusterWorld): Address | undefined =>
-  clerks.find(({ state }) => state?.value === 'idle')?.address;
 
 export function createRequestSender(core: SessionCore): RequestSender {
   const { store, branch, player } = core;

@@ -56,8 +56,11 @@ export type OpenDialog =
   | { readonly kind: 'networkConditions' }
   | { readonly kind: 'workload' };
 
-/** What the sandbox's caption describes. Moving the cursor by hand makes it the event at the cursor. */
-export type CaptionTopic = 'event' | 'newRun' | 'outcome' | Milestone;
+/**
+ * What the sandbox's caption describes. Moving the cursor by hand makes it the event at the cursor.
+ * During a `routine` request of Keep sending, the caption says how the cluster stands.
+ */
+export type CaptionTopic = 'event' | 'newRun' | 'routine' | 'outcome' | Milestone;
 
 /** What was on the screen before a click took it to another moment. */
 export type VisitOrigin = Pick<

@@ -4,67 +4,113 @@
  */
 
 import { isClerk } from '../../protocol-api/clerkCalls';
+import type { Snapshot } from '../../scenario/run';
 import { awaitsLongCatchUp, listCatchUps } from '../facts/catchUps';
 import type { Branch, BranchStep } from '../history/branch';
-import { cursorAt } from '../history/visibleChanges';
+import { cursorAt, findIdleClient } from '../history/visibleChanges';
+import { findClusterObstacle } from '../snapshot/obstacles';
 import { findLateNews, findNews, type News } from './busyNews';
 import type { MilestonePart } from './milestoneParts';
 import { hasPart, type Milestone } from './milestones';
 import { findCandidates, getStops, isCollectionStop, type Stop } from './stops';
 
-export type BusyStop = { readonly eventIndex: number } & (
-  | { readonly kind: 'routine' | 'rest' }
-  | { readonly kind: 'fault'; readonly milestone: Milestone }
-  | { readonly kind: 'news'; readonly milestone: Milestone; readonly news: readonly News[] }
-);
+export type BusyStop =
+  | { readonly kind: 'request' | 'answer' | 'rest'; readonly eventIndex: number }
+  | { readonly kind: 'fault'; readonly eventIndex: number; readonly milestone: Milestone }
+  | NewsStop;
+
+interface NewsStop {
+  readonly kind: 'news';
+  readonly eventIndex: number;
+  readonly milestone: Milestone;
+  readonly news: readonly News[];
+}
 
 /** What has been played since the latest fault or repair. */
-export interface BusyProgress {
+interface BusyProgress {
   /** Its outcome is still to come. */
   readonly isRecovering: boolean;
   readonly told: readonly News[];
 }
 
+/** What the caption describes after a stop, and what has been played by then. */
+export interface BusyState extends BusyProgress {
+  readonly topic: 'routine' | 'outcome' | Milestone;
+}
+
+export const ROUTINE_STATE: BusyState = { topic: 'routine', isRecovering: false, told: [] };
+
 /** The next stop after the cursor. If the run rests already, that is at the cursor. */
 export function findBusyStop(branch: Branch, progress: BusyProgress): BusyStop {
-  // The retries and elections that lead to a long catch-up would delay it, so they are left to the outcome.
   const seeksCatchUp = progress.isRecovering && awaitsLongCatchUp(branch);
   let first: BusyStop | undefined;
+  let election: MilestonePart | undefined;
   for (const stop of listBusyStops(branch, progress)) {
     first ??= stop;
     if (!seeksCatchUp || stop.kind !== 'news') break;
-    if (hasPart(stop.milestone, 'catchUp')) return stop;
+    // Stops of their own would delay a long catch-up, so its caption tells the election and no retry.
+    if (hasPart(stop.milestone, 'catchUp')) return election ? addElection(stop, election) : stop;
+    election = stop.milestone.parts.find(({ kind }) => kind === 'elected') ?? election;
   }
   return first as BusyStop;
 }
+
+function addElection(stop: NewsStop, election: MilestonePart): NewsStop {
+  const { milestone, news } = stop;
+  return {
+    ...stop,
+    milestone: { ...milestone, parts: [...milestone.parts, election] },
+    news: [...news, findNews(election, []) ?? 'election'],
+  };
+}
+
+/** @param snapshot the state at the stop */
+export function passStop(stop: BusyStop, progress: BusyProgress, snapshot: Snapshot): BusyState {
+  const { isRecovering, told } = progress;
+  if (stop.kind === 'fault') return { topic: stop.milestone, isRecovering: true, told: [] };
+  if (stop.kind === 'news')
+    return { topic: stop.milestone, isRecovering, told: [...told, ...stop.news] };
+  const isStuck = findIdleClient(snapshot.world) === undefined;
+  const hasOutcome = stop.kind === 'rest' && (isRecovering || isStuck);
+  return {
+    topic: hasOutcome ? 'outcome' : 'routine',
+    isRecovering: false,
+    // A server that is still behind gets another stop when it goes on.
+    told: told.filter((news) => !news.startsWith('catchUp')),
+  };
+}
+
+/** Whether Next phase and Previous halt there. A routine request is best seen when it has its answer. */
+export const isPhaseStop = (stop: BusyStop, { topic }: BusyState): boolean =>
+  topic !== 'routine' || stop.kind === 'answer';
 
 function* listBusyStops(branch: Branch, { isRecovering, told }: BusyProgress): Generator<BusyStop> {
   const cursor = cursorAt(branch, branch.eventIndex);
   const catchUps = listCatchUps(branch);
   let restsAt = cursor.eventIndex;
+  let stuckAt: number | null = null;
 
   function findUntold(part: MilestonePart): News | null {
     const news = (isRecovering ? findNews : findLateNews)(part, catchUps);
     return news !== null && !told.includes(news) ? news : null;
   }
 
-  const awaitsRequest = ({ step, milestone }: Stop): boolean =>
-    hasPart(milestone, 'answered') && cursor.eventAt(step.eventIndex + 1)?.type !== 'call';
-
   for (const stop of isRecovering ? getStops(cursor) : findCandidates(cursor)) {
     const { step, milestone } = stop;
     const { eventIndex } = step;
+    const wasStuck = eventIndex - 1 === stuckAt;
+    if (!milestone && findClusterObstacle(step.after)) stuckAt = eventIndex;
     if (eventIndex <= cursor.eventIndex) continue;
     const news = toNewsStop(stop, findUntold);
     // A routine collection is no reason to play on (`rest.ts`).
     if (!news && isCollectionStop(stop)) continue;
     const action = milestone && toActionStop(milestone);
-    // In a recorded run, the outcome was read just before the next request.
-    if (action?.kind === 'routine' && isRecovering)
-      yield { kind: 'rest', eventIndex: eventIndex - 1 };
+    // In a recorded run, the outcome was read just before the next request, or before the repair that it waited for.
+    const followsOutcome = action?.kind === 'request' || (action !== null && wasStuck);
+    if (isRecovering && followsOutcome) yield { kind: 'rest', eventIndex: eventIndex - 1 };
     else if (action) yield action;
     else if (news) yield news;
-    else if (!isRecovering && awaitsRequest(stop)) yield { kind: 'routine', eventIndex };
+    else if (!isRecovering && hasPart(milestone, 'answered')) yield { kind: 'answer', eventIndex };
     restsAt = eventIndex;
     // A script may wait for ever.
     if (!milestone && !cursor.isScriptOver(eventIndex, step.after)) break;
@@ -98,7 +144,7 @@ export function toActionStop(milestone: Milestone): BusyStop | null {
     parts: [main],
   } = milestone;
   if (main?.kind !== 'action' && main?.kind !== 'violation') return null;
-  if (isClientCall(main.step)) return { kind: 'routine', eventIndex };
+  if (isClientCall(main.step)) return { kind: 'request', eventIndex };
   // A setting has no outcome to wait for.
   const isSetting = ['weather', 'rules'].includes(main.step.event.type);
   return isSetting

@@ -14,6 +14,7 @@ import type { BranchStep } from '../history/branch';
 import { getNotableKind } from '../history/visibleChanges';
 import { listConnected } from '../snapshot/connectedServers';
 import { isMissing, type Lag, listLags, listMissingSlots } from '../snapshot/missingSlots';
+import { getLeaders } from '../snapshot/requestOutlook';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 type Parts = readonly MilestonePart[];
@@ -51,6 +52,8 @@ interface OpenFold {
   lags: readonly Lag[];
   /** When a server last learned one of the slots. */
   advancedAt: Micros;
+  /** A stop in the middle would hold up the catch-up, so an election is told at its end. */
+  election: MilestonePart | undefined;
 }
 
 interface FoldedCatchUp {
@@ -97,22 +100,39 @@ export function createCatchUpFolder(): (
     if (isInterrupted) return { parts, isCatchingUp: false };
     if (current) {
       advance(current, group);
-      return { parts: [], isCatchingUp: true };
+      const election = findElection(parts) ?? current.election;
+      current.election = election;
+      const isComplete = countMissing(current.lags) === 0;
+      return { parts: isComplete && election ? [election] : [], isCatchingUp: true };
     }
 
     for (const part of parts.filter(mayBeginCatchUp)) {
       if (hasStalled && part.kind !== 'catchUp') continue;
       const lags = listLongLags(first.before, part.step.outcome.node as Address);
       if (lags.length === 0) continue;
-      current = { lags, firstEvent: first.eventIndex, advancedAt: first.event.at };
+      current = {
+        lags,
+        firstEvent: first.eventIndex,
+        advancedAt: first.event.at,
+        election: undefined,
+      };
       const fold = { kind: 'catchUp', lags } as const;
-      const opening: Parts = hasSeenStart ? [{ ...part, kind: 'catchUp', fold }] : [];
+      const opening = { ...part, kind: 'catchUp', fold } as const;
+      const election = findElection(parts);
+      const told = election ? [opening, election] : [opening];
       advance(current, group);
-      return { parts: opening, isCatchingUp: true };
+      return { parts: hasSeenStart ? told : [], isCatchingUp: true };
     }
     return { parts, isCatchingUp: false };
   };
 }
+
+/** In PMMC, a candidate may be preempted as it is elected. */
+const findElection = (parts: Parts): MilestonePart | undefined =>
+  parts.findLast(
+    ({ kind, step: { after, outcome } }) =>
+      kind === 'elected' && getLeaders(after.world).includes(outcome.node ?? 0),
+  );
 
 const isStalled = ({ advancedAt }: OpenFold, step: BranchStep): boolean =>
   step.event.at - advancedAt > MAX_STALL;

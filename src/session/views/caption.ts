@@ -38,13 +38,6 @@ export function isScriptCaption(state: SessionState, record: CurrentBranchReader
   return playing || findLastChange(record, eventIndex) <= saidAt;
 }
 
-/** Whether Keep sending has nothing to tell but how the cluster stands. */
-export const playsRoutineRequest = ({
-  keepsSending,
-  player,
-  captionTopic,
-}: SessionState): boolean => keepsSending && player === 'autoplaying' && captionTopic === 'event';
-
 /**
  * The sentence above the sandbox's diagrams.
  * @param describesRoutine whether a heartbeat that the user has stepped to gets its own sentence
@@ -90,7 +83,7 @@ function describeTopic(
       describeOpenedRound(round, { ...state, records: record }),
       preferences.words,
     );
-  if (playsRoutineRequest(state))
+  if (captionTopic === 'routine')
     return renderPhrase(describeBusyCluster({ ...state, records: record }), preferences.words);
   if (captionTopic === 'newRun') return undefined;
   const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
@@ -99,7 +92,7 @@ function describeTopic(
     typeof captionTopic === 'object' ? describeFold(captionTopic, listCatchUps(state)) : undefined;
   if (fold) return fold;
   // Keep sending gives the outcome a stop of its own, and it must not cut short the caption before it.
-  const awaitsOutcome = state.keepsSending && state.playing && captionTopic !== 'outcome';
+  const awaitsOutcome = state.keepsSending && typeof captionTopic === 'object';
   const outcome = awaitsOutcome ? null : findOutcome(state, record);
   if (outcome) return renderPhrase(outcome, preferences.words);
   if (typeof captionTopic === 'object')

@@ -7,6 +7,7 @@ export function listNamedSlots(state: SessionState, records: BranchRecords): rea
   const { captionTopic, currentSlot, playing } = state;
   // At full speed no caption can be read, and explaining each frame would cost time.
   if (captionTopic === 'event' && playing) return [currentSlot];
+  if (captionTopic === 'routine') return [currentSlot];
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   // A `min` part has the first slot that is kept, and its caption names the last that is forgotten.
   const ofParts = parts.flatMap(({ kind, slot }) => {

@@ -23,7 +23,7 @@ import {
   findLastActiveRole,
   getForgettingRole,
 } from './actingRoles';
-import { isScriptCaption, playsRoutineRequest } from './caption';
+import { isScriptCaption } from './caption';
 import { findActor, getEventServer } from './eventServer';
 import { findOutcome } from './findOutcome';
 import type { ServerSlot } from './inspector';
@@ -112,14 +112,14 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   // A value is chosen by a majority, and not by the acceptor that happens to complete it.
   const isAboutServer = actor !== null && !isClerk(actor) && mainPart?.kind !== 'chosen';
   // These captions stay while one server after another acts.
-  const hasLastingCaption = state.playing && !mainPart && (state.keepsSending || isScripted);
+  const isRoutine = captionTopic === 'routine';
+  const hasLastingCaption =
+    isRoutine || (state.playing && !mainPart && (state.keepsSending || isScripted));
   const proposer = getFollowedProposer(snapshot, seq);
   const described = leader ?? (isAboutServer ? actor : proposer);
   const server = hasLastingCaption ? proposer : described;
   // A routine request of Keep sending is one stop, so all of its transitions count as just taken.
-  const stopStart = playsRoutineRequest(state)
-    ? getRequestedAt(state.trace, eventIndex)
-    : eventIndex;
+  const stopStart = isRoutine ? getRequestedAt(state.trace, eventIndex) : eventIndex;
   const subject = {
     server,
     seq,
@@ -138,7 +138,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   // An event that the user has stepped onto keeps its own code.
   const isNarrated = state.lesson.stepping === 'events' && isScripted;
   const isSteppedCode = captionTopic === 'event' && isAboutServer && !isNarrated;
-  const observer = isSteppedCode ? null : findMinObserver(state, records);
+  const observer = isSteppedCode || isRoutine ? null : findMinObserver(state, records);
   if (observer !== null)
     return { ...subject, server: observer, role: getForgettingRole(snapshot.protocol) };
   const { getApplyingRole } = getPresenter(snapshot.protocol);
@@ -171,6 +171,7 @@ function findPartEvent({ kind, step }: MilestonePart, records: CurrentBranchRead
 /** A poll or a heartbeat is described only if the user has stepped onto it. */
 function findDescribedEvent(state: SessionState, records: CurrentBranchReader): number | null {
   const { captionTopic, eventIndex, playing, player } = state;
+  if (captionTopic === 'routine') return findLastChange(records, eventIndex);
   if (captionTopic !== 'event') return null;
   if (playing || isAutoplayOn(player)) return findLastChange(records, eventIndex);
   // Once the run rests, its outcome stays in the caption while the last polls pass.

@@ -39,6 +39,11 @@ const hasMissed = (run, server, count) =>
     .map(({ index }) => listUnlearned(run.record.snapshotAt(index), server).length)
     .some((missed) => (count ? missed === Number(count) : missed > 0));
 
+const wasElected = (run, server) =>
+  run.trace.notables.some(
+    (one) => one.kind === 'lead' && one.server === server && one.eventIndex > run.last.index,
+  );
+
 /** What a clause says of each server that it begins with. */
 const SERVER_CLAIMS = [
   ['(?:is|are) down', (run, server) => !isUp(run, server)],
@@ -54,6 +59,7 @@ const SERVER_CLAIMS = [
   ['(?:is|are) holding up garbage collection', holdsUpCollection],
   ['(?:is|are) still behind the others', (run, server) => listUnlearned(run, server).length > 0],
   ['catch(?:es)? up on the (?:(\\d+) )?\\w+ that (?:it|they) missed', hasMissed],
+  ['is elected leader', wasElected],
 ];
 
 const CLUSTER_CLAIMS = {
@@ -77,5 +83,6 @@ function isTrue(clause, run) {
 export const findFalseLastingClauses = (caption, run) =>
   caption
     .slice(0, -1)
+    .replace(/^(S\d) is elected leader and/, '$1 is elected leader, and $1')
     .split(/\. |, (?:and|but) /)
     .filter((clause) => !isTrue(clause, run));

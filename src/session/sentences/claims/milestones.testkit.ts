@@ -7,6 +7,7 @@ import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { formatAddress } from '../../../sim/address';
 import { getHighestSlot, getLogCell } from '../../snapshot/logCells';
 import { getLogProgress } from '../../snapshot/logMarkers';
+import { findFalseLastingClauses } from './busy.testkit';
 import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 
@@ -331,6 +332,7 @@ export function findFalseMilestoneSentences(caption, { parts }, observed) {
     parts,
     sent: observed.messages.filter((one) => events.includes(one.sentEventIndex)),
   };
+  if (/that (it|they) missed/.test(caption)) return findFalseLastingClauses(caption, run);
   if (observed.record.narrationAt(events[0]).headline.includes(caption)) return [];
   return splitSentence(caption.slice(0, -1)).filter((clause) => !isTrueClause(run, clause));
 }

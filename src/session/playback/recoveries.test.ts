@@ -1,0 +1,145 @@
+import { describe, expect, test } from 'vitest';
+import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { findConnectedLeader } from '../facts/busyRunQueries';
+import { listCatchUps } from '../facts/catchUps';
+import { layOut } from '../facts/clicks.testkit';
+import { openBusySandbox } from './busySandbox.testkit';
+
+const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
+  ['proposer', 'follower'].flatMap((victim) =>
+    [1, 3].flatMap((clerks) => [2, 6].map((missed) => ({ fault, victim, clerks, missed }))),
+  ),
+);
+
+/** The fast tier has only the first outage. */
+function testOutages(title, check) {
+  for (const [index, outage] of OUTAGES.entries()) {
+    const { fault, victim, clerks, missed } = outage;
+    const name = `${title}: a ${victim}’s ${fault}, ${clerks} × ${missed} requests`;
+    test(name, { tags: index > 0 ? ['slow'] : [] }, () => check(outage));
+  }
+}
+
+const getLeader = ({ state }) => findConnectedLeader(state().snapshot);
+
+/** Breaks a server while accepts are in flight, and returns its repair. */
+function beginOutage(sandbox, { fault, victim }) {
+  sandbox.playRequests(2);
+  const accept = sandbox.awaitMessage('accept');
+  const { from } = sandbox.state().trace.messages[accept - 1];
+  const node = victim === 'proposer' ? from : (from % 3) + 1;
+  const others = [1, 2, 3].filter((one) => one !== node);
+  const isCrash = fault === 'crash';
+  sandbox.act(isCrash ? { type: 'crash', node } : { type: 'partition', groups: [[node], others] });
+  return isCrash ? { type: 'restart', node } : { type: 'heal' };
+}
+
+/** The texts of the columns and notes that have found room. */
+function readPicture({ state, session }) {
+  const { captionTopic } = state();
+  const milestone = typeof captionTopic === 'object' ? captionTopic : undefined;
+  const { model, columns } = layOut(
+    buildFocusedTimeline(
+      { ...state(), records: session.record, vocabulary: 'papers' },
+      { ...ROUND_OPTIONS, isBusy: true, milestone },
+    ),
+    state(),
+  );
+  const headings = (columns?.columns ?? []).map(({ column }) => column.heading);
+  return [...model.notes.map(({ lines }) => lines), ...headings].map(getText).join();
+}
+
+/** The captions up to the next outcome. */
+function playRecovery(sandbox, onChange = () => {}) {
+  const { state, caption, playUntil } = sandbox;
+  const captions = [caption()];
+  let seenAt = state().eventIndex;
+  playUntil(
+    () => state().captionTopic === 'outcome',
+    () => {
+      const isNewCaption = caption() !== captions.at(-1);
+      if (isNewCaption) captions.push(caption());
+      if (isNewCaption || state().eventIndex !== seenAt) onChange();
+      seenAt = state().eventIndex;
+    },
+  );
+  return captions;
+}
+
+describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) => {
+  testOutages('tells its election and its catch-up, and draws the latter', (outage) => {
+    const { clerks, missed } = outage;
+    const sandbox = openBusySandbox({ protocol, clerks });
+    const { state, caption } = sandbox;
+    const repair = beginOutage(sandbox, outage);
+    expect(playRecovery(sandbox).at(-1)).not.toMatch(/(instance|slot) 0\b/);
+    sandbox.playRequests(missed * clerks);
+    const leader = getLeader(sandbox);
+    sandbox.act(repair);
+    const undrawn = new Set();
+    const captions = playRecovery(sandbox, () => {
+      const hasBegun = listCatchUps(state()).some(({ decisions }) => decisions.length > 0);
+      const isTold = hasBegun && /catch(es)? up|caught up/.test(caption());
+      if (isTold && !/catch|caught|proposed again/.test(readPicture(sandbox)))
+        undrawn.add(caption());
+    });
+    const [{ server, missed: slots }] = listCatchUps(state());
+    const told = captions.join('\n');
+    expect(told).toMatch(new RegExp(`catches up on the ${slots.length} \\w+ that it missed`));
+    expect(captions.at(-1), told).toContain(`S${server} caught up`);
+    if (getLeader(sandbox) !== leader)
+      expect(told).toMatch(new RegExp(`S${getLeader(sandbox)} (is elected|took over|won a new)`));
+    expect([...undrawn].join()).toBe('');
+  });
+
+  testOutages('has the same stops by Play, Next phase and Previous', (outage) => {
+    const { clerks, missed } = outage;
+    const [played, stepped] = [0, 1].map(() => openBusySandbox({ protocol, clerks }));
+    const { playback } = stepped.session;
+    const getPlace = () => ({ at: stepped.state().eventIndex, caption: stepped.caption() });
+    const [repair] = [played, stepped].map((sandbox) => beginOutage(sandbox, outage));
+    for (const sandbox of [played, stepped]) {
+      sandbox.playRequests(missed * clerks);
+      sandbox.act(repair);
+    }
+    const wanted = played.calls().length + 3 * clerks;
+    const captions = played.listCaptions(3 * clerks);
+    const places = [getPlace()];
+    while (stepped.calls().length < wanted) {
+      expect(playback.nextPhase()).toBe(true);
+      places.push(getPlace());
+    }
+    // Between two stops, Play also shows how the cluster stands while a request begins.
+    const isNews = (caption) => !caption.startsWith('All servers are up');
+    const steppedCaptions = places.map(({ caption }) => caption);
+    expect(steppedCaptions.slice(0, -1).filter(isNews)).toEqual(captions.filter(isNews));
+    for (const place of places.toReversed().slice(1)) {
+      playback.previousPhase();
+      expect(getPlace()).toEqual(place);
+    }
+    for (const place of places.slice(1)) {
+      playback.nextPhase();
+      expect(getPlace()).toEqual(place);
+    }
+  });
+
+  test('ends Next phase without a majority, and goes on after the repair', () => {
+    const { session, caption, calls, act } = openBusySandbox({ protocol });
+    const { playback } = session;
+    playback.pause();
+    act({ type: 'crash', node: 1 });
+    act({ type: 'crash', node: 2 });
+    for (let press = 0; playback.nextPhase(); press++) expect(press).toBeLessThan(5);
+    const outcome = caption();
+    expect(outcome).toContain('C1 is still waiting');
+    act({ type: 'restart', node: 2 });
+    playback.previousPhase();
+    expect(caption()).toBe(outcome);
+    for (let press = 0; calls().length < 2; press++) {
+      expect(press).toBeLessThan(12);
+      expect(playback.nextPhase()).toBe(true);
+    }
+  });
+});
