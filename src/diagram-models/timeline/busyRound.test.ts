@@ -53,6 +53,40 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
     expect(String(names)).not.toContain('chosen');
   });
 
+  for (const clerks of [1, 2])
+    test(`keeps any dropped message in view until its outcome, with ${clerks} clients`, {
+      tags: ['slow'],
+    }, () => {
+      function playTo(frameCount) {
+        const sandbox = openBusySandbox({ protocol, clerks });
+        sandbox.playRequests(2);
+        sandbox.frames(frameCount);
+        return sandbox;
+      }
+      const seen = new Set();
+      const vanished = new Set();
+      for (let frameCount = 0; frameCount < 10; frameCount++)
+        for (const { id, message, from, to } of playTo(frameCount).state().snapshot.world.wires) {
+          if (seen.has(id)) continue;
+          seen.add(id);
+          const sandbox = playTo(frameCount);
+          const { state, act, playUntil } = sandbox;
+          act({ type: 'drop', wire: id });
+          playUntil(
+            () => state().captionTopic === 'outcome',
+            () => {
+              const { model, columns } = layOut(build(sandbox), state());
+              const marks = (columns?.columns ?? []).flatMap(({ column }) => column.marks);
+              const drawn = [...model.arrows, ...marks.flatMap((mark) => mark.message ?? [])];
+              if (drawn.every((one) => one.id !== id))
+                vanished.add(`${message.kind} from ${from} to ${to}, after ${frameCount} frames`);
+            },
+          );
+        }
+      expect(seen.size).toBeGreaterThan(8);
+      expect([...vanished].join('; ')).toBe('');
+    });
+
   test.each([2, 8])('shows a catch-up on %i requests beside its outcome', (missed) => {
     const sandbox = openBusySandbox({ protocol });
     const { state, act, playRequests, playUntil } = sandbox;

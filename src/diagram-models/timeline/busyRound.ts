@@ -1,6 +1,6 @@
 /* Keep sending stays on Messages, so a round also has to show what would otherwise get another picture. */
 
-import { extent } from 'd3-array';
+import { bisectRight, extent } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
 import { isRoutineMessage } from '../../cluster/presenters';
 import { isClerk } from '../../protocol-api/clerkCalls';
@@ -11,7 +11,11 @@ import { type CatchUp, isLongCatchUp, listCatchUps } from '../../session/facts/c
 import { getRequestedAt } from '../../session/facts/openRound';
 import type { RunSource } from '../../session/facts/recentEvents';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
-import type { DecisionEvent } from '../../session/history/slotTrace';
+import {
+  countSlotEvents,
+  type DecisionEvent,
+  type SlotEvent,
+} from '../../session/history/slotTrace';
 import { listConnected } from '../../session/snapshot/connectedServers';
 import { getMessageSlot } from '../../session/snapshot/messageTitles';
 import { findClusterObstacle } from '../../session/snapshot/obstacles';
@@ -22,6 +26,8 @@ import type { TimelineNote } from '../../ui/diagrams/timeline/model';
 export interface BusyRound {
   /** Nothing has happened since the latest request that a column would explain. */
   readonly isRoutine: boolean;
+  /** The user's drops since that request. */
+  readonly drops: readonly Drop[];
   /** The event that ended a request's futile attempts, which are then left to a column; otherwise 0. */
   readonly resumedAt: number;
   /** The arrows begin at this event, so that a long catch-up is a column from its first decision on; otherwise 0. */
@@ -38,6 +44,11 @@ export interface BusyRound {
   isStaleReply(message: TracedMessage): boolean;
   /** Several clients' requests to all servers would be a black smear, so one copy of each stands out. */
   isSpareCopy(message: TracedMessage): boolean;
+}
+
+interface Drop {
+  readonly id: number;
+  readonly eventIndex: number;
 }
 
 /** For each server. A note or a column has the rest of its catch-up. */
@@ -57,6 +68,7 @@ export function findBusyRound(source: RunSource): BusyRound {
   const mainReceiver = findConnectedLeader(snapshot) ?? listConnected(snapshot)[0];
   return {
     isRoutine,
+    drops: listDrops(source, requestedAt),
     resumedAt: findResumption(source, requestedAt),
     longCatchUpAt: Math.max(0, ...catchUps.map(findLongStart)),
     returnedAt: listCatchUps(source).find(({ since }) => since > requestedAt)?.since ?? 0,
@@ -81,6 +93,43 @@ export function findBusyRound(source: RunSource): BusyRound {
       return wasOpen && (isRoutine ? PHASES.includes(category) : category === 'accept');
     },
   };
+}
+
+function listDrops(
+  { trace, records, eventIndex }: RunSource,
+  requestedAt: number,
+): readonly Drop[] {
+  const { actions } = trace;
+  return actions
+    .slice(bisectRight(actions, requestedAt), bisectRight(actions, eventIndex))
+    .flatMap((at) => {
+      const event = records.eventAt(at);
+      return event?.type === 'drop' ? { id: event.wire, eventIndex: at } : [];
+    });
+}
+
+/**
+ * The first event of the arrows. After the user has dropped a message, followers may still learn the previous
+ * slot, and other clients' rounds go on. Neither may take the drop out of the picture.
+ * @param roundStart the first event that the round can claim for itself
+ */
+export function findBusyStart(
+  { trace: { slotEvents }, snapshot }: RunSource,
+  { drops, resumedAt, longCatchUpAt }: BusyRound,
+  roundStart: number,
+): number {
+  const hasOtherClients = snapshot.world.clerks.length > 1;
+  function isAside(event: SlotEvent): boolean {
+    const isLateDecision = event.kind === 'decision' && !event.isFirst;
+    const mayBeOtherClients = hasOtherClients && 'slot' in event;
+    return event.kind === 'quiet' || isLateDecision || mayBeOtherClients;
+  }
+  const drop = drops.find(({ eventIndex }) =>
+    slotEvents
+      .slice(countSlotEvents(slotEvents, eventIndex), countSlotEvents(slotEvents, roundStart - 1))
+      .every(isAside),
+  );
+  return Math.max(Math.min(roundStart, drop?.eventIndex ?? Infinity), resumedAt, longCatchUpAt);
 }
 
 const findLongStart = ({ missed, decisions }: CatchUp): number =>

@@ -129,7 +129,9 @@ export function buildFocusedTimeline(
   );
   const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
   const sends = strong.map(({ sentEventIndex }) => sentEventIndex);
-  const clicks = scripted ? [] : actions.map((action) => action.eventIndex);
+  // The explanation of another client's slot has none of the user's actions.
+  const drops = busy?.drops ?? [];
+  const clicks = scripted ? [] : [...actions, ...drops].map((action) => action.eventIndex);
   const focusStep = Math.min(...sends, ...clicks, stepped?.sentEventIndex ?? lastStep);
   // The wait before a timeout is part of what the timeout starts.
   const isTimeout = records.eventAt(focusStep)?.type === 'fire';
@@ -148,7 +150,7 @@ export function buildFocusedTimeline(
     : { held: [], released: [] };
   const carriers = busy?.carriers ?? [];
   // One label serves all the messages of a catch-up.
-  const late = [...released, ...carriers.slice(0, 1)];
+  const labelled = [...released, ...carriers.slice(0, 1), ...drops.map(({ id }) => id)];
   const timeline = {
     filter,
     lastStep,
@@ -160,7 +162,7 @@ export function buildFocusedTimeline(
       // What a script delivers is part of its point, even a routine message such as the grant of a lease.
       ...delivered,
       ...held,
-      ...released,
+      ...labelled,
       ...carriers,
       ...landmarks,
       ...focus.messages,
@@ -181,7 +183,7 @@ export function buildFocusedTimeline(
       // It causes nothing, and its arrow would cross all later requests.
       if (untouched.includes(id) && !filter.showsRoutine) return 'absent';
       if (isAboutMin && doneCarriers.has(id)) return 'pointed';
-      if (landmarks.has(id) || told.includes(id) || late.includes(id)) return 'evidence';
+      if (landmarks.has(id) || told.includes(id) || labelled.includes(id)) return 'evidence';
       if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.

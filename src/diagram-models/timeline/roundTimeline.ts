@@ -1,6 +1,7 @@
 import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getStanding } from '../../session/facts/busyRunQueries';
+import type { CatchUp } from '../../session/facts/catchUps';
 import { countRequests, findRoundStart } from '../../session/facts/openRound';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
 import { isUnscripted } from '../../session/history/slides';
@@ -23,7 +24,7 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
-import { type BusyRound, noteCatchUp, rankColumns } from './busyRound';
+import { type BusyRound, findBusyStart, noteCatchUp, rankColumns } from './busyRound';
 import { toColumnSource } from './columnTimeline';
 import { noteIgnoredRequest } from './ignoredRequest';
 import { getRoundPhases } from './roundPhases';
@@ -57,15 +58,13 @@ export function buildRoundTimeline(
   const { trace } = source;
   const { lastStep } = options;
   const seen = toColumnSource(goBackTo(source, lastStep));
-  const roundStart = Math.max(
-    findRoundStart(seen, slot),
-    busy?.resumedAt ?? 0,
-    busy?.longCatchUpAt ?? 0,
-  );
+  const ownStart = findRoundStart(seen, slot);
+  const roundStart = busy ? findBusyStart(seen, busy, ownStart) : ownStart;
   const start = Math.min(lastStep, Math.max(options.firstStep ?? 0, roundStart));
   function isInRound(traced: TracedMessage): boolean {
     const { id, message, sentEventIndex, from, endEventIndex } = traced;
     if (id === exempt || delayed.includes(id)) return true;
+    if (busy?.drops.some((drop) => drop.id === id && drop.eventIndex >= start)) return true;
     if (busy?.carriers.includes(id)) return sentEventIndex >= start;
     const isAboutRound = slot !== null && isMessageAboutSlot(message, slot);
     if (getMessageSlots(message) && !isAboutRound) return false;
@@ -102,7 +101,7 @@ export function buildRoundTimeline(
   function belongsToRound(event: SlotEvent): boolean {
     if (event.eventIndex < model.firstStep) return false;
     // The column has as many slots as the caption counts, even if one of them is the round's.
-    if (inColumns.some(({ decisions }) => decisions.some((one) => one === event))) return false;
+    if (inColumns.some((catchUp) => isPartOfCatchUp(event, catchUp))) return false;
     if (!('slot' in event) || event.slot === slot) return true;
     // In a column, this decision would stand before the repair that made it possible.
     const server = standing.servers[event.server - 1];
@@ -140,7 +139,10 @@ export function buildRoundTimeline(
   });
   /** Under the round's title, a delayed message would seem to belong to the round's slot. */
   function nameOtherSlot(arrow: TimelineArrow): TimelineArrow {
-    if (!delayed.includes(arrow.id) && !busy?.carriers.includes(arrow.id)) return arrow;
+    const isDropped = busy?.drops.some(({ id }) => id === arrow.id);
+    const mayBeOfOtherSlot =
+      isDropped || delayed.includes(arrow.id) || busy?.carriers.includes(arrow.id);
+    if (!mayBeOfOtherSlot) return arrow;
     const [own, last] =
       getMessageSlots((trace.messages[arrow.id - 1] as TracedMessage).message) ?? [];
     if (own === undefined || own === slot || own !== last) return arrow;
@@ -178,6 +180,9 @@ export function buildRoundTimeline(
     title: needsTitle ? `${seen.terms.position} ${slot}` : undefined,
   };
 }
+
+const isPartOfCatchUp = (event: SlotEvent, { server, missed }: CatchUp): boolean =>
+  event.kind === 'decision' && event.server === server && missed.includes(event.slot);
 
 export const isReplicasProposal = ({ message }: TracedMessage): boolean =>
   message.kind === 'propose';
