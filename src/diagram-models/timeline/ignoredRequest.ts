@@ -28,6 +28,12 @@ export function noteIgnoredRequest(
     .find((copies) => copies.every(isIgnored) && !hasUndrawnCopy(copies))
     ?.at(-1);
   if (!ignored) return [];
+  // Once the request has faded, the note would be read as the fate of the prepare that starts beside it.
+  const hasCampaignedSince = arrows.some(
+    ({ category, from, sent }) =>
+      category === 'prepare' && from === ignored.to && sent.step > ignored.end.step,
+  );
+  if (hasCampaignedSince && ignored.focus === 'past') return [];
   const lines = [[{ text: 'ignored:' }], [{ text: 'not the leader' }]];
   return [{ lane: ignored.to, at: ignored.end, lines, kinds: ['decision'], importance: 'normal' }];
 }

@@ -65,7 +65,7 @@ export function buildRoundTimeline(
     const { id, message, sentEventIndex, from, endEventIndex } = traced;
     if (id === exempt || delayed.includes(id)) return true;
     if (busy?.drops.some((drop) => drop.id === id && drop.eventIndex >= start)) return true;
-    if (busy?.carriers.includes(id)) return sentEventIndex >= start;
+    if (busy?.carriers.includes(id)) return (endEventIndex ?? Infinity) >= start;
     const isAboutRound = slot !== null && isMessageAboutSlot(message, slot);
     if (getMessageSlots(message) && !isAboutRound) return false;
     // The message that starts a round may have been sent before the last round closed.
