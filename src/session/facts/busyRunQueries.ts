@@ -1,6 +1,8 @@
 /* What the captions of Keep sending need to know about the cluster and its recent past. */
 
 import { bisectRight, greatest } from 'd3-array';
+import { getAcceptorsAt } from '../../cluster/members';
+import { getPromises, getServerDataAt } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
@@ -11,6 +13,7 @@ import {
   type SlotEvent,
 } from '../history/slotTrace';
 import { listConnected } from '../snapshot/connectedServers';
+import { getHighestSlot } from '../snapshot/logCells';
 import { getLeaders } from '../snapshot/requestOutlook';
 import type { RunSource } from './recentEvents';
 
@@ -21,6 +24,18 @@ export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
   const getBallot = (server: Address): Ballot | null =>
     snapshot.facts.campaigns[server - 1]?.ballot ?? null;
   return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
+}
+
+/** The connected acceptors that have missed the leader's election. They vote only in the ballot that they have promised. */
+export function listNonVoters(snapshot: Snapshot, leader: Address): readonly Address[] {
+  const { world, facts } = snapshot;
+  const ballot = facts.campaigns[leader - 1]?.ballot ?? null;
+  const connected = listConnected(snapshot);
+  return getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((server) => {
+    const data = getServerDataAt(world, server);
+    const promised = (data && getPromises(data)[0]?.[1]) ?? null;
+    return connected.includes(server) && compareBallots(promised, ballot) < 0;
+  });
 }
 
 export const getStanding = (

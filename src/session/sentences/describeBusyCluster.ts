@@ -8,6 +8,7 @@ import {
   findLastAction,
   getStanding,
   hasAbsentServer,
+  listNonVoters,
   losesMessages,
 } from '../facts/busyRunQueries';
 import { isInProgress, listCatchUps } from '../facts/catchUps';
@@ -73,6 +74,11 @@ function describeProgress(source: RunSource): PhraseOrString {
   if (losesMessages(snapshot)) return 'A request may need several tries';
   const leader = findConnectedLeader(snapshot);
   const leads = leader === undefined ? null : `${formatAddress(leader)} leads`;
+  const nonVoters = leader === undefined ? [] : listNonVoters(snapshot, leader);
+  if (nonVoters.length > 0) {
+    const verb = nonVoters.length === 1 ? 'rejects' : 'reject';
+    return `${leads}, but ${formatServers(nonVoters)} never promised its ballot and so ${verb} its accepts`;
+  }
   if (!hasAbsentServer(snapshot)) {
     const invitation = 'Try crashing a server or dropping a message';
     return leads ? `${leads}. ${invitation}` : invitation;

@@ -1,7 +1,8 @@
 // Checks the sentences that last through a request of Keep sending, or through a long catch-up, against the raw run.
 
 import { range } from 'd3-array';
-import { getFirstRetainedSlot, isLeading } from '../../../cluster/serverQueries';
+import { getFirstRetainedSlot, getPromises, isLeading } from '../../../cluster/serverQueries';
+import { compareBallots } from '../../../paxos/ballot';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 
 const toAddresses = (names) => names.match(/\d/g).map(Number);
@@ -44,6 +45,16 @@ const wasElected = (run, server) =>
     (one) => one.kind === 'lead' && one.server === server && one.eventIndex > run.last.index,
   );
 
+function hasNotPromisedLeader(run, server) {
+  const [[, promised = null] = []] = getPromises(run.world.nodes[server - 1].state);
+  return listUp(run).some(
+    (one) =>
+      leads(run, one) &&
+      reachesMajority(run, one) &&
+      compareBallots(promised, run.facts.campaigns[one - 1].ballot) < 0,
+  );
+}
+
 /** What a clause says of each server that it begins with. */
 const SERVER_CLAIMS = [
   ['(?:is|are) down', (run, server) => !isUp(run, server)],
@@ -60,6 +71,7 @@ const SERVER_CLAIMS = [
   ['(?:is|are) still behind the others', (run, server) => listUnlearned(run, server).length > 0],
   ['catch(?:es)? up on the (?:(\\d+) )?\\w+ that (?:it|they) missed', hasMissed],
   ['is elected leader', wasElected],
+  ['never promised its ballot and so rejects? its accepts', hasNotPromisedLeader],
 ];
 
 const CLUSTER_CLAIMS = {
