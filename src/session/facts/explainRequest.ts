@@ -6,6 +6,7 @@ import type { Value } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import type { NotableEvent, TracedMessage } from '../history/runTrace';
+import { getStanding } from './busyRunQueries';
 import { getCause, type RecentEvents } from './recentEvents';
 import {
   getLatestBroadcast,
@@ -107,7 +108,7 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
   const own = choices.filter(({ value }) => value === request.value);
   const choice = least(own, ({ eventIndex }) => eventIndex) ?? null;
   const ownSlot = own.at(-1)?.slot ?? slots.at(-1) ?? null;
-  const hole = ownSlot === null ? undefined : findHole(recent, ownSlot, answer);
+  const hole = ownSlot === null ? undefined : findHole(recent, ownSlot, request);
   const slot = hole?.view.slots?.[0] ?? choice?.slot ?? ownSlot;
 
   const about = messages.filter(
@@ -231,13 +232,17 @@ function findRetry({ attempts, answer }: Request): RecentMessage | undefined {
 
 /** The first message for an earlier slot that had to be decided before a chosen one could be applied. */
 function findHole(
-  { snapshot, messages }: RecentEvents,
+  { snapshot, messages, trace }: RecentEvents,
   slot: number,
-  answer: RecentMessage | undefined,
+  { first, answer }: Request,
 ): RecentMessage | undefined {
   const [choice] = getSlotFacts(snapshot.facts, slot).chosen;
   if (!choice) return undefined;
   const { hasLeader } = getProtocol(snapshot.protocol);
+  // A new leader also proposes again in slots that were decided before the request began.
+  const { servers } = getStanding({ trace }, first.sentEventIndex);
+  const wasOpen = (earlier: number): boolean =>
+    servers.every(({ lastDecided, holes }) => earlier >= (holes?.[0] ?? lastDecided + 1));
   const filling = messages.filter(
     ({ id, from, sentAt, view: { category, slots } }) =>
       (category === 'prepare' || category === 'accept') &&
@@ -245,7 +250,7 @@ function findHole(
       slots[0] < slot &&
       sentAt > choice.at &&
       id < (answer?.id ?? Infinity) &&
-      (hasLeader || from === (answer?.from ?? choice.ballot.server)),
+      (hasLeader ? wasOpen(slots[0]) : from === (answer?.from ?? choice.ballot.server)),
   );
   return filling.find(({ view }) => view.slots?.[0] === filling.at(-1)?.view.slots?.[0]);
 }

@@ -98,6 +98,22 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     expect(sandbox.state().playing).toBe(true);
   });
 
+  test('every caption is true, whenever a partition cuts off the proposer', {
+    tags: ['slow'],
+  }, () => {
+    for (let frameCount = 0; frameCount < 4 * FRAMES_PER_SECOND; frameCount += 10) {
+      const sandbox = openBusySandbox({ protocol }, 0.01);
+      const { play, act, complaints } = watch(sandbox);
+      play(1, frameCount);
+      const proposer = sandbox
+        .state()
+        .trace.slotEvents.find(({ kind }) => kind === 'proposal').server;
+      act({ type: 'partition', groups: [[proposer], [1, 2, 3].filter((one) => one !== proposer)] });
+      play(1);
+      expect([...complaints]).toEqual([]);
+    }
+  });
+
   test('a harmless drop takes ten seconds at most, and a proposer’s crash thirty', () => {
     const { state, act, awaitMessage, playRequests } = openBusySandbox({ protocol }, 0.01);
     act({ type: 'drop', wire: awaitMessage('accept') });
@@ -122,3 +138,27 @@ test.each(['basic', 'pmmc'])(
     expect(caption()).toMatch(/^Rule broken: S1 (forgot|went back)/);
   },
 );
+
+test('in PMMC, a lost majority ends with an election, and who has missed that is said not to vote', () => {
+  const sandbox = openBusySandbox({ protocol: 'pmmc' });
+  const { state, caption, act, awaitMessage, playRequests, playUntil } = sandbox;
+  function restart(node) {
+    act({ type: 'restart', node });
+    playUntil(() => state().captionTopic === 'outcome');
+    expect(findFalsehoods(sandbox)).toEqual([]);
+    return caption();
+  }
+  playRequests(2);
+  awaitMessage('accept');
+  act({ type: 'crash', node: 3 });
+  act({ type: 'crash', node: 2 });
+  playUntil(() => !state().playing);
+  const resumption = restart(2);
+  expect(resumption).toContain('c=3');
+  expect(resumption).not.toMatch(/caught up|b=2/);
+  playRequests(5);
+  expect(restart(3)).not.toContain('still trying');
+  playRequests(2);
+  expect(caption()).toContain('S2 leads, but S3 never promised its ballot');
+  expect(findFalsehoods(sandbox)).toEqual([]);
+});

@@ -13,7 +13,9 @@ import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
+import { isLinkCut } from '../../sim/links';
 import { findPastAdoption } from '../facts/adoptionFacts';
+import { getStanding } from '../facts/busyRunQueries';
 import { listCatchUps } from '../facts/catchUps';
 import type { RequestRoute } from '../facts/explainRequest';
 import type { RunExplanation } from '../facts/explainRun';
@@ -94,7 +96,8 @@ const hasCaughtUpAfterLastAction = (source: OutcomeSource): boolean =>
 export function findRecoveries(source: OutcomeSource): readonly Consequence[] {
   const action = source.actions.at(-1);
   if (!action) return [];
-  const recovery = isRepair(action) ? describeCatchUp(source) : describeTakeover(source);
+  const catchUp = isRepair(action) ? describeCatchUp(source) : undefined;
+  const recovery = catchUp ?? describeTakeover(source);
   return recovery && recovery.at > action.eventIndex ? [recovery] : [];
 }
 
@@ -230,11 +233,17 @@ function describeStepDown({ notables, actions, records, snapshot }: OutcomeSourc
 
 function describeCatchUp(source: OutcomeSource): Change {
   const { actions, snapshot } = source;
+  const isAction = (at: number): boolean => actions.some(({ eventIndex }) => eventIndex === at);
   // The explanation has only the recent decisions, which may all be those of the slower of two servers.
   const afterReturns = listCatchUps(source)
-    .filter(({ since }) => actions.some(({ eventIndex }) => eventIndex === since))
+    .filter(({ since }) => isAction(since))
     .flatMap(({ decisions }) => decisions);
-  const catchUp = [...source.catchUp, ...afterReturns];
+  // A value that was chosen, but that nobody had decided when the server came back, is news to all alike.
+  const { returns } = getStanding(source, source.eventIndex);
+  const hasMissedNothing = (server: Address): boolean =>
+    returns.some((one) => one.server === server && isAction(one.since) && one.missed.length === 0);
+  const others = source.catchUp.filter(({ server }) => !hasMissedNothing(server));
+  const catchUp = [...others, ...afterReturns];
   const last = greatest(catchUp, ({ eventIndex }) => eventIndex);
   if (!last) return undefined;
   const about = { at: last.eventIndex, isAside: true };
@@ -271,6 +280,7 @@ function describeWhyUndisturbed(
   const reason =
     (only && !other && describeHarmlessFault(only, request)) ||
     describeCrashedVoter(source, faults, request) ||
+    describeSplitMajority(source, request) ||
     (hitsBothPhases && describeTwoMajorities(source, request)) ||
     describeMajority(source, request, phase);
   if (!reason) return undefined;
@@ -320,6 +330,21 @@ function describeCrashedVoter(
   if (voters.length === 0) return null;
   const names = formatServers(voters.toSorted());
   return phrase`${voters.length === 1 ? `${names}’s vote` : phrase`the votes of ${names}`} still counted`;
+}
+
+/** Just after a partition, a majority with servers on both sides would read as a mistake. Their votes came before it. */
+function describeSplitMajority(
+  source: OutcomeSource,
+  request: RequestRoute,
+): PhraseOrString | null {
+  const { cuts } = source.snapshot.world;
+  const voters = findMajority(source, request, 'phase2') ?? [];
+  const isSplit = voters.some((from) => voters.some((to) => isLinkCut(cuts, from, to)));
+  const lastActionAt = source.actions.at(-1)?.eventIndex ?? 0;
+  const wasChosen = request.choice && request.choice.eventIndex < lastActionAt;
+  return isSplit && wasChosen
+    ? phrase`a majority had already accepted ${formatValue(request.value)}`
+    : null;
 }
 
 /** The servers whose replies completed the phase, or null if it is not complete. */

@@ -1,9 +1,9 @@
 import { max } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
-import { getMessageCategory } from '../../cluster/messages';
+import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
 import { isProposing } from '../../cluster/serverQueries';
 import type { Ballot } from '../../paxos/ballot';
-import { compareBallots } from '../../paxos/ballot';
+import { compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { phrase, toPhrase } from '../../paxos/phrase';
 import { formatServers, formatValue } from '../../paxos/ruleText';
@@ -160,7 +160,10 @@ function describeStillTrying({ trace, snapshot, requests: [last] }: OutcomeSourc
     leaders.length > 0 &&
     leaders.every((one) => compareBallots(getBallot(server), getBallot(one)) > 0) &&
     prepares.some(
-      ({ from, sentEventIndex }) => from === server && sentEventIndex > last.first.sentEventIndex,
+      ({ from, message, sentEventIndex }) =>
+        from === server &&
+        sentEventIndex > last.first.sentEventIndex &&
+        isSameBallot(getMessageBallot(message), getBallot(server)),
     );
   const isCutOff = (server: Address): boolean =>
     getCutOffServers(snapshot, [server]).length > 0 && prepares.some(({ from }) => from === server);

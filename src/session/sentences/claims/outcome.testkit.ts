@@ -55,6 +55,8 @@ const hasDone = (run, type, server) =>
   run.actions.some(({ event }) => event.type === type && event.node === server);
 const getDropped = (run) => run.messages.filter(({ fate }) => fate === 'dropped');
 const isUp = (run, server) => run.world.nodes[server - 1].status === 'up';
+const areSeparated = ({ world }, servers) =>
+  world.cuts.some(({ from, to }) => servers.includes(from) && servers.includes(to));
 const isMajority = (run, servers) => 2 * new Set(servers).size > run.world.nodes.length;
 const fired = (run, server, pattern) =>
   run.steps
@@ -473,6 +475,7 @@ const CONSEQUENCES = [
   [
     new RegExp(`^${SERVERS} were (?:still )?a majority(?: in \\w+ (\\d+))?$`),
     (run, names, slot) =>
+      !(run.last.event.type === 'partition' && areSeparated(run, toAddresses(names))) &&
       ['promise', 'accepted'].some((kind) => hasMajorityReplied(run, names, kind, slot)),
   ],
   [
