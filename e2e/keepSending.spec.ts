@@ -148,6 +148,26 @@ test('in Present it goes on through faults, offers a remedy, and can be paused',
   await scope.playUntil(scope.cell(/^S2, instance 4, decided/));
 });
 
+test('Next phase and Previous go through the stops that it plays', async ({ page }) => {
+  const scope = await openSandbox(page);
+  const next = scope.button('Next phase');
+  await scope.stopClock();
+  await getSwitch(page).click();
+  await next.click();
+  await scope.playUntil(scope.cell(/^S1, instance 0, decided/));
+  await expect(scope.narration).toHaveText(/All servers are up/);
+  await scope.lane('S3').press('Enter');
+  await scope.playUntil(scope.narration.getByText('S3 crashes'));
+  await next.click();
+  await scope.playUntil(scope.narration.getByText('S3 crashed'));
+  await next.click();
+  await scope.playUntil(scope.cell(/^S1, instance 1, decided/));
+  await expect(scope.narration).toHaveText(/S3 is down/);
+  await scope.button('Previous phase').click();
+  await scope.playUntil(scope.narration.getByText('S3 crashed'));
+  await expect(getSwitch(page)).toBeChecked();
+});
+
 test('a phone has the switch under Controls', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const scope = await openSandbox(page);
