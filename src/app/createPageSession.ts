@@ -220,6 +220,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     safety: createPageSafetyStore(layout),
     layout,
     explorer: options.explorer,
+    walker: options.walker,
     frames: options.frames,
   };
 

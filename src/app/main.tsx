@@ -23,7 +23,6 @@ import { createWorkerChecker } from '../page/trace/workerChecker';
 import { getFullPageHash, hasEmbedOption, wantsOfflineCopy } from '../page/url/embedOptions';
 import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/url/urlHash';
 import { createWorkerExplorer } from '../page/workerExplorer';
-import { createPairedExplorer } from '../panels/explore/pairedExplorer';
 import type { Explorer } from '../scenario/explore/types';
 import { fixedHistory, isolateStorage } from '../screens/presentation/embed/isolation';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
@@ -61,6 +60,7 @@ async function main(root: HTMLElement): Promise<void> {
     history: isEmbedded ? fixedHistory : browserHistory,
     frames: browserFrameScheduler,
     explorer: createExplorer(),
+    walker: navigator.hardwareConcurrency > 1 ? createExplorer() : undefined,
     checker: createWorkerChecker(createCheckerWorker),
     storage: browserPreferenceStorage,
     // A hidden window gets no animation frames.
@@ -95,8 +95,7 @@ async function main(root: HTMLElement): Promise<void> {
 }
 
 function createExplorer(): Explorer {
-  const one = () => createWorkerExplorer(createExplorerWorker, startBrowserTimer);
-  return navigator.hardwareConcurrency > 1 ? createPairedExplorer(one(), one()) : one();
+  return createWorkerExplorer(createExplorerWorker, startBrowserTimer);
 }
 
 const root = document.getElementById('root');

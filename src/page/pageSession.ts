@@ -34,6 +34,8 @@ export interface PageOptions extends SessionOptions {
   readonly history: BrowserHistory;
   /** Runs searches without blocking the page. */
   readonly explorer: Explorer;
+  /** Runs random walks beside a search, if there is a second core. */
+  readonly walker?: Explorer | undefined;
   readonly checker: TraceChecker;
   /** Saves which panels the user has hidden. */
   readonly layoutStorage?: LayoutStorage;
@@ -90,6 +92,7 @@ export interface PageSession extends DiagramSession {
   readonly sharing: SharingActions;
   readonly frames: SessionOptions['frames'];
   readonly explorer: Explorer;
+  readonly walker: Explorer | undefined;
   /**
    * The user's captions for the run. They are included in files and links, and survive a reload.
    */

@@ -5,13 +5,9 @@ import type { SteppingMode } from '../../session/history/slides';
 import type { Session } from '../../session/session';
 import { createTestSession } from '../../session/session.testkit';
 import { createLayoutStore, setMaximizedPanel } from '../layout';
-import {
-  MESSAGE_COMMANDS,
-  NETWORK_COMMANDS,
-  SELECT_COMMAND,
-  SERVER_COMMANDS,
-} from './clusterCommands';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import { getCommandKeys, type KeyBinding } from './command';
+import { NETWORK_COMMANDS } from './networkCommands';
 import { PAGE_COMMANDS } from './pageCommands';
 
 type Keyed = { readonly id: string; readonly keys?: KeyBinding; readonly yieldsToFocus?: true };

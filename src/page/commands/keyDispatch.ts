@@ -1,11 +1,6 @@
 import type { Session } from '../../session/session';
 import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
-import {
-  MESSAGE_COMMANDS,
-  NETWORK_COMMANDS,
-  SELECT_COMMAND,
-  SERVER_COMMANDS,
-} from './clusterCommands';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import {
   type Command,
   getCommandKeys,
@@ -15,6 +10,7 @@ import {
   normalizeKeyPress,
   withoutShift,
 } from './command';
+import { NETWORK_COMMANDS } from './networkCommands';
 import { PAGE_COMMANDS, type PageCommandContext } from './pageCommands';
 
 /** Prefers an exact match, so "Shift+m" wins over "m". */

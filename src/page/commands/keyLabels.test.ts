@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_PREFERENCES } from '../../session/state/preferences';
-import { MESSAGE_COMMANDS, NETWORK_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
+import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
 import { formatCommandTooltip } from './keyLabels';
+import { NETWORK_COMMANDS } from './networkCommands';
 import { getPageCommand, PAGE_COMMANDS } from './pageCommands';
 import { getAllShortcutGroups } from './shortcutHelp';
 

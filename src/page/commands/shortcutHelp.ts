@@ -1,13 +1,9 @@
 import type { SteppingMode } from '../../session/history/slides';
 import type { Preferences } from '../../session/state/preferences';
-import {
-  MESSAGE_COMMANDS,
-  NETWORK_COMMANDS,
-  SELECT_COMMAND,
-  SERVER_COMMANDS,
-} from './clusterCommands';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import type { Command } from './command';
 import { formatKey, getActiveKeys, type LabelledCommand } from './keyLabels';
+import { NETWORK_COMMANDS } from './networkCommands';
 import { PAGE_COMMANDS } from './pageCommands';
 import { PRESENTATION_COMMANDS } from './presentationCommands';
 

@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
-import { NETWORK_COMMANDS } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
 import { formatKey } from '../../page/commands/keyLabels';
+import { NETWORK_COMMANDS } from '../../page/commands/networkCommands';
 import { PanelMenu } from '../../page/components/Panel';
 import { useShortcutLookup } from '../../page/hooks/useCommand';
 import { usePageSession, useSession } from '../../page/hooks/useSession';

@@ -2,6 +2,7 @@ import type { PageSession } from '../../page/pageSession';
 import { findBug } from '../../scenario/bugCatalogue';
 import { getBugLessonId } from '../../scenario/bugLesson';
 import { createExploreController, type ExploreController } from './exploreController';
+import { createPairedExplorer } from './pairedExplorer';
 
 const controllers = new WeakMap<PageSession, ExploreController>();
 
@@ -10,7 +11,8 @@ export function getExploreController(session: PageSession): ExploreController {
   const known = controllers.get(session);
   if (known) return known;
   const { scenarios } = session;
-  const controller = createExploreController(session, session.explorer, {
+  const explorer = createPairedExplorer(session.explorer, session.walker);
+  const controller = createExploreController(session, explorer, {
     hasLesson: (protocol, rule) =>
       findBug(protocol, rule)?.breaks != null &&
       scenarios.catalogue.some((entry) => entry.id === getBugLessonId(protocol, rule)),

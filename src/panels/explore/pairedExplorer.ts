@@ -6,16 +6,17 @@ const WALKING_SECONDS = 10;
 /**
  * Runs random walks in `walker` on a second core while `searcher` does breadth-first search. Counts
  * and proofs come only from the searcher. The walker's run is used if the searcher hits a limit
- * without finding one.
+ * without finding one. Without a walker, the searcher works alone.
  */
-export function createPairedExplorer(searcher: Explorer, walker: Explorer): Explorer {
+export function createPairedExplorer(searcher: Explorer, walker: Explorer | undefined): Explorer {
+  if (!walker) return searcher;
   return {
     explore(request, listener) {
       let isWalking = false;
       let walked: SearchResult | null = null;
       walker.stop();
 
-      function walk(): void {
+      const walk = (): void => {
         isWalking = true;
         const bounds = { ...request.bounds, seconds: WALKING_SECONDS };
         walker.explore(
@@ -29,7 +30,7 @@ export function createPairedExplorer(searcher: Explorer, walker: Explorer): Expl
             failed() {},
           },
         );
-      }
+      };
 
       searcher.explore(request, {
         progress(progress) {

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { RichText } from '../../../page/components/RichText';
 import { useSessionPart } from '../../../page/hooks/useSession';
+import { createPairedExplorer } from '../../../panels/explore/pairedExplorer';
 import { SearchScope } from '../../../panels/explore/SearchScope';
 import { formatThousands } from '../../../paxos/ruleText';
 import type { Exercise } from '../../../scenario/exercise/exercise';
@@ -10,7 +11,9 @@ import type { SearchResult } from '../../../scenario/explore/types';
 
 /** Searches for the goal from the start of the exercise, and states the result with its bounds. */
 export function ExploreAnswer({ exercise }: { readonly exercise: Exercise }) {
-  const explorer = useSessionPart('explorer');
+  const searcher = useSessionPart('explorer');
+  const walker = useSessionPart('walker');
+  const explorer = useMemo(() => createPairedExplorer(searcher, walker), [searcher, walker]);
   const request = useMemo(() => createExploreRequest(exercise), [exercise]);
   const [states, setStates] = useState(0);
   const [outcome, setOutcome] = useState<SearchResult | string | null>(null);

@@ -1,0 +1,28 @@
+import type { Command } from './command';
+
+export const NETWORK_COMMANDS: readonly Command<null>[] = [
+  {
+    id: 'partition',
+    label: 'Partition…',
+    hint: 'Choose who can still talk to whom.',
+    keys: 'p',
+    isEnabled: ({ world }) => world.nodes.length > 1,
+    perform: (session) => session.openForm({ kind: 'partition' }),
+  },
+  {
+    id: 'heal',
+    label: 'Heal the network',
+    hint: 'Restores all links and deaf servers. Network conditions are unchanged.',
+    keys: 'l',
+    isEnabled: ({ world }) => world.cuts.length > 0 || world.nodes.some(({ deaf }) => deaf),
+    perform: (session) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
+  },
+  {
+    id: 'networkConditions',
+    label: 'Network conditions…',
+    hint: 'Delay, loss and duplication from now on.',
+    keys: 'w',
+    isEnabled: () => true,
+    perform: (session) => session.openForm({ kind: 'networkConditions' }),
+  },
+];
