@@ -87,7 +87,7 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
   return isToldAsLate ? all : [...all, { at: Infinity, text: release, isFinal: true }];
 }
 
-const hasCaughtUpAfterLastAction = (source: OutcomeSource): boolean =>
+export const hasCaughtUpAfterLastAction = (source: OutcomeSource): boolean =>
   listCatchUps(source).some(
     ({ since, until }) => since === source.actions.at(-1)?.eventIndex && until !== null,
   );

@@ -22,6 +22,7 @@ import {
   type Consequence,
   findConsequences,
   findRecoveries,
+  hasCaughtUpAfterLastAction,
   type OutcomeSource,
 } from './consequences';
 import { describeActions } from './describeActions';
@@ -108,6 +109,9 @@ function describeSlots(source: OutcomeSource): readonly Consequence[] {
   const learning = findLearningByProposing(source);
   if (learning) return [toConsequence(source, learning.fact, learning.eventIndex)];
   const facts = findSlotResults(source);
+  // Requests that merely overlapped a server's return would take the room of its election and its catch-up.
+  const areOrdinary = facts.every(({ kind }) => kind === 'decided' || kind === 'displaced');
+  if (areOrdinary && hasCaughtUpAfterLastAction(source)) return [];
   const results = facts.map((fact) => ({
     ...toConsequence(source, fact, source.eventIndex),
     isListed: true,
