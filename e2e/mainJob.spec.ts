@@ -19,6 +19,9 @@ async function stepUntil(user: Visitor, shown: Locator): Promise<void> {
   await expect(shown).toBeVisible();
 }
 
+const playUntilCaption = (user: Visitor, hasText: string | RegExp): Promise<void> =>
+  user.playUntil(user.narration.filter({ hasText }));
+
 const store = (user: Visitor, server: string, contents: string): Locator =>
   user.cell(new RegExp(`^${server}, key/value store: ${contents}$`));
 
@@ -34,12 +37,12 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await user.pointAtArrow(/^reply C1\.1/);
     await page.mouse.down();
     await page.mouse.up();
-    await user.playUntil(user.narration.filter({ hasText: 'without applying a+=x again' }));
+    await playUntilCaption(user, 'without applying a+=x again');
     await expect(user.onTimeline(/^reply C1\.1, S1 to C1, dropped/)).toBeVisible();
     for (const server of SERVERS) await expect(store(user, server, 'a: x')).toBeVisible();
 
     await user.button('Undo').click();
-    await user.playUntil(user.narration.filter({ hasText: 'a+=x is answered' }));
+    await playUntilCaption(user, 'a+=x is answered');
     await expect(user.onTimeline(/dropped/)).toHaveCount(0);
   });
 
@@ -153,21 +156,75 @@ test('a hole is made and filled by clicks on the log, presented and reloaded', {
 
 test('the README’s first minute works as written', async ({ page }) => {
   const user = await openSandbox(page);
-  const playUntilCaption = (hasText) => user.playUntil(user.narration.filter({ hasText }));
-  await user.send('Put', 'a=x ok');
+  const keepSending = page.getByRole('switch', { name: 'Keep sending' });
+  const readMin = async () => {
+    const label = await min(user, 'S1', '\\d+').getAttribute('aria-label');
+    return Number(/Min (\d+)/.exec(label)[1]);
+  };
 
-  await user.pointAtArrow(/^reply C1\.1/);
-  await page.mouse.down();
-  await page.mouse.up();
-  await playUntilCaption('without applying a=x again');
-  await user.button('Undo').click();
-  await playUntilCaption('a=x is answered');
+  await test.step('1. Send a request', () => user.send('Put', 'a=x ok'));
+
+  await test.step('2. Drop the reply, and undo that', async () => {
+    await user.pointAtArrow(/^reply C1\.1/);
+    await page.mouse.down();
+    await page.mouse.up();
+    await playUntilCaption(user, 'without applying a=x again');
+    await user.button('Undo').click();
+    await playUntilCaption(user, 'a=x is answered');
+  });
+
+  await test.step('3. Keep sending until an entry is forgotten', async () => {
+    await keepSending.click();
+    await user.playUntil(user.cell(/^S3, instance 0, forgotten/));
+  });
+
+  await test.step('4. Min stands still until S3 is restarted', async () => {
+    await user.lane('S3').click();
+    await user.playUntil(user.cell(/^S1, instance 5, decided/));
+    const heldMin = await readMin();
+    await user.playUntil(user.cell(/^S1, instance 7, decided/));
+    expect(await readMin()).toBe(heldMin);
+    await user.lane('S3', 'restart').click();
+    await user.playUntil(user.cell(/^S1, instance 7, forgotten/));
+  });
+
+  await test.step('5. Go back to an instance, and look inside a server', async () => {
+    await keepSending.click();
+    await page.getByRole('columnheader', { name: /^Instance 7\b/ }).click();
+    await playUntilCaption(user, 'was chosen in instance 7');
+    await user.button('Details').click();
+    await user.playUntil(user.panel('Inspector').getByRole('list', { name: /^Pseudo-code/ }));
+    const code = user.panel('Inspector').getByRole('list', { name: 'Pseudo-code of the acceptor' });
+    const lineThatRan = code.locator('[aria-current="step"]').first();
+    for (let press = 0; press < 30 && !(await lineThatRan.isVisible()); press++) {
+      await user.button('Step back').click();
+      await page.clock.fastForward(100);
+    }
+    await expect(lineThatRan).toBeVisible();
+    await expect(user.panel('State machines')).toContainText('instance 7');
+  });
+
+  await test.step('6. Make a hole', async () => {
+    await user.choose('Experiments', 'Make a hole');
+    await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
+  });
+
+  await test.step('7. Present the run', async () => {
+    await user.button('Present').click();
+    await user.playUntil(user.button('Next'));
+    await expect(user.lane('S1', 'restart')).toBeVisible();
+  });
+});
+
+test('a rival proposal, a hole and a crash are added to a finished Put', async ({ page }) => {
+  const user = await openSandbox(page);
+  await user.send('Put', 'a=x ok');
 
   const name = await user.button('S3 in the timeline: crash it').boundingBox();
   await page.mouse.click(name.x + name.width + 20, name.y + name.height / 2, { button: 'right' });
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await user.button('Propose').click();
-  await playUntilCaption(/pear was chosen in instance 0.*a=x lost and moved to instance 1/);
+  await playUntilCaption(user, /pear was chosen in instance 0.*a=x lost and moved to instance 1/);
   await expect(user.pictureChoice('Ballots')).toBeChecked();
   await expect(page.getByLabel('accept 1.S3, own pear, ★ chosen')).toHaveCount(1);
 
