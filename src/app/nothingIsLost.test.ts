@@ -181,8 +181,10 @@ async function useAtRandom(protocol, seed) {
 
 describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
   for (let seed = 0; seed < 12; seed++)
-    test(`random use loses no action: seed ${seed}`, { tags: seed < 1 ? [] : ['slow'] }, () =>
-      useAtRandom(protocol, seed),
+    test(
+      `random use loses no action: seed ${seed}`,
+      { tags: protocol === 'basic' && seed === 0 ? [] : ['slow'] },
+      () => useAtRandom(protocol, seed),
     );
 
   test.each(['sandbox', 'stage'])(

@@ -122,7 +122,7 @@ function checkOneRound(run, model) {
 describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
   for (const seed of range(10))
     test(`is drawn and told truly at every stop: seed ${seed}`, {
-      tags: seed < 1 ? [] : ['slow'],
+      tags: protocol === 'basic' && seed === 0 ? [] : ['slow'],
     }, () => {
       const pictures = new Map();
       const { state } = improvise(protocol, seed, (run) => {

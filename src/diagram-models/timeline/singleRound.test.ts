@@ -1,3 +1,4 @@
+import { cross } from 'd3-array';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { buildPicture, layOut, listClicks, openRun } from '../../session/facts/clicks.testkit';
@@ -127,9 +128,10 @@ function countCrossingArrows({ arrows, labels }) {
     .map(({ box }) => live.filter((other) => segmentCrossesBox(other, box)).length);
 }
 
-describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ protocol, peers }))))(
-  'a Put in $protocol with $peers servers, with any one message dropped',
-  ({ protocol, peers }) => {
+for (const [protocol, peers] of cross(PROTOCOL_NAMES, [3, 5]))
+  describe(`a Put in ${protocol} with ${peers} servers, with any one message dropped`, {
+    tags: protocol === 'basic' && peers === 3 ? [] : ['slow'],
+  }, () => {
     let layouts = [];
     beforeAll(() => {
       layouts = [{ protocol, peers }, ...listDrops(protocol, peers)].flatMap(playPut);
@@ -152,5 +154,4 @@ describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ prot
       expect(counts.length).toBeGreaterThan(peers);
       expect(Math.max(...counts)).toBeLessThanOrEqual(protocol === 'basic' ? 0 : 1);
     });
-  },
-);
+  });

@@ -125,7 +125,7 @@ test('the film starts over, unless that would take away what the visitor did', (
   expect(answered()).toBeGreaterThan(4);
 });
 
-test('in the film, each caption’s slots and values are drawn below it', () => {
+test('in the film, each caption’s slots and values are drawn below it', { tags: ['slow'] }, () => {
   const { run, sentence, state, playFilm } = start();
   const checked = new Set();
   playFilm(() => {
