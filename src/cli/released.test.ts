@@ -14,6 +14,7 @@ const fromEd311fb5 = (name: string): string => `fixtures/releases/ed311fb5/comma
 const from09795bbe = (name: string): string => `fixtures/releases/09795bbe/commands/${name}`;
 const from0d532ec0 = (name: string): string => `fixtures/releases/0d532ec0/commands/${name}`;
 const fromD9b1070a = (name: string): string => `fixtures/releases/d9b1070a/commands/${name}`;
+const fromDafb3ba7 = (name: string): string => `fixtures/releases/dafb3ba7/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -138,6 +139,9 @@ test.each([
   ]),
   ...Object.entries({ 'all-votes-wrong-pick': 1, 'first-leader': 0, 'new-acceptor': 3 }).map(
     ([name, status]) => ['check', fromD78ffbb9(name), [fromD78ffbb9(`${name}.jsonl`)], status],
+  ),
+  ...Object.entries({ 'early-vote-10': 0, 'negative-ballots-10': 3, 'only-cluster-10': 3 }).map(
+    ([name, status]) => ['check', fromDafb3ba7(name), [fromDafb3ba7(`${name}.jsonl`)], status],
   ),
   ...Object.entries({ 'own-names': 0, 'votes-name': 1, 'go-fields': 1, 'unmapped-field': 3 }).map(
     ([name, status]) => {

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+
 import { beforeEach, describe, expect, test } from 'vitest';
 import phaseKeys from '../../../fixtures/releases/0d532ec0/commands/slide-keys-8.json';
 import openedColumn from '../../../fixtures/releases/0d532ec0/opened-column.json';
@@ -13,6 +14,10 @@ import busyTab from '../../../fixtures/releases/d9b1070a/keep-sending-tab.json';
 import lesson8Links from '../../../fixtures/releases/d9b1070a/lesson-links.json';
 import foldedCharts from '../../../fixtures/releases/d9b1070a/local-storage.json';
 import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
+import byHandTab from '../../../fixtures/releases/dafb3ba7/by-hand-tab.json';
+import safetyInFront from '../../../fixtures/releases/dafb3ba7/local-storage.json';
+import tourPlace from '../../../fixtures/releases/dafb3ba7/tour-place.json';
+import visitTab from '../../../fixtures/releases/dafb3ba7/visit-tab.json';
 import laterItems from '../../../fixtures/releases/db9fe73e/items.json';
 import machineKeys from '../../../fixtures/releases/ed311fb5/commands/slide-keys-6.json';
 import undoHistory from '../../../fixtures/releases/ed311fb5/undo-history.json';
@@ -366,6 +371,22 @@ test('each Undo of d9b1070a goes back before an action of the user, past generat
   expect(state().undoable).toBe(0);
 });
 
+test('each Undo of dafb3ba7 takes back one delivery by hand', async () => {
+  const { session, state } = await reopenTab(byHandTab);
+  expect(state()).toMatchObject({ eventIndex: byHandTab.event, problem: null });
+  for (const event of byHandTab.eventAfterEachUndo) {
+    session.actions.undo();
+    expect(state().eventIndex).toBe(event);
+  }
+});
+
+test('a visit of dafb3ba7 keeps its way back to the latest event', async () => {
+  const { session, state } = await reopenTab(visitTab);
+  expect(state()).toMatchObject({ eventIndex: visitTab.event, problem: null });
+  session.visits.goBack();
+  expect(state().eventIndex).toBe(visitTab.eventAfterBackToTheLatest);
+});
+
 test.each(lesson8Links)('$hash opens the same point', async ({ hash, position }) => {
   const isEmbed = hash.startsWith('#embed');
   const page = await openLink(isEmbed ? getFullPageHash(hash) : hash);
@@ -483,6 +504,18 @@ describe('local storage', () => {
     await page.session.scenarios.openLesson(findPlaceToContinue());
     expect(page.state().scenarioId).toBe('course/08-how-done-travels');
     expect(page.session.order.getState().at).toBe(9);
+  });
+
+  test('from dafb3ba7 keeps its run, and the tab that Details opens', async () => {
+    const { session, state } = await openWithStorage('', safetyInFront.localStorage);
+    expect(state()).toMatchObject({ eventIndex: safetyInFront.event, problem: null });
+    expect(session.layout.getState().details.tab).toBe(safetyInFront.tabAfterDetails.toLowerCase());
+  });
+
+  test('from dafb3ba7 resumes the tour', async () => {
+    const { session, state } = await openWithStorage('', tourPlace.localStorage);
+    expect(state()).toMatchObject({ scenarioId: 'why-paxos/one-request', lesson: { slide: 1 } });
+    expect(session.order.getState().at).toBe(24);
   });
 
   test('opens the draft', async () => {

@@ -9,6 +9,8 @@ import from09795bbe from '../../../fixtures/releases/09795bbe/links.json';
 import pictureLinks from '../../../fixtures/releases/09795bbe/picture-links.json';
 import fromD9b1070a from '../../../fixtures/releases/d9b1070a/links.json';
 import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
+import detailsLinks from '../../../fixtures/releases/dafb3ba7/details-links.json';
+import fromDafb3ba7 from '../../../fixtures/releases/dafb3ba7/links.json';
 import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
@@ -27,6 +29,7 @@ const released = [
   ...from09795bbe,
   ...from0d532ec0,
   ...fromD9b1070a,
+  ...fromDafb3ba7,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
@@ -102,6 +105,14 @@ test.each(roundLinks)('a link keeps its round: $what', async ({ hash, picture, e
   expect(state()).toMatchObject({ eventIndex: event, currentSlot: slot, problem: null });
   expect(getShownPicture(state(), false)).toBe(picture.toLowerCase());
 });
+
+test.each(detailsLinks)(
+  'a link opens $tab, and the drawer $drawer',
+  async ({ hash, tab, drawer }) => {
+    const { session } = await openTestPage(hash.slice(1));
+    expect(session.layout.getState().details).toMatchObject({ tab: tab.toLowerCase(), drawer });
+  },
+);
 
 test.each(SESSIONS)('a session: $about', async ({ session, ...kept }) => {
   const lastSession = { load: () => session, save() {}, onIdle() {} };

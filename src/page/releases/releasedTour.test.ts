@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
-import tour from '../../../fixtures/releases/ed311fb5/tour.json';
+import { describe, expect, test } from 'vitest';
+import whyPaxos from '../../../fixtures/releases/dafb3ba7/tour.json';
+import tenMinutes from '../../../fixtures/releases/ed311fb5/tour.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { openEmbed } from '../../screens/presentation/embed/openEmbed';
@@ -22,22 +23,24 @@ const describeSlides = (page): string[] =>
     return describeSlide(page);
   });
 
-test('the tour keeps its slides and their numbers', async () => {
-  const page = await openLink(`#view=stage&scenario=${tour.id}&slide=1`);
-  expect(describeSlides(page)).toEqual(tour.slides);
-});
+describe.each([tenMinutes, whyPaxos])('$id', (tour) => {
+  test('the tour keeps its slides and their numbers', async () => {
+    const page = await openLink(`#view=stage&scenario=${tour.id}&slide=1`);
+    expect(describeSlides(page)).toEqual(tour.slides);
+  });
 
-test.each(tour.links)('a link opens $slide of the tour', async ({ hash, slide }) => {
-  const page = await openLink(hash);
-  const { at, slides } = page.session.order.getState();
-  expect(`Slide ${at + 1} of ${slides.length}`).toBe(slide);
-  expect([describeSlide(page), page.state().toast]).toEqual([tour.slides[at], null]);
-});
+  test.each(tour.links)('a link opens $slide of the tour', async ({ hash, slide }) => {
+    const page = await openLink(hash);
+    const { at, slides } = page.session.order.getState();
+    expect(`Slide ${at + 1} of ${slides.length}`).toBe(slide);
+    expect([describeSlide(page), page.state().toast]).toEqual([tour.slides[at], null]);
+  });
 
-test.each(tour.embeds)('$hash embeds the same slides', async ({ hash, slides }) => {
-  const page = await openLink(getFullPageHash(hash));
-  expect(await openEmbed(page.session, getSlidesOption(hash))).toBeNull();
-  const first = Number(/slides=(\d+)/.exec(hash)?.[1] ?? 1) - 1;
-  expect(describeSlide(page)).toBe(tour.slides[first]);
-  expect(describeSlides(page)).toEqual(tour.slides.slice(first, first + slides));
+  test.each(tour.embeds)('$hash embeds the same slides', async ({ hash, slides }) => {
+    const page = await openLink(getFullPageHash(hash));
+    expect(await openEmbed(page.session, getSlidesOption(hash))).toBeNull();
+    const first = Number(/slides=(\d+)/.exec(hash)?.[1] ?? 1) - 1;
+    expect(describeSlide(page)).toBe(tour.slides[first]);
+    expect(describeSlides(page)).toEqual(tour.slides.slice(first, first + slides));
+  });
 });
