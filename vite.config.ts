@@ -66,7 +66,10 @@ export default defineConfig(({ mode }) => ({
   worker: { format: 'es' },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{benchmarks,scripts}/**/*.test.ts'],
-    tags: [{ name: 'slow', description: 'Runs in npm run test:slow instead of npm test.' }],
+    tags: [
+      { name: 'slow', description: 'Runs in .ci/run and npm run test:slow, not in npm test.' },
+      { name: 'soak', description: 'A slow test that .ci/run leaves out.' },
+    ],
     environment: 'node',
     setupFiles: ['scripts/test/fixedSeed.ts', 'scripts/test/emptyStorage.ts'],
     // Modules hold no state that could leak between tests, and reloading them for every file takes

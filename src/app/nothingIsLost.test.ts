@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
+
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import released from '../../fixtures/releases/0aefccf7/links.json';
 import { keyedHash, randomIntBetween } from '../lib/random';
+import { scaleCount } from '../lib/scale.testkit';
 import { SANDBOX_CLICKS } from '../page/clicks/clickActions';
 import { getPageCommand } from '../page/commands/pageCommands';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
@@ -180,15 +182,14 @@ async function useAtRandom(protocol, seed) {
 }
 
 describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
-  for (let seed = 0; seed < 12; seed++)
-    test(
-      `random use loses no action: seed ${seed}`,
-      { tags: protocol === 'basic' && seed === 0 ? [] : ['slow'] },
-      () => useAtRandom(protocol, seed),
+  for (let seed = 0; seed < scaleCount(12); seed++)
+    test(`random use loses no action: seed ${seed}`, { tags: ['slow'] }, () =>
+      useAtRandom(protocol, seed),
     );
 
   test.each(['sandbox', 'stage'])(
     'a link to each stop shows its caption in the view %s',
+    { tags: ['slow'] },
     async (view) => {
       const sender = await openTestPage(`view=sandbox&protocol=${protocol}`);
       put(sender, 'x');
@@ -324,6 +325,7 @@ describe('during the replay of a saved run', () => {
 describe('after a reload, Back', () => {
   test.each(['#view=sandbox', '#view=sandbox&scenario=dslabs/d02-single-client'])(
     'from a lesson finds the run of %s with its actions',
+    { tags: ['slow'] },
     async (hash) => {
       let tab = await openUsedSandbox(hash);
       const shown = tab.shown();
@@ -354,7 +356,7 @@ describe('an undo history with gaps, as earlier releases saved it', () => {
     ['requests follow a what-if', ['put', 'accept', 'put', 'put', 'put']],
     ['a what-if has left a request behind', ['put', 'put', 'accept', 'put']],
     ['a what-if has made a drop again', ['put', 'accept', 'prepare', 'put', 'put']],
-  ])('is undone action by action if %s', async (_, steps) => {
+  ])('is undone action by action if %s', { tags: ['slow'] }, async (_, steps) => {
     let tab = await openTab('#view=sandbox');
     const wanted = [];
     for (const [i, step] of steps.entries()) {
@@ -424,7 +426,9 @@ test.each([
   expect(getActions(await reload(tab))).toHaveLength(wanted.lifetime === 'page' ? 0 : 1);
 });
 
-test('a lesson becomes the ordinary sandbox once the user acts, also after a reload', async () => {
+test('a lesson becomes the ordinary sandbox once the user acts, also after a reload', {
+  tags: ['slow'],
+}, async () => {
   let tab = await openTab('#view=stage&scenario=tour&slide=18');
   const getMode = () => [tab.state().lesson.stepping, tab.state().speed];
   const asLesson = getMode();

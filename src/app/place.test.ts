@@ -1,6 +1,8 @@
 // @vitest-environment happy-dom
+
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { sampleCases, scaleCount } from '../lib/scale.testkit';
 import { loadDraftSlides, updatePlaylist } from '../page/course/playlistEditing';
 import { findPlaylistToContinue } from '../page/course/playlistProgress';
 import { findWayToSlide } from '../page/course/wayBack';
@@ -65,7 +67,7 @@ describe('a shared link', () => {
     ...COURSE_LESSONS.map(({ id }) => `scenario=${id}`),
     ...PLAYLISTS.map((name) => `playlist=${name}`),
   ];
-  test.each(DECKS)('opens every slide of %s', { tags: ['slow'] }, async (deck) => {
+  test.each(sampleCases(DECKS))('opens every slide of %s', { tags: ['slow'] }, async (deck) => {
     const tab = await openTab(`#view=stage&${deck}`);
     for (const at of tab.session.order.getState().slides.keys()) {
       tab.session.lessonPlayer.goToSlide(at);
@@ -387,5 +389,5 @@ describe('whatever the user does, a reload shows the same place and no edit is l
       endOnFailure: true,
     });
   test('in a few walks', () => check(1));
-  test('in many walks', { tags: ['slow'] }, () => check(25));
+  test('in many walks', { tags: ['slow'] }, () => check(scaleCount(25)));
 });

@@ -7,6 +7,7 @@ import { EXERCISE, fixture, writeFolder } from './submissions/submissions.testki
 
 test.each([['scenario'], ['explore'], ['linearizable'], ['grade', EXERCISE]])(
   '%s expands wildcards in names of files and folders',
+  { tags: ['slow'] },
   async (command, ...before) => {
     const folder = writeFolder({ 'b/1.txt': '', 'a/2.txt': '', 'a/.3.txt': '', 'a/4.log': '' });
     const patterns = [join(folder, '?', '*.txt'), join(folder, '*', '4.log'), join(folder, '*.x')];
@@ -42,6 +43,7 @@ test.each([
 
 test.each(['check', 'watch'])(
   'without a build, %s names the tarball and its npm script, and reports no violation',
+  { tags: ['slow'] },
   (command) => {
     const checkout = writeFolder({ 'paxos.jsonl': '' });
     cpSync('bin', join(checkout, 'bin'), { recursive: true });

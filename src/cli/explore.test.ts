@@ -51,7 +51,7 @@ describe('npm run explore', () => {
     expect(status).toBe(0);
   });
 
-  test('reports what it did not explore', async () => {
+  test('reports what it did not explore', { tags: ['slow'] }, async () => {
     const { status, lines } = await explore(file('right'), '--states', '500');
     expect(lines[0]).toMatch(/^bounded .* by the number of states: no proof$/);
     expect(lines.slice(1, 4)).toEqual([

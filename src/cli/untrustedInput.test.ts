@@ -61,7 +61,7 @@ test.each([
   ['an unknown command', () => [RAW], {}],
   ['an unknown flag of watch', () => ['watch', `--${RAW}`], {}],
   ['a bad port', () => ['watch', join(folder, 'trace')], { PORT: RAW }],
-])('paxoscope escapes %s', (_name, args, env) => {
+])('paxoscope escapes %s', { tags: ['slow'] }, (_name, args, env) => {
   const { status, stderr } = spawnSync(process.execPath, ['bin/paxoscope.mjs', ...args()], {
     encoding: 'utf8',
     env: { ...process.env, ...env },

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount } from '../lib/scale.testkit';
 import { type ChromeTraceEvent, writeChromeTrace } from './chromeTrace';
 import { getFinalSnapshot, type RecordedRun } from './recordedRun';
 import {
@@ -76,7 +77,7 @@ test('the trace of any run is valid: slices nest, pairs are complete, arrows hav
       flows += events.filter(({ ph }) => ph === 's').length;
       away += events.filter(({ name }) => name === 'crashed' || name === 'paused').length;
     }),
-    { numRuns: 100 },
+    { numRuns: scaleCount(100) },
   );
   expect(slices).toBeGreaterThan(1_500);
   expect(flows).toBeGreaterThan(500);
@@ -118,9 +119,9 @@ test('a run with user actions stays valid wherever it is cut off', { tags: ['slo
       if (told < of) cut++;
       expect(objections(eventsIn(text))).toEqual([]);
     }),
-    { numRuns: 100 },
+    { numRuns: scaleCount(100) },
   );
-  expect(cut).toBeGreaterThan(20);
+  expect(cut).toBeGreaterThan(scaleCount(20));
 });
 
 test('overflow is dropped from the end, and the rest is valid', () => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount } from '../lib/scale.testkit';
 import { scenario } from '../scenario/cluster.testkit';
 import { formatAddress } from '../sim/address';
 import { iterateSteps, type RecordedRun } from './recordedRun';
@@ -31,9 +32,9 @@ test('the log of any run is valid for ShiViz', { tags: ['slow'] }, () => {
       expect(log.length).toBeGreaterThanOrEqual(atNodes + hosts.length);
       events += log.length;
     }),
-    { numRuns: 100 },
+    { numRuns: scaleCount(100) },
   );
-  expect(events).toBeGreaterThan(2_000);
+  expect(events).toBeGreaterThan(scaleCount(2_000));
 });
 
 /** Finds an event by its description. */
@@ -43,7 +44,7 @@ function eventOf(log: readonly LoggedEvent[], text: string): LoggedEvent {
   return found[0] as LoggedEvent;
 }
 
-test('every send is a cause of its receipt', () => {
+test('every send is a cause of its receipt', { tags: ['slow'] }, () => {
   let received = 0;
   fc.assert(
     fc.property(anyRun, (run) => {

@@ -1,8 +1,9 @@
 import { test } from 'vitest';
+import { scaleCount } from './scale.testkit';
 
 /**
  * Declares a test of generated cases in both tiers: the fast tier checks a thirtieth of `count`, and
- * the slow tier all of them.
+ * the slow tier as many as its scale allows.
  * @param check called with the number of cases to check
  */
 export function testCases(
@@ -10,7 +11,8 @@ export function testCases(
   count: number,
   check: (count: number) => void | Promise<void>,
 ): void {
-  const few = Math.ceil(count / 30);
-  test(`${title} (${few} of ${count} cases)`, () => check(few));
-  test(`${title} (all ${count} cases)`, { tags: ['slow'] }, () => check(count));
+  const few = Math.round(count / 30);
+  if (few > 0) test(`${title} (${few} of ${count} cases)`, () => check(few));
+  const many = scaleCount(count);
+  test(`${title} (${many} of ${count} cases)`, { tags: ['slow'] }, () => check(many));
 }

@@ -22,7 +22,7 @@ test('reads what JSON.parse reads', () => {
   expect(Object.keys(parseJson('{"__proto__":{"a":1}}') as object)).toEqual(['__proto__']);
 });
 
-test('rejects what JSON.parse rejects, and duplicate keys', () => {
+test('rejects what JSON.parse rejects, and duplicate keys', { tags: ['slow'] }, () => {
   const piece = fc.constantFrom(
     ...'{}[]:,"\\',
     '"a"',

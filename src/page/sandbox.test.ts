@@ -78,7 +78,7 @@ describe('the sandbox', () => {
 });
 
 describe.each(['basic', 'multi', 'pmmc'])('under %s, a request', (protocol) => {
-  test('plays until it is answered, also with a server down', async () => {
+  test('plays until it is answered, also with a server down', { tags: ['slow'] }, async () => {
     const { state, send, playOut, act } = await openSandbox(`protocol=${protocol}`);
     send('put');
     const seconds = [playOut()];

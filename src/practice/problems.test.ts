@@ -15,19 +15,23 @@ test.each([
   [3, 5],
   [4, 2],
   [5, 1],
-])('tables of %i acceptors mix yes and no evenly, never repeat and grow harder', (size, seeds) => {
-  for (const seed of range(seeds)) {
-    const tables = POSITIONS.map((position) => generateTable(size, seed, position));
-    const isYes = tables.map((table) => solve(table).impossibleBallot === null);
-    for (let start = 0; start + 4 <= SERIES_LENGTH; start += 4)
-      expect(isYes.slice(start, start + 4).filter(Boolean)).toHaveLength(2);
-    expect(new Set(tables.map((table) => getShape(table))).size).toBe(SERIES_LENGTH);
-    const needsHiddenVote = (table: VoteTable): boolean =>
-      solve(table).history.flatMap(({ voters }) => voters).length > getVotes(table).length;
-    expect(tables.slice(0, 3).some(needsHiddenVote)).toBe(false);
-    expect(tables.slice(6).some(needsHiddenVote)).toBe(true);
-  }
-});
+])(
+  'tables of %i acceptors mix yes and no evenly, never repeat and grow harder',
+  { tags: ['slow'] },
+  (size, seeds) => {
+    for (const seed of range(seeds)) {
+      const tables = POSITIONS.map((position) => generateTable(size, seed, position));
+      const isYes = tables.map((table) => solve(table).impossibleBallot === null);
+      for (let start = 0; start + 4 <= SERIES_LENGTH; start += 4)
+        expect(isYes.slice(start, start + 4).filter(Boolean)).toHaveLength(2);
+      expect(new Set(tables.map((table) => getShape(table))).size).toBe(SERIES_LENGTH);
+      const needsHiddenVote = (table: VoteTable): boolean =>
+        solve(table).history.flatMap(({ voters }) => voters).length > getVotes(table).length;
+      expect(tables.slice(0, 3).some(needsHiddenVote)).toBe(false);
+      expect(tables.slice(6).some(needsHiddenVote)).toBe(true);
+    }
+  },
+);
 
 test('the machines mark the next step', () => {
   const rights = (problem: Parameters<typeof markNextProblem>[0]): string[] =>

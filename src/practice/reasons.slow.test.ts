@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { scaleCount } from '../lib/scale.testkit';
 import { allTables, enumerate, highestOf, tables } from './histories.testkit';
 import { getLatestVotes, play, type Step } from './machines';
 import { searchMessages } from './messageSearch.testkit';
@@ -183,6 +184,6 @@ test('no reason holds for a table that the real machines reach', () => {
       const frames = play(size, steps);
       for (const frame of frames) expect(findProofs(getLatestVotes(size, [frame]))).toEqual([]);
     }),
-    { numRuns: 500 },
+    { numRuns: scaleCount(500) },
   );
 });

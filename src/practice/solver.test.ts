@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount } from '../lib/scale.testkit';
 import { renderPhrase } from '../paxos/phrase';
 import { type Answer, answerTable, describeChosen } from './answer';
 import { allTables, enumerate, highestOf, tables } from './histories.testkit';
@@ -15,7 +16,9 @@ const reachable = (tables: VoteTable[]): string[] =>
   tables.filter((table) => !answerTable(table).reason).map((table) => formatTable(table));
 
 describe('against a search of single messages', () => {
-  test('205 of the 343 tables with 3 acceptors, 3 ballots and 2 values can occur', () => {
+  test('205 of the 343 tables with 3 acceptors, 3 ballots and 2 values can occur', {
+    tags: ['slow'],
+  }, () => {
     const tables = allTables(3, 3, ['x', 'y']);
     expect([tables.length, reachable(tables).length]).toEqual([343, 205]);
     expect(new Set(reachable(tables))).toEqual(searchMessages(3, 3, ['x', 'y']));
@@ -25,10 +28,14 @@ describe('against a search of single messages', () => {
     [3, 4],
     [4, 3],
     [5, 2],
-  ])('%i acceptors, %i ballots', { tags: ['slow'], timeout: 300_000 }, ([size, ballots]) => {
-    const tables = allTables(size, ballots, ['x', 'y']);
-    expect(new Set(reachable(tables))).toEqual(searchMessages(size, ballots, ['x', 'y']));
-  });
+  ])(
+    '%i acceptors, %i ballots',
+    { tags: ['slow', 'soak'], timeout: 300_000 },
+    ([size, ballots]) => {
+      const tables = allTables(size, ballots, ['x', 'y']);
+      expect(new Set(reachable(tables))).toEqual(searchMessages(size, ballots, ['x', 'y']));
+    },
+  );
 });
 
 test.each([
@@ -97,7 +104,7 @@ function checkAgainstEnumeration(maxBallot: number, numRuns: number): void {
 describe('every history agrees with an enumeration of all histories', () => {
   test('up to ballot 5', () => checkAgainstEnumeration(5, 150));
   test('up to ballot 7', { tags: ['slow'], timeout: 300_000 }, () =>
-    checkAgainstEnumeration(7, 400),
+    checkAgainstEnumeration(7, scaleCount(400)),
   );
 });
 

@@ -4,6 +4,7 @@ import { canonicalizeFacts, getTimeAfterFacts } from '../check/canonicalFacts';
 import { getClusterProperties } from '../check/properties/all';
 import { KEY_VALUE_PROPERTIES } from '../check/properties/keyValue';
 import { type HistoryVariables, recordFacts } from '../check/recordFacts';
+import { scaleCount } from '../lib/scale.testkit';
 import type { SafetyProperty } from '../protocol-api/properties/property';
 import { type ClusterWorld, getServerState, type ObservedStep } from '../protocol-api/world';
 import { BASIC_BUGS } from '../protocols/basic';
@@ -112,7 +113,7 @@ function inRuns(protocol: 'basic' | 'multi', clerks: number, see: See) {
       steps += end.judged.steps;
       broken += end.violations.length;
     }),
-    { numRuns: 40 },
+    { numRuns: scaleCount(40) },
   );
   return { steps, broken };
 }
@@ -154,7 +155,7 @@ describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
       );
       expect(JSON.stringify(canonicalizeFacts(canonical))).toBe(JSON.stringify(canonical));
     });
-    expect(steps).toBeGreaterThan(1_500);
+    expect(steps).toBeGreaterThan(scaleCount(1_500));
   });
 
   test('a single-node property reads no other node, no message in flight and no time', () => {
@@ -169,7 +170,7 @@ describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
       const late = { ...alone, after: { ...alone.after, now: step.after.now } };
       expect(recordFacts(before.facts, late)).toEqual(facts);
     });
-    expect(steps).toBeGreaterThan(1_500);
+    expect(steps).toBeGreaterThan(scaleCount(1_500));
   });
 
   test('a step violates no property that it does not test', () => {

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getSlotFacts, type HistoryVariables } from '../check/recordFacts';
+import { scaleCount } from '../lib/scale.testkit';
 import { isSameBallot } from '../paxos/ballot';
 import type { ClusterEvent, ClusterMessage } from '../protocol-api/world';
 import { scenario } from './cluster.testkit';
@@ -100,7 +101,7 @@ test('40 random runs of nine servers with a late decision and some dropped messa
         walk.rest(turn.rest);
       }
     }),
-    { numRuns: 40 },
+    { numRuns: scaleCount(40) },
   );
   expect(Announcements.count).toBeGreaterThan(100);
 });

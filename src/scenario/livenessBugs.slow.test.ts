@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount } from '../lib/scale.testkit';
 import type { ClusterWorld } from '../protocol-api/world';
 import { getAvailableBugs } from './bugCatalogue';
 import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
@@ -28,7 +29,7 @@ const VERBS = [
 ];
 type Turn = RandomTurn<(typeof VERBS)[number]>;
 
-const RUNS = 40;
+const RUNS = scaleCount(40);
 
 const plan = fc.record({
   peers: fc.constantFrom(3, 3, 5),

@@ -67,7 +67,7 @@ test('garbage collection: an acceptor discards what replicas have performed', ()
   expect(play(['clearing'])).toEqual({ slots: WRITES + READS, pvalues: 0 });
 });
 
-test('a lease: reads take no slots', () => {
+test('a lease: reads take no slots', { tags: ['slow'] }, () => {
   expect(play([]).slots).toBe(WRITES + READS);
   expect(play(['lease']).slots).toBe(WRITES);
 });

@@ -1,15 +1,16 @@
 import { test } from 'vitest';
+import { scaleCount } from '../lib/scale.testkit';
 
 /**
- * Checks `count` seeds as two tests, one in each tier. No seed runs in both.
+ * Checks `count` seeds as two tests, one in each tier. No seed runs in both, and the slow ones are scaled.
  * @param check called with 0, 1, …: the offset from the scenario's own seed
- * @param fast how many of them run in the fast tier
+ * @param fast how many of them run in the fast tier. A sweep of under twenty seeds has long runs, and so none by default.
  */
 export function testSeeds(
   title: string,
   count: number,
   check: (offset: number) => void,
-  fast = Math.max(1, Math.floor(count / 10)),
+  fast = Math.floor(count / 20),
 ): void {
   const register = (from: number, to: number, tags: string[]) => {
     if (from >= to) return;
@@ -18,5 +19,5 @@ export function testSeeds(
     });
   };
   register(0, fast, []);
-  register(fast, count, ['slow']);
+  register(fast, fast + scaleCount(count - fast), ['slow']);
 }

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeItf } from '../export/itf/write';
 import { anyRun, createStartRun } from '../export/runs.testkit';
+import { scaleCount } from '../lib/scale.testkit';
 import { randomWalk, toItf } from './abstractPaxos.testkit';
 import { expectSingleTrace, importTraceText } from './logLines.testkit';
 import { checkImportedTrace } from './properties/checkTrace';
@@ -87,7 +88,7 @@ test('runs exported as ITF import without violations', { tags: ['slow'] }, () =>
       expect(judgement.violations).toEqual([]);
       chosen += judgement.chosen.length;
     }),
-    { numRuns: 60 },
+    { numRuns: scaleCount(60) },
   );
-  expect(chosen).toBeGreaterThan(20);
+  expect(chosen).toBeGreaterThan(scaleCount(20));
 });

@@ -211,6 +211,7 @@ describe.each([
 
 test.each(['decided-value-as-vote.jsonl', 'dslabs-lower-name-wins.log'])(
   '%s is truncated wherever its last line is cut',
+  { tags: ['slow'] },
   (name) => {
     const text = fixture(name).trimEnd();
     for (let end = text.lastIndexOf('\n') + 2; end < text.length; end++)

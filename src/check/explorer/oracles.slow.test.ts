@@ -70,7 +70,7 @@ describe('abstract Paxos with a growing set of messages', () => {
       [3, 3, 2],
       [185_369, 1_361_380, 25],
     ],
-  ])('acceptors, ballots, values %j', { tags: ['slow'] }, (size, expected) => {
+  ])('acceptors, ballots, values %j', { tags: ['soak'] }, (size, expected) => {
     expectExhausted(runModelSearch(sized(size)), expected);
   });
 
@@ -79,7 +79,7 @@ describe('abstract Paxos with a growing set of messages', () => {
     expect(result).toMatchObject({ verdict: 'exhausted', states: 443 });
   });
 
-  test('with symmetry, 3 acceptors, 3 ballots, 2 values', { tags: ['slow'] }, () => {
+  test('with symmetry, 3 acceptors, 3 ballots, 2 values', { tags: ['soak'] }, () => {
     const result = runModelSearch(sized([3, 3, 2], { isSymmetric: true }));
     expect(result).toMatchObject({ verdict: 'exhausted', states: 17_153 });
   });
@@ -141,7 +141,7 @@ describe('the Paxos register with ignored messages removed', () => {
     expect(result).toMatchObject({ verdict: 'exhausted', states });
   });
 
-  test('3 servers, 3 clients', { tags: ['slow'] }, () => {
+  test('3 servers, 3 clients', { tags: ['soak'] }, () => {
     const result = runSystemSearch(paxosRegisterWithIgnores(3, 3));
     expect(result).toMatchObject({ verdict: 'exhausted', states: 280_499 });
   });

@@ -54,7 +54,9 @@ describe('npm run linearizable', () => {
     expect(run).toEqual({ status, lines: [expect.stringMatching(line)], errors: '' });
   });
 
-  test('several files as JSON: one line each, and the highest status', async () => {
+  test('several files as JSON: one line each, and the highest status', {
+    tags: ['slow'],
+  }, async () => {
     const files = ['broken', 'hard', 'bad', 'good'].map(file);
     const { status, lines } = await linearizable('--json', ...files, '--seconds', '0.5');
     expect(status).toBe(3);

@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { getServerDataAt } from '../../cluster/serverQueries';
+import { scaleCount } from '../../lib/scale.testkit';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { formatValue } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -147,9 +148,9 @@ describe.each([
   ['multi', 30],
   ['pmmc', 30],
 ])('a contest in %s', (protocol, seeds) => {
-  for (const seed of range(seeds))
+  for (const seed of range(scaleCount(seeds)))
     test(`is drawn and told truly at every stop: seed ${seed}`, {
-      tags: seed < 1 ? [] : ['slow'],
+      tags: protocol === 'basic' && seed < 1 ? [] : ['slow'],
     }, () => {
       const slot = protocol === 'basic' ? 0 : 1;
       let wasChosen = false;
@@ -388,6 +389,7 @@ test('messages that arrive after the choice do not fold the column that chose', 
 
 test.each(['basic', 'multi', 'pmmc'])(
   'a server that was cut off learns the decision after the network is healed in %s',
+  { tags: ['slow'] },
   (protocol) => {
     const run = openRun({ protocol });
     run.call();
@@ -425,6 +427,7 @@ test('on a phone, panning reaches every column', () => {
 
 test.each(['multi', 'pmmc'])(
   'an accept that is rejected for want of a promise is not called lower in %s',
+  { tags: ['slow'] },
   (protocol) => {
     const run = openRun({ protocol, peers: 5 });
     run.call();

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { getMessageSlots } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { scaleCount } from '../../lib/scale.testkit';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { choosePicture } from '../../session/facts/choosePicture';
@@ -120,9 +121,9 @@ function checkOneRound(run, model) {
 }
 
 describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
-  for (const seed of range(10))
+  for (const seed of range(scaleCount(10)))
     test(`is drawn and told truly at every stop: seed ${seed}`, {
-      tags: protocol === 'basic' && seed === 0 ? [] : ['slow'],
+      tags: ['slow'],
     }, () => {
       const pictures = new Map();
       const { state } = improvise(protocol, seed, (run) => {
@@ -198,7 +199,9 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
   );
 });
 
-test('no proposal is in progress once several servers have filled the same holes', () => {
+test('no proposal is in progress once several servers have filled the same holes', {
+  tags: ['slow'],
+}, () => {
   const run = makeTwoHoles();
   while (run.goByPhase(1).length > 0)
     checkProgress(run.source(), buildPicture(run.source(), 'messages').columns?.columns ?? []);
@@ -231,7 +234,9 @@ test('a hole that a late decision reveals goes on from its column into the next 
   expect(holes.map(({ from }) => from.step < firstStep)).toEqual([true, true, true]);
 });
 
-test('a server that returns catches up in a column of its own, and Min is held until then', () => {
+test('a server that returns catches up in a column of its own, and Min is held until then', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   const request = (value) => {
     run.call(0, 'put', value);
@@ -286,7 +291,7 @@ test('only overlapping requests in different slots call for Instances', () => {
   expect(choosePicture(run.state()).picture).toBe('messages');
 });
 
-test('the oldest instances of a long run are folded, and counted', () => {
+test('the oldest instances of a long run are folded, and counted', { tags: ['slow'] }, () => {
   const run = openRun({});
   for (const request of range(70)) {
     run.call(0, 'put', `${request}`);

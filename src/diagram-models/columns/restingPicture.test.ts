@@ -54,7 +54,7 @@ test('a server that has missed nothing needs no summary', () => {
   expect(put(run, 'b')).toBe('messages');
 });
 
-test('routine instances are folded before an older fault', () => {
+test('routine instances are folded before an older fault', { tags: ['slow'] }, () => {
   const run = openRun({});
   run.act({ type: 'crash', node: 3 });
   for (const request of range(20)) put(run, `${request}`);
@@ -205,7 +205,9 @@ test('in Present at 1280×720, a leader’s round gives up spare width for its e
   expect(layout.phases).toHaveLength(1);
 });
 
-test('beside a round, no routine column is in view at the cost of a fault or its repair', () => {
+test('beside a round, no routine column is in view at the cost of a fault or its repair', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   run.act({ type: 'partition', groups: [[1, 2], [3]] });
   for (const value of 'xyzuvwtsrqponm') put(run, value);

@@ -1,5 +1,6 @@
 import { cross, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { buildPicture, openRun } from '../../session/facts/clicks.testkit';
 import { getText } from '../../ui/diagrams/timeline/model';
@@ -43,9 +44,10 @@ function put(run, count): void {
 }
 
 describe.each(PROTOCOL_NAMES)('the columns beside a round in %s', (protocol) => {
-  for (const [word, node, before] of cross(Object.keys(OUTAGES), [1, 2, 3], [1, 5]))
+  for (const [word, node, before] of sampleCases(cross(Object.keys(OUTAGES), [1, 2, 3], [1, 5])))
     test(`explain the return of S${node}, ${word} after ${before} requests, and then let it go`, {
-      tags: word === 'crashed' && node === 3 && before === 1 ? [] : ['slow'],
+      tags:
+        protocol === 'basic' && word === 'crashed' && node === 3 && before === 1 ? [] : ['slow'],
     }, () => {
       const run = openRun({ protocol, peers: 3 });
       const [fault, repair] = OUTAGES[word](node);

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { scaleCount } from '../../lib/scale.testkit';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { openRun } from '../../session/facts/clicks.testkit';
@@ -46,8 +47,8 @@ describe('both column pictures are true on every slide', () => {
 describe.each(PROTOCOL_NAMES)(
   'both column pictures are true with bugs and lost disks in %s',
   (protocol) => {
-    for (const seed of range(24))
-      test(`seed ${seed}`, { tags: seed < 2 ? [] : ['slow'] }, () => {
+    for (const seed of range(scaleCount(24)))
+      test(`seed ${seed}`, { tags: protocol === 'basic' && seed < 2 ? [] : ['slow'] }, () => {
         playUnsafeRun(protocol, seed, checkPictures);
       });
   },

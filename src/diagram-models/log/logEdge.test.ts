@@ -1,5 +1,6 @@
 import { cross, pairs, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { buildPicture, layOut, openRun } from '../../session/facts/clicks.testkit';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
@@ -74,9 +75,9 @@ function actInPlace(run, event): void {
 }
 
 describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
-  for (const [node, steps] of cross([1, 2, 3], [0, 2, 5, 8]))
+  for (const [node, steps] of sampleCases(cross([1, 2, 3], [0, 2, 5, 8])))
     test(`gives way at most once to faults at S${node} after ${steps} events, and returns`, {
-      tags: node === 1 && steps === 2 ? [] : ['slow'],
+      tags: protocol === 'basic' && node === 1 && steps === 2 ? [] : ['slow'],
     }, () => {
       const run = openRun({ protocol, peers: 3 });
       put(run, 4);
@@ -128,18 +129,22 @@ test('a single event’s slot counts as named, also if it is not the current one
   expect(earlierSlots).not.toEqual([]);
 });
 
-test.each(WIDTHS)('a hole after ten Puts shows its cause and its tallies in %i px', (width) => {
-  const run = openRun({ protocol: 'basic', peers: 3 });
-  put(run, 10);
-  run.call();
-  run.goByPhase(1);
-  run.act({ type: 'crash', node: 1, storage: 'kept' });
-  finish(run);
-  const model = buildPicture(run.source(), 'messages');
-  const { columns, phases } = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
-  const names = columns.columns.map(({ column }) => column.name).join();
-  expect(names).toMatch(/S1 crashed.*Instance 11/);
-  // The narrowest picture folds the proposal that the crash has cut short.
-  if (width > WIDTHS[0]) expect(names).toMatch(/^Instance 10, unfinished/);
-  expect(phases).toHaveLength(2);
-});
+test.each(WIDTHS)(
+  'a hole after ten Puts shows its cause and its tallies in %i px',
+  { tags: ['slow'] },
+  (width) => {
+    const run = openRun({ protocol: 'basic', peers: 3 });
+    put(run, 10);
+    run.call();
+    run.goByPhase(1);
+    run.act({ type: 'crash', node: 1, storage: 'kept' });
+    finish(run);
+    const model = buildPicture(run.source(), 'messages');
+    const { columns, phases } = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
+    const names = columns.columns.map(({ column }) => column.name).join();
+    expect(names).toMatch(/S1 crashed.*Instance 11/);
+    // The narrowest picture folds the proposal that the crash has cut short.
+    if (width > WIDTHS[0]) expect(names).toMatch(/^Instance 10, unfinished/);
+    expect(phases).toHaveLength(2);
+  },
+);

@@ -7,6 +7,7 @@ import {
   getServerData,
   getSlotState,
 } from '../../cluster/serverQueries';
+import { sampleCases } from '../../lib/scale.testkit';
 import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { buildPicture, FILTER, layOut, openRun } from '../../session/facts/clicks.testkit';
@@ -116,9 +117,9 @@ function checkNotes({ notes, footerLines }, snapshot) {
 describe.each(PROTOCOL_NAMES)(
   'the log shows the servers’ states after every event in %s',
   (protocol) => {
-    for (const [peers, seed] of cross([1, 3, 5, 9], range(4)))
+    for (const [peers, seed] of sampleCases(cross([1, 3, 5, 9], range(4))))
       test(`${peers} servers, seed ${seed}`, {
-        tags: peers === 3 && seed === 0 ? [] : ['slow'],
+        tags: ['slow'],
       }, () => {
         const lastHeld = new Map();
         let next = 0;
@@ -166,7 +167,7 @@ test('the log, the timeline and the caption name the same server as holding Min'
   expect(buildPicture(run.source(), 'instances').columns.row.holds.at(-1).label).toBe('held by S3');
 });
 
-test('a server that is cut off holds Min in the view of the majority', () => {
+test('a server that is cut off holds Min in the view of the majority', { tags: ['slow'] }, () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   for (const value of '12') send(run, 'put', 'a', value);
   run.act({ type: 'partition', groups: [[1], [2, 3]] });
@@ -235,7 +236,9 @@ test.each([
   }
 });
 
-test('a fold beside a round does not count earlier instances if some have no column', () => {
+test('a fold beside a round does not count earlier instances if some have no column', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   for (const value of '123') send(run, 'put', 'a', value);
   crash(run, 3);

@@ -13,7 +13,9 @@ const build = ({ state, session }) =>
   );
 
 describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) => {
-  test('draws the accepts of every client’s slot, and calls no request ignored', () => {
+  test('draws the accepts of every client’s slot, and calls no request ignored', {
+    tags: ['slow'],
+  }, () => {
     const sandbox = openBusySandbox({ protocol, clerks: 3 });
     const { state, playRequests } = sandbox;
     const drawn = new Set();
@@ -87,18 +89,22 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
       expect([...vanished].join('; ')).toBe('');
     });
 
-  test.each([2, 8])('shows a catch-up on %i requests beside its outcome', (missed) => {
-    const sandbox = openBusySandbox({ protocol });
-    const { state, act, playRequests, playUntil } = sandbox;
-    act({ type: 'crash', node: 1 });
-    playRequests(missed);
-    act({ type: 'restart', node: 1 });
-    playUntil(() => state().captionTopic === 'outcome');
-    const { model, columns } = layOut(build(sandbox), state());
-    const texts = [
-      ...model.notes.map(({ lines }) => lines),
-      ...(columns?.columns ?? []).map(({ column }) => column.heading),
-    ];
-    expect(texts.map(getText).join()).toMatch(/catches up|proposed again/);
-  });
+  test.each([2, 8])(
+    'shows a catch-up on %i requests beside its outcome',
+    { tags: ['slow'] },
+    (missed) => {
+      const sandbox = openBusySandbox({ protocol });
+      const { state, act, playRequests, playUntil } = sandbox;
+      act({ type: 'crash', node: 1 });
+      playRequests(missed);
+      act({ type: 'restart', node: 1 });
+      playUntil(() => state().captionTopic === 'outcome');
+      const { model, columns } = layOut(build(sandbox), state());
+      const texts = [
+        ...model.notes.map(({ lines }) => lines),
+        ...(columns?.columns ?? []).map(({ column }) => column.heading),
+      ];
+      expect(texts.map(getText).join()).toMatch(/catches up|proposed again/);
+    },
+  );
 });

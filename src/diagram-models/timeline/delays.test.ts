@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { start } from '../../scenario/cluster.testkit';
 import { buildPicture, listClicks, openRun } from '../../session/facts/clicks.testkit';
@@ -9,7 +10,7 @@ describe.each(PROTOCOL_NAMES)('any message of a Put in %s', (protocol) => {
   test('looks held two requests later, and is drawn and told after its release', {
     tags: ['slow'],
   }, () => {
-    for (const { steps, event } of listClicks(protocol, 3).filter(
+    for (const { steps, event } of sampleCases(listClicks(protocol, 3)).filter(
       (one) => one.event.type === 'drop',
     )) {
       const { wire } = event;

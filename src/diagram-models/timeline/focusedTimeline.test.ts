@@ -157,6 +157,7 @@ describe('a Put', () => {
 
   test.each(PROTOCOL_NAMES)(
     'in %s, each step labels its message and draws all in flight',
+    { tags: ['slow'] },
     (protocol) => {
       const run = open(protocol, 5);
       run.put();
@@ -176,14 +177,18 @@ describe('a Put', () => {
     },
   );
 
-  test.each(PROTOCOL_NAMES)('in %s, it keeps the focus while the cluster idles', (protocol) => {
-    const run = open(protocol);
-    run.put();
-    run.rest();
-    const focus = explainRun(run.source()).messages;
-    for (let i = 0; i < 400; i++) run.session.playback.step();
-    expect(explainRun(run.source()).messages).toEqual(focus);
-  });
+  test.each(PROTOCOL_NAMES)(
+    'in %s, it keeps the focus while the cluster idles',
+    { tags: ['slow'] },
+    (protocol) => {
+      const run = open(protocol);
+      run.put();
+      run.rest();
+      const focus = explainRun(run.source()).messages;
+      for (let i = 0; i < 400; i++) run.session.playback.step();
+      expect(explainRun(run.source()).messages).toEqual(focus);
+    },
+  );
 
   test('a reply from a lone server comes with the round that had a majority', () => {
     const run = open('basic');
@@ -215,7 +220,9 @@ test('an election has the focus before the first request, and after a leader cra
   );
 });
 
-test('without a slide, a race has its rejected round and a hole the round that filled it', () => {
+test('without a slide, a race has its rejected round and a hole the round that filled it', {
+  tags: ['slow'],
+}, () => {
   const labels = PROTOCOL_NAMES.flatMap((protocol) =>
     ['Race two proposers', 'Make a hole'].map((title) => {
       const run = open(protocol);
@@ -274,6 +281,7 @@ test('the round that fills an experiment’s hole has no later slot’s column b
 
 test.each(['multi', 'pmmc'])(
   'in %s, the hole’s rounds are drawn once each, in their order',
+  { tags: ['slow'] },
   (protocol) => {
     const run = open(protocol);
     run.experiment('Make a hole');

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { boxesOverlap } from '../../lib/geometry';
+import { sampleCases } from '../../lib/scale.testkit';
 import { formatBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
@@ -131,10 +132,12 @@ describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
     const clicks = listClicks(cluster.protocol, cluster.peers);
     // A server that takes no part at a moment behaves like the last one, so two of them are crashed.
     const distinct = clicks.filter(({ event }) => event.type === 'drop' || event.node <= 2);
-    expect(distinct.flatMap((click) => findFaults(click).faults)).toEqual([]);
+    expect(sampleCases(distinct).flatMap((click) => findFaults(click).faults)).toEqual([]);
   });
 
-  test('has a heading for each phase when it is finished, in place of that broadcast’s label', () => {
+  test('has a heading for each phase when it is finished, in place of that broadcast’s label', {
+    tags: ['slow'],
+  }, () => {
     const run = openRun(cluster);
     for (const value of ['x', 'y', 'z']) {
       run.call(0, 'put', value);
@@ -224,7 +227,9 @@ test('a token is its value’s chip only if the message carries that value', () 
   expect([...categories]).toEqual(['request', 'accept', 'decided']);
 });
 
-test('dropping one copy of a broadcast leaves the other tokens where they rest', () => {
+test('dropping one copy of a broadcast leaves the other tokens where they rest', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'pmmc', peers: 5 });
   const getLayout = () => layOut(buildPicture(run.source(), 'messages'), run.state(), PICTURES[0]);
   const listRests = (layout) =>

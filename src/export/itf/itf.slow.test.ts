@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount } from '../../lib/scale.testkit';
 import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
 import {
   anyRun,
@@ -52,9 +53,9 @@ describe('a run written as ITF', () => {
         );
         states += trace.states.length;
       }),
-      { numRuns: 100 },
+      { numRuns: scaleCount(100) },
     );
-    expect(states).toBeGreaterThan(2_500);
+    expect(states).toBeGreaterThan(scaleCount(2_500));
   });
 
   test('holds promises, votes, decisions, messages and what is chosen', () => {

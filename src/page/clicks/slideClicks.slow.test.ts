@@ -1,5 +1,6 @@
 import { median } from 'd3-array';
 import { expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
@@ -52,7 +53,7 @@ function* tryEverySlide(id) {
 }
 
 test('from every slide, a drop and a crash end with an outcome and return to the lesson', () => {
-  const whatIfs = LESSON_IDS.flatMap((id) => [...tryEverySlide(id)]);
+  const whatIfs = sampleCases(LESSON_IDS).flatMap((id) => [...tryEverySlide(id)]);
   expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
   const long = whatIfs.filter(({ presses }) => presses > 12);
   expect(long.length / whatIfs.length).toBeLessThan(0.02);

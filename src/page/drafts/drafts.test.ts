@@ -97,6 +97,7 @@ describe('a draft', () => {
 
   test.each(['opening', 'multi/hole-takeover', 'pmmc/lease', 'life-of-an-append'])(
     'based on %s is recognized when it is opened again',
+    { tags: ['slow'] },
     async (id) => {
       const tab = await tabAt(`view=write&scenario=${id}`);
       tab.session.playback.goToEnd();

@@ -96,7 +96,7 @@ describe('the address of a shared run', () => {
 });
 
 describe('Back and Forward', () => {
-  test('return to every slide, also where two share an event', async () => {
+  test('return to every slide, also where two share an event', { tags: ['slow'] }, async () => {
     const { session, history, state, shows } = await tabAt('#scenario=multi/hole-slides');
     for (let slide = 0; slide < state().lesson.slides; slide++) {
       session.lessonPlayer.goToSlide(slide);

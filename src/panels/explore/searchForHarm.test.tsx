@@ -78,7 +78,7 @@ test('a phase 2 quorum of two among four servers breaks a rule, and does no harm
   expect(await search(OFFER)).toMatch(/^No harm in all .* states .*may still lead to harm\./);
 });
 
-test('a search for harm that ends early proves nothing', async () => {
+test('a search for harm that ends early proves nothing', { tags: ['slow'] }, async () => {
   const { search } = await renderWithBug('small-vote-quorum', 4, AFTER_PHASE_1, { states: '50' });
   await search('Explore');
   expect(await search(OFFER)).toMatch(/^No harm found in .*no proof\./);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { BASIC_BUGS } from '../../protocols/basic';
 import { BASIC_KV_BUGS } from '../../protocols/basic/kv/bugs';
@@ -227,7 +228,7 @@ describe.each(Object.entries(HUNTS))('the %s', (_name, { protocol, rules, hunts 
     expect(Object.keys(hunts).sort()).toEqual(unsafe.map(({ id }) => id).sort());
   });
 
-  test.each(unsafe.map(({ id }) => id))('%s is found', { tags: ['slow'] }, (id) => {
+  test.each(sampleCases(unsafe.map(({ id }) => id)))('%s is found', { tags: ['slow'] }, (id) => {
     const finding = runExploration(request(protocol, id, hunts[id] as Hunt), WALKS);
     expect(finding.verdict).toBe('violation');
     expect(finding.asIfRight ?? false).toBe(HARM_IS_DONE.includes(`${protocol} ${id}`));
@@ -244,7 +245,7 @@ describe('the correct protocol survives', () => {
   );
   const different = [...new Map(searches.map((search) => [search[0], search])).values()];
 
-  test.each(different)('%s', { tags: ['slow'] }, (_name, protocol, rule, searched) => {
+  test.each(sampleCases(different))('%s', { tags: ['slow'] }, (_name, protocol, rule, searched) => {
     const { bounds, ...asked } = request(protocol, rule, searched, []);
     const finding = runExploration({ ...asked, bounds: { ...bounds, states: 8_000 } }, FEW_WALKS);
     expect(finding.violated).toBeUndefined();
@@ -267,7 +268,7 @@ describe('the correct protocol survives', () => {
   });
 
   test('also with more simultaneous faults and many more states', {
-    tags: ['slow'],
+    tags: ['slow', 'soak'],
   }, () => {
     const faults = { timeouts: 3, crashes: 1, duplications: 1, losses: 1 };
     const asked = [

@@ -167,7 +167,7 @@ describe('a goal', () => {
     expect(knowing.length).toBeGreaterThan(0);
   });
 
-  test('is not searched for beyond pruned states', () => {
+  test('is not searched for beyond pruned states', { tags: ['slow'] }, () => {
     const goal = { aim: { kind: 'goal', condition: decidedB } } as const;
     const prune = { decided: { seq: 0, peers: { atLeast: 1 } } };
     expect(

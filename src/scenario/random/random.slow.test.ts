@@ -1,4 +1,5 @@
 import { describe } from 'vitest';
+import { TEST_SCALE } from '../../lib/scale.testkit';
 import { testKeyValue } from './randomKv.testkit';
 import { testLibrary } from './randomLibrary.testkit';
 import { testMultiPaxos } from './randomMulti.testkit';
@@ -7,7 +8,7 @@ import { Effort } from './randomRun.testkit';
 
 // The random runs of `random.test.ts`, many more and with other seeds.
 
-const effort = new Effort(0.3, 1);
+const effort = new Effort(0.3 * TEST_SCALE, 1);
 
 describe('the library', () => testLibrary(effort));
 describe('the key/value service on the library', () => testKeyValue(effort));

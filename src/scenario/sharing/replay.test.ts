@@ -311,8 +311,8 @@ describe('any deviation either happens or ends the replay with a reason:', () =>
         { numRuns },
       );
       // A few runs only show that both occur.
-      expect(done.events).toBeGreaterThan(numRuns === 100 ? 2_000 : 0);
-      expect(done.refused).toBeGreaterThan(numRuns === 100 ? 1_000 : 0);
+      expect(done.events).toBeGreaterThan(numRuns > 10 ? 20 * numRuns : 0);
+      expect(done.refused).toBeGreaterThan(numRuns > 10 ? 10 * numRuns : 0);
     });
 });
 

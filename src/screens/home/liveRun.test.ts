@@ -91,7 +91,9 @@ test('each chapter adds its one idea, and is played to its end', () => {
   }
 });
 
-test('a chapter that is chosen plays as in the film, whatever the visitor has done', () => {
+test('a chapter that is chosen plays as in the film, whatever the visitor has done', {
+  tags: ['slow'],
+}, () => {
   const film = start();
   film.playFilm();
   const { run, sentences, play } = start();
@@ -111,7 +113,9 @@ test('a chapter that is chosen plays as in the film, whatever the visitor has do
   expect(run.getSentence(run.session.store.getState())).toMatch(/^C1 sends the request a=1/);
 });
 
-test('the film starts over, unless that would take away what the visitor did', () => {
+test('the film starts over, unless that would take away what the visitor did', {
+  tags: ['slow'],
+}, () => {
   const { run, state, answered, play, playFilm, sentence } = start();
   run.goToChapter(4);
   playFilm();
@@ -167,7 +171,7 @@ test('in the film, each caption’s slots and values are drawn below it', { tags
   );
 });
 
-test('the run waits for the reader', () => {
+test('the run waits for the reader', { tags: ['slow'] }, () => {
   const { sentences, playFilm } = start();
   playFilm();
   const getNeededMs = createReader();
@@ -195,7 +199,9 @@ test.each([1, 2, 3])(
   },
 );
 
-test('without a majority it says so, and answers nothing until a server is restarted', () => {
+test('without a majority it says so, and answers nothing until a server is restarted', {
+  tags: ['slow'],
+}, () => {
   const { run, sentence, answered, play } = start();
   run.toggleServer(2);
   run.toggleServer(3);
@@ -217,20 +223,25 @@ test('a paused run asks for no frames, and stays paused after a click', () => {
   expect([state().eventIndex, isResting()]).toEqual([eventIndex, true]);
 });
 
-test.each([0, 5, 9])('it holds still while an arrow is pointed at, after %i s', (seconds) => {
-  const { run, state, sentence, answered, play } = start();
-  play(seconds);
-  const before = [state().eventIndex, sentence()];
-  run.setPointing(true);
-  play(20);
-  expect([state().eventIndex, sentence()]).toEqual(before);
-  run.setPointing(false);
-  play(20);
-  expect(answered()).toBeGreaterThan(0);
-});
+test.each([0, 5, 9])(
+  'it holds still while an arrow is pointed at, after %i s',
+  { tags: ['slow'] },
+  (seconds) => {
+    const { run, state, sentence, answered, play } = start();
+    play(seconds);
+    const before = [state().eventIndex, sentence()];
+    run.setPointing(true);
+    play(20);
+    expect([state().eventIndex, sentence()]).toEqual(before);
+    run.setPointing(false);
+    play(20);
+    expect(answered()).toBeGreaterThan(0);
+  },
+);
 
 test.each([true, false])(
   'dropping any arrow of the first round has its outcome told (running: %s)',
+  { tags: ['slow'] },
   (isRunning) => {
     const first = start();
     first.playFirstRound();

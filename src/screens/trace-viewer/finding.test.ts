@@ -65,7 +65,7 @@ test('the proof of a lowered report includes the late vote that lowered it', () 
   expect(lines).toEqual(expect.arrayContaining([9, 12, 13]));
 });
 
-test('the votes show every line and value of every sentence about them', () => {
+test('the votes show every line and value of every sentence about them', { tags: ['slow'] }, () => {
   const explained = readdirSync(FIXTURES)
     .flatMap((name) => check(read(name)))
     .flatMap((run) => run.checkResult.violations.map(({ property }) => explain(run, property)))

@@ -100,7 +100,9 @@ test('a file that is rewritten or replaced is checked anew', async () => {
   expect(new Set([first.id, second.id, third.id]).size).toBe(3);
 });
 
-test('the logs that match a wildcard are one run, however uneven their sizes', async () => {
+test('the logs that match a wildcard are one run, however uneven their sizes', {
+  tags: ['slow'],
+}, async () => {
   const { shows } = await follow('S*.log');
   for (const peer of ['S1', 'S2', 'S3']) {
     const lines = wrong.split(/(?<=\n)/).filter((line) => line.includes(`"peer":"${peer}"`));

@@ -71,7 +71,7 @@ function loadBug(protocol, id): Scenario {
   return decoded.scenario;
 }
 
-test('an experiment’s crash survives drops before it', () => {
+test('an experiment’s crash survives drops before it', { tags: ['slow'] }, () => {
   const experiment = getExperiments('multi').find(({ title }) => title === 'Make a hole');
   const scenario = createExperimentScenario(experiment, { protocol: 'multi', peers: 3 });
   const { session, state, playOn } = start(scenario);
@@ -150,7 +150,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       for (const peers of [5, 6, 7, 8, 9]) expectTrueCaptions(peers);
     });
 
-    test('every request of its own is answered, and a store has every key', () => {
+    test('every request of its own is answered, and a store has every key', {
+      tags: ['slow'],
+    }, () => {
       const { state, playOn } = start(create(title));
       playOn();
       const { facts, world } = state().snapshot;
@@ -185,11 +187,13 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       },
     );
 
-    test('Play and Next phase show the same captions, in one picture', () => {
+    test('Play and Next phase show the same captions, in one picture', { tags: ['slow'] }, () => {
       expectSameCaptionsInOnePicture(create(title));
     });
 
-    test('it shows every caption for its reading time, ends on the last, and Put still works', () => {
+    test('it shows every caption for its reading time, ends on the last, and Put still works', {
+      tags: ['slow'],
+    }, () => {
       const scenario = create(title);
       const { state, playOn, put } = start(scenario);
       const captions = playOn();
@@ -212,7 +216,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     });
   });
 
-  test('the hole is drawn before the no-op', () => {
+  test('the hole is drawn before the no-op', { tags: ['slow'] }, () => {
     const { state, playOn } = start(create('Make a hole'));
     const seen = new Set<string>();
     playOn(() => {
@@ -225,7 +229,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     expect([...seen]).toEqual(['hole', 'no-op']);
   });
 
-  test('a restart and a Put free what was kept, as the last caption says', () => {
+  test('a restart and a Put free what was kept, as the last caption says', {
+    tags: ['slow'],
+  }, () => {
     const { session, state, playOn, put } = start(create('Block garbage collection'));
     const kept = Number(/from (\d+) on/.exec(playOn().at(-1) ?? '')?.[1]);
     const down = state().snapshot.world.nodes.find(({ status }) => status === 'crashed');
@@ -237,7 +243,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(server && getFirstRetainedVote(server)).toBeGreaterThan(kept);
   });
 
-  test('the outcome is not claimed once the user has interfered', () => {
+  test('the outcome is not claimed once the user has interfered', { tags: ['slow'] }, () => {
     const scenario = create('Race two proposers');
     const { session, frames, playOn } = start(scenario);
     frames(5);
@@ -270,7 +276,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     });
   });
 
-  test('each featured bug plays on to its harm', () => {
+  test('each featured bug plays on to its harm', { tags: ['slow'] }, () => {
     expect(getFeaturedBugs(protocol).length).toBeGreaterThanOrEqual(3);
     for (const { id } of getFeaturedBugs(protocol)) {
       const scenario = loadBug(protocol, id);

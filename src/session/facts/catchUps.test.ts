@@ -69,13 +69,17 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
     }
   });
 
-  test.each([2, 6])('of %i slots ends on the catch-up, and on no adoption', (count) => {
-    const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
-    run.act({ type: 'restart', node: 3 });
-    expect(listCaptions(run).join()).not.toContain('garbage-collect');
-    expectTrueOutcome(run, /S3 caught up/);
-    expect(run.caption()).not.toContain('had to propose');
-  });
+  test.each([2, 6])(
+    'of %i slots ends on the catch-up, and on no adoption',
+    { tags: ['slow'] },
+    (count) => {
+      const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
+      run.act({ type: 'restart', node: 3 });
+      expect(listCaptions(run).join()).not.toContain('garbage-collect');
+      expectTrueOutcome(run, /S3 caught up/);
+      expect(run.caption()).not.toContain('had to propose');
+    },
+  );
 
   test.each([false, true])(
     'of two servers has one stop and one outcome, with a request: %s',
@@ -97,6 +101,7 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
 
 test.each(['basic', 'multi'])(
   'in %s, nobody catches up on what the others have forgotten',
+  { tags: ['slow'] },
   (protocol) => {
     for (const count of [2, 6]) {
       const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);

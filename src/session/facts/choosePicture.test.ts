@@ -38,7 +38,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the picture changes at most once', (protoc
   test.each([
     [1, ['messages']],
     [3, ['messages', 'instances']],
-  ])('for a workload of %i clients', (count, expected) => {
+  ])('for a workload of %i clients', { tags: ['slow'] }, (count, expected) => {
     const run = openRun({ protocol, clerks: count });
     const workload = { clerks: range(101, 101 + count), calls: 3, perSecond: 10, keys: 3 };
     expect(listPictures(run, () => startWorkload(run.session, workload), 500)).toEqual(expected);

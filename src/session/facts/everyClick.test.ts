@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { sampleCases, scaleCount } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { getText } from '../../ui/diagrams/timeline/model';
@@ -104,14 +105,14 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
 describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protocol, peers])))(
   'during a Put in %s with %i servers, the caption and the timeline explain',
   (protocol, peers) => {
-    test('a sample of the drops and crashes', () => {
+    test('a sample of the drops and crashes', { tags: peers === 3 ? [] : ['slow'] }, () => {
       const clicks = listClicks(protocol, peers).filter((_, i) => i % SAMPLE === peers);
       expect(clicks).not.toEqual([]);
       clicks.forEach(checkClick);
     });
 
     test('every drop and crash', { tags: ['slow'] }, () =>
-      listClicks(protocol, peers).forEach(checkClick),
+      sampleCases(listClicks(protocol, peers)).forEach(checkClick),
     );
   },
 );
@@ -187,5 +188,5 @@ describe.each(PROTOCOL_NAMES)('with several requests, clients and faults in %s',
     expect(captions.length).toBeGreaterThan(seeds);
   }
   test('the captions of a few runs are true', () => check(1));
-  test('the captions of many runs are true', { tags: ['slow'] }, () => check(60));
+  test('the captions of many runs are true', { tags: ['slow'] }, () => check(scaleCount(60)));
 });

@@ -157,6 +157,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
 
   test.each(['a Put', 'the recovery from a crash'])(
     'holds still during %s, and neither draws nor records what is to come',
+    { tags: ['slow'] },
     (what) => {
       const run = openRun({ protocol });
       run.put();
@@ -191,7 +192,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     },
   );
 
-  test('slides to a new scale when a click changes the course', () => {
+  test('slides to a new scale when a click changes the course', { tags: ['slow'] }, () => {
     const run = openRun({ protocol });
     run.call();
     run.step(5);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { describeMessage } from '../../cluster/presenters';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { scaleCount } from '../../lib/scale.testkit';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { digestSnapshot } from '../../scenario/sharing/digests';
@@ -67,9 +68,9 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
     const compared = Array.from({ length: count }, (_, seed) => checkOrder(seed)).filter(Boolean);
     expect(compared.length).toBeGreaterThan(count / 3);
   };
-  test('two drops give the same run in either order', () => checkSeeds(5));
+  test('two drops give the same run in either order', { tags: ['slow'] }, () => checkSeeds(5));
   test('two drops give the same run in either order, for many pairs', { tags: ['slow'] }, () =>
-    checkSeeds(80),
+    checkSeeds(scaleCount(80)),
   );
 
   /** The click must give the run that the same fault gives live, and one Undo must take it back. */
@@ -102,7 +103,7 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
         checkClick(run, () => run.clickLane(node, endEventIndex), { type: 'crash', node });
   });
 
-  test('a shared link replays several clicks', async () => {
+  test('a shared link replays several clicks', { tags: ['slow'] }, async () => {
     const run = finishPut({ protocol });
     for (const at of [-1, 1]) {
       run.clickArrow(run.getArrived().at(at));

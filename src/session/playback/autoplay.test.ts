@@ -49,7 +49,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(listUnread(captions)).toEqual([]);
   });
 
-  test('a Put whose captions are familiar takes about a second for each drawn hop', () => {
+  test('a Put whose captions are familiar takes about a second for each drawn hop', {
+    tags: ['slow'],
+  }, () => {
     const { put, playOut } = openTestSandbox({ protocol });
     const totals = [1, 2, 3, 4, 5].map(() => {
       put();
@@ -59,7 +61,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(totals[4]).toBeLessThanOrEqual(9000);
   });
 
-  test('a catch-up on 20 slots is one stop, whose caption has the count and takes under 5 s', () => {
+  test('a catch-up on 20 slots is one stop, whose caption has the count and takes under 5 s', {
+    tags: ['slow'],
+  }, () => {
     const { session, state, caption, put, playOut } = openTestSandbox({ protocol });
     session.actions.perform({ type: 'crash', node: 1 }, '');
     for (let i = 0; i < 20; i++) {
@@ -83,7 +87,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(stepped.length).toBeLessThan(8);
   });
 
-  test('a crash, the retry and a restart are told, each for its reading time', () => {
+  test('a crash, the retry and a restart are told, each for its reading time', {
+    tags: ['slow'],
+  }, () => {
     const { session, state, frames, put, playOut } = openTestSandbox({ protocol });
     put();
     frames(40);
@@ -98,7 +104,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(playOut()[0].text).toContain(`S${node} restarts`);
   });
 
-  test('a faster speed does not linger, nor does a view that has not asked for it', () => {
+  test('a faster speed does not linger, nor does a view that has not asked for it', {
+    tags: ['slow'],
+  }, () => {
     function play(speed, lingers) {
       const { session, put, playOut } = openTestSandbox({ protocol });
       session.playback.setSpeed(speed);
@@ -110,7 +118,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(getShortest(play(0.01, false))).toBe(1000);
   });
 
-  test('at any speed, and after Go to end, a Put rests on its result', () => {
+  test('at any speed, and after Go to end, a Put rests on its result', { tags: ['slow'] }, () => {
     const rests = [0.01, 1, 20, 'end'].map((speed) => {
       const { session, state, caption, put, playOut } = openTestSandbox({ protocol });
       put();
@@ -127,7 +135,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(new Set(rests).size).toBe(1);
   });
 
-  test('Play and Go to end rest at the same event if the request cannot finish', () => {
+  test('Play and Go to end rest at the same event if the request cannot finish', {
+    tags: ['slow'],
+  }, () => {
     const rests = [false, true].map((goesToEnd) => {
       const { session, state, caption, put, playOut } = openTestSandbox({ protocol });
       for (const node of [2, 3]) session.actions.perform({ type: 'crash', node }, '');
@@ -255,17 +265,23 @@ test('a message that the network loses is told with its cause', () => {
 describe('the garbage collection that Multi-Paxos rests before', () => {
   const CLEARED = ['forgotten', 'forgotten', 'forgotten'];
 
-  test.each(['heartbeats', 'logs'])('happens during the next request, with %s', (sync) => {
-    const { state, put, playOut } = openTestSandbox({ protocol: 'multi', sync });
-    for (let i = 0; i < 2; i++) {
-      put();
-      playOut();
-    }
-    expect(getCellStates(state(), 1)).toEqual(CLEARED);
-    expect(getCellStates(state(), 2)).toEqual(['decided', 'decided', 'decided']);
-  });
+  test.each(['heartbeats', 'logs'])(
+    'happens during the next request, with %s',
+    { tags: ['slow'] },
+    (sync) => {
+      const { state, put, playOut } = openTestSandbox({ protocol: 'multi', sync });
+      for (let i = 0; i < 2; i++) {
+        put();
+        playOut();
+      }
+      expect(getCellStates(state(), 1)).toEqual(CLEARED);
+      expect(getCellStates(state(), 2)).toEqual(['decided', 'decided', 'decided']);
+    },
+  );
 
-  test('is shown by Play, and the caption does not go back to an earlier event', () => {
+  test('is shown by Play, and the caption does not go back to an earlier event', {
+    tags: ['slow'],
+  }, () => {
     const { session, state, put, playOut } = openTestSandbox({ protocol: 'multi' });
     put();
     playOut();

@@ -1,5 +1,7 @@
+import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
 import { findFalseLastingClauses } from '../sentences/claims/busy.testkit';
@@ -101,7 +103,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   test('every caption is true, whenever a partition cuts off the proposer', {
     tags: ['slow'],
   }, () => {
-    for (let frameCount = 0; frameCount < 4 * FRAMES_PER_SECOND; frameCount += 10) {
+    for (const frameCount of sampleCases(range(0, 4 * FRAMES_PER_SECOND, 10))) {
       const sandbox = openBusySandbox({ protocol }, 0.01);
       const { play, act, complaints } = watch(sandbox);
       play(1, frameCount);
@@ -114,7 +116,9 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     }
   });
 
-  test('a harmless drop takes ten seconds at most, and a proposer’s crash thirty', () => {
+  test('a harmless drop takes ten seconds at most, and a proposer’s crash thirty', {
+    tags: ['slow'],
+  }, () => {
     const { state, act, awaitMessage, playRequests } = openBusySandbox({ protocol }, 0.01);
     act({ type: 'drop', wire: awaitMessage('accept') });
     expect(playRequests(1) / FRAMES_PER_SECOND).toBeLessThanOrEqual(10);
@@ -126,6 +130,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
 
 test.each(['basic', 'pmmc'])(
   'in %s, a recovery ends on the rule that a lost disk broke',
+  { tags: ['slow'] },
   (protocol) => {
     const { session, state, caption, act, playRequests, playUntil } = openBusySandbox({ protocol });
     playRequests(2);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
+import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { findConnectedLeader } from '../facts/busyRunQueries';
@@ -13,12 +14,11 @@ const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
   ),
 );
 
-/** The fast tier has only the first outage. */
 function testOutages(title, check) {
-  for (const [index, outage] of OUTAGES.entries()) {
+  for (const outage of sampleCases(OUTAGES)) {
     const { fault, victim, clerks, missed } = outage;
     const name = `${title}: a ${victim}’s ${fault}, ${clerks} × ${missed} requests`;
-    test(name, { tags: index > 0 ? ['slow'] : [] }, () => check(outage));
+    test(name, { tags: ['slow'] }, () => check(outage));
   }
 }
 

@@ -117,7 +117,9 @@ describe('throttled parts of the page', () => {
     expect(drawings).toBeGreaterThan(pictures / 10);
   });
 
-  test('do not render a hover at once while fast-forwarding, and catch up afterwards', () => {
+  test('do not render a hover at once while fast-forwarding, and catch up afterwards', {
+    tags: ['slow'],
+  }, () => {
     const { session, playback, frames, ring, words: textView, state } = watched();
     playback.setSpeed(20);
     playback.play();

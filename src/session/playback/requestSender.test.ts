@@ -1,5 +1,7 @@
+import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { sampleCases } from '../../lib/scale.testkit';
 import { addClient } from '../../panels/key-value/addClient';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
@@ -12,7 +14,9 @@ import { getCaptionSubject } from '../views/subject';
 import { FRAMES_PER_SECOND, openBusySandbox } from './busySandbox.testkit';
 
 describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
-  test('a request takes about four seconds, under one caption and one server’s machines', () => {
+  test('a request takes about four seconds, under one caption and one server’s machines', {
+    tags: ['slow'],
+  }, () => {
     const { session, state, caption, playRequests } = openBusySandbox({ protocol }, 0.01);
     const shown = new Set<string>();
     const frameCount = playRequests(5, () =>
@@ -31,7 +35,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     expect([...shown].join()).not.toContain('keeps up');
   });
 
-  test('it rests without a majority, and resumes with the repair', () => {
+  test('it rests without a majority, and resumes with the repair', { tags: ['slow'] }, () => {
     const { state, caption, act, playUntil, playRequests } = openBusySandbox({ protocol });
     playRequests(2);
     act({ type: 'crash', node: 1 });
@@ -53,7 +57,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     }
   });
 
-  test('the run replays exactly, with the switch off', async () => {
+  test('the run replays exactly, with the switch off', { tags: ['slow'] }, async () => {
     const { session, state, act, playRequests } = openBusySandbox({ protocol, clerks: 2 });
     playRequests(3);
     act({ type: 'crash', node: 2 });
@@ -94,7 +98,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
 
   for (const node of [1, 2, 3])
     test(`no caption flickers, whenever S${node} crashes and restarts`, { tags: ['slow'] }, () => {
-      for (let delay = 0; delay < 4 * FRAMES_PER_SECOND; delay += 9) {
+      for (const delay of sampleCases(range(0, 4 * FRAMES_PER_SECOND, 9))) {
         const { state, frames, caption, act, playRequests } = openBusySandbox({ protocol }, 0.01);
         const listApplied = () => getReplicaViews(state().snapshot).map(({ applied }) => applied);
         playRequests(2);
@@ -118,7 +122,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
 
   for (const missed of [10, 100])
     test(`catching up on ${missed} requests is one entry, takes at most five seconds, and then the pace is as before`, {
-      tags: missed > 10 ? ['slow'] : [],
+      tags: missed > 10 ? ['slow', 'soak'] : ['slow'],
     }, () => {
       const { session, state, act, playRequests, playUntil } = openBusySandbox({ protocol });
       act({ type: 'crash', node: 1 });
@@ -136,7 +140,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       expect(playRequests(3) / FRAMES_PER_SECOND / 3).toBeCloseTo(4, 0);
     });
 
-  for (const missed of [5, 20, 100])
+  for (const missed of sampleCases([5, 20, 100]))
     test(`catching up on ${missed} requests takes at most five seconds, also with a second server down`, {
       tags: ['slow'],
     }, () => {
@@ -213,7 +217,7 @@ test('a proposer’s crash is told before the next request, and again after a re
   expect(listCaptions(2).slice(1)).toEqual(captions);
 });
 
-test('a pause changes none of a recovery’s captions', () => {
+test('a pause changes none of a recovery’s captions', { tags: ['slow'] }, () => {
   const [played, paused] = [false, true].map((pauses) => {
     const { session, caption, act, playRequests } = openBusySandbox({ protocol: 'multi' });
     act({ type: 'crash', node: 2 });
@@ -358,14 +362,18 @@ test.each([true, false])(
   },
 );
 
-test.each(['crash', 'drop'])('a catch-up stays fast after a further %s', (type) => {
-  const { session, state, frames, act, playRequests, playUntil } = openBusySandbox();
-  act({ type: 'crash', node: 3 });
-  playRequests(18);
-  session.playback.setSpeed(0.01);
-  act({ type: 'restart', node: 3 });
-  frames(2);
-  act(type === 'crash' ? { type, node: 2 } : { type, wire: state().snapshot.world.wires[0].id });
-  const frameCount = playUntil(() => getLogProgress(state().snapshot, 3).applied >= 17);
-  expect(frameCount / FRAMES_PER_SECOND).toBeLessThanOrEqual(5);
-});
+test.each(['crash', 'drop'])(
+  'a catch-up stays fast after a further %s',
+  { tags: ['slow'] },
+  (type) => {
+    const { session, state, frames, act, playRequests, playUntil } = openBusySandbox();
+    act({ type: 'crash', node: 3 });
+    playRequests(18);
+    session.playback.setSpeed(0.01);
+    act({ type: 'restart', node: 3 });
+    frames(2);
+    act(type === 'crash' ? { type, node: 2 } : { type, wire: state().snapshot.world.wires[0].id });
+    const frameCount = playUntil(() => getLogProgress(state().snapshot, 3).applied >= 17);
+    expect(frameCount / FRAMES_PER_SECOND).toBeLessThanOrEqual(5);
+  },
+);

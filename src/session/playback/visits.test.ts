@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { sampleCases } from '../../lib/scale.testkit';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import { findLogOffer } from '../../panels/log/logOffers';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -44,9 +45,9 @@ function describeScreen(run) {
 }
 
 describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
-  for (const seed of range(6))
+  for (const seed of sampleCases(range(6)))
     test(`a click on any slot shows one event everywhere, and loses nothing (seed ${seed})`, {
-      tags: seed === 0 ? [] : ['slow'],
+      tags: protocol === 'basic' && seed === 0 ? [] : ['slow'],
     }, () => {
       const run = generateRun(protocol, seed);
       const { visits, record, choosePicture } = run.session;

@@ -1,6 +1,7 @@
 import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
+import { scaleCount } from '../../lib/scale.testkit';
 import { phrase, renderPhrase } from '../../paxos/phrase';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { start } from '../../scenario/cluster.testkit';
@@ -90,5 +91,5 @@ describe.each(PROTOCOL_NAMES)('each milestone in %s is one short, true sentence'
     expect(sum(captions, countWords) / captions.length).toBeLessThan(11);
   }
   test('in one run', () => check(1));
-  test('in many runs', { tags: ['slow'] }, () => check(20));
+  test('in many runs', { tags: ['slow'] }, () => check(scaleCount(20)));
 });

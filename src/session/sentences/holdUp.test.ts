@@ -88,7 +88,7 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
     expectHoldUp(sandbox, 'No majority: only 1 of 3 servers is up.', label);
   });
 
-  test('an even partition holds up a Put', () => {
+  test('an even partition holds up a Put', { tags: ['slow'] }, () => {
     const sandbox = openSandbox(protocol, 4);
     sandbox.act({ type: 'partition', groups: [sandbox.servers.slice(0, 2), [3, 4]] });
     sandbox.put();
@@ -96,7 +96,7 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
     expectHoldUp(sandbox, text, 'Heal the network');
   });
 
-  test('a client is told that it reaches no server, or only a minority', () => {
+  test('a client is told that it reaches no server, or only a minority', { tags: ['slow'] }, () => {
     const sandbox = openSandbox(protocol);
     for (const from of sandbox.servers) sandbox.act({ type: 'cut', link: { from, to: C1 } });
     sandbox.put();
@@ -218,7 +218,7 @@ describe('with a Multi-Paxos leader', () => {
     return { sandbox, leader, others: sandbox.servers.filter((one) => one !== leader) };
   }
 
-  test('that is heard but hears nobody', () => {
+  test('that is heard but hears nobody', { tags: ['slow'] }, () => {
     const { sandbox, leader, others } = elect();
     for (const from of others) sandbox.act({ type: 'cut', link: { from, to: leader } });
     sandbox.put();

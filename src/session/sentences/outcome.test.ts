@@ -29,7 +29,7 @@ function waitForMessages(run, kind) {
   return list();
 }
 
-test('a Get that was cut off says what it returned, and where it went', () => {
+test('a Get that was cut off says what it returned, and where it went', { tags: ['slow'] }, () => {
   const run = openRun({ clerks: 2 });
   run.call();
   run.goByPhase();

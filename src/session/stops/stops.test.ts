@@ -30,7 +30,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     },
   );
 
-  test('the stops are the same forwards, backwards and played', () => {
+  test('the stops are the same forwards, backwards and played', { tags: ['slow'] }, () => {
     const tell = (run, go) => {
       const [node = 1] = getLeaders(run.state().snapshot.world);
       run.call();
@@ -88,6 +88,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     ['an acknowledgement that never arrives', (run) => cut(run, 3, 1)],
   ])(
     'with %s, every way ends at the same place, which shows the answer if there is one',
+    { tags: ['slow'] },
     (_, disturb) => {
       const ends = [
         (run) => run.rest(),

@@ -71,18 +71,22 @@ function stepThroughRequests(protocol, peers: number) {
 }
 
 describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
-  test.each([3, 5])('with %i servers, every stop shows the transition of its caption', (peers) => {
-    const { stops } = stepThroughRequests(protocol, peers);
-    const moves = MOVES[protocol];
-    expect(stops.map(({ kind }) => kind)).toEqual(expect.arrayContaining(Object.keys(moves)));
-    for (const { kind, roles, caption, subject } of stops) {
-      expect(roles.map(({ machine }) => machine.chart.role)).toEqual(ROLES[protocol]);
-      if (kind === 'answered') expect(formatMoves(roles)).toBe('');
-      if (!moves[kind]) continue;
-      expect(formatMoves(roles), caption).toMatch(moves[kind]);
-      expect(caption).toContain(formatAddress(subject.server));
-    }
-  });
+  test.each([3, 5])(
+    'with %i servers, every stop shows the transition of its caption',
+    { tags: ['slow'] },
+    (peers) => {
+      const { stops } = stepThroughRequests(protocol, peers);
+      const moves = MOVES[protocol];
+      expect(stops.map(({ kind }) => kind)).toEqual(expect.arrayContaining(Object.keys(moves)));
+      for (const { kind, roles, caption, subject } of stops) {
+        expect(roles.map(({ machine }) => machine.chart.role)).toEqual(ROLES[protocol]);
+        if (kind === 'answered') expect(formatMoves(roles)).toBe('');
+        if (!moves[kind]) continue;
+        expect(formatMoves(roles), caption).toMatch(moves[kind]);
+        expect(caption).toContain(formatAddress(subject.server));
+      }
+    },
+  );
 
   test('the strip stays with the proposer through an undisturbed request', () => {
     const { stops } = stepThroughRequests(protocol, 3);
@@ -98,7 +102,9 @@ describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
     expect(getCaptionSubject(state(), session.record).server).toBe(node);
   });
 
-  test('however far back the events reach, each role is in the state that its server has', () => {
+  test('however far back the events reach, each role is in the state that its server has', {
+    tags: ['slow'],
+  }, () => {
     const { stops, records, crashed } = stepThroughRequests(protocol, 3);
     const { run } = records.getCurrentRun();
     for (const stop of stops) {

@@ -51,6 +51,7 @@ test('the polls after an answer do not become the subject while the caption keep
 for (const protocol of ['basic', 'multi', 'pmmc'])
   test.each(getExperiments(protocol))(
     `${protocol}: each stop of $title shows code that ran, at a server that the caption names`,
+    { tags: ['slow'] },
     (experiment) => {
       const { session, state, caption } = openTestSandbox({ protocol });
       const scenario = createExperimentScenario(experiment, { protocol, peers: 3 });

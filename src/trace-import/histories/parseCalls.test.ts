@@ -152,7 +152,7 @@ describe('is rejected, with line and reason:', () => {
     expect(reasonOf(' '.repeat(MAX_FILE_BYTES))).toBe('the file is empty');
   });
 
-  test('anything else, without throwing', () => {
+  test('anything else, without throwing', { tags: ['slow'] }, () => {
     const field = fc.oneof(fc.jsonValue(), fc.constantFrom('get', 'put', 'cas', 0, 1, null));
     const keys = Object.fromEntries(Object.keys(CAS).map((key) => [key, field]));
     const line = fc.oneof(

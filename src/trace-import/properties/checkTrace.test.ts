@@ -53,7 +53,7 @@ describe('a correct implementation violates nothing, whichever end logs its mess
         { numRuns },
       );
       // A few runs only show that each property is checked at all.
-      const least = numRuns === 120 ? 150 : 0;
+      const least = numRuns > 10 ? 1.25 * numRuns : 0;
       for (const { id } of IMPORTED_PROPERTIES) expect(times.get(id)).toBeGreaterThan(least);
     });
 });

@@ -41,7 +41,7 @@ describe('the set of fingerprints', () => {
   });
 });
 
-test('the map of pairs is a map', () => {
+test('the map of pairs is a map', { tags: ['slow'] }, () => {
   fc.assert(
     fc.property(
       fc.uniqueArray(fc.tuple(lane, lane, fc.nat()), {
@@ -75,7 +75,7 @@ describe('the frontier', () => {
   test.each<[name: string, make: () => Frontier, next: (all: unknown[]) => unknown]>([
     ['queue', createQueueFrontier, (all) => all.shift()],
     ['stack', createStackFrontier, (all) => all.pop()],
-  ])('as a %s returns the entries that were added', (_name, make, next) => {
+  ])('as a %s returns the entries that were added', { tags: ['slow'] }, (_name, make, next) => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 600, size: 'max' }), (operations) => {
         const frontier = make();

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampleCases, scaleCount } from '../../../lib/scale.testkit';
 import type { ClusterEvent } from '../../../protocol-api/world';
 import { getBundledScenarios } from '../../bundledScenarios.testkit';
 import { scenario } from '../../cluster.testkit';
@@ -57,9 +58,9 @@ describe('a recording reproduces the run:', () => {
         actions += lecture.path.deviations.length;
         expectTheSame(lecture);
       }),
-      { numRuns: 100 },
+      { numRuns: scaleCount(100) },
     );
-    expect(actions).toBeGreaterThan(900);
+    expect(actions).toBeGreaterThan(scaleCount(900));
   });
 
   describe.each([
@@ -71,8 +72,8 @@ describe('a recording reproduces the run:', () => {
   ])('%s', (_name, folder) => {
     const { files, load } = getBundledScenarios(folder);
     // Long scenarios are recorded only in part.
-    for (const [i, file] of files.filter((name) => name !== 'index.json').entries())
-      test(`${file}, with random actions`, { tags: i % 10 === 0 ? [] : ['slow'] }, () => {
+    for (const file of sampleCases(files.filter((name) => name !== 'index.json')))
+      test(`${file}, with random actions`, () => {
         const max = HEAVY.includes(file) ? 100 : 500;
         expectTheSame(playInteractiveRun(load(file), generateTurns(6, max / 3, file.length), max));
       });

@@ -1,12 +1,14 @@
 // @vitest-environment happy-dom
+
 import { expect, test } from 'vitest';
+import { sampleCases } from '../../../lib/scale.testkit';
 import { renderWithSession } from '../../../page/renderPage.testkit';
 import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
 import { getSlides } from '../../../session/history/slides';
 import { SlideThumbnail } from './SlideThumbnail';
 
 /** Between them, these have all four diagrams. */
-const FAST_IDS = ['course/03-table-of-votes', 'course/10-takeover'];
+const FAST_IDS = ['course/10-takeover'];
 
 // A thumbnail's session lacks the page's parts, and the types cannot tell when a diagram reads one.
 async function checkThumbnails(id: string): Promise<void> {
@@ -18,7 +20,7 @@ async function checkThumbnails(id: string): Promise<void> {
   expect(page.querySelectorAll('.slide-diagrams')).toHaveLength(thumbnails.length);
 }
 
-for (const id of COURSE_IDS)
+for (const id of sampleCases(COURSE_IDS))
   test(
     `every slide of ${id} has a thumbnail`,
     { tags: FAST_IDS.includes(id) ? [] : ['slow'] },

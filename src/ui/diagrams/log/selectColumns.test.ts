@@ -28,7 +28,9 @@ test('a given start leaves out older entries only if they are forgotten', () => 
   expect(draw(9, 4, [8, 4], 34, 6)).toBe('4 5 6 7 8 9 10');
 });
 
-test('any log fits its room, shows its most important column, and skips none unnoticed', () => {
+test('any log fits its room, shows its most important column, and skips none unnoticed', {
+  tags: ['slow'],
+}, () => {
   for (const [count, width] of cross(range(1, 13), range(12, 46, 3)))
     for (const [min, focus] of cross(range(count), range(count))) {
       const tracks = foldLog(

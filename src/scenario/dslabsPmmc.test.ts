@@ -32,8 +32,8 @@ const SEEDS: Readonly<Record<string, number>> = {
 
 describe.each(Object.entries(SEEDS))('%s under PMMC', (name, seeds) => {
   const { cluster, ...lesson } = load(name);
-  // The long runs are soak tests even with one seed.
-  const fast = seeds <= 2 ? 0 : undefined;
+  // The long runs are slow even with one seed.
+  const fast = seeds <= 4 ? 0 : 1;
   testSeeds(
     'passes',
     seeds,

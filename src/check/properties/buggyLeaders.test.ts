@@ -166,7 +166,7 @@ const forgetful: Server = {
   },
 };
 
-describe('a buggy server is detected:', () => {
+describe('a buggy server is detected:', { tags: ['slow'] }, () => {
   test.each<[string, string[], Server, number]>([
     [
       'that counts late rejections',

@@ -74,7 +74,7 @@ async function expectOpens(
     );
 }
 
-describe('a run of over a minute with a hundred user actions', () => {
+describe('a run of over a minute with a hundred user actions', { tags: ['slow'] }, () => {
   test.each([
     ['.', 'opening', 1],
     ['multi', 'kill-the-leader', 2],
