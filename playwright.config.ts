@@ -17,7 +17,11 @@ export default defineConfig({
   retries: 1,
   // A test often waits for a frame or a poll, so it takes three to keep two cores busy.
   workers: 3,
-  reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
+  reporter: [
+    ['./scripts/test/browserSample.mjs'],
+    ['list'],
+    ['json', { outputFile: 'test-results/playwright.json' }],
+  ],
   use: {
     baseURL,
     viewport: { width: 1280, height: 720 },

@@ -12,9 +12,9 @@ test.beforeEach(({ page }) => withoutPrefetch(page));
 const MAX_KB = { home: 478, stage: 535, sandbox: 613, bench: 695 };
 
 for (const [view, maxKb] of Object.entries(MAX_KB)) {
-  test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, async ({
-    page,
-  }) => {
+  test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, {
+    tag: '@ci',
+  }, async ({ page }) => {
     const loaded = codeLoadedBy(page);
     await page.goto(`./#paused&view=${view}`);
     const name = view === 'home' || view === 'sandbox' ? 'Timeline' : 'Cluster';
@@ -30,7 +30,9 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
 
 const MAX_PRACTICE_KB = 422;
 
-test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, async ({ page }) => {
+test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, { tag: '@ci' }, async ({
+  page,
+}) => {
   const loaded = codeLoadedBy(page);
   await page.goto('./#view=practice');
   await expect(page.getByRole('tablist').first()).toBeVisible();

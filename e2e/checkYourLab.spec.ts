@@ -15,7 +15,7 @@ async function expectAccessible(page: Page): Promise<void> {
 test.beforeEach(({ page }) => page.goto('/#view=check'));
 
 test('a violation opens on its instance, with both lines marked and a link to the lesson', {
-  tag: '@fast',
+  tag: '@ci',
 }, async ({ page }) => {
   const scope = new Paxoscope(page);
   await choose(page, fixture('many-instances.jsonl'));

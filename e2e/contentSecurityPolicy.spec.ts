@@ -10,7 +10,7 @@ async function expectRefusal(misdeeds: PageProblems, directive: string) {
   await expect.poll(() => misdeeds.violations).toContainEqual(refusal);
 }
 
-test('an injected inline script does not run', { tag: '@fast' }, async ({ page, misdeeds }) => {
+test('an injected inline script does not run', { tag: '@ci' }, async ({ page, misdeeds }) => {
   misdeeds.provoked.push('script-src');
   await page.goto('./');
   const title = await page.evaluate(() => {

@@ -120,9 +120,7 @@ async function proposeX(page, servers) {
   return board;
 }
 
-test('a second proposer finds a value that is already chosen', { tag: '@fast' }, async ({
-  page,
-}) => {
+test('a second proposer finds a value that is already chosen', { tag: '@ci' }, async ({ page }) => {
   const board = await proposeX(page, 5);
   await board.drop('accept .*S1', 'S4', 'S5');
   await board.nextUntil(/X is now chosen/);

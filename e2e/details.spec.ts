@@ -34,7 +34,7 @@ async function playOut(scope: Paxoscope): Promise<void> {
   await expect(waiting).toHaveCount(0);
 }
 
-test('a race is played by hand, and the code and the table say why', { tag: '@fast' }, async ({
+test('a race is played by hand, and the code and the table say why', { tag: '@ci' }, async ({
   page,
 }) => {
   const scope = await openDetails(page);

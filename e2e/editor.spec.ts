@@ -141,7 +141,7 @@ test('the editor has no sandbox toolbar, but can undo and begin another run', as
   await expect(writing.server('S5, up')).toBeVisible();
 });
 
-test('a caption with HTML stays text', { tag: '@fast' }, async ({ page }) => {
+test('a caption with HTML stays text', { tag: '@ci' }, async ({ page }) => {
   const caption = '<b>Look</b> here.';
   const writing = new Writing(page);
   await page.goto('./#view=write&scenario=introduction');

@@ -86,7 +86,7 @@ test('a solved homework is handed in, and graded against its link', async ({ pag
   expect(output).toMatch(/^solved .* 4 actions, par 4/);
 });
 
-test('a clicker plays the solution, or skips it', { tag: '@fast' }, async ({ page }) => {
+test('a clicker plays the solution, or skips it', { tag: '@ci' }, async ({ page }) => {
   await open(page);
   for (const key of ['PageDown', 'PageUp', ...SOLUTION.map(() => 'PageDown')])
     await page.keyboard.press(key);

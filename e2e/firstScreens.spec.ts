@@ -144,7 +144,9 @@ const INTERFERENCES: Record<string, (scope: Paxoscope) => Promise<void>> = {
 
 for (const viewport of [WINDOWS[0], WINDOWS.at(-1)])
   for (const protocol of PROTOCOL_NAMES)
-    test(`every experiment ends whole: ${protocol}, ${viewport.width} px`, async ({ page }) => {
+    test(`every experiment ends whole: ${protocol}, ${viewport.width} px`, {
+      tag: '@soak',
+    }, async ({ page }) => {
       test.slow();
       await page.setViewportSize(viewport);
       const scope = await openSandbox(page, `&protocol=${protocol}`);

@@ -24,7 +24,7 @@ for (const [input, viewport] of [
     test.use({ viewport, hasTouch: input === 'touch' });
 
     test('from the bare address, a click crashes a server and the others go on', {
-      tag: input === 'mouse' ? '@fast' : [],
+      tag: input === 'mouse' ? '@ci' : [],
     }, async ({ page }) => {
       const { visitor, live } = await openHome(page, input);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('See how Paxos agrees');

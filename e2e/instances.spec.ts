@@ -46,7 +46,7 @@ class Sandbox extends Paxoscope {
 }
 
 test('Instances shows a crash, a hole, its no-op, a restart and Min, and a column opens its messages', {
-  tag: '@fast',
+  tag: '@ci',
 }, async ({ page }) => {
   const sandbox = new Sandbox(page);
   await sandbox.begin();

@@ -34,7 +34,7 @@ async function restartAndCatchUp(scope: Paxoscope): Promise<void> {
 }
 
 test('a busy log outgrows Min while a server is down, and all catch up after its restart', {
-  tag: '@fast',
+  tag: '@ci',
 }, async ({ page }) => {
   const scope = await openSandbox(page);
   const readMins = async () => (await readField(scope, 'Min ')).map(Number);

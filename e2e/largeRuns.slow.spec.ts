@@ -34,7 +34,9 @@ async function seekAndStep(scope: Paxoscope, eventIndex: number): Promise<void> 
 
 const countElements = (page: Page) => page.locator('body *').count();
 
-test('a log of 10,000 slots can be scrolled, sought and stepped', async ({ page }) => {
+test('a log of 10,000 slots can be scrolled, sought and stepped', { tag: '@soak' }, async ({
+  page,
+}) => {
   test.slow();
   const scope = new Paxoscope(page);
   // With the default seed, S2 wins the election.

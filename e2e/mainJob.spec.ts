@@ -154,7 +154,7 @@ test('a hole is made and filled by clicks on the log, presented and reloaded', {
   }
 });
 
-test('the README’s first minute works as written', async ({ page }) => {
+test('the README’s first minute works as written', { tag: '@ci' }, async ({ page }) => {
   const user = await openSandbox(page);
   const keepSending = page.getByRole('switch', { name: 'Keep sending' });
   const readMin = async () => {

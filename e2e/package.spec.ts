@@ -46,7 +46,10 @@ const TWO_PROPOSALS = join(CHECKOUT_DIR, 'public/scenarios/two-proposals.json');
 test.describe('installed from a git address', () => {
   test.use({ origin: 'a git address' });
 
-  test('paxoscope has its page and its commands built', async ({ page, installed }) => {
+  test('paxoscope has its page and its commands built', { tag: '@soak' }, async ({
+    page,
+    installed,
+  }) => {
     await page.goto('./');
     await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
     const expected = { status: 0, output: expect.stringMatching(/^pass /) };

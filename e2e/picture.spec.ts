@@ -100,7 +100,7 @@ for (const protocol of PROTOCOLS) {
   for (const isSample of [true, false])
     test(`${isSample ? 'the reply' : 'every arrow'} of a finished Put can be dropped: ${protocol}`, {
       // `mainJob.spec.ts` drops the reply of basic Paxos in the fast tier.
-      tag: isSample && protocol !== 'basic' ? '@fast' : [],
+      tag: isSample && protocol !== 'basic' ? '@ci' : [],
     }, async ({ page }) => {
       test.slow();
       const scope = await finishPut(page, protocol);

@@ -104,7 +104,7 @@ test('a history that misses the table is refused, with the reason', async ({ pag
   await expect(answer(page)).toContainText('The table needs y in this ballot');
 });
 
-test('a history plays ballot by ballot', { tag: '@fast' }, async ({ page }) => {
+test('a history plays ballot by ballot', { tag: '@ci' }, async ({ page }) => {
   await page.clock.install();
   await open(page, 'table=1:x,3:x,4:y');
   await pressAll(page, click, 'Show the answer');

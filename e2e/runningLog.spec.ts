@@ -41,7 +41,7 @@ function readRow({ page }: Paxoscope, server: number) {
 }
 
 test('the log grows, a crash holds Min, a no-op fills a hole, and a restart frees Min', {
-  tag: '@fast',
+  tag: '@ci',
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   const user = new Visitor(page, 'mouse');

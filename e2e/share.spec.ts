@@ -36,7 +36,7 @@ async function linkOf(page: Page, scope: Paxoscope): Promise<string> {
 }
 
 test('a link opens the same snapshot, with its dropped message, in another browser', {
-  tag: '@fast',
+  tag: '@ci',
 }, async ({ page, browser }) => {
   const scope = await interfere(page);
   const link = await linkOf(page, scope);

@@ -110,7 +110,7 @@ test('on a phone, the states and the chart fit the width, and Close stays in vie
 });
 
 test('without Details, the strip follows the server that acts until one is chosen', {
-  tag: '@fast',
+  tag: '@ci',
 }, async ({ page }) => {
   const scope = await openWithPut(page, 0, 'sandbox');
   const strip = scope.panel('State machines');

@@ -29,7 +29,7 @@ async function enterAndPut(page) {
 }
 
 test('a Put’s tokens move and land, one is dropped in flight, and a no-op fills the hole of a crash', {
-  tag: '@fast',
+  tag: '@ci',
 }, async ({ page }) => {
   const user = await enterAndPut(page);
   const request = tokens(page).filter({ hasText: 'a=x' });

@@ -158,7 +158,7 @@ async function checkEverySlide(page: Page, tour: typeof CURRENT): Promise<void> 
 }
 
 for (const [width, height, tag] of [
-  [1366, 650, ['@fast']],
+  [1366, 650, ['@ci']],
   [1536, 730, []],
   [1920, 950, []],
   [1024, 768, []],

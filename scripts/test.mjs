@@ -1,4 +1,4 @@
-// Runs the tests of one tier: `fast` (npm test), `slow` (npm run test:slow) or `all` (.ci/run).
+// Runs tiers of the tests: `fast` (npm test), `slow` (npm run test:slow) or its `sample`.
 // A failing step does not stop the later ones. The last line is the total: `N passed, N failed`.
 import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -6,89 +6,76 @@ import { giveUp } from '../bin/giveUp.mjs';
 import { isInteractive } from './browser/apt.mjs';
 import { freePort } from './test/freePort.mjs';
 import { captureNode, runNode, toolScript } from './test/runNode.mjs';
-import { formatTally, playwrightTally, sum, tally, vitestTally } from './test/tally.mjs';
-import { FOR_SHORT_TESTS } from './test/v8Flags.mjs';
+import {
+  formatCosts,
+  formatTally,
+  playwrightTally,
+  sum,
+  tally,
+  vitestTally,
+} from './test/tally.mjs';
+import { TIERS } from './test/tiers.mjs';
 
 /** @typedef {import('./test/tally.mjs').Tally} Tally */
-
-/** A browser test is in the slow tier unless it has this tag. */
-const FAST_TAG = '@fast';
+/** @typedef {import('./test/tiers.mjs').StaticCheck} StaticCheck */
+/** @typedef {import('./test/tiers.mjs').UnitRun} UnitRun */
 
 const FIND_BROWSER = ['scripts/ensure-browser.mjs'];
 
-const NO_SLOW_FILES = ['--exclude', '**/*.slow.test.*'];
+const TIER_NAMES = Object.keys(TIERS);
+const PARTS = ['checks', 'unit', 'browser'];
 
-/** @typedef {[title: string, args: string[]]} StaticCheck */
-
-/** @type {StaticCheck[]} */
-const TYPES_AND_LINT = [
-  ['Types', [toolScript('typescript', 'tsc'), '-p', '.']],
-  ['Lint and format', [toolScript('@biomejs/biome', 'biome'), 'check', '--error-on-warnings']],
-];
-
-/** @type {StaticCheck[]} */
-const DEAD_CODE = [
-  ['Dead code', [toolScript('knip', 'knip')]],
-  ['Code that only tests use', [toolScript('knip', 'knip'), '--production']],
-];
-
-/**
- * One Vitest run. If `slow` is set, it selects the tests with (true) or without (false) that tag.
- * @typedef {{ title: string, files: string[], slow?: boolean }} UnitRun
- */
-
-/** @type {Record<string, { checks: StaticCheck[], vitest: UnitRun[], playwright: string[] }>} */
-const TIERS = {
-  fast: {
-    checks: TYPES_AND_LINT,
-    vitest: [{ title: 'Unit tests', files: NO_SLOW_FILES, slow: false }],
-    playwright: ['--grep', FAST_TAG],
-  },
-  slow: {
-    checks: DEAD_CODE,
-    vitest: [
-      { title: 'Slow unit test files', files: ['.slow.test.'] },
-      { title: 'Unit tests tagged slow', files: NO_SLOW_FILES, slow: true },
-    ],
-    playwright: ['--grep-invert', FAST_TAG],
-  },
-  all: {
-    checks: [...TYPES_AND_LINT, ...DEAD_CODE],
-    vitest: [{ title: 'Unit tests', files: [] }],
-    playwright: [],
-  },
-};
-
-const [tierName = 'fast', ...extra] = process.argv.slice(2);
-const tier = TIERS[tierName];
-if (tier === undefined || extra.length > 0)
+const words = process.argv.slice(2);
+const hasUnknownWord = words.some((word) => ![...TIER_NAMES, ...PARTS].includes(word));
+if (hasUnknownWord)
   giveUp(
-    'usage: node scripts/test.mjs [fast|slow|all]\n' +
+    `usage: npm test -- [${TIER_NAMES.join('|')}]... [${PARTS.join('|')}]...\n` +
       'To run single files: npm run test:unit -- FILE, or npm run test:e2e -- FILE',
     2,
   );
+const tiers = choose(TIER_NAMES, ['fast']).flatMap((name) => TIERS[name] ?? []);
+const parts = choose(PARTS, PARTS);
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
-// On a terminal this may ask a question, so it comes first. Elsewhere it runs in the background.
-const browser = isInteractive()
-  ? { succeeded: await runNode(FIND_BROWSER), output: '' }
-  : captureNode(FIND_BROWSER);
-
 // The build and the static checks run beside the unit tests, because none keeps every core busy.
-const build = captureNode(['scripts/test/buildPage.mjs']);
-const checks = staticChecks(tier.checks);
+const browserSetUp = parts.includes('browser') ? await startBrowserSetUp() : [];
+/** @type {Tally[]} */
 const results = [];
-for (const run of tier.vitest) results.push(await unitTests(run));
-for (const { result, report } of await checks) {
-  console.log(report);
-  results.push(result);
+for (const tier of tiers) {
+  process.env.TEST_SCALE = String(tier.scale);
+  const checks = staticChecks(parts.includes('checks') ? tier.checks : []);
+  if (parts.includes('unit')) for (const run of tier.vitest) results.push(await unitTests(run));
+  for (const { result, report } of await checks) {
+    console.log(report);
+    results.push(result);
+  }
+  if (parts.includes('browser')) results.push(await browserTests(tier.playwright));
 }
-results.push(await browserTests(tier.playwright));
 
 const total = sum(results);
 process.exitCode = total.failed === 0 ? 0 : 1;
+if (total.costs.length > 0) console.log(`\n── Costliest files\n${formatCosts(total)}`);
 console.log(`\n${formatTally(total)}`);
+
+/**
+ * The options that the command line names, or the defaults if it names none.
+ * @param {string[]} options
+ * @param {string[]} defaults
+ * @returns {string[]}
+ */
+function choose(options, defaults) {
+  const named = options.filter((option) => words.includes(option));
+  return named.length > 0 ? named : defaults;
+}
+
+/** On a terminal, finding a browser may ask a question, so it is awaited. Elsewhere it runs in the background. */
+async function startBrowserSetUp() {
+  const browser = isInteractive()
+    ? { succeeded: await runNode(FIND_BROWSER), output: '' }
+    : captureNode(FIND_BROWSER);
+  return [browser, captureNode(['scripts/test/buildPage.mjs'])];
+}
 
 /**
  * Each check counts as one test. Its report is returned, so as not to mix with Vitest's output.
@@ -107,13 +94,14 @@ async function staticChecks(due) {
 }
 
 /** @param {UnitRun} run */
-function unitTests({ title, files, slow }) {
-  const report = freshReport('vitest');
+function unitTests(run) {
+  const report = freshReport(run.report);
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const tags = slow === undefined ? [] : [`--tagsFilter=${slow ? 'slow' : '!slow'}`];
-  const flags = slow === false ? FOR_SHORT_TESTS.map((flag) => `--execArgv=${flag}`) : [];
-  const args = [toolScript('vitest', 'vitest'), 'run', ...files, ...tags, ...flags, ...reporters];
-  return step(title, async () => vitestTally(report, await runNode(args), slow));
+  const filters = Object.entries(run.tags).map(
+    ([tag, isWanted]) => `--tagsFilter=${isWanted ? '' : '!'}${tag}`,
+  );
+  const args = [toolScript('vitest', 'vitest'), 'run', ...run.args, ...filters, ...reporters];
+  return step(run.title, async () => vitestTally(report, await runNode(args), run.tags));
 }
 
 /** @param {string[]} filter */
@@ -121,7 +109,7 @@ function browserTests(filter) {
   const report = freshReport('playwright');
   const args = [toolScript('@playwright/test', 'playwright'), 'test', ...filter];
   return step('End-to-end tests', async () => {
-    for (const { succeeded, output } of [await browser, await build]) {
+    for (const { succeeded, output } of await Promise.all(browserSetUp)) {
       process.stdout.write(output);
       if (!succeeded) return tally({ failed: 1 });
     }

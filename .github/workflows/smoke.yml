@@ -31,6 +31,6 @@ jobs:
       - run: npm run build
       - run: npm run build:single
       # These start the page as `npm start` does.
-      - run: npm run test:e2e -- --grep "@fast"
+      - run: npm run test:e2e -- --grep "@fast|@ci"
       # These compare run hashes, and install the package from a tarball.
       - run: npm run test:e2e -- determinism.spec.ts package.spec.ts --grep-invert "a git address"

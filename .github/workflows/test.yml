@@ -15,7 +15,7 @@ concurrency:
 
 jobs:
   linux:
-    name: All tests on Linux
+    name: Tests on Linux
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:

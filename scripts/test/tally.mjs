@@ -1,6 +1,10 @@
 // Counts tests from the runners' JSON reports. A runner that crashed, or failed without a failed
 // test, counts as one failure.
 import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import { rollups, sort, sum as sumOf } from 'd3-array';
+
+const COSTLIEST_FILE_COUNT = 10;
 
 /**
  * @typedef {object} Tally
@@ -8,6 +12,7 @@ import { readFileSync } from 'node:fs';
  * @property {number} failed
  * @property {number} skipped
  * @property {string[]} flaky browser tests that passed only on retry; they are not among `passed`
+ * @property {{ file: string, ms: number }[]} costs a file may have several
  */
 
 /**
@@ -15,7 +20,7 @@ import { readFileSync } from 'node:fs';
  * @returns {Tally}
  */
 export function tally(counts) {
-  return { passed: 0, failed: 0, skipped: 0, flaky: [], ...counts };
+  return { passed: 0, failed: 0, skipped: 0, flaky: [], costs: [], ...counts };
 }
 
 /** @param {Tally[]} tallies */
@@ -26,6 +31,7 @@ export function sum(tallies) {
       failed: a.failed + b.failed,
       skipped: a.skipped + b.skipped,
       flaky: [...a.flaky, ...b.flaky],
+      costs: [...a.costs, ...b.costs],
     }),
     tally({}),
   );
@@ -42,11 +48,28 @@ export function formatTally({ passed, failed, skipped, flaky }) {
 }
 
 /**
+ * The files whose tests took longest, one to a line.
+ * @param {Tally} counts
+ * @returns {string}
+ */
+export function formatCosts({ costs }) {
+  const files = rollups(
+    costs,
+    (tests) => sumOf(tests, ({ ms }) => ms),
+    ({ file }) => file,
+  );
+  return sort(files, ([, ms]) => -ms)
+    .slice(0, COSTLIEST_FILE_COUNT)
+    .map(([file, ms]) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${file}`)
+    .join('\n');
+}
+
+/**
  * @param {string} reportFile
  * @param {boolean} succeeded
- * @param {boolean} [slow] the filter on the tag `slow`. Vitest reports the other tier as skipped.
+ * @param {Record<string, boolean>} [tags] the filter on tags. Vitest reports the other tiers as skipped.
  */
-export function vitestTally(reportFile, succeeded, slow) {
+export function vitestTally(reportFile, succeeded, tags = {}) {
   return readTally(reportFile, succeeded, (report) => {
     // A file that cannot be loaded fails without having any tests.
     const brokenFiles = report.testResults.filter(
@@ -56,12 +79,17 @@ export function vitestTally(reportFile, succeeded, slow) {
       .flatMap((/** @type {any} */ file) => file.assertionResults)
       .filter(
         (/** @type {any} */ test) =>
-          test.status === 'skipped' && slow !== undefined && test.tags.includes('slow') !== slow,
+          test.status === 'skipped' &&
+          Object.entries(tags).some(([tag, isWanted]) => test.tags.includes(tag) !== isWanted),
       );
     return tally({
       passed: report.numPassedTests,
       failed: report.numFailedTests + brokenFiles.length,
       skipped: report.numPendingTests + report.numTodoTests - otherTier.length,
+      costs: report.testResults.map((/** @type {any} */ file) => ({
+        file: relative('.', file.name),
+        ms: file.endTime - file.startTime,
+      })),
     });
   });
 }
@@ -71,27 +99,32 @@ export function vitestTally(reportFile, succeeded, slow) {
  * @param {boolean} succeeded
  */
 export function playwrightTally(reportFile, succeeded) {
-  return readTally(reportFile, succeeded, ({ stats, suites }) =>
-    tally({
+  return readTally(reportFile, succeeded, ({ stats, suites }) => {
+    const tests = listBrowserTests({ suites });
+    return tally({
       passed: stats.expected,
       failed: stats.unexpected,
       skipped: stats.skipped,
-      flaky: suites.flatMap(flakyTests),
-    }),
-  );
+      flaky: tests
+        .filter(({ status }) => status === 'flaky')
+        .map(({ file, line, title }) => `${file}:${line} ${title}`),
+      costs: tests.map(({ file, results }) => ({
+        file: `e2e/${file}`,
+        ms: sumOf(results, ({ duration }) => duration),
+      })),
+    });
+  });
 }
 
 /**
  * @param {any} suite
- * @returns {string[]}
+ * @returns {{ file: string, line: number, title: string, status: string, results: { duration: number }[] }[]}
  */
-function flakyTests({ specs = [], suites = [] }) {
-  const own = specs
-    .filter((/** @type {any} */ spec) =>
-      spec.tests.some((/** @type {any} */ test) => test.status === 'flaky'),
-    )
-    .map((/** @type {any} */ spec) => `${spec.file}:${spec.line} ${spec.title}`);
-  return [...own, ...suites.flatMap(flakyTests)];
+function listBrowserTests({ specs = [], suites = [] }) {
+  const own = specs.flatMap((/** @type {any} */ spec) =>
+    spec.tests.map((/** @type {any} */ test) => ({ ...spec, ...test })),
+  );
+  return [...own, ...suites.flatMap(listBrowserTests)];
 }
 
 /**

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { formatTally, playwrightTally, sum, tally, vitestTally } from './tally.mjs';
+import { formatCosts, formatTally, playwrightTally, sum, tally, vitestTally } from './tally.mjs';
 
 function reportFile(report) {
   const folder = mkdtempSync(join(tmpdir(), 'paxoscope-tally-'));
@@ -18,7 +18,14 @@ const vitestReport = (...statuses) => {
     numFailedTests: count('failed'),
     numPendingTests: count('skipped'),
     numTodoTests: 0,
-    testResults: [{ assertionResults: statuses.map((status) => ({ status, tags: [] })) }],
+    testResults: [
+      {
+        name: 'a.test.ts',
+        startTime: 500,
+        endTime: 2000,
+        assertionResults: statuses.map((status) => ({ status, tags: [] })),
+      },
+    ],
   });
 };
 
@@ -30,8 +37,8 @@ test('the total mentions skipped tests only if there are any', () => {
 
 test('tests of the other tier do not count as skipped', () => {
   const report = vitestReport('passed', 'skipped', 'skipped');
-  expect(vitestTally(report, true, true).skipped).toBe(0);
-  expect(vitestTally(report, true, false).skipped).toBe(2);
+  expect(vitestTally(report, true, { slow: true, soak: false }).skipped).toBe(0);
+  expect(vitestTally(report, true, { slow: false }).skipped).toBe(2);
 });
 
 test('a runner that fails without a failed test counts as one failure', () => {
@@ -39,7 +46,12 @@ test('a runner that fails without a failed test counts as one failure', () => {
 });
 
 test('a test that passed only on retry is named, and neither passed nor failed', () => {
-  const spec = (title, status) => ({ title, file: 'a.spec.ts', line: 7, tests: [{ status }] });
+  const spec = (title, status) => ({
+    title,
+    file: 'a.spec.ts',
+    line: 7,
+    tests: [{ status, results: [] }],
+  });
   const report = reportFile({
     stats: { expected: 1, unexpected: 0, skipped: 0, flaky: 1 },
     suites: [
@@ -50,4 +62,14 @@ test('a test that passed only on retry is named, and neither passed nor failed',
     expect.stringMatching(/^FLAKY .*a\.spec\.ts:7 shaky$/),
     '1 passed, 0 failed',
   ]);
+});
+
+test('the ten costliest files are listed, each with the sum of its runs and retries', () => {
+  const unit = vitestTally(vitestReport('passed'), true);
+  const tests = [{ results: [{ duration: 3000 }, { duration: 1000 }] }];
+  const report = reportFile({ stats: {}, suites: [{ specs: [{ file: 'a.spec.ts', tests }] }] });
+  const cheap = tally({ costs: [...'bcdefghijk'].map((file) => ({ file, ms: 1 })) });
+  const lines = formatCosts(sum([cheap, unit, unit, playwrightTally(report, true)])).split('\n');
+  expect(lines.slice(0, 2)).toEqual(['    4.0 s  e2e/a.spec.ts', '    3.0 s  a.test.ts']);
+  expect(lines).toHaveLength(10);
 });

@@ -1,0 +1,82 @@
+// What each tier of the tests runs.
+import { toolScript } from './runNode.mjs';
+import { FOR_SHORT_TESTS } from './v8Flags.mjs';
+
+/** @typedef {[title: string, args: string[]]} StaticCheck */
+
+/**
+ * One Vitest run.
+ * @typedef {object} UnitRun
+ * @property {string} title
+ * @property {string} report the name of its JSON report
+ * @property {string[]} args
+ * @property {Record<string, boolean>} tags those that a test must have (true) or lack (false)
+ */
+
+/**
+ * @typedef {object} Tier
+ * @property {number} scale the share of each sweep, and of each file of browser tests
+ * @property {StaticCheck[]} checks
+ * @property {UnitRun[]} vitest
+ * @property {string[]} playwright
+ */
+
+const NO_SLOW_FILES = ['--exclude', '**/*.slow.test.*'];
+
+/** @type {StaticCheck[]} */
+const TYPES_AND_LINT = [
+  ['Types', [toolScript('typescript', 'tsc'), '-p', '.']],
+  ['Lint and format', [toolScript('@biomejs/biome', 'biome'), 'check', '--error-on-warnings']],
+];
+
+/** @type {StaticCheck[]} */
+const DEAD_CODE = [
+  ['Dead code', [toolScript('knip', 'knip')]],
+  ['Code that only tests use', [toolScript('knip', 'knip'), '--production']],
+];
+
+/** @type {Record<string, Tier>} */
+export const TIERS = {
+  fast: {
+    scale: 1,
+    checks: TYPES_AND_LINT,
+    vitest: [
+      {
+        title: 'Unit tests',
+        report: 'vitest',
+        args: [...NO_SLOW_FILES, ...FOR_SHORT_TESTS.map((flag) => `--execArgv=${flag}`)],
+        tags: { slow: false },
+      },
+    ],
+    // Without the file's name, Playwright would load every spec to look for the tag.
+    playwright: ['mainJob.spec.ts', '--grep', '@fast'],
+  },
+  sample: {
+    scale: 1 / 6,
+    checks: DEAD_CODE,
+    vitest: listSlowRuns({ soak: false }),
+    playwright: ['--grep-invert', 'mainJob.spec.ts.*@fast|@soak'],
+  },
+  slow: {
+    scale: 1,
+    checks: DEAD_CODE,
+    vitest: listSlowRuns({}),
+    playwright: ['--grep-invert', 'mainJob.spec.ts.*@fast'],
+  },
+};
+
+/**
+ * @param {UnitRun['tags']} tags
+ * @returns {UnitRun[]}
+ */
+function listSlowRuns(tags) {
+  return [
+    { title: 'Slow unit test files', report: 'vitest-slow-files', args: ['.slow.test.'], tags },
+    {
+      title: 'Unit tests tagged slow',
+      report: 'vitest-slow-tags',
+      args: NO_SLOW_FILES,
+      tags: { ...tags, slow: true },
+    },
+  ];
+}
