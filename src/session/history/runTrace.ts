@@ -17,6 +17,7 @@ import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { type DeliveryResult, getSentEnvelopes, type LossReason } from '../../sim/events';
 import type { Micros } from '../../sim/time';
+import { createLagTracer, type Lag } from './lagTrace';
 import { createFirstSlotEvent, findSlotEvents, type SlotEvent } from './slotTrace';
 import { createWaitTracer, type TracedWait } from './waitTrace';
 
@@ -90,6 +91,7 @@ export interface RunTrace {
   readonly actions: readonly number[];
   readonly requests: readonly TracedRequest[];
   readonly slotEvents: readonly SlotEvent[];
+  readonly lags: readonly Lag[];
 }
 
 export const NETWORK_EVENTS: ReadonlySet<string> = new Set([
@@ -134,6 +136,7 @@ export function createRunTraceBuilder(
   let tip = run.initial;
   let version = 0;
   const timers = createWaitTracer(run.initial.world);
+  let lags = createLagTracer(run.initial, 0, { lags: [], messages });
   if (base) truncate(base.eventIndex, base.snapshot, base.trace);
 
   function append(
@@ -170,7 +173,9 @@ export function createRunTraceBuilder(
       changesNetwork,
     };
     const standing = (slotEvents.at(-1) as SlotEvent).after;
-    slotEvents.push(...findSlotEvents(step, standing, run.scenario.cluster));
+    const newSlotEvents = findSlotEvents(step, standing, run.scenario.cluster);
+    slotEvents.push(...newSlotEvents);
+    lags.append(step, newSlotEvents, { messages, slotEvents });
     tip = after;
     version++;
   }
@@ -197,6 +202,7 @@ export function createRunTraceBuilder(
     notables = from.notables.filter((notable) => notable.eventIndex <= eventIndex);
     rules = from.rules.filter((change) => change.eventIndex <= eventIndex);
     timers.truncate(eventIndex, from.waits);
+    lags = createLagTracer(newTip, eventIndex, { lags: from.lags, messages });
     networkChanges = from.networkChanges.filter((index) => index <= eventIndex);
     actions = from.actions.filter((index) => index <= eventIndex);
     requests = from.requests.filter((request) => request.eventIndex <= eventIndex);
@@ -213,6 +219,7 @@ export function createRunTraceBuilder(
     actions,
     requests,
     slotEvents,
+    lags: lags.getLags(),
   });
   return { append, cutBack: truncate, snapshot };
 }
