@@ -41,7 +41,7 @@ const LANES = drawLine('M8 14h72M8 32h72M8 50h72', GREY, 1.5);
 
 /** Decided, accepted, forgotten, hole and empty. */
 const CELLS: Readonly<Record<string, object>> = {
-  d: { fill: FIRST },
+  d: { fill: 'var(--value-0-fill)' },
   a: { fill: 'var(--surface)', stroke: FIRST },
   f: { fill: GREY, opacity: 0.6 },
   h: { fill: 'var(--surface)', stroke: RED, strokeDasharray: '2.5 2' },

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { pairs, range, sum } from 'd3-array';
+import { cross, pairs, range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 
 const CSS = readFileSync(new URL('./theme.css', import.meta.url), 'utf8');
@@ -42,10 +42,13 @@ const dot = (a, b) => sum(a, (x, i) => x * b[i]);
 const multiply = (matrix, vector) => matrix.map((row) => dot(row, vector));
 const toLinear = (rgb) => rgb.map((x) => (x <= 0.04045 ? x / 12.92 : ((x + 0.055) / 1.055) ** 2.4));
 
-function readColour(selector, name) {
-  const pattern = new RegExp(`--${name}: #(..)(..)(..);`);
+function readToken(selector, pattern) {
   const [block] = CSS.split(`${selector} {`)[1].split('}');
-  const [, ...bytes] = pattern.exec(block) ?? pattern.exec(CSS);
+  return (pattern.exec(block) ?? pattern.exec(CSS)).slice(1);
+}
+
+function readColour(selector, name) {
+  const bytes = readToken(selector, new RegExp(`--${name}: #(..)(..)(..);`));
   return bytes.map((byte) => Number.parseInt(byte, 16) / 255);
 }
 
@@ -67,30 +70,42 @@ function getDistance(sight, colours) {
 describe.each([':root', '[data-theme="dark"]', '[data-theme="projector"]'])('%s', (selector) => {
   const read = (name) => readColour(selector, name);
 
-  test.each(Object.keys(SIGHTS))('the values, the no-op and a failure differ with %s', (sight) => {
-    const common = [...VALUES.slice(0, 3), 'no-op', 'violation'];
-    const commonPairs = common.flatMap((one, i) => common.slice(0, i).map((other) => [one, other]));
-    const neighbours = pairs([...VALUES, VALUES[0]]);
-    for (const pair of [...commonPairs, ...neighbours])
-      expect(getDistance(sight, pair.map(read)), pair.join()).toBeGreaterThan(MIN_DISTANCE);
-    const firstTwo = VALUES.slice(0, 2).map(read);
-    expect(getDistance(sight, firstTwo)).toBeGreaterThan(MIN_DISTANCE_OF_FIRST_TWO[sight]);
-  });
+  const cases = cross(['lines', 'fills'], Object.keys(SIGHTS));
+  test.each(cases)(
+    'the %s of the values, the no-op and a failure differ with %s',
+    (kind, sight) => {
+      const readKind = (name) =>
+        read(kind === 'fills' && name !== 'violation' ? `${name}-fill` : name);
+      const common = [...VALUES.slice(0, 3), 'no-op', 'violation'];
+      const commonPairs = common.flatMap((one, i) =>
+        common.slice(0, i).map((other) => [one, other]),
+      );
+      const neighbours = pairs([...VALUES, VALUES[0]]);
+      for (const pair of [...commonPairs, ...neighbours])
+        expect(getDistance(sight, pair.map(readKind)), pair.join()).toBeGreaterThan(MIN_DISTANCE);
+      const firstTwo = VALUES.slice(0, 2).map(readKind);
+      expect(getDistance(sight, firstTwo)).toBeGreaterThan(MIN_DISTANCE_OF_FIRST_TWO[sight]);
+    },
+  );
 
   test('each value has 4.5:1 against the grounds and its own tint', () => {
     const grounds = ['paper', 'surface'].map(read);
     for (const name of [...VALUES, 'no-op']) {
       const colour = read(name);
-      const tints = grounds.map((ground) => ground.map((x, i) => 0.88 * x + 0.12 * colour[i]));
+      const fill = read(`${name}-fill`);
+      const share = Number(readToken(selector, /--tint-share: (\d+)%/)) / 100;
+      const tints = grounds.map((ground) => ground.map((x, i) => x + share * (fill[i] - x)));
       for (const other of [...grounds, ...tints])
         expect(getContrast(colour, other), name).toBeGreaterThan(4.5);
     }
   });
-});
 
-test('on paper, the no-op is no shade of the ink', () => {
-  for (const ink of ['ink', 'ink-2', 'ink-3']) {
-    const colours = ['no-op', ink].map((name) => readColour(':root', name));
-    expect(getDistance('full', colours), ink).toBeGreaterThan(12);
-  }
+  test('each fill carries dark text, and differs from an accepted and a forgotten cell', () => {
+    for (const name of [...VALUES, 'no-op']) {
+      const fill = read(`${name}-fill`);
+      expect(getContrast(fill, read('on-value')), name).toBeGreaterThan(5.5);
+      for (const ground of ['paper', 'sunken'])
+        expect(getDistance('full', [fill, read(ground)]), name).toBeGreaterThan(MIN_DISTANCE);
+    }
+  });
 });
