@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { buildLessonLog, type LessonLog } from '../diagram-models/log/buildLessonLog';
-import { useSession, useSessionPart } from '../page/hooks/useSession';
+import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import type { Snapshot } from '../scenario/run';
@@ -20,19 +20,11 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
   const { snapshot, before } = useTransitionFrame();
   const scenario = useSession((state) => state.scenario);
   const isAsking = useSession(({ lesson }) => Boolean(lesson.question));
-  const record = useSessionPart('record');
-  // A what-if or an exercise has no previous slide. What a first slide shows only sets the scene.
-  const previousAt = useSession(({ lesson }) =>
-    lesson.leftAtEvent === null
-      ? record.getSlideEventIndex(Math.max(0, lesson.slide - 1))
-      : undefined,
-  );
   const labels = useProtocolTerms();
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   return useMemo(() => {
-    const previous = previousAt === undefined ? undefined : record.snapshotAt(previousAt);
     const targets = spotlight?.targets ?? [];
-    const slide = { scenario, labels, options, slot: seq, targets, previous };
+    const slide = { scenario, labels, options, slot: seq, targets };
     const build = (at: Snapshot, shape?: LogGridModel): LessonLog =>
       buildLessonLog({ ...slide, isAsking, isPhone, snapshot: at, destination: shape });
     const final = build(destination);
@@ -41,18 +33,5 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
       model: snapshot === destination ? final.model : build(snapshot, final.model).model,
       earlier: before && build(before).model,
     };
-  }, [
-    destination,
-    snapshot,
-    before,
-    scenario,
-    labels,
-    options,
-    seq,
-    spotlight,
-    isAsking,
-    isPhone,
-    previousAt,
-    record,
-  ]);
+  }, [destination, snapshot, before, scenario, labels, options, seq, spotlight, isAsking, isPhone]);
 }

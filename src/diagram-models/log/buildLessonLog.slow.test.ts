@@ -43,7 +43,6 @@ function logAt(
     slot: targets.flatMap((one) => ('chosen' in one ? one.chosen : [])).at(-1) ?? labels.first,
     targets,
     isAsking,
-    previous: getSlideState(scenario, Math.max(0, index - 1)).snapshot,
   });
   const values = (id: string) =>
     model.rows.map((row) => row.values[model.fields.findIndex((field) => field.id === id)]);
@@ -443,23 +442,4 @@ test('a slide can point at what a server has heard from one other', () => {
   const heard = logAt('course/08-done-and-min', 5).values('heard');
   expect(heard.map(({ highlight }) => highlight)).toEqual([undefined, undefined, undefined]);
   expect(heard.map(({ entries }) => entries.findIndex(({ isLit }) => isLit))).toEqual([2, -1, -1]);
-});
-
-test('a decided cell is quiet unless the slide changes it, or points at it or at its store', () => {
-  const listLoud = (lesson: string, slide: number, slots: number[]) =>
-    slots.map((slot) =>
-      logAt(lesson, slide)
-        .cells(slot)
-        .map(({ isQuiet }) => !isQuiet),
-    );
-  // S3 applies instances 1 and 2, and the slide points at its store.
-  expect(listLoud('course/05-replicated-log-store', 6, [0, 1])).toEqual([
-    [false, false, true],
-    [false, false, true],
-  ]);
-  // S1 has just applied instance 1, and S3 instance 0.
-  expect(listLoud('course/05-replicated-log-store', 5, [0, 1])).toEqual([
-    [false, false, true],
-    [true, true, true],
-  ]);
 });

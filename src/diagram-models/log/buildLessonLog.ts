@@ -10,7 +10,6 @@ import {
   type SlideOptions,
   showsChosen,
 } from '../../session/lesson/slideOptions';
-import { getLogCell } from '../../session/snapshot/logCells';
 import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
@@ -39,8 +38,6 @@ interface Slide {
   /** A question is open, which the explanations below the log could give away. */
   readonly isAsking: boolean;
   readonly isPhone?: boolean;
-  /** The run at the previous slide. What has been decided or applied since before it is quiet, unless it is pointed at. */
-  readonly previous?: Snapshot | undefined;
   /** During a transition, the log already has the shape of the one that it leads to. */
   readonly destination?: LogGridModel | undefined;
 }
@@ -89,7 +86,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     : snapshot.world.nodes.some((node) => getNodeKvState(node)?.database.length);
   const isDrawn = (id: LogFieldId): boolean => isIntroduced(id) || (id === 'store' && hasData);
   const explains = (part: string): boolean => !isAsking && isIntroduced(part);
-  const highlights = getSlideHighlights(targets, slot, slide.previous);
+  const highlights = getSlideHighlights(targets, slot);
   // On a phone, room for these two notes would cost the cells their words, or displace the timeline.
   const hasRoomForNotes = !isBelowTimeline(slide);
   const hasHoleNote =
@@ -176,13 +173,9 @@ function listFields(slide: Slide): readonly LogFieldId[] {
   return pointed.every(isAboutMin) ? fields.filter(isAboutMin) : pointed;
 }
 
-/** These are the result of all of a row's cells. */
-const ROW_PARTS: readonly (string | undefined)[] = ['store', 'done', 'applied'];
-
 function getSlideHighlights(
   targets: readonly ScriptHighlightTarget[],
   currentSlot: number,
-  previous: Snapshot | undefined,
 ): LogHighlights {
   const ofServer = (server: Address) =>
     targets.flatMap((target) =>
@@ -190,18 +183,7 @@ function getSlideHighlights(
     );
   const mark = (isPointedAt: boolean): LogHighlight | undefined =>
     isPointedAt ? 'selection' : undefined;
-  function isQuiet(server: Address, slot: number, isApplied: boolean): boolean {
-    if (!previous || targets.length === 0) return false;
-    const wasApplied = slot <= (getLogProgress(previous, server).applied ?? -1);
-    const wasDecided = getLogCell(previous, server, slot).state === 'decided';
-    const isUnchanged = isApplied ? wasApplied : wasDecided;
-    const isPointedAt =
-      ofServer(server).some(({ seq, part }) => seq === slot || ROW_PARTS.includes(part)) ||
-      targets.some((target) => 'chosen' in target && target.chosen === slot);
-    return isUnchanged && !isPointedAt;
-  }
   return {
-    isQuiet,
     currentSlot,
     cell: (server, slot) => mark(ofServer(server).some(({ seq }) => seq === slot)),
     part: (server, name) =>

@@ -116,7 +116,6 @@ function buildCell(
   const highlight = highlights?.cell?.(server, slot);
   const differs = highlight === 'difference';
   const isHole = state.hole && kind !== 'forgotten';
-  const isSolid = kind === 'decided' || kind === 'applied';
   const members = value === null ? null : decodeReconfiguration(value);
   const name = formatLogCellLabel({ ...state, value: truncateLongValue(state.value) }, labels);
   return {
@@ -130,7 +129,6 @@ function buildCell(
     status,
     briefText: members ? abbreviateServers(members.acceptors) : undefined,
     isHole,
-    isQuiet: isSolid && !majority && highlights?.isQuiet?.(server, slot, kind === 'applied'),
     majority,
     isSelected: highlights?.isSelected?.(server, slot),
     highlight,

@@ -72,8 +72,6 @@ export type NoteWriter = (context: NoteContext) => readonly LogNote[];
 
 export interface LogHighlights {
   cell?(server: Address, slot: number): LogHighlight | undefined;
-  /** Whether a decided cell is beside the point. */
-  isQuiet?(server: Address, slot: number, isApplied: boolean): boolean;
   column?(slot: number): LogHighlight | undefined;
   chosen?(slot: number): LogHighlight | undefined;
   row?(server: Address): LogHighlight | undefined;

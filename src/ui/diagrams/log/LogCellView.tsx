@@ -58,7 +58,6 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       data-look={value ? (value.styleIndex ?? 'none') : undefined}
       data-spare-line={lines.length < props.cellLines || undefined}
       data-status-below={hasStatusBelow || undefined}
-      data-quiet={cell.isQuiet || undefined}
       data-hole={cell.isHole || undefined}
       data-majority={cell.majority}
       data-boundary={props.isBoundary || undefined}

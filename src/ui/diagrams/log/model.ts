@@ -188,8 +188,6 @@ export interface LogCell {
   /** Replaces the value's text in a cell that is too narrow for it. */
   readonly briefText?: string | undefined;
   readonly isHole?: boolean;
-  /** It is decided, and this slide neither changes it nor points at it. */
-  readonly isQuiet?: boolean | undefined;
   /** Names the majority that this vote belongs to, where that is disputed. */
   readonly majority?: string | undefined;
   readonly isSelected?: boolean | undefined;
