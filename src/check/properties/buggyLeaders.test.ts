@@ -166,7 +166,7 @@ const forgetful: Server = {
   },
 };
 
-describe('a buggy server is detected:', { tags: ['slow'] }, () => {
+describe('a buggy server is detected:', () => {
   test.each<[string, string[], Server, number]>([
     [
       'that counts late rejections',
@@ -192,7 +192,7 @@ describe('a buggy server is detected:', { tags: ['slow'] }, () => {
     ['that revives cleared slots', ['GC-no-repropose'], reviving, 3],
     ['that leads with one promise', ['MP-quorum', 'MP-merge', 'SD-agreement'], selfAppointed, 3],
     ['whose disk forgets its promises', ['MP-ballot-own'], forgetful, 3],
-  ])('one %s', (_what, broken, server, servers) => {
+  ])('one %s', { tags: ['slow'] }, (_what, broken, server, servers) => {
     expect(violatedBy(server, servers, broken)).toEqual(expect.arrayContaining(broken));
   });
 

@@ -161,7 +161,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       }
     });
 
-  test('a server catches up on 100 requests', { tags: ['slow'] }, () => {
+  test('a server catches up on 100 requests', { tags: ['slow', 'soak'] }, () => {
     const { act, playRequests, expectRecovery } = openBusySandbox({ protocol });
     act({ type: 'crash', node: 3 });
     playRequests(100);

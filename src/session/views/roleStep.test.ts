@@ -262,4 +262,6 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
         expect.arrayContaining(numRuns > 1 ? ['vote', 'majority', 'adopted vote'] : ['vote']),
       );
     },
+    // Each case is long, and a few of them need not reach an adopted vote.
+    ['slow', 'soak'],
   );
