@@ -6,11 +6,11 @@ const digestOf = (...texts: readonly string[]) =>
   digestToHex(texts.reduce(updateDigest, EMPTY_DIGEST));
 
 describe('a digest', () => {
-  test('is sixteen hexadecimal digits, the same every time', { tags: ['slow'] }, () => {
+  test('is sixteen hexadecimal digits that change with any further text', () => {
     fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' })), (texts) => {
         expect(digestOf(...texts)).toMatch(/^[0-9a-f]{16}$/);
-        expect(digestOf(...texts)).toBe(digestOf(...texts));
+        expect(digestOf(...texts)).not.toBe(digestOf(...texts, ''));
       }),
     );
   });

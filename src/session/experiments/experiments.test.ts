@@ -168,14 +168,16 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     });
 
     test.each([1, 2, 3])(
-      'after a crash of S%i it is an ordinary run',
+      'after a crash or restart of S%i it is an ordinary run',
       { tags: ['slow'] },
       (node) => {
         for (const frame of [2, 100]) {
           const { session, state, frames, playOn } = start(create(title));
           frames(frame);
-          if (state().snapshot.world.nodes[node - 1]?.status !== 'up') continue;
-          session.actions.perform({ type: 'crash', node }, '');
+          const getStatus = () => state().snapshot.world.nodes[node - 1].status;
+          const type = getStatus() === 'crashed' ? 'restart' : 'crash';
+          session.actions.perform({ type, node }, '');
+          expect(getStatus()).toBe(type === 'crash' ? 'crashed' : 'up');
           const notices: string[] = [];
           const captions = playOn(() => notices.push(state().toast?.text ?? ''));
           const talk = [...captions, ...notices].filter((text) =>
