@@ -9,6 +9,9 @@ import { groups, sort } from 'd3-array';
 /** A test with this tag is in every sample. */
 const ALWAYS_TAG = '@ci';
 
+/** Further cases of a loop cost as much as another test, and show less. */
+const MAX_CASES_OF_LOOP = 2;
+
 /** A Playwright reporter that excludes all but the share `TEST_SCALE` of each file. */
 export default class BrowserSample {
   /** @param {{ suite: Suite, testRun: TestRun }} run */
@@ -30,6 +33,7 @@ export default class BrowserSample {
  * @returns {TestCase[]}
  */
 export function sampleTests(tests, scale) {
+  if (scale === 1) return tests;
   return groups(tests, ({ location }) => location.file).flatMap(([, inFile]) => {
     const tagged = inFile.filter(({ tags }) => tags.includes(ALWAYS_TAG));
     const others = inFile.filter((test) => !tagged.includes(test));
@@ -46,7 +50,9 @@ export function sampleTests(tests, scale) {
  */
 function rankTests(tests) {
   const declarations = groups(sort(tests, hashTitle), ({ location }) => location.line);
-  const turns = declarations.flatMap(([, cases]) => cases.map((test, turn) => ({ test, turn })));
+  const turns = declarations.flatMap(([, cases]) =>
+    cases.slice(0, MAX_CASES_OF_LOOP).map((test, turn) => ({ test, turn })),
+  );
   return sort(turns, ({ turn }) => turn).map(({ test }) => test);
 }
 

@@ -23,11 +23,12 @@ test('tagged tests always run, and count towards the share', () => {
 });
 
 test('a loop does not crowd out the other tests of its file', () => {
-  const loop = range(22).map((index) => declare('a', 99, `case ${index}`));
+  const loop = range(60).map((index) => declare('a', 99, `case ${index}`));
   const lines = sampleTests([...loop, ...declareMany('a', 2)], 1 / 6).map(
     ({ location }) => location.line,
   );
   expect(lines.sort()).toEqual([0, 1, 99, 99]);
+  expect(sampleTests(loop, 1)).toEqual(loop);
 });
 
 test('a new test displaces at most one, whatever the order of the file', () => {

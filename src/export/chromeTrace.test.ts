@@ -1,6 +1,6 @@
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../lib/scale.testkit';
 import { type ChromeTraceEvent, writeChromeTrace } from './chromeTrace';
 import { getFinalSnapshot, type RecordedRun } from './recordedRun';
 import {
@@ -79,9 +79,9 @@ test('the trace of any run is valid: slices nest, pairs are complete, arrows hav
     }),
     { numRuns: scaleCount(100) },
   );
-  expect(slices).toBeGreaterThan(1_500);
-  expect(flows).toBeGreaterThan(500);
-  expect(away).toBeGreaterThan(50);
+  expect(slices).toBeGreaterThan(scaleMinimum(1_500));
+  expect(flows).toBeGreaterThan(scaleMinimum(500));
+  expect(away).toBeGreaterThan(scaleMinimum(50));
 });
 
 test('servers and clerks are threads, a step is a slice, a message an arrow', () => {
@@ -121,7 +121,7 @@ test('a run with user actions stays valid wherever it is cut off', { tags: ['slo
     }),
     { numRuns: scaleCount(100) },
   );
-  expect(cut).toBeGreaterThan(scaleCount(20));
+  expect(cut).toBeGreaterThan(scaleMinimum(20));
 });
 
 test('overflow is dropped from the end, and the rest is valid', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../lib/scale.testkit';
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import { scenario } from '../scenario/cluster.testkit';
 import { formatAddress } from '../sim/address';
 import { iterateSteps, type RecordedRun } from './recordedRun';
@@ -34,7 +34,7 @@ test('the log of any run is valid for ShiViz', { tags: ['slow'] }, () => {
     }),
     { numRuns: scaleCount(100) },
   );
-  expect(events).toBeGreaterThan(scaleCount(2_000));
+  expect(events).toBeGreaterThan(scaleMinimum(2_000));
 });
 
 /** Finds an event by its description. */

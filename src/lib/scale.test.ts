@@ -1,10 +1,11 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { sampleCases, scaleCount } from './scale.testkit';
+import { sampleCases, scaleCount, scaleMinimum } from './scale.testkit';
 
 test('full depth leaves nothing out', () => {
   expect(sampleCases(range(500), 1)).toEqual(range(500));
   expect(scaleCount(500, 1)).toBe(500);
+  expect(scaleMinimum(500, 1)).toBe(500);
 });
 
 test('no sweep is scaled to nothing', () => {

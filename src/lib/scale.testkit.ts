@@ -6,7 +6,7 @@ if (!(TEST_SCALE > 0 && TEST_SCALE <= 1))
 
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
-/** Scales the size of a sweep, or a minimum count that grows with that size. */
+/** Scales the size of a sweep. */
 export function scaleCount(fullCount: number, scale: number = TEST_SCALE): number {
   return Math.ceil(fullCount * scale);
 }
@@ -17,4 +17,9 @@ export function scaleCount(fullCount: number, scale: number = TEST_SCALE): numbe
  */
 export function sampleCases<T>(cases: readonly T[], scale: number = TEST_SCALE): T[] {
   return cases.filter((_, index) => (index * GOLDEN_RATIO) % 1 < scale);
+}
+
+/** Scales a count that shows that a sweep was not trivial. A small sample varies more, so it needs half its share. */
+export function scaleMinimum(fullMinimum: number, scale: number = TEST_SCALE): number {
+  return scale === 1 ? fullMinimum : (fullMinimum * scale) / 2;
 }

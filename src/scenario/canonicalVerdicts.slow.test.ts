@@ -1,10 +1,10 @@
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalizeFacts, getTimeAfterFacts } from '../check/canonicalFacts';
 import { getClusterProperties } from '../check/properties/all';
 import { KEY_VALUE_PROPERTIES } from '../check/properties/keyValue';
 import { type HistoryVariables, recordFacts } from '../check/recordFacts';
-import { scaleCount } from '../lib/scale.testkit';
 import type { SafetyProperty } from '../protocol-api/properties/property';
 import { type ClusterWorld, getServerState, type ObservedStep } from '../protocol-api/world';
 import { BASIC_BUGS } from '../protocols/basic';
@@ -155,7 +155,7 @@ describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
       );
       expect(JSON.stringify(canonicalizeFacts(canonical))).toBe(JSON.stringify(canonical));
     });
-    expect(steps).toBeGreaterThan(scaleCount(1_500));
+    expect(steps).toBeGreaterThan(scaleMinimum(1_500));
   });
 
   test('a single-node property reads no other node, no message in flight and no time', () => {
@@ -170,10 +170,11 @@ describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
       const late = { ...alone, after: { ...alone.after, now: step.after.now } };
       expect(recordFacts(before.facts, late)).toEqual(facts);
     });
-    expect(steps).toBeGreaterThan(scaleCount(1_500));
+    expect(steps).toBeGreaterThan(scaleMinimum(1_500));
   });
 
-  test('a step violates no property that it does not test', () => {
+  // It takes all the runs to meet a violation.
+  test('a step violates no property that it does not test', { tags: ['soak'] }, () => {
     const { broken } = inRuns(protocol, clerks, (step, _before, { facts, violations }) => {
       const known = violations.map(({ property }) => property);
       for (const { id, concerns, check } of getApplicableProperties(step))

@@ -1,7 +1,7 @@
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getSlotFacts, type HistoryVariables } from '../check/recordFacts';
-import { scaleCount } from '../lib/scale.testkit';
 import { isSameBallot } from '../paxos/ballot';
 import type { ClusterEvent, ClusterMessage } from '../protocol-api/world';
 import { scenario } from './cluster.testkit';
@@ -79,7 +79,7 @@ const cast = fc
     return { late, preempted, winner, majority, taught, misled };
   });
 
-test('40 random runs of nine servers with a late decision and some dropped messages', {
+test('random runs of nine servers with a late decision and some dropped messages', {
   tags: ['slow'],
 }, () => {
   const plan = fc.record({
@@ -103,5 +103,5 @@ test('40 random runs of nine servers with a late decision and some dropped messa
     }),
     { numRuns: scaleCount(40) },
   );
-  expect(Announcements.count).toBeGreaterThan(100);
+  expect(Announcements.count).toBeGreaterThan(scaleMinimum(100));
 });

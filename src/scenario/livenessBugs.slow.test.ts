@@ -1,6 +1,6 @@
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../lib/scale.testkit';
 import type { ClusterWorld } from '../protocol-api/world';
 import { getAvailableBugs } from './bugCatalogue';
 import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
@@ -29,7 +29,7 @@ const VERBS = [
 ];
 type Turn = RandomTurn<(typeof VERBS)[number]>;
 
-const RUNS = scaleCount(40);
+const RUNS = 40;
 
 const plan = fc.record({
   peers: fc.constantFrom(3, 3, 5),
@@ -79,7 +79,7 @@ function inRuns(cluster: object): number {
       }
       expect(snapshot.violations.map(({ property }) => property)).toEqual([]);
     }),
-    { numRuns: RUNS },
+    { numRuns: scaleCount(RUNS) },
   );
   return steps;
 }
@@ -96,6 +96,8 @@ describe('breaks nothing:', () => {
   test.each(HARMLESS)('%s %s, edition %i', (protocol, id, edition) => {
     const isOfService = !getAvailableBugs({ protocol, clerks: 0 }).some((rule) => rule.id === id);
     const clerks = protocol !== 'basic' || isOfService ? 2 : 0;
-    expect(inRuns({ protocol, clerks, edition, broken: [id] })).toBeGreaterThan(RUNS * 30);
+    expect(inRuns({ protocol, clerks, edition, broken: [id] })).toBeGreaterThan(
+      scaleMinimum(RUNS * 30),
+    );
   });
 });

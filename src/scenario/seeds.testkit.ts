@@ -1,8 +1,8 @@
+import { TEST_SCALE } from '../lib/scale.testkit';
 import { test } from 'vitest';
-import { scaleCount } from '../lib/scale.testkit';
 
 /**
- * Checks `count` seeds as two tests, one in each tier. No seed runs in both, and the slow ones are scaled.
+ * Checks `count` seeds as one test in each tier. No seed runs twice.
  * @param check called with 0, 1, …: the offset from the scenario's own seed
  * @param fast how many of them run in the fast tier. A sweep of under twenty seeds has long runs, and so none by default.
  */
@@ -18,6 +18,9 @@ export function testSeeds(
       for (let offset = from; offset < to; offset++) check(offset);
     });
   };
+  // Only the longest runs have so few seeds that a sample rounds them down to none.
+  const sampled = fast + Math.floor((count - fast) * TEST_SCALE);
   register(0, fast, []);
-  register(fast, fast + scaleCount(count - fast), ['slow']);
+  register(fast, sampled, ['slow']);
+  register(sampled, count, ['slow', 'soak']);
 }

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeItf } from '../export/itf/write';
 import { anyRun, createStartRun } from '../export/runs.testkit';
-import { scaleCount } from '../lib/scale.testkit';
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import { randomWalk, toItf } from './abstractPaxos.testkit';
 import { expectSingleTrace, importTraceText } from './logLines.testkit';
 import { checkImportedTrace } from './properties/checkTrace';
@@ -90,5 +90,5 @@ test('runs exported as ITF import without violations', { tags: ['slow'] }, () =>
     }),
     { numRuns: scaleCount(60) },
   );
-  expect(chosen).toBeGreaterThan(scaleCount(20));
+  expect(chosen).toBeGreaterThan(scaleMinimum(20));
 });

@@ -1,3 +1,4 @@
+import { scaleCount } from '../../lib/scale.testkit';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '../../lib/cases.testkit';
 import { type HistoryOperation, isFailedCas } from '../../protocol-api/callHistory';
@@ -18,7 +19,7 @@ import {
   tamperWithHistory,
 } from './histories.testkit';
 
-const HISTORIES = 20_000;
+const HISTORIES = scaleCount(20_000);
 
 /** Some of the appends return the key's new value. */
 const APPENDS = { kinds: ['append', 'append', 'append', 'put', 'cas', 'get'], told: 50 } as const;

@@ -1,7 +1,7 @@
+import { sampleCases, scaleCount } from '../../lib/scale.testkit';
 import { readdirSync } from 'node:fs';
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../../lib/scale.testkit';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { openRun } from '../../session/facts/clicks.testkit';
@@ -38,7 +38,7 @@ function playLesson(id, onSlide = (_source) => {}) {
 }
 
 describe('both column pictures are true on every slide', () => {
-  for (const [index, id] of BUG_LESSONS.entries())
+  for (const [index, id] of sampleCases(BUG_LESSONS).entries())
     test(`of ${id}`, { tags: index % 20 === 0 ? [] : ['slow'] }, () => {
       expect(playLesson(id, checkPictures).eventIndex).toBeGreaterThan(0);
     });

@@ -1,7 +1,7 @@
+import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../../lib/scale.testkit';
 import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
 import {
   anyRun,
@@ -55,7 +55,7 @@ describe('a run written as ITF', () => {
       }),
       { numRuns: scaleCount(100) },
     );
-    expect(states).toBeGreaterThan(scaleCount(2_500));
+    expect(states).toBeGreaterThan(scaleMinimum(2_500));
   });
 
   test('holds promises, votes, decisions, messages and what is chosen', () => {
@@ -255,7 +255,7 @@ describe('any file is read or rejected without throwing:', () => {
     if (!read.ok && pointer !== '/vars/0') expect(read.pointer).toBe(pointer);
   });
 
-  test('3 000 corrupted files', { tags: ['slow'] }, () => {
+  test('corrupted files', { tags: ['slow'] }, () => {
     const { text } = writeItf(createStartRun('apple'));
     const mutation = fc.tuple(
       fc.nat({ max: text.length }),
@@ -272,10 +272,10 @@ describe('any file is read or rejected without throwing:', () => {
           expect(read.reason).toMatch(/^[^\n\r]{1,300}$/);
         }
       }),
-      { numRuns: 3_000 },
+      { numRuns: scaleCount(3_000) },
     );
-    expect(bad).toBeGreaterThan(1_000);
-    expect(good).toBeGreaterThan(10);
+    expect(bad).toBeGreaterThan(scaleMinimum(1_000));
+    expect(good).toBeGreaterThan(scaleMinimum(10));
     expect(Object.keys(Object.prototype)).toEqual([]);
   });
 });

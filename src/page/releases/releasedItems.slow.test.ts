@@ -507,7 +507,9 @@ describe('local storage', () => {
   });
 
   test('from dafb3ba7 keeps its run, and the tab that Details opens', async () => {
-    const { session, state } = await openWithStorage('', safetyInFront.localStorage);
+    for (const [key, value] of Object.entries(safetyInFront.localStorage))
+      localStorage.setItem(key, value);
+    const { session, state } = await openTab('');
     expect(state()).toMatchObject({ eventIndex: safetyInFront.event, problem: null });
     expect(session.layout.getState().details.tab).toBe(safetyInFront.tabAfterDetails.toLowerCase());
   });

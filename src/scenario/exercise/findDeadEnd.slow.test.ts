@@ -1,3 +1,4 @@
+import { sampleCases } from '../../lib/scale.testkit';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { getManualEventTime } from '../../sim/manualEventTime';
@@ -191,40 +192,36 @@ function playRandomly(exercise, seed: number) {
   return snapshots;
 }
 
-describe.each(getBundledExercises().filter(([, { challenge }]) => challenge?.solution))(
-  'random play of %s',
-  (_, scenario) => {
-    const getPlays = () => {
-      const exercise = createExercise(createRun(scenario));
-      const plays = Array.from({ length: 150 }, (_, seed) => playRandomly(exercise, seed + 1));
-      const isWon = (play) => exercise.run.isGoalReached(play.at(-1));
-      return { exercise, won: plays.filter(isWon), others: plays.filter((play) => !isWon(play)) };
-    };
+describe.each(
+  sampleCases(getBundledExercises().filter(([, { challenge }]) => challenge?.solution)),
+)('random play of %s', (_, scenario) => {
+  const getPlays = () => {
+    const exercise = createExercise(createRun(scenario));
+    const plays = Array.from({ length: 150 }, (_, seed) => playRandomly(exercise, seed + 1));
+    const isWon = (play) => exercise.run.isGoalReached(play.at(-1));
+    return { exercise, won: plays.filter(isWon), others: plays.filter((play) => !isWon(play)) };
+  };
 
-    test('never wins after a dead end', () => {
-      const { exercise, won } = getPlays();
-      expect(won.length).toBeGreaterThan(0);
-      for (const play of won.toSorted((a, b) => b.length - a.length).slice(0, 10))
-        for (let length = 1; length <= play.length; length++)
-          expect(judge(exercise, play.slice(0, length))).toBeNull();
+  test('never wins after a dead end', () => {
+    const { exercise, won } = getPlays();
+    expect(won.length).toBeGreaterThan(0);
+    for (const play of won.toSorted((a, b) => b.length - a.length).slice(0, 10))
+      for (let length = 1; length <= play.length; length++)
+        expect(judge(exercise, play.slice(0, length))).toBeNull();
+  });
+
+  if (scenario.challenge.allow.join() === 'deliver,drop')
+    test('is lost exactly where Explore stops finding the goal', () => {
+      const { exercise, others } = getPlays();
+      const explore = (start) => {
+        const search = startExploration(createExploreRequest({ ...exercise, start }), () => 0);
+        search.run({ ms: Number.POSITIVE_INFINITY });
+        return search.result.verdict;
+      };
+      expect(others.length).toBeGreaterThan(0);
+      for (const play of others.slice(0, 8)) {
+        const { goodEvents } = judge(exercise, play);
+        expect(play.slice(goodEvents, goodEvents + 2).map(explore)).toEqual(['goal', 'exhausted']);
+      }
     });
-
-    if (scenario.challenge.allow.join() === 'deliver,drop')
-      test('is lost exactly where Explore stops finding the goal', () => {
-        const { exercise, others } = getPlays();
-        const explore = (start) => {
-          const search = startExploration(createExploreRequest({ ...exercise, start }), () => 0);
-          search.run({ ms: Number.POSITIVE_INFINITY });
-          return search.result.verdict;
-        };
-        expect(others.length).toBeGreaterThan(0);
-        for (const play of others.slice(0, 8)) {
-          const { goodEvents } = judge(exercise, play);
-          expect(play.slice(goodEvents, goodEvents + 2).map(explore)).toEqual([
-            'goal',
-            'exhausted',
-          ]);
-        }
-      });
-  },
-);
+});

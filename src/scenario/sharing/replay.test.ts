@@ -1,3 +1,4 @@
+import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '../../lib/cases.testkit';
@@ -81,7 +82,7 @@ function expectReplays(run: Run, history: Tree, asked: readonly SnapshotId[]) {
 }
 
 describe('a run is its scenario and its deviations:', () => {
-  test('thousands of snapshots in forked histories equal a replay from the start', {
+  test('the snapshots in forked histories equal a replay from the start', {
     tags: ['slow'],
   }, () => {
     const total = { slots: 0, forks: 0, deviations: 0 };
@@ -102,11 +103,11 @@ describe('a run is its scenario and its deviations:', () => {
           for (const what of ['slots', 'forks', 'deviations'] as const) total[what] += counts[what];
         },
       ),
-      { numRuns: 70 },
+      { numRuns: scaleCount(70) },
     );
-    expect(total.slots).toBeGreaterThan(2_000);
-    expect(total.forks).toBeGreaterThan(300);
-    expect(total.deviations).toBeGreaterThan(300);
+    expect(total.slots).toBeGreaterThan(scaleMinimum(2_000));
+    expect(total.forks).toBeGreaterThan(scaleMinimum(300));
+    expect(total.deviations).toBeGreaterThan(scaleMinimum(300));
   });
 
   test('also in a long run, far from any keyframe', { tags: ['slow'] }, () => {
@@ -311,8 +312,8 @@ describe('any deviation either happens or ends the replay with a reason:', () =>
         { numRuns },
       );
       // A few runs only show that both occur.
-      expect(done.events).toBeGreaterThan(numRuns > 10 ? 20 * numRuns : 0);
-      expect(done.refused).toBeGreaterThan(numRuns > 10 ? 10 * numRuns : 0);
+      expect(done.events).toBeGreaterThan(numRuns > 10 ? scaleMinimum(2_000) : 0);
+      expect(done.refused).toBeGreaterThan(numRuns > 10 ? scaleMinimum(1_000) : 0);
     });
 });
 

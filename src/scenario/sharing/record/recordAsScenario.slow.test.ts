@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampleCases, scaleCount } from '../../../lib/scale.testkit';
+import { sampleCases, scaleCount, scaleMinimum } from '../../../lib/scale.testkit';
 import type { ClusterEvent } from '../../../protocol-api/world';
 import { getBundledScenarios } from '../../bundledScenarios.testkit';
 import { scenario } from '../../cluster.testkit';
@@ -60,7 +60,7 @@ describe('a recording reproduces the run:', () => {
       }),
       { numRuns: scaleCount(100) },
     );
-    expect(actions).toBeGreaterThan(scaleCount(900));
+    expect(actions).toBeGreaterThan(scaleMinimum(900));
   });
 
   describe.each([
