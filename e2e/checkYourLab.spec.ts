@@ -1,16 +1,12 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { writeTrace } from '../benchmarks/traceWorkload';
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
 const fixture = (name: string) => `src/trace-import/fixtures/${name}`;
 const choose = (page: Page, path: string) => page.locator('input[type=file]').setInputFiles(path);
-
-async function expectAccessible(page: Page): Promise<void> {
-  expect((await axe(page).analyze()).violations).toEqual([]);
-}
 
 test.beforeEach(({ page }) => page.goto('/#view=check'));
 
@@ -125,22 +121,6 @@ test('unknown message names are mapped in a form, and saved for the command line
   await expect(scope.panel('Verdict')).toContainText(/Rule broken.*never promises a ballot lower/);
 });
 
-test('a test without messages is listed, beside each test’s own result', async ({ page }) => {
-  await choose(page, fixture('dslabs-test-without-messages.log'));
-  const runs = page.getByRole('navigation', { name: 'Runs' }).getByRole('option');
-  await expect(runs).toHaveText([/Inconclusive.*test failed$/, /OK.*test passed$/]);
-  await expect(new Paxoscope(page).panel('Verdict')).toContainText('no Paxos message was logged');
-});
-
-test('a test’s timeout is quoted, with a next step', async ({ page }) => {
-  await page
-    .locator('input[type=file]')
-    .setInputFiles(['timeout.jsonl', 'timeout.log'].map(fixture));
-  await expect(new Paxoscope(page).panel('Verdict')).toContainText(
-    /test timed out after 10m0s.*Next: .*deadlock/,
-  );
-});
-
 test('an explanation names the likely cause, and only bugs that fit the log', async ({ page }) => {
   const scope = new Paxoscope(page);
   const verdict = scope.panel('Verdict');
@@ -204,18 +184,6 @@ test('a trace of 50,000 lines is checked to its end', async ({ page }, info) => 
   ).toBeInViewport();
 });
 
-for (const [place, name, line] of [
-  ['a violation', 'votes-across-ballots.jsonl', 'line 7'],
-  ['a cause', 'forget-line.jsonl', 'line 9'],
-  ['a note', 'late-promise.jsonl', 'line 4'],
-] as const)
-  test(`a line that ${place} cites is a link`, async ({ page }) => {
-    const scope = new Paxoscope(page);
-    await choose(page, fixture(name));
-    await scope.panel('Verdict').getByRole('button', { name: line, exact: true }).click();
-    await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText(line);
-  });
-
 test('an inconclusive run opens on the line that its verdict names', async ({ page }) => {
   const scope = new Paxoscope(page);
   const files = ['vote-after-decision.jsonl', 'vote-after-decision.log'].map(fixture);
@@ -224,13 +192,4 @@ test('an inconclusive run opens on the line that its verdict names', async ({ pa
   await expect(scope.panel('Verdict').getByRole('button', { name })).toBeInViewport();
   await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText(name);
   await expectAccessible(page);
-});
-
-test('a cited line that was not understood is quoted on a click', async ({ page }, info) => {
-  const verdict = new Paxoscope(page).panel('Verdict');
-  const line = '{"peer":0,"kind":"promise","seq":0,"ballot":-7000}';
-  await writeFile(info.outputPath('paxos.jsonl'), `{"kind":"cluster","peers":3}\n${line}\n`);
-  await choose(page, info.outputPath('paxos.jsonl'));
-  await verdict.getByRole('button', { name: 'line 2' }).click();
-  await expect(verdict.getByText(line)).toBeVisible();
 });

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -147,20 +147,16 @@ test.describe('on a phone', () => {
   });
 });
 
-for (const theme of ['light', 'dark'])
-  test(`axe finds nothing in a lesson, ${theme}`, async ({ page }) => {
-    async function check(): Promise<void> {
-      const { violations } = await axe(page).analyze();
-      expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
-    }
-    await openSlide(page, 'course/09-stable-leader-split-brain', `&theme=${theme}`);
-    await page.locator('.presentation-caption').getByRole('button').first().click();
+test('axe finds nothing in a lesson', async ({ page }) => {
+  const check = () => expectAccessible(page, ['dark']);
+  await openSlide(page, 'course/09-stable-leader-split-brain');
+  await page.locator('.presentation-caption').getByRole('button').first().click();
+  await check();
+  for (const keys of ['p', 'Escape Home', 'End']) {
+    for (const key of keys.split(' ')) await page.keyboard.press(key);
     await check();
-    for (const keys of ['p', 'Escape Home', 'End']) {
-      for (const key of keys.split(' ')) await page.keyboard.press(key);
-      await check();
-    }
-  });
+  }
+});
 
 test('a phone shows all three slots of a reconfiguration, with the windows', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

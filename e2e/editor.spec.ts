@@ -66,7 +66,10 @@ test('a lesson written in the editor keeps its slide and caption as a file, an e
   const writing = new Writing(page);
   await writing.begin();
   await writing.writeTwoSlides();
+  await writing.sessionKept();
+  await page.reload();
   await expect(writing.slides).toHaveText([`1${FIRST}`, `2${SECOND}`]);
+  await expect(writing.words).toHaveValue(SECOND);
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -98,21 +101,13 @@ test('a lesson written in the editor keeps its slide and caption as a file, an e
   await presentation.reload();
   await expectSlide(presentation, other, /^promise 1\.S1/);
   await elsewhere.close();
-});
 
-test('a draft survives a reload and appears in the presentation', async ({ page }) => {
-  const writing = new Writing(page);
-  await writing.begin();
-  await writing.writeTwoSlides();
-  await writing.sessionKept();
-  await page.reload();
-  await expect(writing.slides).toHaveText([`1${FIRST}`, `2${SECOND}`]);
-  await expect(writing.words).toHaveValue(SECOND);
+  await page.keyboard.press('Escape');
   await writing.slides.first().click();
   await writing.words.fill('S1 begins.');
   // The presentation starts at the first slide, whichever is being edited.
   await writing.slides.last().click();
-  await expect(writing.words).toHaveValue(SECOND);
+  await expect(writing.words).toHaveValue(other);
   await writing.button('Present lesson').click();
   await expectSlide(page, 'S1 begins.', /^S1/);
 });

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -109,11 +109,9 @@ test('each view loads without the code of the other', async ({ page }) => {
   expect(parts()).toMatch(/^\/assets\/Sandbox-[^,]*$/);
 });
 
-for (const theme of ['light', 'dark', 'projector'])
-  test(`axe finds nothing in the library, ${theme}`, async ({ page }) => {
-    await page.goto(`./#scenario=introduction&view=stage&theme=${theme}`);
-    await page.getByRole('button', { name: 'Start here' }).click();
-    await expect(chosen(page)).toBeVisible();
-    const { violations } = await axe(page).include('dialog').analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
-  });
+test('axe finds nothing in the library', async ({ page }) => {
+  await page.goto('./#scenario=introduction&view=stage');
+  await page.getByRole('button', { name: 'Start here' }).click();
+  await expect(chosen(page)).toBeVisible();
+  await expectAccessible(page, ['dark', 'projector'], 'dialog');
+});

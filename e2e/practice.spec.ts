@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -210,25 +210,21 @@ test('two-part ballots keep their names in the table, the steps and the answer',
   await expect(page.getByText('★ x is chosen in ballot 0')).toBeVisible();
 });
 
-for (const theme of ['light', 'dark', 'projector'])
-  test(`axe finds nothing, ${theme}`, async ({ page }) => {
-    test.slow();
-    for (const [options, ...names] of [
-      ['table=10:x,20:y,30:z,40:x', 'Yes, I’ll show it'],
-      ['table=1:x,3:x,4:y', 'Yes, I’ll show it', 'S2, ballot 1', 'Send accepts'],
-      ['table=0:x,none,0:X', 'Edit table'],
-      ['table=1:x,what,none'],
-      ['problem=next-1-2', 'Ann'],
-      ['problem=change-most-votes', 'Safe'],
-    ]) {
-      await open(page, `${options}&theme=${theme}`);
-      await pressAll(page, click, ...names);
-      const { violations } = await axe(page).analyze();
-      expect(
-        violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)),
-      ).toEqual([]);
-    }
-  });
+test('axe finds nothing', async ({ page }) => {
+  test.slow();
+  for (const [options, ...names] of [
+    ['table=10:x,20:y,30:z,40:x', 'Yes, I’ll show it'],
+    ['table=1:x,3:x,4:y', 'Yes, I’ll show it', 'S2, ballot 1', 'Send accepts'],
+    ['table=0:x,none,0:X', 'Edit table'],
+    ['table=1:x,what,none'],
+    ['problem=next-1-2', 'Ann'],
+    ['problem=change-most-votes', 'Safe'],
+  ]) {
+    await open(page, options);
+    await pressAll(page, click, ...names);
+    await expectAccessible(page, ['dark', 'projector']);
+  }
+});
 
 test('in the single file, without a network', async ({
   page,

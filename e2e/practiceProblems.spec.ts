@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -9,13 +9,6 @@ const button = (within: Page | Locator, name: string): Locator =>
 const answer = (page: Page): Locator => page.getByRole('region', { name: 'Answer' });
 const open = (page: Page, problem: string): Promise<unknown> =>
   page.goto(`./#view=practice&problem=${problem}`);
-
-async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await axe(page).analyze();
-  expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))).toEqual(
-    [],
-  );
-}
 
 /** Works out each slot's answer from the table on the screen, as a student would. */
 async function solveSlots(page: Page): Promise<string[]> {

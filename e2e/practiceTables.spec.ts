@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -41,22 +41,21 @@ test('no history can be finished with two values in one ballot', async ({ page }
   await expect(answer(page)).toContainText('The table shows y for S2, but this ballot proposes x.');
 });
 
-for (const theme of ['light', 'dark'])
-  test(`a conflict draws each place for the hidden vote, ${theme}`, async ({ page }) => {
-    await open(page, `table=1:x,2:y,4:y,5:z,6:x&theme=${theme}`);
-    await click(page, 'Show the answer');
-    await expect(answer(page)).toContainText('both x and z need ballot 3');
-    await expect(page.getByRole('row').nth(3)).toHaveText(/^3z\s*neededx\s*hidden$/);
+test('a conflict draws each place for the hidden vote', async ({ page }) => {
+  await open(page, 'table=1:x,2:y,4:y,5:z,6:x');
+  await click(page, 'Show the answer');
+  await expect(answer(page)).toContainText('both x and z need ballot 3');
+  await expect(page.getByRole('row').nth(3)).toHaveText(/^3z\s*neededx\s*hidden$/);
 
-    await open(page, `table=1:x,3:y,4:z,4:z&theme=${theme}`);
-    await click(page, 'Show the answer');
-    const cells = page.getByRole('row').nth(2).getByRole('cell');
-    await expect(cells.nth(2)).toContainText('hidden');
-    await page.getByRole('button', { name: 'If S4 hides z at 2' }).click();
-    await expect(cells.nth(3)).toContainText('hidden');
-    await expect(cells.nth(2)).toBeEmpty();
-    expect((await axe(page).analyze()).violations).toEqual([]);
-  });
+  await open(page, 'table=1:x,3:y,4:z,4:z');
+  await click(page, 'Show the answer');
+  const cells = page.getByRole('row').nth(2).getByRole('cell');
+  await expect(cells.nth(2)).toContainText('hidden');
+  await page.getByRole('button', { name: 'If S4 hides z at 2' }).click();
+  await expect(cells.nth(3)).toContainText('hidden');
+  await expect(cells.nth(2)).toBeEmpty();
+  await expectAccessible(page, ['dark']);
+});
 
 test('only an answer that was backed up scores, unless the student moves on', async ({ page }) => {
   await open(page, 'problem=table-4821-7');

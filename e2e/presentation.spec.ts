@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { expect, test } from './test';
 
 /** Page object for the presentation. */
@@ -197,22 +197,18 @@ test('presentation and sandbox show the same snapshot, also after a reload', asy
   await expect(presentation.caption).toContainText('apple is chosen', { ignoreCase: true });
 });
 
-for (const theme of ['light', 'dark'])
-  test(`axe finds nothing at a question, an answer and a detour: ${theme}`, async ({ page }) => {
-    test.slow();
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const presentation = new Presentation(page);
-    await presentation.open(`view=stage&scenario=introduction&theme=${theme}`);
-    const steps = [
-      () => page.keyboard.press('PageDown').then(() => page.keyboard.press('PageDown')),
-      () => page.keyboard.press('PageDown'),
-      () => presentation.button('S3: crash it').click(),
-    ];
-    for (const step of steps) {
-      await step();
-      const { violations } = await axe(page).analyze();
-      expect(
-        violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' | ')}`),
-      ).toEqual([]);
-    }
-  });
+test('axe finds nothing at a question, an answer and a detour', async ({ page }) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const presentation = new Presentation(page);
+  await presentation.open('view=stage&scenario=introduction');
+  const steps = [
+    () => page.keyboard.press('PageDown').then(() => page.keyboard.press('PageDown')),
+    () => page.keyboard.press('PageDown'),
+    () => presentation.button('S3: crash it').click(),
+  ];
+  for (const step of steps) {
+    await step();
+    await expectAccessible(page, ['dark']);
+  }
+});

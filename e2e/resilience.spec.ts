@@ -83,7 +83,7 @@ test('opened directly from disk, index.html points to the single file', async ({
   await context.close();
 });
 
-test('a reload resumes each tab’s own run', async ({ page, context }) => {
+test('a reload resumes each tab’s own run, until it is discarded', async ({ page, context }) => {
   const lesson = new Lesson(page);
   const { scope } = lesson;
   await page.goto('./#scenario=multi/hole-takeover');
@@ -105,6 +105,12 @@ test('a reload resumes each tab’s own run', async ({ page, context }) => {
   await expect(scope.position).toHaveValue(position);
   await expect(scope.server('S2, crashed')).toBeVisible();
   await expect(lesson.place).toContainText('Slide  4 of 12');
+
+  await other.page.reload();
+  await expect(other.position).not.toHaveValue('0');
+  await other.button('Share').click();
+  await other.button('Start a new session').click();
+  await expect(other.position).toHaveValue('0');
 });
 
 test('a worker that is missing on the server is reported, and a reload resumes the run', async ({

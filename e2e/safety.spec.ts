@@ -1,10 +1,8 @@
-import { axe } from './axe';
+import { expectAccessible } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-const THEMES = ['light', 'dark', 'projector'];
 
 /** Two clients, a server that reads from its own map, and a stale read. */
 const OLD_ANSWER = {
@@ -115,30 +113,22 @@ test('a violation stops the run; its proof is shown, highlighted and closed', as
   );
 });
 
-for (const theme of THEMES) {
-  test(`axe finds nothing in the safety panel, ${theme}`, async ({ page }) => {
-    test.slow();
-    const scope = new Safety(page);
-    await page.goto(`./#paused&theme=${theme}&scenario=life-of-an-append`);
-    await expect(scope.button('Step')).toBeVisible();
-    await scope.paste(OLD_ANSWER);
-    await scope.toEnd();
-    await scope.tab('Safety').click();
-    await scope.safety
-      .getByRole('listitem')
-      .filter({ hasText: 'Some order of all calls' })
-      .getByRole('button', { name: 'Proof' })
-      .click();
-    await expect(scope.safety).toContainText('What happened.');
-    const read = async () => {
-      const { violations } = await axe(page).analyze();
-      return violations.map(
-        ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' | ')}`,
-      );
-    };
-    expect(await read()).toEqual([]);
-    await scope.tab('Requests').click();
-    await expect(scope.requests.getByRole('status')).toHaveText('Not linearizable');
-    expect(await read()).toEqual([]);
-  });
-}
+test('axe finds nothing in the safety panel', async ({ page }) => {
+  test.slow();
+  const scope = new Safety(page);
+  await page.goto('./#paused&scenario=life-of-an-append');
+  await expect(scope.button('Step')).toBeVisible();
+  await scope.paste(OLD_ANSWER);
+  await scope.toEnd();
+  await scope.tab('Safety').click();
+  await scope.safety
+    .getByRole('listitem')
+    .filter({ hasText: 'Some order of all calls' })
+    .getByRole('button', { name: 'Proof' })
+    .click();
+  await expect(scope.safety).toContainText('What happened.');
+  await expectAccessible(page, ['dark', 'projector']);
+  await scope.tab('Requests').click();
+  await expect(scope.requests.getByRole('status')).toHaveText('Not linearizable');
+  await expectAccessible(page, ['dark', 'projector']);
+});

@@ -99,21 +99,6 @@ test('manual actions are saved as a scenario file that replays them', async ({ p
   await expect(scope.narration).toHaveText(sentence ?? '');
 });
 
-test('the session is restored after a reload, and can be discarded', async ({ page }) => {
-  const scope = new Paxoscope(page);
-  await scope.open();
-  await scope.button('Pause').click();
-  await scope.button('Go to start').click();
-  await scope.step(5);
-  const position = await scope.position.inputValue();
-  await scope.sessionKept();
-  await page.reload();
-  await expect(scope.position).toHaveValue(position);
-  await scope.button('Share').click();
-  await page.getByRole('button', { name: 'Start a new session' }).click();
-  await expect(scope.position).toHaveValue('0');
-});
-
 test('one key shows a full-screen QR code, dark on white even in the dark theme', async ({
   page,
 }) => {

@@ -3,6 +3,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import { onTestFinished } from 'vitest';
 import { createPageSession } from '../app/createPageSession';
 import { createFakeExplorer } from '../panels/explore/fakeExplorer.testkit';
+import { directChecker } from '../screens/trace-viewer/directChecker.testkit';
 import { fakeDrafts, fakeHistory } from './browser.testkit';
 import { SessionProvider } from './hooks/useSession';
 import type { PageSession } from './pageSession';
@@ -74,6 +75,7 @@ export async function renderWithSession(
     fetchPlaylist: async () => '',
     lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,
+    checker: directChecker,
   });
   const page = document.createElement('div');
   await unmountShown();
