@@ -1,6 +1,6 @@
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import { type ChromeTraceEvent, writeChromeTrace } from './chromeTrace';
 import { getFinalSnapshot, type RecordedRun } from './recordedRun';
 import {

@@ -1,10 +1,10 @@
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalizeFacts, getTimeAfterFacts } from '../check/canonicalFacts';
 import { getClusterProperties } from '../check/properties/all';
 import { KEY_VALUE_PROPERTIES } from '../check/properties/keyValue';
 import { type HistoryVariables, recordFacts } from '../check/recordFacts';
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import type { SafetyProperty } from '../protocol-api/properties/property';
 import { type ClusterWorld, getServerState, type ObservedStep } from '../protocol-api/world';
 import { BASIC_BUGS } from '../protocols/basic';

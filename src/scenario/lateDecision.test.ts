@@ -1,7 +1,7 @@
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getSlotFacts, type HistoryVariables } from '../check/recordFacts';
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import { isSameBallot } from '../paxos/ballot';
 import type { ClusterEvent, ClusterMessage } from '../protocol-api/world';
 import { scenario } from './cluster.testkit';

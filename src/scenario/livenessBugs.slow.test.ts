@@ -1,6 +1,6 @@
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import type { ClusterWorld } from '../protocol-api/world';
 import { getAvailableBugs } from './bugCatalogue';
 import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';

@@ -187,7 +187,7 @@ export function createSession(
       store.setState({
         ...(!keepsRole && { pickedRole: null }),
         selection,
-        currentSlot: core.getCurrentSlot(selection),
+        getCurrentSlot: core.deferCurrentSlot(selection),
       });
     },
     pickRole: (pickedRole) => store.setState({ pickedRole }),

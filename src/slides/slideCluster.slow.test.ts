@@ -26,7 +26,7 @@ function showSlide(
 ) {
   const scenario = typeof lesson === 'string' ? loadBundled(lesson) : lesson;
   const { store, record } = createThumbnailSession(scenario, number - 1, DEFAULT_PREFERENCES);
-  const { snapshot, trace, eventIndex, currentSlot, preferences } = store.getState();
+  const { snapshot, trace, eventIndex, getCurrentSlot, preferences } = store.getState();
   const options = { ...resolveSlideOptions(scenario, { slide: number - 1 }), ...overrides };
   const highlight = resolveSlideHighlight(snapshot, options.point, trace.messages);
   const step = { trace, from: record.getSlideEventIndex(number - 2) ?? -1, to: eventIndex };
@@ -35,7 +35,7 @@ function showSlide(
   const model = buildClusterModel({
     scenario,
     snapshot,
-    slot: highlight?.seq ?? currentSlot,
+    slot: highlight?.seq ?? getCurrentSlot(),
     slide: options,
     preferences,
     messages: shown,

@@ -29,7 +29,7 @@ export function useDraftDisplay(
   const scenario = useSession((state) => state.scenario);
   const atCursor = useSession((state) => state.snapshot);
   const traced = useSession(({ trace }) => trace.messages);
-  const currentSlot = useSession((state) => state.currentSlot);
+  const currentSlot = useSession((state) => state.getCurrentSlot());
   // A question may come some events after its slide.
   const snapshot = useMemo(
     () => (stop.eventIndex !== slide.eventIndex && record.snapshotAt(stop.eventIndex)) || atCursor,

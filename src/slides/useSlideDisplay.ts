@@ -28,7 +28,7 @@ export function useSlideOptions(): SlideOptions {
 export function useSlideDisplay(): SlideDisplay {
   const options = useSlideOptions();
   const snapshot = useSession((state) => state.snapshot);
-  const currentSlot = useSession((state) => state.currentSlot);
+  const currentSlot = useSession((state) => state.getCurrentSlot());
   // Events after a slide's own can outdate what it points at.
   const point = useSession(({ lesson }) =>
     lesson.isAtSlideStart || lesson.question?.point || lesson.leftAtEvent !== null

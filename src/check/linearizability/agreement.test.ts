@@ -1,6 +1,6 @@
-import { scaleCount } from '../../lib/scale.testkit';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '../../lib/cases.testkit';
+import { scaleCount } from '../../lib/scale.testkit';
 import { type HistoryOperation, isFailedCas } from '../../protocol-api/callHistory';
 import {
   findOrderError,

@@ -69,7 +69,7 @@ test('a proposal in a forgotten instance is drawn as ignored, and is the current
   start(run, 2, 'Z');
   run.rest();
   expect(listNames(run.layout()).at(-1)).toBe('Instance 0, ignored: Z, proposed by S2');
-  expect(run.state().currentSlot).toBe(0);
+  expect(run.state().getCurrentSlot()).toBe(0);
 });
 
 test('a PMMC proposal that has lost its slot is drawn', () => {

@@ -1,7 +1,7 @@
-import { sampleCases, scaleCount } from '../../lib/scale.testkit';
 import { readdirSync } from 'node:fs';
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { sampleCases, scaleCount } from '../../lib/scale.testkit';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { openRun } from '../../session/facts/clicks.testkit';

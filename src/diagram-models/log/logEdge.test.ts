@@ -122,7 +122,7 @@ test('a single event’s slot counts as named, also if it is not the current one
   const earlierSlots = range(150).flatMap(() => {
     run.step(1);
     const slot = Number(run.caption().match(/applied everything up to slot (\d+)/)?.[1]);
-    if (!(slot < run.state().currentSlot)) return [];
+    if (!(slot < run.state().getCurrentSlot())) return [];
     expect(listNamedSlots(run.state(), run.session.record)).toContain(slot);
     return slot;
   });

@@ -249,12 +249,12 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
   test.each(cases)('%s with %i servers rests on what its caption names', (title, peers) => {
     const run = open(protocol, peers);
     const options = run.experiment(title);
-    const { lesson, currentSlot, snapshot, trace } = run.state();
+    const { lesson, getCurrentSlot, snapshot, trace } = run.state();
     for (const target of lesson.point.filter((one) => 'sent' in one))
       expect(
         resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
       ).toBeGreaterThan(0);
-    expect(lesson.point).toContainEqual({ chosen: currentSlot });
+    expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
     const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: 'b=2' }[title[0]];
     expect(lesson.text).toContain(`**${value}**`);
     const { picture, contestedSlot } = choosePicture(run.state());
@@ -263,7 +263,7 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
       const drawn = isBallots
         ? buildBallotsTimeline(run.source(), contestedSlot)
         : buildInstancesTimeline(run.source());
-      expect(contestedSlot).toBe(isBallots ? currentSlot : null);
+      expect(contestedSlot).toBe(isBallots ? getCurrentSlot() : null);
       expect(JSON.stringify(drawn.columns)).toContain(`"${value}"`);
       return;
     }

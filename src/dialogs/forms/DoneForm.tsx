@@ -8,7 +8,7 @@ import { callDone } from './serverCalls';
 /** Calls Done(instance) on one server, or on all running servers. */
 export function DoneForm({ server }: { server: number }) {
   const session = usePageSession();
-  const currentSlot = useSession((state) => state.currentSlot);
+  const currentSlot = useSession((state) => state.getCurrentSlot());
   const nodes = useSession((state) => state.snapshot.world.nodes);
   const [error, setError] = useState<string | null>(null);
   const up = nodes.filter(({ status }) => status === 'up').map(({ address }) => address);

@@ -1,7 +1,7 @@
-import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
 import {
   anyRun,

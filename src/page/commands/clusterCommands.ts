@@ -236,9 +236,10 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
     isEnabled: (snapshot, server) =>
       isUp(snapshot, server) && retriesOf(snapshot, server).length > 0,
     perform(session, server) {
-      const { snapshot, currentSlot } = session.store.getState();
+      const { snapshot, getCurrentSlot } = session.store.getState();
       const retries = retriesOf(snapshot, server);
-      const timer = retries.find((name) => name === `${RETRY}${currentSlot}`) ?? retries[0] ?? '';
+      const timer =
+        retries.find((name) => name === `${RETRY}${getCurrentSlot()}`) ?? retries[0] ?? '';
       const description = `The retry timer of ${formatAddress(server)} for instance ${timer.slice(RETRY.length)} fires.`;
       session.actions.perform({ type: 'fire', node: server, timer }, description);
     },

@@ -17,7 +17,7 @@ export function RunCaption({ text }: { readonly text: string }): ReactElement {
     }),
   );
   const proposed = useSession(
-    ({ snapshot, currentSlot }) => getSlotFacts(snapshot.facts, currentSlot).proposed,
+    ({ snapshot, getCurrentSlot }) => getSlotFacts(snapshot.facts, getCurrentSlot()).proposed,
   );
   return <ValueText text={text} values={[...requests.map(({ value }) => value), ...proposed]} />;
 }

@@ -6,8 +6,10 @@ export function usePickServer(): (server: Address | null) => void {
   const { store, select } = usePageSession();
   return function pick(server) {
     if (server === null) return select(null);
-    const { selection, currentSlot } = store.getState();
+    const { selection, getCurrentSlot } = store.getState();
     const keepsSlot = selection?.kind === 'cell' || selection?.kind === 'instance';
-    select(keepsSlot ? { kind: 'cell', server, seq: currentSlot } : { kind: 'server', server });
+    select(
+      keepsSlot ? { kind: 'cell', server, seq: getCurrentSlot() } : { kind: 'server', server },
+    );
   };
 }

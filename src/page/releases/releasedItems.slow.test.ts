@@ -319,7 +319,7 @@ describe('the opened column that 0d532ec0 stored', () => {
     eventIndex: openedColumn.event,
     problem: null,
     picture: 'instances',
-    currentSlot: 1,
+    getCurrentSlot: expect.toSatisfy((getSlot) => getSlot() === 1),
     lookBack: { round: { slot: 1, lastStep: 48 }, showsMessages: true },
   };
 

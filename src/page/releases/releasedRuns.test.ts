@@ -86,8 +86,12 @@ test('the links of 0d532ec0 without Details keep their subjects and speeds', asy
   const opened = [];
   for (const { link } of from0d532ec0.filter((one) => one.link?.startsWith('view=sandbox'))) {
     const { session, state } = await openTestPage(link);
-    const { currentSlot, speed } = state();
-    opened.push({ currentSlot, speed, caption: getCaption(state(), session.record) });
+    const { getCurrentSlot, speed } = state();
+    opened.push({
+      currentSlot: getCurrentSlot(),
+      speed,
+      caption: getCaption(state(), session.record),
+    });
   }
   expect(opened).toEqual([
     { currentSlot: 0, speed: 0.01, caption: expect.stringContaining('b=y') },
@@ -102,7 +106,8 @@ test('the links of 0d532ec0 without Details keep their subjects and speeds', asy
 test.each(roundLinks)('a link keeps its round: $what', async ({ hash, picture, event }) => {
   const { state } = await openTestPage(hash.slice(1));
   const slot = hash.includes('round=latest') ? 2 : 1;
-  expect(state()).toMatchObject({ eventIndex: event, currentSlot: slot, problem: null });
+  expect(state()).toMatchObject({ eventIndex: event, problem: null });
+  expect(state().getCurrentSlot()).toBe(slot);
   expect(getShownPicture(state(), false)).toBe(picture.toLowerCase());
 });
 

@@ -18,7 +18,7 @@ export function ClusterCanvas({ prefersDiscs }: { readonly prefersDiscs: boolean
   const model = useClusterModel(isBrief);
   const motion = useMessageMotion();
   const { hover, selection } = useHighlights();
-  const getReason = useClusterReasons(useSession((state) => state.currentSlot));
+  const getReason = useClusterReasons(useSession((state) => state.getCurrentSlot()));
   const drag = useCardDrag();
   const snapshot = useSession((state) => state.snapshot);
   const ids = model.messages.filter(({ state }) => state !== 'dropped').map(({ id }) => id);

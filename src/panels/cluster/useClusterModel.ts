@@ -26,7 +26,7 @@ export function useClusterModel(isBrief = false): ClusterModel {
   const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
   const trace = useSession((state) => state.trace);
-  const slot = useSession((state) => state.currentSlot);
+  const slot = useSession((state) => state.getCurrentSlot());
   const preferences = useSession((state) => state.preferences);
   const isSelected = useSession(
     ({ selection }) => selection !== null && selection.kind !== 'server',

@@ -32,7 +32,7 @@ export function MessageInspector({ message, children }: MessageInspectorProps): 
   const session = usePageSession();
   const eventIndex = useSession((state) => state.eventIndex);
   const snapshot = useSession((state) => state.snapshot);
-  const currentSlot = useSession((state) => state.currentSlot);
+  const currentSlot = useSession((state) => state.getCurrentSlot());
   const terms = useProtocolTerms();
   const text = usePhraseFormatter();
   const { causes } = useHighlights().selection;

@@ -28,7 +28,7 @@ const bringIntoView = (element: HTMLElement | null) =>
 /** Shows one server's replica, leader and acceptor separately. */
 export function ServerRolesView({ server }: { readonly server: Address }) {
   const snapshot = useSession((state) => state.snapshot);
-  const slot = useSession((state) => state.currentSlot);
+  const slot = useSession((state) => state.getCurrentSlot());
   const fold = useCommand('fold');
   const { unfolding } = getPresenter(snapshot.protocol);
   const state = getServerState(snapshot.world, server);

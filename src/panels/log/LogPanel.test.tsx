@@ -97,8 +97,8 @@ describe('the log', () => {
     await act(() => pressKey('Enter'));
     expect(session.store.getState()).toMatchObject({
       selection: { kind: 'cell', server: 3, seq: 2 },
-      currentSlot: 2,
     });
+    expect(session.store.getState().getCurrentSlot()).toBe(2);
     await act(() => pressKey('s'));
     expect(session.store.getState().form).toMatchObject({ kind: 'start', server: 3 });
   });
@@ -169,7 +169,7 @@ describe('the log of a stable leader', () => {
     expect(page.querySelector('[aria-label*="nstance"]')).toBeNull();
     getByAccessibleName(page, 'Log: server by slot');
     getByAccessibleName(page, 'first non-cleared');
-    expect(session.store.getState().currentSlot).toBe(1);
+    expect(session.store.getState().getCurrentSlot()).toBe(1);
     expect(getByAccessibleName(page, 'Slot 1').dataset.focus).toBe('true');
     await act(() => getByAccessibleName(page, 'S2, slot 1, empty').focus());
     await act(() => pressKey('End'));
@@ -250,8 +250,8 @@ describe('the log of a stable leader', () => {
     await act(() => getByAccessibleName(page, 'S3, slot 2, empty').click());
     expect(session.store.getState()).toMatchObject({
       selection: { kind: 'cell', server: 3, seq: 2 },
-      currentSlot: 2,
     });
+    expect(session.store.getState().getCurrentSlot()).toBe(2);
     expect(getByAccessibleName(page, 'S3, slot 2, empty').dataset.lit).toBe('selection');
     expect(session.store.getState().form).toBeNull();
   });

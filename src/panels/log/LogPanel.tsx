@@ -98,8 +98,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const labels = useProtocolTerms();
   const highlights = useLogHighlights();
   // Scroll to what was selected in another view.
-  const revealColumn = useSession(({ selection, currentSlot }) =>
-    selection && selection.kind !== 'server' ? currentSlot - labels.first : null,
+  const revealColumn = useSession(({ selection, getCurrentSlot }) =>
+    selection && selection.kind !== 'server' ? getCurrentSlot() - labels.first : null,
   );
   // A log that was scrolled to find a slot follows the run again once that slot is opened.
   const openedColumn = useSession(({ lookBack: { round } }) => round && round.slot - labels.first);
@@ -173,7 +173,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
 function useLogHighlights(): LogHighlights {
   const { hover, selection } = useHighlights();
   const selected = useSession((state) => state.selection);
-  const currentSlot = useSession((state) => state.currentSlot);
+  const currentSlot = useSession((state) => state.getCurrentSlot());
   return useMemo(() => {
     const find = (isIn: (highlight: Highlight) => boolean): LogHighlight | undefined =>
       isIn(hover) ? 'hover' : isIn(selection) ? 'selection' : undefined;

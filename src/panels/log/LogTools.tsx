@@ -17,7 +17,7 @@ export function ExplainValueButton(): ReactElement {
     <button
       type="button"
       className="button button-link log-why"
-      onClick={() => explainSlot(session, session.store.getState().currentSlot)}
+      onClick={() => explainSlot(session, session.store.getState().getCurrentSlot())}
     >
       Why this value?
     </button>

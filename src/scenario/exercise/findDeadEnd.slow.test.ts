@@ -1,6 +1,6 @@
-import { sampleCases } from '../../lib/scale.testkit';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { getManualEventTime } from '../../sim/manualEventTime';
 import { startExploration } from '../explore/exploration';
 import { createRun } from '../run';

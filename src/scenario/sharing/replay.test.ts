@@ -1,8 +1,8 @@
-import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '../../lib/cases.testkit';
 import { keyedHash } from '../../lib/random';
+import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
 import { createHistory, ROOT_SNAPSHOT_ID, type SnapshotId } from '../../sim/history';
 import { getBundledScenarios } from '../bundledScenarios.testkit';

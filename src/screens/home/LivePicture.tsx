@@ -139,7 +139,7 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
 function LiveLog({ rows }: RowsProps): ReactElement {
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
-  const currentSlot = useSession((state) => state.currentSlot);
+  const currentSlot = useSession((state) => state.getCurrentSlot());
   const isPlaying = useSession((state) => state.playing);
   const labels = useProtocolTerms();
   const model = useMemo(

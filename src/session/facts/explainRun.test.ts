@@ -56,7 +56,7 @@ describe('the subject', () => {
       'S3 catches up on instance 1 from S1',
     ]);
     const last = run.state().trace.notables.findLast(({ kind }) => kind === 'decide');
-    expect([last.server, last.seq]).toEqual([3, run.state().currentSlot]);
+    expect([last.server, last.seq]).toEqual([3, run.state().getCurrentSlot()]);
   });
 
   test('of the cluster is the instance that the caption names, while two clients race', () => {
@@ -80,7 +80,7 @@ describe('the subject', () => {
       const [, slot] = /.*instance (\d)/i.exec(run.caption()) ?? [];
       if (slot === undefined || !run.state().playing) return;
       named.add(slot);
-      expect(run.state().currentSlot, run.caption()).toBe(Number(slot));
+      expect(run.state().getCurrentSlot(), run.caption()).toBe(Number(slot));
     });
     expect(named).toEqual(new Set(['0', '1']));
     expect(run.state().snapshot.facts.calls.map(({ tries }) => tries[0].servers)).toEqual([

@@ -174,7 +174,8 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.select(selection);
     put();
     playOut();
-    expect(state()).toMatchObject({ selection: null, currentSlot: first + 1 });
+    expect(state()).toMatchObject({ selection: null });
+    expect(state().getCurrentSlot()).toBe(first + 1);
   });
 });
 

@@ -62,7 +62,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     scenarioId: id,
     scenario,
     ...getBranchState(branch),
-    currentSlot: getShownSlot(null, branch),
+    getCurrentSlot: () => getShownSlot(null, branch),
     narration: null,
     captionTopic: 'event',
     lesson: getLessonPosition(branch, getDefaultSteppingMode(scenario)),
@@ -130,25 +130,42 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     store.setState({ problem });
   }
 
-  /** Events that are played at full speed pass too quickly for the slot to follow each. */
-  function getCurrentSlot(
+  /**
+   * Finding the slot explains the whole run, and most states of a fast playback are never drawn. So
+   * it is found when it is first read, for the cursor as it is now.
+   */
+  function deferCurrentSlot(
     selection: SelectionTarget | null,
     topic = store.getState().captionTopic,
-  ): number {
+  ): () => number {
     const { playing, picture, lookBack, keepsSending } = store.getState();
-    if (lookBack.round) return lookBack.round.slot;
-    const isStep = topic === 'event' && !playing;
-    const described = typeof topic === 'object' ? topic : isStep ? branch : undefined;
-    const isAtFullSpeed = topic === 'event' && playing;
-    const staysOnMessages = isAtFullSpeed || keepsSending;
-    const shown = picture ?? (staysOnMessages ? 'messages' : choosePicture(branch).picture);
-    return getShownSlot(selection, branch, described?.eventIndex, shown);
+    const published: Branch = { ...branch };
+    const snapshotId = branch.idAt(branch.eventIndex);
+    let slot = lookBack.round?.slot;
+
+    function findSlot(): number {
+      // After a change of branch, the events that led to the published snapshot cannot be read.
+      const isOnBranch = published.idAt(published.eventIndex) === snapshotId;
+      const position = isOnBranch ? published : branch;
+      const isStep = topic === 'event' && !playing;
+      const described = typeof topic === 'object' ? topic : isStep ? position : undefined;
+      // Events that are played at full speed pass too quickly for the slot to follow each.
+      const isAtFullSpeed = topic === 'event' && playing;
+      const staysOnMessages = isAtFullSpeed || keepsSending;
+      const shown = picture ?? (staysOnMessages ? 'messages' : choosePicture(position).picture);
+      return getShownSlot(selection, position, described?.eventIndex, shown);
+    }
+
+    return () => {
+      slot ??= findSlot();
+      return slot;
+    };
   }
 
   /** Changes what the timeline shows, and with it the current slot. */
   function changeView(change: Partial<Pick<SessionState, 'picture' | 'lookBack'>>): void {
     store.setState(change);
-    store.setState({ currentSlot: getCurrentSlot(store.getState().selection) });
+    store.setState({ getCurrentSlot: deferCurrentSlot(store.getState().selection) });
   }
 
   store.subscribe((now, before) => {
@@ -160,8 +177,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
 
   /** Ends playback, and lets the caption say what came of the run. */
   function rest(type: 'REST' | 'FINISH'): void {
-    const currentSlot = getCurrentSlot(store.getState().selection, 'outcome');
-    player.send({ type }, { captionTopic: 'outcome', currentSlot });
+    const getCurrentSlot = deferCurrentSlot(store.getState().selection, 'outcome');
+    player.send({ type }, { captionTopic: 'outcome', getCurrentSlot });
   }
 
   /** Publishes the snapshot at the cursor. `stop` is the requested lesson stop. */
@@ -183,7 +200,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
       ...(problem?.broken && problem.broken.at !== branch.eventIndex ? { problem: null } : {}),
       ...(selection === null && { pickedRole: null }),
       ...getBranchState(branch),
-      currentSlot: getCurrentSlot(selection, captionTopic),
+      getCurrentSlot: deferCurrentSlot(selection, captionTopic),
       narration: narrationAt(branch.eventIndex) ?? null,
       captionTopic,
       lesson: reuseIfEqual(lesson, getLessonPosition(branch, lesson.stepping, stop)),
@@ -281,7 +298,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     branch: () => branch,
     show,
     rest,
-    getCurrentSlot,
+    deferCurrentSlot,
     changeView,
     publishMove,
     moveCursor,

@@ -32,12 +32,12 @@ function generateRun(protocol, seed) {
 }
 
 function describeScreen(run) {
-  const { eventIndex, length, undoable, currentSlot, player } = run.state();
+  const { eventIndex, length, undoable, getCurrentSlot, player } = run.state();
   return {
     eventIndex,
     length,
     undoable,
-    currentSlot,
+    currentSlot: getCurrentSlot(),
     player,
     caption: run.caption(),
     picture: getShownPicture(run.state(), false),
@@ -58,7 +58,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
       for (const { slot, eventIndex: decidedAt } of decisions) {
         visits.goToSlot(slot);
         const state = run.state();
-        const { eventIndex, snapshot, trace, lookBack, currentSlot } = state;
+        const { eventIndex, snapshot, trace, lookBack, getCurrentSlot } = state;
         expect(eventIndex).toBeGreaterThanOrEqual(decidedAt);
         expect(
           trace.requests.filter(
@@ -66,7 +66,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           ),
         ).toEqual([]);
         expect(lookBack.round).toEqual({ slot, lastStep: eventIndex });
-        expect([currentSlot, getShownPicture(state, false)]).toEqual([slot, 'messages']);
+        expect([getCurrentSlot(), getShownPicture(state, false)]).toEqual([slot, 'messages']);
         expect(run.caption()).toMatch(new RegExp(`^[^.]* was chosen in \\w+ ${slot},`));
         const { server } = getSlotFacts(snapshot.facts, slot).chosen[0].ballot;
         expect(getSubject(state, record)).toMatchObject({
@@ -139,7 +139,8 @@ test('a visit halts a busy cluster, which goes on after it', () => {
   session.visits.goToSlot(1);
   const { eventIndex } = state();
   frames(5);
-  expect(state()).toMatchObject({ eventIndex, playing: false, currentSlot: 1 });
+  expect(state()).toMatchObject({ eventIndex, playing: false });
+  expect(state().getCurrentSlot()).toBe(1);
   session.visits.goBack();
   expect(state()).toMatchObject({ playing: true, keepsSending: true });
 });

@@ -21,11 +21,11 @@ function openSecondRound() {
 test('a click on a column makes its instance the current one, and leaves the run where it is', () => {
   const { run, round } = openSecondRound();
   expect(run.state().eventIndex).toBe(run.state().length);
-  expect(run.state().currentSlot).toBe(1);
+  expect(run.state().getCurrentSlot()).toBe(1);
   expect(run.caption()).toBe('a=y was chosen in instance 1, in ballot 1.S1.');
   expect(getDrawing(run.state())).toEqual({ picture: 'instances', round });
   run.session.choosePicture('ballots');
-  expect([getDrawing(run.state()), run.state().currentSlot]).toEqual([
+  expect([getDrawing(run.state()), run.state().getCurrentSlot()]).toEqual([
     { picture: 'ballots', round: { ...round, isRedrawn: true } },
     1,
   ]);
@@ -34,7 +34,7 @@ test('a click on a column makes its instance the current one, and leaves the run
 test('a step closes the round, and a request brings the chosen picture back', () => {
   const { run } = openSecondRound();
   run.session.playback.seek(run.state().eventIndex - 1);
-  expect([run.state().lookBack.round, run.state().currentSlot]).toEqual([null, 2]);
+  expect([run.state().lookBack.round, run.state().getCurrentSlot()]).toEqual([null, 2]);
   expect(run.caption()).not.toContain('a=y');
   expect(getShownPicture(run.state(), false)).toBe('messages');
   run.call();
@@ -67,7 +67,10 @@ test('a link keeps a picture that was chosen after the click on a column', () =>
   const { run } = openSecondRound();
   run.session.choosePicture('ballots');
   reopenByLink(run);
-  expect([getShownPicture(run.state(), false), run.state().currentSlot]).toEqual(['ballots', 1]);
+  expect([getShownPicture(run.state(), false), run.state().getCurrentSlot()]).toEqual([
+    'ballots',
+    1,
+  ]);
 });
 
 test.each([{ pannedBy: 2 }, { lastStep: 3 }])(
@@ -98,9 +101,12 @@ test('after a race, the current instance is the one in the picture', () => {
   run.call(0);
   run.call(1, 'put', 'y');
   run.rest();
-  expect([getShownPicture(run.state(), false), run.state().currentSlot]).toEqual(['ballots', 0]);
+  expect([getShownPicture(run.state(), false), run.state().getCurrentSlot()]).toEqual([
+    'ballots',
+    0,
+  ]);
   run.session.choosePicture('messages');
-  expect(run.state().currentSlot).toBe(1);
+  expect(run.state().getCurrentSlot()).toBe(1);
 });
 
 test.each([

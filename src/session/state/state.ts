@@ -106,7 +106,7 @@ export interface SessionState {
   readonly lookBack: LookBack;
   readonly visitOrigin: VisitOrigin | null;
   /** The current slot, which the log, the server cards, the machines and *Why this value?* are about. */
-  readonly currentSlot: number;
+  readonly getCurrentSlot: () => number;
   /** The server to show as separate roles. `getExpandedServer` checks whether that is possible. */
   readonly unfolded: Address | null;
   /** The number of actions that can be undone and redone. */

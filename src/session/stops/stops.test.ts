@@ -189,7 +189,7 @@ describe('the outcome', () => {
       .snapshot.world.wires.find(({ to, message }) => message.kind === 'p2a' && to === 1);
     run.act({ type: 'drop', wire: id });
     run.rest();
-    expect([run.caption(), run.state().currentSlot]).toEqual([
+    expect([run.caption(), run.state().getCurrentSlot()]).toEqual([
       'S3’s accept to S1 was dropped. a=x was decided in slot 1 and get a in slot 2, C2’s Get returned x, and C1 got its answer.',
       1,
     ]);

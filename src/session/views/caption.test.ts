@@ -65,10 +65,10 @@ test('after a hole is filled, the caption and the cluster are about the same ins
   const { state, start, playUntilIdle } = openSandbox();
   start(2, 1, 'pear');
   expect(playUntilIdle().at(-1)).toMatch(/pear/);
-  expect(state().currentSlot).toBe(1);
+  expect(state().getCurrentSlot()).toBe(1);
   start(2, 0, 'no-op');
   expect(playUntilIdle().at(-1)).toMatch(/instance 0/i);
-  expect(state().currentSlot).toBe(0);
+  expect(state().getCurrentSlot()).toBe(0);
 });
 
 describe.each(['multi', 'pmmc'] as const)('%s', (protocol) => {

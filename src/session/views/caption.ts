@@ -52,10 +52,10 @@ export function getCaption(
 }
 
 /** The hint is not part of a new run's summary, which is also shown where there are no such buttons. */
-function introduceRun({ scenario, scenarioId, snapshot, currentSlot }: SessionState): string {
+function introduceRun({ scenario, scenarioId, snapshot, getCurrentSlot }: SessionState): string {
   const { script, cluster, summary, title } = scenario;
   if (scenarioId !== null || script.length > 0) return summary ?? title;
-  const leader = formatAddress(getFollowedProposer(snapshot, currentSlot));
+  const leader = formatAddress(getFollowedProposer(snapshot, getCurrentSlot()));
   const leaders = getLeaders(snapshot.world);
   const elected =
     leaders.length > 1

@@ -4,10 +4,10 @@ import type { SessionState } from '../state/state';
 
 /** The slots that the caption is about, the most important first. */
 export function listNamedSlots(state: SessionState, records: BranchRecords): readonly number[] {
-  const { captionTopic, currentSlot, playing } = state;
+  const { captionTopic, getCurrentSlot, playing } = state;
   // At full speed no caption can be read, and explaining each frame would cost time.
-  if (captionTopic === 'event' && playing) return [currentSlot];
-  if (captionTopic === 'routine') return [currentSlot];
+  if (captionTopic === 'event' && playing) return [getCurrentSlot()];
+  if (captionTopic === 'routine') return [getCurrentSlot()];
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   // A `min` part has the first slot that is kept, and its caption names the last that is forgotten.
   const ofParts = parts.flatMap(({ kind, slot }) => {
@@ -16,7 +16,7 @@ export function listNamedSlots(state: SessionState, records: BranchRecords): rea
   });
   const chosen = explainRun({ ...state, records }).choices.map(({ slot }) => slot);
   const ofEvent = captionTopic === 'event' ? listEventSlots(records, state.eventIndex) : [];
-  return [...new Set([...ofParts, currentSlot, ...ofEvent, ...chosen])];
+  return [...new Set([...ofParts, getCurrentSlot(), ...ofEvent, ...chosen])];
 }
 
 /** The facts of a rule that hold a slot's number. */

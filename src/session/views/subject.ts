@@ -64,7 +64,8 @@ function findSelectedSubject(
   records: CurrentBranchReader,
   followed: Subject,
 ): Subject | null {
-  const { selection, snapshot, trace, currentSlot: seq, eventIndex } = state;
+  const { selection, snapshot, trace, eventIndex } = state;
+  const seq = state.getCurrentSlot();
   const pinned = { ...followed, seq, isPinned: true };
   const server = getPickedServer(state);
   if (server !== null) {
@@ -94,7 +95,7 @@ function findSelectedSubject(
 
 /** The server that a run's caption is about. While it is about no server, the proposer stands in. */
 export function getCaptionSubject(state: SessionState, records: CurrentBranchReader): Subject {
-  const { captionTopic, eventIndex, snapshot, currentSlot } = state;
+  const { captionTopic, eventIndex, snapshot, getCurrentSlot } = state;
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   const isScripted = isScriptCaption(state, records);
   // A script's caption is not about a reply that another server happens to send at that moment.
@@ -106,7 +107,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const outcome = describedEvent === null ? undefined : records.recordAt(describedEvent);
   // The slot of a `min` part is the new Min, in which nothing need have happened.
   const partSlot = mainPart?.kind === 'min' ? undefined : mainPart?.slot;
-  const seq = (mainPart ? partSlot : findHeadlineSlot(outcome)) ?? currentSlot;
+  const seq = (mainPart ? partSlot : findHeadlineSlot(outcome)) ?? getCurrentSlot();
   const actor = describedEvent === null ? null : findActor(describedEvent, records);
   const leader = mainPart?.kind === 'elected' ? findAnsweringLeader(state, records) : null;
   // A value is chosen by a majority, and not by the acceptor that happens to complete it.
@@ -131,9 +132,9 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const proposingRole = getProtocol(snapshot.protocol).hasLeader ? 'leader' : 'proposer';
   // After a click on a slot, the caption is about the ballot that got its value chosen.
   if (state.lookBack.round?.lastStep === eventIndex) {
-    const [choice] = getSlotFacts(snapshot.facts, currentSlot).chosen;
-    const winner = choice?.ballot.server ?? getFollowedProposer(snapshot, currentSlot);
-    return { ...subject, server: winner, seq: currentSlot, role: proposingRole };
+    const [choice] = getSlotFacts(snapshot.facts, getCurrentSlot()).chosen;
+    const winner = choice?.ballot.server ?? getFollowedProposer(snapshot, getCurrentSlot());
+    return { ...subject, server: winner, seq: getCurrentSlot(), role: proposingRole };
   }
   // An event that the user has stepped onto keeps its own code.
   const isNarrated = state.lesson.stepping === 'events' && isScripted;
