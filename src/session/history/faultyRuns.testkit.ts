@@ -1,5 +1,6 @@
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import { createRun } from '../../scenario/run';
+import { simulateFirstElection } from '../playback/firstElection';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { createBranch } from './branch';
 
@@ -25,7 +26,7 @@ export const OUTAGES = {
 
 /** A new run of the sandbox without a session around it, which is many times faster. */
 export function openBareRun(options) {
-  const { scenario, eventIndex } = openTestSandbox(options).state();
+  const { scenario } = openTestSandbox(options).state();
   const branch = createBranch(createRun(scenario));
   const servers = branch.snapshot.world.nodes.map(({ address }) => address);
   const isWaiting = () => branch.snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null);
@@ -57,7 +58,7 @@ export function openBareRun(options) {
     snapshot: branch.snapshotAt(at),
     vocabulary: 'papers' as const,
   });
-  step(eventIndex);
+  for (const event of simulateFirstElection(branch.run)) branch.apply(event);
   return { branch, servers, act, step, wait, call, put, sourceAt };
 }
 

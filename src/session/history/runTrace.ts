@@ -17,6 +17,12 @@ import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { type DeliveryResult, getSentEnvelopes, type LossReason } from '../../sim/events';
 import type { Micros } from '../../sim/time';
+import {
+  type Attempt,
+  createAttemptTracer,
+  listInitialAttempts,
+  type TracedChoice,
+} from './attemptTrace';
 import { createLagTracer, type Lag } from './lagTrace';
 import { createFirstSlotEvent, findSlotEvents, type SlotEvent } from './slotTrace';
 import { createWaitTracer, type TracedWait } from './waitTrace';
@@ -92,6 +98,8 @@ export interface RunTrace {
   readonly requests: readonly TracedRequest[];
   readonly slotEvents: readonly SlotEvent[];
   readonly lags: readonly Lag[];
+  readonly attempts: readonly Attempt[];
+  readonly choices: readonly TracedChoice[];
 }
 
 export const NETWORK_EVENTS: ReadonlySet<string> = new Set([
@@ -137,6 +145,7 @@ export function createRunTraceBuilder(
   let version = 0;
   const timers = createWaitTracer(run.initial.world);
   let lags = createLagTracer(run.initial, 0, { lags: [], messages });
+  let ballots = createAttemptTracer({ attempts: listInitialAttempts(notables), choices: [] }, 0);
   if (base) truncate(base.eventIndex, base.snapshot, base.trace);
 
   function append(
@@ -176,6 +185,7 @@ export function createRunTraceBuilder(
     const newSlotEvents = findSlotEvents(step, standing, run.scenario.cluster);
     slotEvents.push(...newSlotEvents);
     lags.append(step, newSlotEvents, { messages, slotEvents });
+    ballots.append(step, newSlotEvents, messages);
     tip = after;
     version++;
   }
@@ -202,6 +212,7 @@ export function createRunTraceBuilder(
     notables = from.notables.filter((notable) => notable.eventIndex <= eventIndex);
     rules = from.rules.filter((change) => change.eventIndex <= eventIndex);
     timers.truncate(eventIndex, from.waits);
+    ballots = createAttemptTracer(from, eventIndex);
     lags = createLagTracer(newTip, eventIndex, { lags: from.lags, messages });
     networkChanges = from.networkChanges.filter((index) => index <= eventIndex);
     actions = from.actions.filter((index) => index <= eventIndex);
@@ -220,6 +231,8 @@ export function createRunTraceBuilder(
     requests,
     slotEvents,
     lags: lags.getLags(),
+    attempts: ballots.attempts,
+    choices: ballots.choices,
   });
   return { append, cutBack: truncate, snapshot };
 }
