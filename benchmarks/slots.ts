@@ -26,7 +26,7 @@ const MEASURED_EVENTS = 300;
 const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 const PLOT: LayoutOptions = { width: 60, height: 22, spacing: 'even', zoom: 1, maxStretch: 4 };
 const PICTURES: Readonly<Record<string, (source: TimelineSource) => TimelineModel>> = {
-  Messages: (source) => buildFocusedTimeline(source, { filter: FILTER, closesRounds: true }),
+  Messages: (source) => buildFocusedTimeline(source, { filter: FILTER, drawsBands: true }),
   Ballots: (source) => buildBallotsTimeline(source, getHighestSlot(source.snapshot)),
   Instances: (source) => buildInstancesTimeline(source),
 };

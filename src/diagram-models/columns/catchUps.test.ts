@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { buildPicture, openRun } from '../../session/facts/clicks.testkit';
+import { buildPicture, listBandNames, openRun } from '../../session/facts/clicks.testkit';
 import { openBusySandbox } from '../../session/playback/busySandbox.testkit';
 import { getText } from '../../ui/diagrams/timeline/model';
 
@@ -10,21 +10,6 @@ const listCatchUps = (run, picture) =>
   buildPicture(run.source(), picture)
     .columns.columns.filter(({ key }) => key.startsWith('catch-up'))
     .map(({ heading }) => getText(heading));
-
-test('a catch-up that comes after a round began stands among its arrows, and not before them', () => {
-  const run = openRun({ peers: 3 });
-  run.act({ type: 'crash', node: 3 });
-  run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
-  run.rest();
-  run.act({ type: 'restart', node: 3 });
-  run.act({ type: 'call', node: 3, request: { type: 'start', seq: 1, value: 'Y' } });
-  run.rest();
-  expect(listCatchUps(run, 'messages')).toEqual([]);
-  const { notes, arrows } = buildPicture(run.source(), 'messages');
-  const note = notes.find(({ lines }) => getText(lines) === 'catches up on 0 from S1');
-  expect(note.lane).toBe(3);
-  expect(note.at.step).toBeGreaterThan(arrows[0].sent.step);
-});
 
 test('a value that a new leader proposes again is no catch-up', () => {
   const run = openRun({ protocol: 'multi', peers: 3, clerks: 2 });
@@ -43,7 +28,7 @@ test('a value that a new leader proposes again is no catch-up', () => {
   expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3', 'learns from S3']);
 });
 
-test('a request that had to wait for a catch-up heads its column', () => {
+test('a request that had to wait for a catch-up is labelled in its band', () => {
   const run = openRun({ peers: 3, clerks: 1 });
   run.act({ type: 'crash', node: 3 });
   for (const value of ['1', '2']) {
@@ -57,7 +42,9 @@ test('a request that had to wait for a catch-up heads its column', () => {
     request: { type: 'call', call: { op: 'get', key: 'a', value: '', servers: [3] } },
   });
   run.rest();
-  expect(listCatchUps(run, 'messages')).toEqual(['request get a must catch up']);
+  const layout = run.layout('messages');
+  expect(listBandNames(layout)).toContain('S3 catches up: caught up on 0–1');
+  expect(layout.labels.map(({ request }) => getText(request.rows))).toContain('request get a');
 });
 
 test('after a heal, only the server that was cut off catches up', () => {
@@ -83,8 +70,7 @@ test.each(PROTOCOL_NAMES)(
       const source = () => ({ ...state(), records: session.record, vocabulary: 'papers' });
       const headings = new Set();
       playRequests(15, () => {
-        for (const picture of ['messages', 'instances'])
-          for (const heading of listCatchUps({ source }, picture)) headings.add(heading);
+        for (const heading of listCatchUps({ source }, 'instances')) headings.add(heading);
       });
       // A server that proposes in a decided slot is behind, although it has missed no message.
       expect([...headings].filter((heading) => heading.startsWith('catches up'))).toEqual([]);

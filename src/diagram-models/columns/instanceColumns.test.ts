@@ -1,19 +1,25 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { getMessageSlots } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import { scaleCount } from '../../lib/scale.testkit';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { choosePicture } from '../../session/facts/choosePicture';
-import { buildPicture, FILTER, layOut, openRun } from '../../session/facts/clicks.testkit';
+import {
+  buildPicture,
+  FILTER,
+  layOut,
+  listBandNames,
+  openRun,
+} from '../../session/facts/clicks.testkit';
 import { getValueBadge } from '../../session/facts/valueBadges';
 import { getHighestSlot, getLogCell } from '../../session/snapshot/logCells';
 import { getHighestMin } from '../../session/snapshot/logMarkers';
 import { getLeaders } from '../../session/snapshot/requestOutlook';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { placeTokens } from '../../ui/diagrams/timeline/placeTokens';
+import { findBandProblems } from '../timeline/bands/bandTruth.testkit';
 import { buildInstancesTimeline, toColumnSource } from '../timeline/columnTimeline';
 import { buildFocusedTimeline } from '../timeline/focusedTimeline';
 import { checkCaption, checkLayouts } from './columnChecks.testkit';
@@ -112,14 +118,6 @@ function checkAgainstServers(run) {
     );
 }
 
-/** No slot but the open one has arrows. */
-function checkOneRound(run, model) {
-  for (const { id } of model.arrows) {
-    const [first, last] = getMessageSlots(run.state().trace.messages[id - 1].message) ?? [];
-    if (first !== undefined) expect(range(first, last + 1)).toContain(model.openSlot);
-  }
-}
-
 describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
   for (const seed of range(scaleCount(10)))
     test(`is drawn and told truly at every stop: seed ${seed}`, {
@@ -131,9 +129,7 @@ describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
         checkInstances(run.source());
         checkLayouts(buildPicture(run.source(), 'instances'), run.state());
         const messages = buildPicture(run.source(), 'messages');
-        checkOneRound(run, messages);
-        checkProgress(run.source(), messages.columns?.columns ?? []);
-        checkLayouts(messages, run.state());
+        expect(findBandProblems(run.source(), layOut(messages, run.state()))).toEqual([]);
         if (!run.caption().includes('not delayed')) checkCaption(run, false);
 
         const request = run.state().trace.requests.length;
@@ -168,7 +164,7 @@ function makeHole() {
   return run;
 }
 
-test('a hole stays on Messages, with its cause as columns beside the no-op’s round', () => {
+test('a hole stays on Messages, with its cause in two bands before the no-op’s round', () => {
   const run = makeHole();
   const captions = [];
   while (run.goByPhase(1).length > 0) {
@@ -180,17 +176,7 @@ test('a hole stays on Messages, with its cause as columns beside the no-op’s r
     height: 330,
     em: 14,
   });
-  expect(listNames(layout)).toEqual([
-    'Instance 0, unfinished: a=x, proposed by S1, promised by S1, S2 and S3',
-    'S1 crashed',
-    'Instance 1: a=x, proposed by S2, decided at S2 and S3',
-  ]);
-  expect(layout.model.title).toBe('instance 0');
-  expect(layout.columns.columns.map(({ column }) => column.request?.name)).toEqual([
-    expect.stringMatching(/^request C1\.1, C1 to S1/),
-    undefined,
-    expect.stringMatching(/^request C1\.1, C1 to S2/),
-  ]);
+  expect(listBandNames(layout)).toHaveLength(3);
   expect(layout.model.stubs.map(({ to }) => to)).toEqual([1, 1, 1]);
   expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
   expect(captions).toContainEqual(expect.stringContaining('fills a hole'));
@@ -204,9 +190,9 @@ test('no proposal is in progress once several servers have filled the same holes
 }, () => {
   const run = makeTwoHoles();
   while (run.goByPhase(1).length > 0)
-    checkProgress(run.source(), buildPicture(run.source(), 'messages').columns?.columns ?? []);
+    checkProgress(run.source(), buildPicture(run.source(), 'instances').columns.columns);
   expect(getSlotFacts(run.state().snapshot.facts, 0).learned).toHaveLength(4);
-  expect(listNames(run.layout('messages')).join()).not.toContain('in progress');
+  expect(listNames(run.layout('instances')).join()).not.toContain('in progress');
 });
 
 test('only the minority of a partition is drawn as cut off', () => {
@@ -215,23 +201,6 @@ test('only the minority of a partition is drawn as cut off', () => {
   expect(buildInstancesTimeline(run.source()).columns.stretches).toMatchObject([
     { kind: 'cut-off', lane: 3 },
   ]);
-});
-
-test('a hole that a late decision reveals goes on from its column into the next round', () => {
-  const run = openRun({});
-  const start = (node, seq) =>
-    run.act({ type: 'call', node, request: { type: 'start', seq, value: `v${seq}` } });
-  const hasDecided = (node) => getLogCell(run.state().snapshot, node, 1).state === 'decided';
-  start(1, 1);
-  for (let i = 0; i < 50 && !hasDecided(1); i++) run.step();
-  expect([hasDecided(1), hasDecided(2)]).toEqual([true, false]);
-  start(1, 2);
-  for (let i = 0; i < 50 && !(hasDecided(2) && hasDecided(3)); i++) run.step();
-  run.step(3);
-  const { spans, firstStep, openSlot } = buildPicture(run.source(), 'messages');
-  expect(openSlot).toBe(2);
-  const holes = spans.filter(({ kind }) => kind === 'hole');
-  expect(holes.map(({ from }) => from.step < firstStep)).toEqual([true, true, true]);
 });
 
 test('a server that returns catches up in a column of its own, and Min is held until then', {
@@ -323,7 +292,7 @@ test('where Min moves, the message that brought the Done is labelled with it', (
   const model = buildFocusedTimeline(run.source(), {
     filter: FILTER,
     milestone,
-    closesRounds: true,
+    drawsBands: true,
   });
   const texts = layOut(model, run.state()).labels.map(({ request }) => getText(request.rows));
   expect(texts.join('|')).toMatch(/promise[^|]*Done 0/);

@@ -6,14 +6,11 @@ import { formatBallot } from '../../paxos/ballot';
 import { decodeOperation, type KvOperation } from '../../paxos/kv';
 import { formatList, formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
-import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import { wasMissed } from '../../session/facts/catchUps';
 import { findContest, findReply } from '../../session/facts/contest';
-import { findEpisodeStart } from '../../session/facts/episode';
 import { getRequestedAt } from '../../session/facts/openRound';
 import { type AcceptorResponse, findDecidingVote, listPhases } from '../../session/facts/phases';
-import { getCause } from '../../session/facts/recentEvents';
 import {
   type CatchUpEntry,
   type DecidedEntry,
@@ -24,7 +21,6 @@ import {
   type SlotHistory,
   type UnfinishedEntry,
 } from '../../session/facts/slotHistory';
-import { isRoutine } from '../../session/facts/traceSelections';
 import { formatValueLabel } from '../../session/facts/valueBadges';
 import { createAppendOnlyIndex, getItemsAt } from '../../session/history/appendOnlyIndex';
 import {
@@ -41,11 +37,11 @@ import type {
 } from '../../session/history/slotTrace';
 import { isCrashed } from '../../session/history/visibleChanges';
 import { findLostSlot } from '../../session/snapshot/missingSlots';
-import { hasNoMajority } from '../../session/snapshot/obstacles';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../../ui/diagrams/columns/model';
 import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
 import { getJourney } from '../timeline/timelineArrows';
+import { getImportance } from './columnImportance';
 import {
   type ColumnSource,
   getChip,
@@ -57,18 +53,11 @@ import {
   goBackTo,
   listAnnouncements,
 } from './columnParts';
-import { getImportance, omitPastColumns } from './routineColumns';
 
 export interface InstanceOptions extends HistoryOptions {
   readonly pannedBy?: number | undefined;
-  /** A proposal from this event on names the client's message that started it. */
-  readonly requestsFrom?: number | undefined;
-  /** The event at which the round to the right of the columns began. */
-  readonly arrowsFrom?: number | undefined;
   /** By default Min has a row once it has moved, or keeps several slots. */
   readonly showsMin?: boolean;
-  /** The log stands beside the columns, and has the routine requests and Min. */
-  readonly isBesideRound?: boolean;
   /** A slide that asks what a server will propose must not give the answer away. */
   readonly hidesOwnValues?: boolean;
   /** No arrows are drawn, so a round's messages travel along its column. */
@@ -99,7 +88,7 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   const history = getSlotHistory(source, options);
   const { entries, start, changes } = history;
   const adoptions = listAdoptions(source, entries);
-  const allColumns = entries.map((entry): Column => {
+  const columns = entries.map((entry): Column => {
     const isAdopted = adoptions.some((pair) => pair.includes(entry));
     const column = getColumn(
       source,
@@ -113,16 +102,12 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
     const footer = column.footer ?? [{ text: 'adopted' }];
     return { ...column, footer, importance: isPast ? 'kept' : 'cited' };
   });
-  const newest = allColumns.at(-1);
-  if (options.isBusy && newest) allColumns.splice(-1, 1, { ...newest, minWidth: RUNNING_WIDTH });
-  const allStretches = [
+  const newest = columns.at(-1);
+  if (options.isBusy && newest) columns.splice(-1, 1, { ...newest, minWidth: RUNNING_WIDTH });
+  const stretches = [
     ...getStatusStretches(start, changes),
     ...getStretches('hole', describeHoles, start, changes),
   ];
-  const all = { columns: allColumns, stretches: allStretches };
-  const { columns, stretches } = options.isBesideRound
-    ? omitPastColumns(all, entries, findEpisodeStart(source))
-    : all;
   const hasLeader = stretches.some(({ kind }) => kind === 'leading');
   const hasSquares = columns.some(({ group }) => group !== undefined);
   const hasLosses = columns.some(({ marks }) => marks.some(({ kind }) => kind === 'lost'));
@@ -135,12 +120,9 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   return {
     columns,
     stretches,
-    row: options.isBesideRound ? undefined : getMinRow(source, history, options),
+    row: getMinRow(source, history, options),
     unit: terms.position,
-    earlierCount: options.isBesideRound ? 0 : start.decidedCount,
-    omitsSlots:
-      options.isBesideRound === true &&
-      (columns.length < allColumns.length || start.decidedCount > 0),
+    earlierCount: start.decidedCount,
     pannedBy: options.pannedBy,
     key,
   };
@@ -188,18 +170,13 @@ export function getColumn(
 ): Column {
   switch (entry.kind) {
     case 'decided':
-      return withRequest(source, getDecidedColumn(source, entry, options), entry.proposal, options);
+      return getDecidedColumn(source, entry, options);
     case 'unfinished':
-      return withRequest(
-        source,
-        getUnfinishedColumn(source, entry, options),
-        entry.proposal,
-        options,
-      );
+      return getUnfinishedColumn(source, entry, options);
     case 'refused':
       return getRefusedColumn(source, entry);
     case 'catchUp':
-      return withWaitingRequest(source, getCatchUpColumn(source, entry, options), entry, options);
+      return getCatchUpColumn(source, entry);
     case 'status':
       return withElection(source, getStatusColumn(source, entry.event), entry.event);
   }
@@ -221,38 +198,6 @@ function withElection({ trace }: ColumnSource, column: Column, event: SlotEvent)
     marks: [{ kind: 'leader', lane: event.server }],
     footer: [{ text: 'phase 1', tone: 'phase-1' }],
     line: { kind: 'dashed', tone: 'phase-1' },
-  };
-}
-
-/** The current request's arrows go when their round closes, so the heading takes their clicks. */
-function withRequest(
-  source: ColumnSource,
-  column: Column,
-  proposal: ProposalEvent | undefined,
-  { requestsFrom = Infinity }: InstanceOptions,
-): Column {
-  const isCurrent = proposal !== undefined && proposal.eventIndex >= requestsFrom;
-  const cause = isCurrent ? getCause(source, proposal.eventIndex) : undefined;
-  if (!cause || !isClerk(cause.from)) return column;
-  const heading = [[{ text: isRoutine(cause) ? 'retry' : 'request' }], ...column.heading];
-  return { ...column, heading, request: getColumnMessage(source, cause) };
-}
-
-/** A request at a server that is behind waits for the catch-up, which has closed the round of its arrow. */
-function withWaitingRequest(
-  source: ColumnSource,
-  column: Column,
-  { proposal, server }: CatchUpEntry,
-  options: InstanceOptions,
-): Column {
-  const { heading, request } = withRequest(source, column, proposal, options);
-  if (!proposal || !request) return column;
-  const requestRow = [...(heading[0] ?? []), getChip(source, proposal.value)];
-  return {
-    ...column,
-    heading: [requestRow, [{ text: 'must catch up' }]],
-    request,
-    proposer: server,
   };
 }
 
@@ -359,7 +304,6 @@ function addAnnouncements(
 function getCatchUpColumn(
   source: ColumnSource,
   { server, decisions, lostValue, proposal }: CatchUpEntry,
-  { arrowsFrom = Infinity }: InstanceOptions,
 ): Column {
   const { trace, terms } = source;
   const name = formatAddress(server);
@@ -384,13 +328,12 @@ function getCatchUpColumn(
   const wasBehind = proposal !== undefined || decisions.some((one) => wasMissed(source, one));
   const isCatchUp = wasBehind && findLostSlot(source.snapshot, server) === null;
   const verb = isCatchUp ? 'catches up' : 'learns';
-  const title = first.eventIndex > arrowsFrom ? `${verb} later` : verb;
   const column: Column = {
     key: `catch-up ${server} ${first.eventIndex}`,
     name: [`${name} ${isCatchUp ? 'catches up on' : verb} ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
-    heading: [title, ...from].map((text) => [{ text }]),
+    heading: [verb, ...from].map((text) => [{ text }]),
     marks: [{ lane: server, kind: 'decided', label }],
     line: { kind: 'dashed', tone: 'plain' },
     slot: last.slot,
@@ -404,7 +347,7 @@ function getCatchUpColumn(
     };
   if (lostValue === undefined) return column;
   // Naming the sender would suggest that the server has copied its log.
-  const heading = [[getChip(source, lostValue), { text: 'loses' }], [{ text: title }]];
+  const heading = [[getChip(source, lostValue), { text: 'loses' }], [{ text: verb }]];
   return { ...column, heading, proposer: server };
 }
 
@@ -507,9 +450,7 @@ function getUnfinishedColumn(
   });
   const wasRejected = responses.some(({ result }) => result === 'rejected');
   const ending = wasRejected ? 'preempted' : 'unfinished';
-  const isStuck = options.isBesideRound && hasNoMajority(source.snapshot);
-  const progress = isStuck ? 'no majority' : 'in progress';
-  const state = isChosen ? terms.chosen : isRunning ? progress : ending;
+  const state = isChosen ? terms.chosen : isRunning ? 'in progress' : ending;
   const results = groups(responses, ({ result }) => result).flatMap(([result, alike]) => {
     const isTold = result === 'promised' || result === 'accepted';
     return isTold

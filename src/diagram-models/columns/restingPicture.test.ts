@@ -2,7 +2,7 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { choosePicture } from '../../session/facts/choosePicture';
-import { buildPicture, layOut, openRun } from '../../session/facts/clicks.testkit';
+import { buildPicture, layOut, listBandNames, openRun } from '../../session/facts/clicks.testkit';
 import { getLeaders } from '../../session/snapshot/requestOutlook';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
@@ -140,17 +140,13 @@ const layOutPresented = (run, height = 370) =>
 const layOutAt = (model, width) =>
   layoutTimeline(model, { width, height: 18, zoom: 1, maxStretch: 4, spacing: 'even' });
 
-test.each([53.5, 66])(
-  'in a plot of %d em, a vote that was adopted stays in view, and the decision says so',
-  (width) => {
-    const run = makeTwoHoles();
-    run.goByPhase();
-    const layout = layOutAt(buildPicture(run.source(), 'messages'), width);
-    expect(layout.columns.folds).not.toEqual([]);
-    expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
-    expect(listFooters(layout).filter(Boolean).slice(0, 2)).toEqual(['unfinished', 'adopted']);
-  },
-);
+test.each([53.5, 66])('in a plot of %d em, an adoption stays in view', (width) => {
+  const run = makeTwoHoles();
+  run.goByPhase();
+  const layout = layOutAt(buildPicture(run.source(), choosePicture(run.state()).picture), width);
+  expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
+  expect(listFooters(layout)).toContain('adopted');
+});
 
 test('a value that its client sent again is not called adopted', () => {
   const run = openRun({ protocol: 'multi' });
@@ -178,16 +174,19 @@ test('a retry that took no instance is still told beside the next request', () =
   expect(listFooters(run.layout('instances'))).toEqual(['']);
   run.goByPhase();
   put(run, 'y');
-  expect(listFooters(run.layout())).toEqual(['reply lost, retried']);
+  expect(listFooters(run.layout('instances'))).toContain('reply lost, retried');
+  expect(run.layout().model.story.closed[0].arrows).toContainEqual(
+    expect.objectContaining({ category: 'reply', status: 'dropped' }),
+  );
   put(run, 'z');
-  expect(run.layout().columns).toBeNull();
+  expect(run.layout().bands).toHaveLength(1);
 });
 
 test('beside a leader’s third round stands its election, and the heartbeat keeps its name', () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutPresented(run);
-  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
+  expect(listBandNames(layout).join()).toMatch(/^election .*,slot 1 .*,slot 2 .*,slot 3 /);
   const labels = layout.labels.map(({ request }) => getText(request.rows));
   expect(labels.join('|')).toMatch(/heartbeat/);
   expect(labels).not.toContain('leader 1.S2');
@@ -201,25 +200,8 @@ test('in Present at 1280×720, a leader’s round gives up spare width for its e
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutAt(buildPicture(run.source(), 'messages'), 38.1);
-  expect(listNames(layout).map((name) => name.slice(0, 6))).toEqual(['S2 bec', 'Slot 1', 'Slot 2']);
+  expect(listBandNames(layout).join()).toMatch(/^election .*,slot 1 .*,slot 2 .*,slot 3 /);
   expect(layout.phases).toHaveLength(1);
-});
-
-test('beside a round, no routine column is in view at the cost of a fault or its repair', {
-  tags: ['slow'],
-}, () => {
-  const run = openRun({});
-  run.act({ type: 'partition', groups: [[1, 2], [3]] });
-  for (const value of 'xyzuvwtsrqponm') put(run, value);
-  run.act({ type: 'heal' });
-  run.goByPhase();
-  const model = buildPicture(run.source(), 'messages');
-  const kept = model.columns.columns.filter(({ importance }) => importance === 'kept');
-  expect(kept).toHaveLength(2);
-  for (const width of range(64, 72)) {
-    const names = listNames(layOutAt(model, width));
-    expect(names, `${width} em`).toEqual(expect.arrayContaining(kept.map(({ name }) => name)));
-  }
 });
 
 test('a phone keeps the winner’s promises and votes, which the caption cites', () => {
@@ -256,35 +238,36 @@ test('a fold has a star if a value was chosen in it', () => {
   expect([hasStar(1), hasStar(2)]).toEqual([false, true]);
 });
 
-/** The servers whose ballots have arrows. */
+/** The servers whose ballots have strong arrows. */
 const listProposers = (run, { arrows }) => [
   ...new Set(
-    arrows.flatMap(
-      ({ id }) => describeMessage(run.state().trace.messages[id - 1].message).ballot?.server ?? [],
-    ),
+    arrows
+      .filter(({ focus }) => focus !== 'past')
+      .flatMap(
+        ({ id }) =>
+          describeMessage(run.state().trace.messages[id - 1].message).ballot?.server ?? [],
+      ),
   ),
 ];
 
-test('of the servers that race to fill a hole, the winner has arrows and the losers one column', () => {
+test('of the servers that race to fill a hole, only the winner has strong arrows', () => {
   const run = makeTwoHoles();
   run.goByPhase();
   const model = buildPicture(run.source(), 'messages');
-  const [winner, ...others] = listProposers(run, model);
-  expect(others).toEqual([]);
-  const { name, marks } = model.columns.columns.at(-1);
-  expect(name).toMatch(/no-op, proposed by S\d, S\d and S\d$/);
-  expect([winner, ...marks.map(({ lane }) => lane)].sort()).toEqual([2, 3, 4, 5]);
+  const [choice] = run.state().trace.choices.filter(({ slot }) => slot === model.openSlot);
+  expect(listProposers(run, model)).toEqual([choice.ballot.server]);
 });
 
-test('of the servers that race to lead, the losers share one column', () => {
+test('of the servers that race to lead, the losers share the winner’s band', () => {
   const run = openRun({ protocol: 'pmmc', peers: 5 });
   put(run, 'x');
   run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });
   run.goByPhase();
   const model = buildPicture(run.source(), 'messages');
-  const { name, marks } = model.columns.columns.at(-1);
-  expect(name).toMatch(/^Election, preempted/);
-  const proposers = listProposers(run, model);
-  expect(proposers).toContain(getLeaders(run.state().snapshot.world)[0]);
-  expect(marks.filter(({ lane }) => proposers.includes(lane))).toEqual([]);
+  const leader = getLeaders(run.state().snapshot.world).at(-1);
+  const elections = listBandNames(layOut(model, run.state())).filter((name) =>
+    name.startsWith('election'),
+  );
+  expect(elections.join()).not.toMatch(/preempted|unfinished/);
+  expect(elections.at(-1)).toContain(`S${leader} leads`);
 });

@@ -2,7 +2,7 @@ import { cross, pairs, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { buildPicture, layOut, openRun } from '../../session/facts/clicks.testkit';
+import { buildPicture, layOut, listBandNames, openRun } from '../../session/facts/clicks.testkit';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { listNamedSlots } from '../../session/views/namedSlots';
 import { layoutSharedLog } from '../../ui/diagrams/log/layout';
@@ -90,7 +90,7 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
       expect(finish(run)).toBeLessThan(2);
       put(run, 2);
       expect(measure(run)).toEqual(usual);
-      actInPlace(run, { type: 'restart', node });
+      run.act({ type: 'restart', node });
       expect(finish(run)).toBeLessThan(2);
       put(run, 2);
       expect(measure(run)).toEqual(usual);
@@ -140,11 +140,12 @@ test.each(WIDTHS)(
     run.act({ type: 'crash', node: 1, storage: 'kept' });
     finish(run);
     const model = buildPicture(run.source(), 'messages');
-    const { columns, phases } = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
-    const names = columns.columns.map(({ column }) => column.name).join();
-    expect(names).toMatch(/S1 crashed.*Instance 11/);
-    // The narrowest picture folds the proposal that the crash has cut short.
-    if (width > WIDTHS[0]) expect(names).toMatch(/^Instance 10, unfinished/);
-    expect(phases).toHaveLength(2);
+    const layout = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
+    const names = listBandNames(layout).join();
+    expect(names).toContain('instance 11');
+    expect(layout.model.notes.flatMap(({ kinds }) => kinds)).toContain('crash');
+    // The narrowest picture hides the proposal that the crash has cut short.
+    if (width > WIDTHS[0]) expect(names).toMatch(/^instance 10 a=x: unfinished/);
+    expect(layout.phases).toHaveLength(2);
   },
 );

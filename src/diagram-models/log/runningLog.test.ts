@@ -186,11 +186,11 @@ test('the first forgetting gets a caption, and a later one a label and a note', 
   expect(getNotes(run)).toEqual([
     'S1’s Min is 1 + 1: it last heard Done 1 from S2 and S3, whose Done 2 has not reached it yet.',
   ]);
-  const { arrows, columns } = buildPicture(run.source(), 'messages');
+  const { arrows, story } = buildPicture(run.source(), 'messages');
   expect(arrows.filter(({ lines }) => getText(lines).includes('with Done 1'))).toMatchObject([
     { from: 3, to: 1 },
   ]);
-  expect(columns.columns).toEqual([]);
+  expect(story.closed).toEqual([]);
 });
 
 test('the message that moved Min is emphasized only at the stop whose caption names it', () => {
@@ -199,7 +199,7 @@ test('the message that moved Min is emphasized only at the stop whose caption na
   for (const value of '1234') {
     run.call(0, 'put', value);
     for (let [stop] = run.goByPhase(1); stop; [stop] = run.goByPhase(1)) {
-      const options = { filter: FILTER, closesRounds: true, milestone: stop.topic };
+      const options = { filter: FILTER, drawsBands: true, milestone: stop.topic };
       const { arrows } = buildFocusedTimeline(run.source(), options);
       const pointed = arrows.filter(({ focus }) => focus === 'pointed');
       emphasized.push(...pointed.map(({ lines }) => [getText(lines), stop.caption]));
@@ -208,15 +208,15 @@ test('the message that moved Min is emphasized only at the stop whose caption na
   expect(emphasized).toEqual([['promise with Done 0', expect.stringContaining('brings Done 0')]]);
 });
 
-test('beside the columns of several faults, the message that moved Min stays pale but is labelled', () => {
+test('beside a closed band, the message that moved Min stays pale but is labelled', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   for (const value of '12') send(run, 'put', 'a', value);
   run.act({ type: 'cut', link: { from: 2, to: 3 } });
   run.act({ type: 'cut', link: { from: 3, to: 2 } });
   send(run, 'put', 'a', '3');
   const model = buildPicture(run.source(), 'messages');
-  const { labels, columns } = layOut(model, run.state(), { width: 1318, height: 400, em: 14 });
-  expect(columns.columns).toHaveLength(2);
+  const { labels, bands } = layOut(model, run.state(), { width: 1318, height: 400, em: 14 });
+  expect(bands).toHaveLength(2);
   const label = labels.find(({ request }) => getText(request.rows) === 'promise with Done 1');
   expect(label.request.arrow.focus).toBe('past');
 });

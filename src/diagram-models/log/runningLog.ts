@@ -1,6 +1,6 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
-import { hasSeveralRounds } from '../../session/facts/episode';
+import { divideIntoBands, isRecovering } from '../../session/facts/bands/divideIntoBands';
 import { getRequestedAt } from '../../session/facts/openRound';
 import type { HistorySource } from '../../session/facts/slotHistory';
 import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
@@ -38,7 +38,7 @@ const COLUMNS = { least: 2, first: 3, needed: USUAL_COLUMNS };
 
 /**
  * The room for the log beside the timeline. Once it has outgrown its first columns, it takes what
- * one round leaves. It gives way only to a request with several rounds, or to the user's choice
+ * one round leaves. It gives way only to the bands of a recovery, or to the user's choice
  * of columns, so no fault alone moves its edge.
  */
 export function measureRunningLog(
@@ -51,8 +51,8 @@ export function measureRunningLog(
   const used = run.keepsSending ? Infinity : countUsedSlots(source, run);
   const isLong = used > COLUMNS.first;
   const asksForColumns = run.picture === 'instances' || run.picture === 'ballots';
-  // Under Keep sending, the edge would otherwise move with every recovery.
-  const givesWay = !run.keepsSending && (asksForColumns || hasSeveralRounds(run));
+  const { bands } = divideIntoBands(run);
+  const givesWay = isRecovering(run, bands) || (asksForColumns && !run.keepsSending);
   const hasEmptyColumns = used < COLUMNS.first;
   // In the narrowest log, a fold takes the place of the empty column.
   const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;

@@ -188,14 +188,14 @@ function buildArrow(
     briefDropLabel: arrow.dropLabel,
   };
   // On a slide, the author decides what is pale.
-  const isDeciding =
+  const keepsColor =
     focus === 'past' && style.labels === 'by round' && completesMajority(timeline, arrow);
   return {
     ...arrow,
     ...drop,
     lines,
     focus,
-    isDeciding,
+    keepsColor,
     movedMin,
     from: getLane(message.from),
     to: getLane(message.to),
@@ -224,7 +224,7 @@ function completesMajority(
 const getArrowSteps = (arrows: readonly TimelineArrow[]): number[] =>
   arrows.flatMap(({ sent, end }) => [sent.step, end.step]);
 
-const getLaneOf = ({ world }: Snapshot, address: Address): Address =>
+export const getLaneOf = ({ world }: Snapshot, address: Address): Address =>
   world.clerks.length > MAX_CLIENT_LANES && isClerk(address) ? SHARED_CLIENT_LANE : address;
 
 /** From top to bottom, with those of idle clients. */

@@ -1,12 +1,17 @@
 import { bisector } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
+import { describeMessage } from '../../cluster/presenters';
+import { listSentBetween } from '../../session/facts/bands/traceRanges';
 import { getMessageEndedAt } from '../../session/facts/traceSelections';
 import type { NotableEvent } from '../../session/history/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
 import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { type CarriedDone, findCarriedDone } from '../../session/snapshot/minStanding';
 import type { MilestonePart } from '../../session/stops/milestoneParts';
 import type { TimelineSource } from './buildTimelineModel';
 
+/** Bounds the search for what a server has heard. */
+const MAX_EARLIER_MESSAGES = 200;
 const MARK_BISECTOR = bisector((notable: NotableEvent) => notable.eventIndex);
 
 /**
@@ -50,4 +55,20 @@ function findProposersMove(
     )
     .findLast(({ kind, server }) => kind === 'forget' && server === prepare.from);
   return move ? [move.eventIndex] : [];
+}
+
+/** The Done of a dropped message, if no message before it had brought that to its receiver. */
+export function findLostDone({ trace }: TimelineSource, dropped: TracedMessage): number | null {
+  const readOwn = ({ message }: TracedMessage): number => describeMessage(message).done ?? -1;
+  const readRelayed = ({ message }: TracedMessage): number =>
+    'allDone' in message ? (message.allDone ?? -1) : -1;
+  const droppedAt = dropped.endEventIndex ?? 0;
+  const received = listSentBetween(trace, 0, droppedAt, MAX_EARLIER_MESSAGES).filter(
+    (one) => one.to === dropped.to && getMessageFateAt(one, droppedAt) === 'received',
+  );
+  const relayed = readRelayed(dropped);
+  if (relayed >= 0 && received.every((one) => readRelayed(one) < relayed)) return relayed;
+  const own = readOwn(dropped);
+  const isNews = received.every((one) => one.from !== dropped.from || readOwn(one) < own);
+  return own >= 0 && isNews ? own : null;
 }

@@ -36,7 +36,14 @@ export function getFocusLabel(
     describeMessage(own.message).reports.length === 0 &&
     (violations.length > 0 ||
       accepts.some(({ message }) => describeMessage(message).values[0]?.value === NO_OP));
-  return isTelling ? [...short, [{ text: 'no vote', kind: 'data' }]] : short;
+  if (!isTelling) return short;
+  const last = short.at(-1)?.at(-1);
+  const withColon = short.map((line) =>
+    line.map((part) =>
+      part === last && part.kind === 'name' ? { ...part, text: `${part.text}:` } : part,
+    ),
+  );
+  return [...withColon, [{ text: 'no vote', kind: 'data' }]];
 }
 
 /** Where several servers send prepares or accepts, only its ballot tells whose a message is. */

@@ -272,11 +272,11 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
   });
 });
 
-test('the round that fills an experiment’s hole has no later slot’s column before it', () => {
+test('the round that fills an experiment’s hole is open, although another follows it', () => {
   const run = open('pmmc');
-  const { openSlot, columns } = run.model({ ...run.experiment('Make a hole'), closesRounds: true });
+  const { openSlot, story } = run.model({ ...run.experiment('Make a hole'), drawsBands: true });
   expect(openSlot).toBe(1);
-  expect(columns.columns.flatMap(({ slot }) => slot ?? [])).toEqual([2]);
+  expect(story.closed.at(-1).titles[0][0].text).toBe('slot 2');
 });
 
 test.each(['multi', 'pmmc'])(
@@ -293,7 +293,7 @@ test.each(['multi', 'pmmc'])(
     for (let eventIndex = start.eventIndex; eventIndex <= end.eventIndex; eventIndex++) {
       const then = { ...source, eventIndex, snapshot: records.snapshotAt(eventIndex) };
       const { openSlot } = buildFocusedTimeline(then, ROUND_OPTIONS);
-      if (openSlot !== slots.at(-1)) slots.push(openSlot);
+      if (openSlot !== null && openSlot !== slots.at(-1)) slots.push(openSlot);
     }
     expect(slots).toEqual([2, 1, 3]);
   },

@@ -1,5 +1,6 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
+import { divideIntoBands } from '../../session/facts/bands/divideIntoBands';
 import { listDelayedMessages } from '../../session/facts/delayedMessages';
 import { explainRun, type RunExplanation } from '../../session/facts/explainRun';
 import { isNotableForgetting } from '../../session/facts/minFacts';
@@ -22,17 +23,16 @@ import type { MilestonePart } from '../../session/stops/milestoneParts';
 import type { Milestone } from '../../session/stops/milestones';
 import type { Address } from '../../sim/address';
 import type { Label, NoteKind, TimelineModel } from '../../ui/diagrams/timeline/model';
-import { countNotableEntries } from '../columns/routineColumns';
+import { buildStoryTimeline } from './bands/storyTimeline';
 import {
   buildTimelineModel,
   getAllLanes,
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
-import { findBusyRound } from './busyRound';
 import { findDoneCarriers } from './doneCarriers';
 import { getAccepts } from './focusLabels';
-import { buildRoundTimeline, isReplicasProposal } from './roundTimeline';
+
 import type { TimelineStyle } from './timelineStyle';
 import { findAwaitedTimeout } from './timelineWaits';
 import { countMessages } from './visibleEvents';
@@ -54,21 +54,18 @@ export interface FocusedTimelineOptions {
   readonly isStepping?: boolean;
   /** What the caption tells is drawn and labelled, whether it matters in the end or not. */
   readonly milestone?: Milestone | undefined;
-  /**
-   * Draws only one slot as arrows, and the run before it as columns. By default that is the slot
-   * which the run is about.
-   */
-  readonly closesRounds?: boolean | undefined;
+  /** Draws the story in bands. Unless `openSlot` picks another, the latest is open. */
+  readonly drawsBands?: boolean | undefined;
   readonly openSlot?: number | undefined;
   /** Whether Keep sending is on. */
   readonly isBusy?: boolean | undefined;
 }
 
-/** One round beside the run's columns, for the screens that have no filters. */
+/** The story in bands, for the screens that have no filters. */
 export const ROUND_OPTIONS: FocusedTimelineOptions = {
   filter: { slot: null, showsRoutine: false, showsPolls: false },
   isBare: true,
-  closesRounds: true,
+  drawsBands: true,
 };
 
 /** A request that takes more messages than this loses its beginning. */
@@ -101,15 +98,9 @@ export function buildFocusedTimeline(
     snapshot: records.snapshotAt(lastStep) ?? snapshot,
   };
   const whole = explainRun(seen, filter.slot);
-  const followsRun = options.closesRounds && filter.slot === null;
-  const busy =
-    options.isBusy && followsRun && options.openSlot === undefined ? findBusyRound(seen) : null;
+  const followsRun = options.drawsBands && filter.slot === null;
   const laterSlot = followsRun ? findLaterSlot(seen, whole.slot) : undefined;
-  // The rounds of a catch-up pass too quickly to take the picture in turn.
-  const isCatchUpRound = busy?.catchUps.some(({ missed }) =>
-    missed.includes(laterSlot ?? whole.slot ?? -1),
-  );
-  const openSlot = options.openSlot ?? (isCatchUpRound ? getHighestSlot(seen.snapshot) : laterSlot);
+  const openSlot = options.openSlot ?? laterSlot;
   const isOtherSlot = openSlot !== undefined && openSlot !== whole.slot;
   const explanation = isOtherSlot ? explainRun(seen, openSlot) : whole;
   const scripted = applySlide(seen, explanation, options);
@@ -117,8 +108,8 @@ export function buildFocusedTimeline(
   const { actions, choices, evidence } = explanation;
   const parts = (filter.slot === null && !scripted && options.milestone?.parts) || [];
   const told = parts.flatMap((part) => findToldMessages(seen, part)).map(({ id }) => id);
-  // Several rounds, or the columns of several faults, can spare no width for a label that no caption asks for.
-  const isRoomy = options.closesRounds && countNotableEntries(seen) <= 1;
+  // Several bands can spare no width for a label that no caption asks for.
+  const isRoomy = options.drawsBands && divideIntoBands(seen).bands.length <= 1;
   const doneCarriers = findDoneCarriers(seen, parts, focus.messages);
   const isAboutMin = parts.some(
     ({ kind, step, slot = 0 }) => kind === 'min' && isNotableForgetting(step, slot),
@@ -129,9 +120,7 @@ export function buildFocusedTimeline(
   );
   const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
   const sends = strong.map(({ sentEventIndex }) => sentEventIndex);
-  // The explanation of another client's slot has none of the user's actions.
-  const drops = busy?.drops ?? [];
-  const clicks = scripted ? [] : [...actions, ...drops].map((action) => action.eventIndex);
+  const clicks = scripted ? [] : actions.map((action) => action.eventIndex);
   const focusStep = Math.min(...sends, ...clicks, stepped?.sentEventIndex ?? lastStep);
   // The wait before a timeout is part of what the timeout starts.
   const isTimeout = records.eventAt(focusStep)?.type === 'fire';
@@ -148,9 +137,6 @@ export function buildFocusedTimeline(
   const { held, released } = showsDelays
     ? listDelayedMessages(seen, whole.actions)
     : { held: [], released: [] };
-  const carriers = busy?.carriers ?? [];
-  // One label serves all the messages of a catch-up.
-  const labelled = [...released, ...carriers.slice(0, 1), ...drops.map(({ id }) => id)];
   const timeline = {
     filter,
     lastStep,
@@ -162,8 +148,7 @@ export function buildFocusedTimeline(
       // What a script delivers is part of its point, even a routine message such as the grant of a lease.
       ...delivered,
       ...held,
-      ...labelled,
-      ...carriers,
+      ...released,
       ...landmarks,
       ...focus.messages,
       ...told,
@@ -183,7 +168,7 @@ export function buildFocusedTimeline(
       // It causes nothing, and its arrow would cross all later requests.
       if (untouched.includes(id) && !filter.showsRoutine) return 'absent';
       if (isAboutMin && doneCarriers.has(id)) return 'pointed';
-      if (landmarks.has(id) || told.includes(id) || labelled.includes(id)) return 'evidence';
+      if (landmarks.has(id) || told.includes(id) || released.includes(id)) return 'evidence';
       if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
@@ -219,15 +204,13 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   } satisfies TimelineOptions;
-  if (!options.closesRounds) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
+  if (!options.drawsBands) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
   const pointedSlot = scripted && findPointedSlot(strong);
-  const model = buildRoundTimeline(source, timeline, {
+  const model = buildStoryTimeline(source, timeline, {
     slot: openSlot ?? pointedSlot ?? explanation.slot,
-    requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
-    exempt: scripted ? undefined : stepped?.id,
-    delayed: [...held, ...released],
-    busy,
-    isScripted: scripted !== null,
+    isPicked: (options.openSlot ?? filter.slot ?? pointedSlot) !== null,
+    isBusy: options.isBusy ?? false,
+    cited: new Set([...whole.evidence, ...evidence, ...told]),
   });
   return nameOwnVote(model, explanation);
 }
@@ -248,7 +231,8 @@ function findScriptedFates(
 
 /** A script points at a round by its accepts or, before there are any, by a replica's proposal. */
 function findPointedSlot(pointed: readonly TracedMessage[]): number | null {
-  const last = getAccepts(pointed).at(-1) ?? pointed.findLast(isReplicasProposal);
+  const last =
+    getAccepts(pointed).at(-1) ?? pointed.findLast(({ message }) => message.kind === 'propose');
   return last ? getMessageSlot(last.message) : null;
 }
 

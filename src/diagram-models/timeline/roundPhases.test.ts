@@ -76,7 +76,9 @@ function findOverlaps(layout) {
       { name: `heading ${phase.key}`, box: heading },
       { name: `tally ${phase.key}`, box: tally },
     ]),
-    ...(layout.title ? [{ name: 'title', box: layout.title }] : []),
+    ...layout.bands
+      .flatMap(({ title, result }) => [title, result ?? []].flat())
+      .map(({ rows, box }) => ({ name: `band ${getText(rows)}`, box })),
     ...(layout.columns?.columns ?? [])
       .flatMap((column) => [...column.texts, ...column.marks])
       .map(({ box }) => ({ name: 'a column', box })),
@@ -178,7 +180,9 @@ test.each(CLUSTERS.filter(({ protocol }) => protocol !== 'basic'))(
       for (const { phase } of layOut(model, run.state(), PICTURES[0]).phases)
         results.add(phase.tally.isInProgress ? 'in progress' : getText([phase.result]));
     }
-    expect([...results]).toEqual(expect.arrayContaining(['in progress', 'majority']));
+    expect([...results]).toEqual(
+      expect.arrayContaining(['in progress', expect.stringMatching(/^S\d leads$/)]),
+    );
   },
 );
 
@@ -255,6 +259,8 @@ test('the vote with which a hole is decided is not pale', () => {
   run.act({ type: 'crash', node: 1 });
   run.rest();
   const { arrows } = buildPicture(run.source(), 'messages');
-  const deciding = arrows.filter(({ isDeciding }) => isDeciding);
+  const deciding = arrows.filter(
+    ({ category, focus }) => category === 'accepted' && focus !== 'past',
+  );
   expect(deciding).toMatchObject([{ category: 'accepted', from: 3, to: 2 }]);
 });

@@ -41,24 +41,6 @@ function playPut({ protocol, peers, steps = 0, event = null }) {
 const listDrops = (protocol, peers) =>
   listClicks(protocol, peers).filter(({ event }) => event.type === 'drop');
 
-const formatPoint = (x, y) => `${x.toFixed(1)},${y.toFixed(1)}`;
-
-function formatLayout({ arrows, labels, phases }) {
-  return [
-    ...arrows.map(({ arrow, x1, y1, x2, y2 }) => {
-      const pale = arrow.focus === 'past' ? ' (pale)' : '';
-      return `arrow ${formatPoint(x1, y1)} to ${formatPoint(x2, y2)}  ${arrow.name}${pale}`;
-    }),
-    ...phases.map(
-      ({ phase, heading, headingForm }) =>
-        `heading ${formatPoint(heading.x, heading.y)}  ${getText([phase[headingForm]])}`,
-    ),
-    ...labels
-      .toSorted((a, b) => a.box.x - b.box.x || a.box.y - b.box.y)
-      .map(({ request, box }) => `label ${formatPoint(box.x, box.y)}  ${getText(request.rows)}`),
-  ];
-}
-
 test.each([3, 5])('among rivals on %i servers, each label of a phase keeps its ballot', (peers) => {
   const run = openRun({ protocol: 'basic', peers });
   run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
@@ -73,21 +55,6 @@ test.each([3, 5])('among rivals on %i servers, each label of a phase keeps its b
     expect(texts.length).toBeGreaterThan(2);
     for (const text of texts) expect(text).toMatch(/^\w+ 1\.S\d/);
   }
-});
-
-test('typical rounds keep their positions, in em', async () => {
-  const lines = PROTOCOL_NAMES.flatMap((protocol) => {
-    const drops = listDrops(protocol, 3);
-    const cases = { 'a Put': { protocol, peers: 3 }, 'a drop': drops[drops.length >> 1] };
-    return Object.entries(cases).flatMap(([name, click]) =>
-      playPut(click).flatMap(({ screen, layout }) => [
-        `# ${protocol}, ${name}, ${screen}`,
-        ...formatLayout(layout),
-        '',
-      ]),
-    );
-  });
-  await expect(lines.join('\n')).toMatchFileSnapshot('pinned/singleRound.txt');
 });
 
 /** In em. Less than a pixel. */

@@ -119,7 +119,10 @@ const countParts = (
   ).size;
 
 /** The notable events that are not evident from a change of state. */
-function describeNotable({ kind, ballot }: NotableEvent): readonly NoteLine[] {
+export function describeNotable({
+  kind,
+  ballot,
+}: Pick<NotableEvent, 'kind' | 'ballot'>): readonly NoteLine[] {
   const status = (label: Label): NoteLine => ({ kind: 'status', label, past: label });
   const action = (label: Label): NoteLine => ({ ...status(label), isEvidence: true });
   const lines: Partial<Record<NotableEvent['kind'], NoteLine>> = {

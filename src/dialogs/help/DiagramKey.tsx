@@ -15,7 +15,7 @@ import './diagramKey.css';
 
 const LABELS = {
   Timeline:
-    'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A column stands for an instance or, in Ballots, a phase.',
+    'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A band is a round, an election or a catch-up.',
   Log: 'A row for each server. Done is the last instance that it has finished with. Min is the lowest Done that it has heard, plus one. It forgets everything before Min.',
   Cluster: 'A card is a server, here in instance 2. Ballot 1.S1 is S1’s first round.',
   Votes:

@@ -7,6 +7,7 @@ import type {
   LogGridModel,
   LogRow,
 } from '../../ui/diagrams/log/model';
+import type { TimelineStory } from '../../ui/diagrams/timeline/bands/model';
 import type { TimelineArrow, TimelineLane, TimelineModel } from '../../ui/diagrams/timeline/model';
 import type { VoteCell, VotesModel } from '../../ui/diagrams/votes/model';
 
@@ -102,13 +103,38 @@ const LANE_STATES: Readonly<Record<number, TimelineLane['state']>> = {
   [CRASHED]: 'crashed',
 };
 
+const SPANS = [
+  { lane: CRASHED, kind: 'crashed', from: at(-1), to: null, label: 'crashed' },
+] as const;
+
+const STORY: TimelineStory = {
+  open: {
+    kind: 'round',
+    firstStep: 0,
+    lastStep: 3,
+    startStep: 0,
+    resultStep: 3,
+    titles: [[{ text: 'instance 2' }, CHIP]],
+    result: [],
+    value: CHIP,
+  },
+  closed: [],
+  firstStep: 0,
+  isCut: false,
+  faultStep: 0,
+  hasBothPhases: true,
+  notes: [],
+  markers: [],
+  spans: SPANS,
+};
+
 export const KEY_TIMELINE: TimelineModel = {
-  title: 'instance 2',
+  story: STORY,
   lanes: NAMES.map((name, id) => ({ id, name, state: LANE_STATES[id] })),
   arrows: ARROWS.filter(({ to }) => to !== CRASHED),
   stubs: ARROWS.filter(({ to }) => to === CRASHED),
   notes: [],
-  spans: [{ lane: CRASHED, kind: 'crashed', from: at(-1), to: null, label: 'crashed' }],
+  spans: SPANS,
   markers: [],
   firstStep: 0,
   currentStep: 3,

@@ -34,7 +34,7 @@ export function useTimelineClicks(canSelect = false): TimelineClickProps {
   }
 
   function findAction(target: TimelineTarget): ClickAction | null | undefined {
-    if (target.kind === 'column' || target.kind === 'fold') return null;
+    if (target.kind === 'band' || target.kind === 'column' || target.kind === 'fold') return null;
     if (target.kind !== 'arrow')
       return target.lane < CLERK_ADDRESS_BASE
         ? actions.atMoment?.(

@@ -52,7 +52,7 @@ import { PIXELS_PER_MESSAGE, useZoomGestures } from './useZoomGestures';
 import './timelinePanel.css';
 
 const HELP =
-  'Each server has a lane, each message is an arrow or a mark in a column, and time runs to the right. Tab reaches the messages and columns, and the up and down arrows move between them. Enter on a column shows its messages. ' +
+  'Each server has a lane, each message is an arrow or a mark in a column, and time runs to the right. Tab reaches the messages, bands and columns, and the up and down arrows move between them. Enter on a band or column shows its messages. ' +
   'Enter drops a message or lets a dropped one arrive, and Shift+Enter selects it. On a server’s name, Enter crashes or restarts it, and the up and down arrows pick an earlier moment for that. ' +
   'Shift with left or right pans, plus and minus zoom, and 0 shows the whole run.';
 
@@ -160,10 +160,11 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
   );
 }
 
-/** A proposer's own mark has the menu of that moment on its lane, and a column that of its last event. */
+/** A proposer's own mark has the menu of that moment on its lane, and a column or band that of its last event. */
 function toMenuTarget(target: TimelineTarget | null): TimelineMenuSubject | null {
   if (target?.kind === 'ownMark') return { ...target, kind: 'lane' };
-  if (target?.kind === 'column') return { kind: 'event', step: target.step };
+  if (target?.kind === 'column' || target?.kind === 'band')
+    return { kind: 'event', step: target.step };
   return target?.kind === 'fold' ? null : target;
 }
 
@@ -229,7 +230,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const showsAllSlots =
     asksForAllSlots || isLesson || showsWholeRun || zoom !== 1 || spacing === 'time';
   // A column that the user has opened is shown as one round, whatever else is asked for.
-  const closesRounds = !showsAllSlots || openSlot !== undefined;
+  const drawsBands = !showsAllSlots || openSlot !== undefined;
   const isBusy = useSession(({ keepsSending }) => keepsSending);
   // A click on a number of the log shows only that slot's messages.
   // A new filter would be given a new plan, so it must not change with the caption.
@@ -241,12 +242,12 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       filter: slotFilter,
       lastStep,
       zoom,
-      minMessages: closesRounds ? 0 : minMessages,
+      minMessages: drawsBands ? 0 : minMessages,
       pinned,
       slide,
       isStepping: isPaused && isPresent,
       milestone: isPresent ? milestone : undefined,
-      closesRounds,
+      drawsBands,
       isBusy,
       openSlot,
     };
@@ -260,7 +261,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     at,
     isPaused,
     milestone,
-    closesRounds,
+    drawsBands,
     isBusy,
     openSlot,
   ]);

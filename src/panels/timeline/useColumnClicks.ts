@@ -6,7 +6,7 @@ import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 import type { TimelineAction } from '../../ui/diagrams/timeline/useTimelinePointer';
 import type { TimelineView } from './useTimelineView';
 
-/** What a click on a column or a fold does. It changes the view, and never the run. */
+/** What a click on a band's title, a column or a fold does. It changes the view, and never the run. */
 export function useColumnClicks(
   view: TimelineView,
   picture: PictureName,
@@ -15,6 +15,8 @@ export function useColumnClicks(
   const { store, visits, select } = usePageSession();
   const hasDetails = useHasDetails();
   return (target) => {
+    if (target.kind === 'band')
+      return { label: 'go there', perform: () => visits.goToEvent(target.step) };
     if (target.kind === 'column') {
       const { slot, step, isDecision } = target;
       if (hasDetails && isDecision)

@@ -1,14 +1,13 @@
 import { range } from 'd3-array';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
-import { findBusyRound } from '../../diagram-models/timeline/busyRound';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagram-models/timeline/focusedTimeline';
 import { useSession } from '../../page/hooks/useSession';
 import type { Scenario } from '../../scenario/format';
-import { findRoundEnd } from '../../session/facts/openRound';
+import { findBandEnd } from '../../session/facts/bands/divideIntoBands';
 import { comparesRequests, getSlides } from '../../session/history/slides';
 import type { Forecast } from '../../session/views/forecast';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
@@ -17,7 +16,7 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 const MIN_SHARE_AFTER_FAULT = 0.65;
 
 /**
- * What the arrows will have grown into when their round ends or autoplay comes to rest, so that the
+ * What the arrows will have grown into when their band ends or autoplay comes to rest, so that the
  * timeline can reserve room for it. Null if that is not known, and for a picture without arrows.
  */
 export function useTimelinePlan(
@@ -26,14 +25,14 @@ export function useTimelinePlan(
   options: FocusedTimelineOptions,
   runForecast: Forecast | null,
 ): TimelineModel | null {
-  const { filter, zoom, minMessages, isBare, lastStep, closesRounds, isBusy } = options;
+  const { filter, zoom, minMessages, isBare, lastStep, drawsBands, isBusy } = options;
   const { scenario, vocabulary } = source;
   const forecast = !model.hasOnlyColumns && lastStep === undefined ? runForecast : null;
   // What a script's caption will point at needs room for its labels.
   const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
   const roundEnd =
-    forecast && closesRounds
-      ? findArrowsEnd(forecast, model.openSlot ?? null, source.eventIndex, isBusy)
+    forecast && drawsBands
+      ? findBandEnd(forecast, model.openSlot ?? null, source.eventIndex)
       : forecast?.eventIndex;
   const point = options.slide?.point;
   const at = options.slide?.at ?? 0;
@@ -49,10 +48,10 @@ export function useTimelinePlan(
             forecast,
             roundEnd,
             slide,
-            !closesRounds && comparesRequests(scenario),
+            !drawsBands && comparesRequests(scenario),
           )
         : null;
-      const view = { filter, zoom, minMessages, isBare, closesRounds, isBusy };
+      const view = { filter, zoom, minMessages, isBare, drawsBands, isBusy };
       return buildFocusedTimeline(
         {
           ...forecast,
@@ -74,7 +73,7 @@ export function useTimelinePlan(
       zoom,
       minMessages,
       isBare,
-      closesRounds,
+      drawsBands,
       isBusy,
       followsScript,
       slide,
@@ -94,18 +93,6 @@ export function useTimelinePlan(
   const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
   const current = plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
   return usePlanBeforeFaults(source, model, current) ?? current;
-}
-
-/** Under Keep sending, a long catch-up replaces the arrows before their round has ended. */
-function findArrowsEnd(
-  forecast: Forecast,
-  slot: number | null,
-  eventIndex: number,
-  isBusy = false,
-): number {
-  const roundEnd = findRoundEnd(forecast, slot, eventIndex);
-  const replacedAt = isBusy ? findBusyRound(forecast).longCatchUpAt : 0;
-  return replacedAt > eventIndex ? Math.min(roundEnd, replacedAt - 1) : roundEnd;
 }
 
 /** What the script's caption will point at when a round ends, unless a later caption leads back to an earlier round. */
@@ -141,7 +128,7 @@ function usePlanBeforeFaults(
   const keepsPlan =
     before !== null &&
     !model.hasOnlyColumns &&
-    model.openSlot === before.plan.openSlot &&
+    model.story?.open.firstStep === before.plan.story?.open.firstStep &&
     hasOnlyFaultsSince(source, before.source);
   useEffect(() => {
     if (!keepsPlan) shown.current = model.hasOnlyColumns ? null : { source, plan: plan ?? model };
@@ -152,7 +139,8 @@ function usePlanBeforeFaults(
 /** Whether the run ends with the user's faults, and has had nothing else since the earlier frame. */
 function hasOnlyFaultsSince(now: TimelineSource, earlier: TimelineSource): boolean {
   const { trace, eventIndex, scenario } = now;
-  const isFault = (index: number): boolean => trace.actions.includes(index);
+  const isFault = (index: number): boolean =>
+    trace.actions.includes(index) && now.records.eventAt(index)?.type !== 'restart';
   // A click on an arrow that has arrived goes back to just before its arrival.
   const isInPast = eventIndex <= earlier.eventIndex && trace.messages !== earlier.trace.messages;
   const first = isInPast ? eventIndex : earlier.eventIndex + 1;

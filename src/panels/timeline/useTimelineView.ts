@@ -11,7 +11,7 @@ interface ViewState {
   /** 0 shows the whole run. */
   readonly zoom: number;
 
-  /** *Messages* draws every slot as arrows, and none as columns. */
+  /** *Messages* draws every slot as plain arrows, without bands. */
   readonly showsAllSlots: boolean;
 }
 

@@ -3,7 +3,6 @@ import { getProtocol } from '../../protocols/registry';
 import type { TracedRequest } from '../history/runTrace';
 import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../history/slotTrace';
 import { getStanding } from './busyRunQueries';
-import { countMissingSlots, isLongCatchUp } from './catchUps';
 import { countRequests, findIgnoredProposal, getRequestedAt } from './openRound';
 import type { TimelinePicture } from './pictures';
 import type { RunSource } from './recentEvents';
@@ -31,7 +30,7 @@ const MAX_SLOT_EVENTS = 200;
 
 /**
  * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
- * requests overlap in different slots, a server catches up on many, or several holes are filled.
+ * requests overlap in different slots or several holes are filled. A takeover and a catch-up are neither.
  * Whichever happens first decides,
  * until a request begins with nothing else running. After a change, the picture stays until the next
  * request, fault or repair, and a workload keeps one picture throughout. A request that would stay on
@@ -58,6 +57,7 @@ function scanSlotEvents(position: Position): PictureChoice {
   /** The proposals since the latest request, decided or not. */
   let latest: ProposalEvent[] = [];
   let holesFilledInRow = 0;
+  let hasHadFault = false;
   let requestCount = countRequests(trace, (events[0]?.eventIndex ?? 0) - 1);
 
   function changeTo(next: Verdict, at: number): void {
@@ -90,17 +90,29 @@ function scanSlotEvents(position: Position): PictureChoice {
     if (count > requestCount) latest = [];
     requestCount = count;
   }
+  /** After a fault, a new leader takes over from the old one, and does not compete with it. */
+  function judge(proposal: ProposalEvent): Verdict {
+    const isTakeover = hasHadFault && getProtocol(position.snapshot.protocol).hasLeader;
+    const counts = ({ server }: ProposalEvent): boolean =>
+      !isTakeover || server === proposal.server;
+    return judgeProposal(
+      proposal,
+      undecided.filter(counts),
+      running.filter(counts),
+      latest.filter(counts),
+    );
+  }
   const isUsers = (proposal: ProposalEvent): boolean =>
     trace.requests[requestCount - 1]?.eventIndex === proposal.eventIndex;
 
   for (const event of events) {
     passRequestsUpTo(event.eventIndex);
     if (event.kind === 'crash') running = running.filter(({ server }) => server !== event.server);
+    if (event.kind === 'crash' || event.kind === 'pause' || event.kind === 'network')
+      hasHadFault = true;
     // A server that comes back afterwards is a new subject, which arrows show best.
     if (isReturn(event) && undecided.length === 0 && choice.picture === 'ballots')
       changeTo(MESSAGES, event.eventIndex);
-    if (choice === MESSAGES && isInLongCatchUp(event, position))
-      changeTo(INSTANCES, event.eventIndex);
     if (event.kind === 'decision') {
       const own = running.find(({ slot, value }) => slot === event.slot && value === event.value);
       const isOutOfOrder = own && own.value !== NO_OP && isUsers(own) && isInHole(own);
@@ -132,10 +144,7 @@ function scanSlotEvents(position: Position): PictureChoice {
       !isUsers(event) &&
       undecided.some((one) => one.eventIndex < since && isInMinority(one));
     if (choice === MESSAGES && !isRetry)
-      changeTo(
-        isAside ? INSTANCES : judgeProposal(event, undecided, running, latest),
-        event.eventIndex,
-      );
+      changeTo(isAside ? INSTANCES : judge(event), event.eventIndex);
     undecided.push(event);
     running.push(event);
     latest.push(event);
@@ -156,16 +165,6 @@ const isInMinority = ({ server, after }: ProposalEvent): boolean =>
   after.servers[server - 1]?.isCutOff === true;
 
 const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind === 'resume';
-
-/** The rounds of a long catch-up pass too quickly for arrows, and together they are one column. */
-function isInLongCatchUp(event: SlotEvent, { snapshot }: Position): boolean {
-  const isLearned = event.kind === 'decision' && !event.isFirst;
-  // A new leader proposes in decided slots too, although it may have missed nothing.
-  const isAskedFor =
-    event.kind === 'proposal' && event.isRedundant && !getProtocol(snapshot.protocol).hasLeader;
-  if (!isLearned && !isAskedFor) return false;
-  return isLongCatchUp(countMissingSlots(event.after, event.server) + (isLearned ? 1 : 0));
-}
 
 const isInHole = ({ slot, after }: Pick<ProposalEvent, 'slot' | 'after'>): boolean =>
   after.servers.some(({ lastDecided }) => lastDecided > slot);

@@ -6,6 +6,7 @@ import {
 } from '../../diagram-models/timeline/columnTimeline';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
+import { getBandName } from '../../ui/diagrams/timeline/bands/model';
 import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
@@ -47,6 +48,8 @@ export function layOut(model, source, picture = PICTURE) {
   });
 }
 
+export const listBandNames = ({ bands }) => bands.map(({ band }) => getBandName(band));
+
 export function buildPicture(source, picture) {
   if (picture === 'instances')
     return buildInstancesTimeline(source, { showsMessages: true, explainsWaiting: true });
@@ -56,7 +59,7 @@ export function buildPicture(source, picture) {
       choosePicture(source).contestedSlot ?? getHighestSlot(source.snapshot),
       { followsLosers: true },
     );
-  return buildFocusedTimeline(source, { filter: FILTER, closesRounds: true });
+  return buildFocusedTimeline(source, { filter: FILTER, drawsBands: true });
 }
 
 /** A new run in the sandbox that is stepped by hand, and plays quickly when it is left to rest. */

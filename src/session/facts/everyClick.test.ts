@@ -8,7 +8,7 @@ import { getText } from '../../ui/diagrams/timeline/model';
 import { findNextChange } from '../history/visibleChanges';
 import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
 import { describeMilestone } from '../sentences/describeMilestone';
-import { listClicks, openRun } from './clicks.testkit';
+import { listBandNames, listClicks, openRun } from './clicks.testkit';
 
 /** The fast tier checks every so-manyth click. */
 const SAMPLE = 71;
@@ -26,10 +26,10 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   expect(run.rest()).toBe(true);
   const caption = run.caption();
   const { snapshot, trace } = run.state();
-  const { labels, model, columns, phases } = run.layout();
+  const { labels, model, columns, phases, bands } = run.layout();
   const inView = columns?.columns.map(({ column }) => column) ?? [];
   const texts = labels.map(({ request }) => getText(request.rows));
-  const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${[...inView.map(({ name }) => name), ...texts].join(' | ')}]`;
+  const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${[...inView.map(({ name }) => name), ...listBandNames({ bands }), ...texts].join(' | ')}]`;
 
   const name = formatAddress(event.node ?? trace.messages[event.wire - 1].from);
   expect(caption, about).toMatch(
@@ -75,9 +75,11 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
   const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
   const starred = inView.find(({ footer = [] }) => getText([footer]) === '★ chosen');
-  const decided = inView.find(({ name }) =>
-    /^Instance \d: a=x, proposed by .* decided at/.test(name),
-  );
+  const decided =
+    inView.some(({ name }) => /^Instance \d: a=x, proposed by .* decided at/.test(name)) ||
+    listBandNames({ bands })
+      .slice(0, -1)
+      .some((name) => name.includes('a=x: ★ chosen'));
   if (starred)
     expect(
       starred.marks.flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),

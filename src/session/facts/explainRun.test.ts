@@ -9,10 +9,9 @@ import { findHoldUp, findWipedServers } from '../sentences/holdUp';
 import { summarizeViolation } from '../sentences/violationSummaries';
 import { getLeaders } from '../snapshot/requestOutlook';
 import { getForecast } from '../views/forecast';
-import { FILTER, layOut, openRun } from './clicks.testkit';
-import { findRoundEnd } from './openRound';
+import { findBandEnd } from './bands/divideIntoBands';
+import { FILTER, layOut, listBandNames, openRun } from './clicks.testkit';
 
-const getColumnNames = (run) => run.layout().columns.columns.map(({ column }) => column.name);
 const getLabels = (run) => run.layout().labels.map(({ request }) => getText(request.rows));
 const getWires = (run, kind) =>
   run.state().snapshot.world.wires.filter(({ message }) => message.kind === kind);
@@ -51,10 +50,7 @@ describe('the subject', () => {
     run.rest();
     expect(run.caption()).toBe('S3 restarted. S3 caught up on the missed decisions.');
     expect(getLabels(run)).toContain('decided a=1');
-    expect(getColumnNames(run).slice(-2)).toEqual([
-      'S3 restarted',
-      'S3 catches up on instance 1 from S1',
-    ]);
+    expect(listBandNames(run.layout()).at(-1)).toMatch(/^S3 catches up: caught up/);
     const last = run.state().trace.notables.findLast(({ kind }) => kind === 'decide');
     expect([last.server, last.seq]).toEqual([3, run.state().getCurrentSlot()]);
   });
@@ -100,10 +96,7 @@ describe('the subject', () => {
     run.rest();
     expect(run.caption()).toContain('a=x was decided in instances 0 and 1 but applied only once');
     expect(getLabels(run)).toContainEqual(expect.stringMatching(/own vote a=x/));
-    expect(getColumnNames(run).slice(0, 2)).toEqual([
-      expect.stringMatching(/^Instance 0, chosen: a=x, .* accepted by S1 and S2$/),
-      'S1 crashed',
-    ]);
+    expect(listBandNames(run.layout())[0]).toBe('instance 0 a=x: ★ chosen, nobody knows');
   });
 });
 
@@ -147,9 +140,9 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     const source = run.source();
     const forecast = getForecast(run.session.record, source, true);
     expect(forecast).not.toBeNull();
-    const options = { filter: FILTER, closesRounds: true };
+    const options = { filter: FILTER, drawsBands: true };
     const model = buildFocusedTimeline(source, options);
-    const eventIndex = findRoundEnd(forecast, model.openSlot, source.eventIndex);
+    const eventIndex = findBandEnd(forecast, model.openSlot, source.eventIndex);
     const snapshot = forecast.records.snapshotAt(eventIndex);
     const plan = buildFocusedTimeline({ ...source, ...forecast, eventIndex, snapshot }, options);
     return layOut({ ...model, plan }, source);
@@ -169,12 +162,12 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
         );
       }
       const places = new Map();
-      let openSlot = null;
+      let bandStart = null;
       function check() {
         const { arrows, model } = layOutWithPlan(run);
-        // The picture changes only when a round closes.
-        if (openSlot !== null && model.openSlot !== openSlot) places.clear();
-        openSlot = model.openSlot;
+        // The picture changes only when a band closes.
+        if (model.story.open.firstStep !== bandStart) places.clear();
+        bandStart = model.story.open.firstStep;
         const { eventIndex, length, snapshot } = run.state();
         expect(length).toBe(eventIndex);
         for (const { arrow, x1, x2 } of arrows) {

@@ -38,39 +38,6 @@ export function findLaterSlot(
 }
 
 /**
- * The first event that the round in a slot can claim for itself. That is just after whatever
- * happened last in another slot before this one's latest proposal, or else its latest decision.
- */
-export function findRoundStart({ trace, eventIndex }: Position, slot: number | null): number {
-  const end = countSlotEvents(trace.slotEvents, eventIndex);
-  const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
-  const own = events.filter((event) => 'slot' in event && event.slot === slot);
-  const anchor = own.findLast(isRoundOpener(events)) ?? own.at(-1);
-  const anchoredAt = anchor?.eventIndex ?? eventIndex + 1;
-  const previous = events.findLast(
-    (event) => isAboutOtherSlot(event, slot) && event.eventIndex < anchoredAt,
-  );
-  return previous ? previous.eventIndex + 1 : 0;
-}
-
-/** A proposal opens a round, and so does a decision that a server learns after it has come back. */
-function isRoundOpener(events: readonly SlotEvent[]): (event: SlotEvent) => boolean {
-  const repairedAt =
-    events.findLast(({ kind }) => kind === 'restart' || kind === 'network')?.eventIndex ?? Infinity;
-  return (event) => {
-    const isCatchUp = event.kind === 'decision' && !event.isFirst && event.eventIndex > repairedAt;
-    const hasRoundSince = events.some(
-      (other) =>
-        (other.kind === 'proposal' || (other.kind === 'decision' && other.isFirst)) &&
-        isCatchUp &&
-        other.slot === event.slot &&
-        other.eventIndex > repairedAt,
-    );
-    return event.kind === 'proposal' || (isCatchUp && !hasRoundSince);
-  };
-}
-
-/**
  * The last event before the run moves on from what happens in a slot at `step`: to a request, or
  * to a proposal in another slot. It is the cursor if the run has not moved on.
  */

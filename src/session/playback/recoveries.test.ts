@@ -5,7 +5,7 @@ import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { findConnectedLeader } from '../facts/busyRunQueries';
 import { listCatchUps } from '../facts/catchUps';
-import { layOut } from '../facts/clicks.testkit';
+import { layOut, listBandNames } from '../facts/clicks.testkit';
 import { openBusySandbox } from './busySandbox.testkit';
 
 const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
@@ -36,19 +36,21 @@ function beginOutage(sandbox, { fault, victim }) {
   return isCrash ? { type: 'restart', node } : { type: 'heal' };
 }
 
-/** The texts of the columns and notes that have found room. */
+/** The bands and labels that have found room. */
 function readPicture({ state, session }) {
   const { captionTopic } = state();
   const milestone = typeof captionTopic === 'object' ? captionTopic : undefined;
-  const { model, columns } = layOut(
+  const layout = layOut(
     buildFocusedTimeline(
       { ...state(), records: session.record, vocabulary: 'papers' },
       { ...ROUND_OPTIONS, isBusy: true, milestone },
     ),
     state(),
   );
-  const headings = (columns?.columns ?? []).map(({ column }) => column.heading);
-  return [...model.notes.map(({ lines }) => lines), ...headings].map(getText).join();
+  return [
+    ...listBandNames(layout),
+    ...layout.labels.map(({ request }) => getText(request.rows)),
+  ].join();
 }
 
 /** The captions up to the next outcome. */
@@ -82,7 +84,7 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     const captions = playRecovery(sandbox, () => {
       const hasBegun = listCatchUps(state()).some(({ decisions }) => decisions.length > 0);
       const isTold = hasBegun && /catch(es)? up|caught up/.test(caption());
-      if (isTold && !/catch|caught|proposed again/.test(readPicture(sandbox)))
+      if (isTold && !/catch|caught|already chosen/.test(readPicture(sandbox)))
         undrawn.add(caption());
     });
     const [{ server, missed: slots }] = listCatchUps(state());

@@ -17,8 +17,8 @@ export interface SharedRows {
 /** The least width of the timeline with its names, in em. */
 const MIN_TIMELINE_WIDTH = 17.5;
 
-/** A timeline of this width has room for a few columns beside a round. */
-const ROUND_AND_COLUMNS_WIDTH = 49;
+/** A timeline of this width has room for a few closed bands beside a round. */
+const STORY_WIDTH = 49;
 const SLIDE_TIMELINE_WIDTH = 37;
 
 /** What the timeline would like to have, in em. */
@@ -34,7 +34,7 @@ const SLIDE_ROOM: TimelineRoom = {
   headingMargin: LANE_MARGIN,
 };
 /** The sandbox's text already grows with the window, and further width goes to the log's slots. */
-export const SANDBOX_ROOM: TimelineRoom = { enlargingWidth: Infinity, headingMargin: 2.6 };
+export const SANDBOX_ROOM: TimelineRoom = { enlargingWidth: Infinity, headingMargin: 3.7 };
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const SPARE_ROW_HEIGHT = 3.8;
@@ -93,7 +93,7 @@ export function layoutSharedRows(
         box.width / size >= log.width + enlargingWidth && getRowHeight(size) >= GOOD_ROW_HEIGHT,
     ) ?? minFontSize;
 
-  // High rows can spare the room that keeps a phase's heading clear of the client's lane.
+  // High rows can spare the room that keeps a band's title and headings clear of the client's lane.
   const belowHeadings = Math.max(getRowHeight(fontSize, headingMargin), SPARE_ROW_HEIGHT);
   const fitting = Math.max(1, Math.min(getRowHeight(fontSize), belowHeadings));
   const rowHeight = Math.min(fitting, MAX_ROW_HEIGHT);
@@ -103,10 +103,7 @@ export function layoutSharedRows(
   const width = box.width / fontSize;
   const { minWidth, compactWidth = minWidth, timelineWidth = SLIDE_TIMELINE_WIDTH } = log;
   const added = rowHeight < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
-  const least = Math.max(
-    compactWidth + added,
-    Math.min(minWidth + added, width - ROUND_AND_COLUMNS_WIDTH),
-  );
+  const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
   const wanted = Math.max(least, Math.min(log.width + added, width - timelineWidth, width / 2));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
   return { rows: { fontSize, scale }, logShare: logWidth / width };

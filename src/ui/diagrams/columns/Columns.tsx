@@ -198,17 +198,12 @@ function holdBackFooter(placed: PlacedColumn, shownStep: number): PlacedColumn {
 /** The props of the parts of a column that have an accessible name. */
 interface Roles {
   readonly column: SVGProps<SVGGElement>;
-  readonly request: SVGProps<SVGGElement> | null;
   readonly marks: readonly SVGProps<SVGGElement>[];
 }
 
 function getRoles({ column, marks }: PlacedColumn, getTargetProps: GetTargetProps): Roles {
-  const { request } = column;
   return {
     column: getTargetProps(getColumnTarget(column), column.name),
-    request: request
-      ? getTargetProps({ kind: 'arrow', id: request.id }, request.name, request.description)
-      : null,
     marks: marks.map(({ mark }) => {
       const name = mark.message?.name ?? mark.own?.name;
       return name ? getTargetProps(getMarkTarget(mark), name, mark.message?.description) : {};
@@ -282,18 +277,9 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
             points={getArrowhead(proposerLeft - 0.08, proposerY, px)}
           />
         )}
-        <Texts
-          texts={roles.request ? texts.slice(1) : texts}
-          fontSize={fontSize}
-          reason={column.reason}
-        />
+        <Texts texts={texts} fontSize={fontSize} reason={column.reason} />
         {marks.map((one, i) => !isNamed(one, i) && renderMark(one, i))}
       </g>
-      {roles.request && (
-        <g {...roles.request}>
-          <Texts texts={texts.slice(0, 1)} fontSize={fontSize} />
-        </g>
-      )}
       {marks.map((one, i) => isNamed(one, i) && renderMark(one, i))}
     </>
   );

@@ -34,7 +34,6 @@ export function findColumnTarget(layout: ColumnsLayout, pointer: Pointer): Timel
   const mark = marks.find(({ box }) => contains(box, pointer))?.mark;
   if (mark) return getMarkTarget(mark) ?? getColumnTarget(column);
   const text = texts.find(({ box }) => contains(box, pointer));
-  if (column.request && text === texts[0]) return { kind: 'arrow', id: column.request.id };
   const isOnLine = Math.abs(x - placed.x) <= pointer.reach && y >= placed.top && y <= placed.bottom;
   return text || isOnLine ? getColumnTarget(column) : null;
 }
@@ -53,8 +52,7 @@ export function getColumnTargetPoint(layout: ColumnsLayout, target: TimelineTarg
   );
   if (fold) return { x: (fold.x1 + fold.x2) / 2, y: (fold.top + fold.bottom) / 2 };
   for (const { column, x, top, marks } of layout.columns) {
-    const isRequest = target.kind === 'arrow' && column.request?.id === target.id;
-    if (isRequest || isTarget(getColumnTarget(column))) return { x, y: top };
+    if (isTarget(getColumnTarget(column))) return { x, y: top };
     const box = marks.find(({ mark }) => isTarget(getMarkTarget(mark)))?.box;
     if (box) return { x, y: box.y + box.height / 2 };
   }
@@ -67,10 +65,7 @@ export function listColumnTargets({ columns, folds }: ColumnsLayout): readonly T
     if (!('column' in placed))
       return [{ kind: 'fold', direction: placed.direction, pannedBy: placed.pannedBy }];
     const { column } = placed;
-    const request: TimelineTarget | null = column.request
-      ? { kind: 'arrow', id: column.request.id }
-      : null;
-    return [request, getColumnTarget(column), ...column.marks.map(getMarkTarget)].filter(
+    return [getColumnTarget(column), ...column.marks.map(getMarkTarget)].filter(
       (target) => target !== null,
     );
   });

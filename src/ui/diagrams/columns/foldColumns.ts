@@ -33,8 +33,6 @@ export interface FoldingRoom {
   readonly width: number;
   /** Folds between the columns would take most of a phone's width, so it prefers neighbouring columns. */
   readonly isNarrow: boolean;
-  /** Beside a round, the last column is not the present, so it may be folded if it is routine. */
-  readonly mayFoldLast: boolean;
 }
 
 /** Empty if not even the last column fits. */
@@ -50,7 +48,7 @@ export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly Sh
     );
   // A user who pans wants to see what is next to the edge, important or not.
   if (pannedBy > 0) return foldOldest(end);
-  if (!room.isNarrow) return foldUntilFitting(model, room, end, getFoldingOrder(columns, room));
+  if (!room.isNarrow) return foldUntilFitting(model, room, end, getFoldingOrder(columns));
 
   const list = (importance: Column['importance']): number[] =>
     range(end).filter((index) => columns[index]?.importance === importance);
@@ -113,12 +111,9 @@ function foldUntilFitting(
   return shown;
 }
 
-/** Minor ballots go whole, and then minor columns. Other ballots lose their prepare before their votes, and the last column stays unless it may be folded. */
-function getFoldingOrder(
-  columns: readonly Column[],
-  { mayFoldLast }: FoldingRoom,
-): readonly (readonly number[])[] {
-  const older = range(columns.length - (mayFoldLast ? 0 : 1));
+/** Minor ballots go whole, and then minor columns. Other ballots lose their prepare before their votes, and the last column stays. */
+function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
+  const older = range(columns.length - 1);
   const singly = older.map((index) => [index]);
   const whole = groups(older, (index) => columns[index]?.group ?? index).map(
     ([, indexes]) => indexes,
@@ -149,11 +144,10 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
       .flatMap(({ group }) => (group === undefined || inView.has(group) ? [] : group));
     const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
     const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
-    const knownCount = model.omitsSlots && place === 'earlier' ? 0 : count;
     shown.push({
       first,
       last,
-      fold: isFolded(first) ? describeFold(knownCount, place, model.unit) : null,
+      fold: isFolded(first) ? describeFold(count, place, model.unit) : null,
     });
     first = last + 1;
   }

@@ -74,12 +74,7 @@ export interface PlacedFold extends Extent, Fold {
 }
 
 export interface ColumnsRoom {
-  /** The width for the columns, where lasting stretches end, and the width of the whole plot. */
   readonly width: number;
-  readonly stretchEnd: number;
-  readonly plotWidth: number;
-  /** There are no arrows beside the columns. */
-  readonly isWholePlot: boolean;
   /** The columns spread over the plot, with their headings and tallies in the rows of a round's. */
   readonly fillsPlot: boolean;
   readonly height: number;
@@ -219,7 +214,7 @@ function getRows(model: ColumnsModel, lanes: LaneLayout, { servers, height }: Co
   };
 }
 
-/** Null if there is no room for any column. */
+/** Null if the model has no column. */
 export function layoutColumns(
   model: ColumnsModel,
   lanes: LaneLayout,
@@ -228,8 +223,7 @@ export function layoutColumns(
   if (model.columns.length === 0) return null;
   const ownRows = getRows(model, lanes, room);
   const { folded, foldWidth, gap, widths } = chooseFolding(model, ownRows, room);
-  if (folded.length === 0 && !room.isWholePlot) return null;
-  // A picture without arrows shows its last column even if that leaves no room for a fold.
+  // The last column is shown even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
   const shown = folded.length > 0 ? folded : [{ first: last, last, fold: null }];
   const getWidth = ({ first, fold }: ShownColumn): number =>
@@ -263,7 +257,7 @@ export function layoutColumns(
     }
   }
 
-  const scale = createPositionScale(places, room.stretchEnd);
+  const scale = createPositionScale(places, room.width);
   const stretches = model.stretches
     .map((stretch) => ({ ...stretch, ...scale.getExtent(stretch) }))
     .filter(({ x1, x2 }) => x2 > x1);
@@ -294,38 +288,32 @@ interface Folding {
   readonly folded: readonly ShownColumn[];
 }
 
-/** A fold's words, wide gaps and a routine last column are worth less than a column that tells what happened. */
+/** A fold's words and wide gaps are worth less than a column that tells what happened. */
 function chooseFolding(model: ColumnsModel, { headingCount }: Rows, room: ColumnsRoom): Folding {
   const { columns } = model;
-  const isNarrow = room.plotWidth < NARROW_PLOT;
+  const isNarrow = room.width < NARROW_PLOT;
   const bareWidths = getWidths(model, headingCount, 0);
-  function foldAt(foldWidth: number, gap: number, mayFoldLast = false): Folding {
+  function foldAt(foldWidth: number, gap: number): Folding {
     const widths = bareWidths.map((bare) => bare + gap);
     const width = room.width + 0.01;
-    const space = { widths, foldWidth: foldWidth + gap, width, isNarrow, mayFoldLast };
+    const space = { widths, foldWidth: foldWidth + gap, width, isNarrow };
     return { foldWidth, gap, widths, folded: foldColumns(model, space) };
   }
   if (isNarrow) return foldAt(NARROW_FOLD_WIDTH, NARROW_GAP);
   const usual = foldAt(model.isAbbreviated ? NARROW_FOLD_WIDTH : FOLD_WIDTH, GAP);
   if (usual.folded.length > 0 && countFolds(usual) === 0) return usual;
   const foldings = [usual, foldAt(NARROW_FOLD_WIDTH, GAP), foldAt(NARROW_FOLD_WIDTH, NARROW_GAP)];
-  const last = columns.at(-1);
-  const isLastRoutine = !last?.importance && !last?.request;
-  const mayFoldLast = isLastRoutine || columns.some(isTopic);
-  if (mayFoldLast && !room.isWholePlot) foldings.push(foldAt(NARROW_FOLD_WIDTH, NARROW_GAP, true));
   const count = ({ folded }: Folding, matters: (column: Column) => boolean): number =>
     folded.filter(({ first, fold }) => !fold && matters(columns[first] as Column)).length;
   return sort(
     foldings.filter((one) => one === usual || count(one, () => true) > 0),
-    (one) => -count(one, isTopic),
+
     (one) => -count(one, ({ importance }) => importance === 'cited' || importance === 'pointed'),
     (one) => -count(one, ({ importance }) => importance === 'kept'),
-    (one) => -count(one, (column) => column === last),
+    (one) => -count(one, (column) => column === columns.at(-1)),
     countFolds,
   )[0] as Folding;
 }
-
-export const isTopic = ({ importance }: Column): boolean => importance === 'topic';
 
 const countFolds = ({ folded }: Folding): number => folded.filter(({ fold }) => fold).length;
 
@@ -471,7 +459,7 @@ function placeRow(
   { row }: ColumnsModel,
   scale: PositionScale,
   { footerTop }: Rows,
-  { height, nameWidth, plotWidth }: ColumnsRoom,
+  { height, nameWidth, width }: ColumnsRoom,
   right: number,
 ): (NonNullable<ColumnsLayout['row']> & { readonly texts: readonly PlacedText[] }) | null {
   const spareHeight = height - footerTop - 2 * LINE_HEIGHT;
@@ -492,7 +480,7 @@ function placeRow(
     const isCrowdedOut = next && left + getLabelWidth(label) > next.x - getTextWidth(next.text) / 2;
     if (isCrowdedOut) return;
     texts.push(placeText('row', label, left, top));
-    const end = next ? next.x - getTextWidth(next.text) / 2 - 2 * TEXT_OFFSET : plotWidth;
+    const end = next ? next.x - getTextWidth(next.text) / 2 - 2 * TEXT_OFFSET : width;
     for (const hold of holds) {
       const x1 = Math.max(getEnd(), hold.x1);
       const x2 = hold.to === null ? end : Math.min(end, hold.x2);
@@ -504,7 +492,7 @@ function placeRow(
       if (barStart < Math.min(x2, right)) bars.push({ x1: barStart, x2: Math.min(x2, right) });
     }
   });
-  return { x1: -nameWidth, x2: plotWidth, y: top + LINE_HEIGHT / 2, holds: bars, texts };
+  return { x1: -nameWidth, x2: width, y: top + LINE_HEIGHT / 2, holds: bars, texts };
 }
 
 /** The key takes the last row if that is free, or else the first. */

@@ -13,8 +13,6 @@ export interface ColumnsModel {
   /** What a fold counts, such as "instance", and how many of those precede the first column. */
   readonly unit: string;
   readonly earlierCount: number;
-  /** Some slots have no column, so a fold's count would not be that of the earlier slots. */
-  readonly omitsSlots?: boolean;
   /** So many of the last columns are out of view, because the user has panned back. */
   readonly pannedBy?: number | undefined;
   /** The columns have their short wording, so a fold has only its count as well. */
@@ -54,15 +52,13 @@ export interface Column {
   readonly proposer?: number | undefined;
   /** A click on it shows the messages of this slot. */
   readonly slot?: number | undefined;
-  /** The client's message that the first row of its heading stands for. */
-  readonly request?: ColumnMessage | undefined;
   /** The instance or ballot that it belongs to. Such columns are folded and counted together. */
   readonly group?: string | undefined;
   /**
    * In the order of folding, with ordinary columns after `minor`. A closing caption rests on a
-   * `cited` column, and a slide points at a `pointed` one. A `topic` also takes room from a round's arrows.
+   * `cited` column, and a slide points at a `pointed` one.
    */
-  readonly importance?: 'minor' | 'kept' | 'cited' | 'pointed' | 'topic' | undefined;
+  readonly importance?: 'minor' | 'kept' | 'cited' | 'pointed' | undefined;
   /** Room for marks that may still come, in em, so that later columns need not move. */
   readonly minWidth?: number | undefined;
   /** The lanes of a quorum, which are framed. */

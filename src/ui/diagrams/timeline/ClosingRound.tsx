@@ -14,14 +14,14 @@ interface ClosingRoundProps {
 interface Closing {
   /** The last picture in which the round was open. */
   readonly from: TimelineLayout;
-  /** Where its column now stands, or else the edge next to the log, in em. */
+  /** The edge next to the log, in em. */
   readonly x: number;
 }
 
 /** A round that was gone sooner, as at a high speed, closes without motion. */
 const MIN_OPEN_MS = 600;
 
-/** When the next round begins, the arrows of the last one shrink into its column or towards the log, to show where they went. */
+/** When a new story begins, the arrows of the last round shrink towards the log, to show where they went. */
 export function ClosingRound({ layout, px, isMoving }: ClosingRoundProps): ReactElement | null {
   const previous = useRef(layout);
   const openedAt = useRef(0);
@@ -66,6 +66,6 @@ function findClosing(from: TimelineLayout, to: TimelineLayout): Closing | null {
   const slot = from.model.openSlot ?? null;
   const hasGoneOn = to.model.currentStep > from.model.currentStep;
   if (slot === null || !hasGoneOn || to.model.hasOnlyColumns) return null;
-  const column = to.columns?.columns.findLast((placed) => placed.column.slot === slot);
-  return { from, x: column?.x ?? to.width };
+  // A round that stays in the story narrows into a closed band instead.
+  return to.bands.length > 1 ? null : { from, x: to.width };
 }

@@ -2,7 +2,7 @@ import { getTextWidth } from '../textWidth';
 import { BASELINE, createToPixels } from './LabelText';
 import { LaneName } from './LaneName';
 import type { TimelineLayout } from './layout';
-import type { TimelineLane } from './model';
+import type { TimelineLane, TimelineSpan, TimelineWait } from './model';
 import { getCrossPoints } from './paths';
 import { placeStub, placeStubLabel } from './placeStubs';
 
@@ -24,13 +24,15 @@ const WAIT_HEIGHT = 0.45;
 const WAIT_INSET = 0.08;
 const STUB_CROSS = 0.17;
 
+const isDown = (kind: TimelineSpan['kind']): boolean => kind === 'crashed' || kind === 'paused';
+
 /** Everything behind the messages: lanes, spans, stubs, waits, markers and the axis. */
 export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesProps) {
   const px = createToPixels(fontSize);
   const getWaiting = (step: number) => ({
     'data-waiting': Math.floor(step) > shownStep || undefined,
   });
-  const { model, lanes, ticks, columns, left, gutter, title, xOf } = layout;
+  const { model, lanes, ticks, columns, bands, left, xOf } = layout;
   const line = (lane: number, from: number, to: number) =>
     `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
   const labelledNotes = new Set(layout.labels.map(({ request }) => request.note));
@@ -40,11 +42,8 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   const axisY = px(lanes.bottom + 0.6 + BASELINE);
   const hasTicks = ticks.length > 0;
   const axisName = hasTicks || model.hasOnlyColumns ? '' : 'time →';
-  const hasTalliesOnAxis = layout.phases.some(({ tally }) => tally.y + tally.height > lanes.bottom);
-  const caption = hasTalliesOnAxis ? '' : [axisName, model.footnote].filter(Boolean).join(' · ');
-  const hasOpenRound = columns !== null && !model.hasOnlyColumns;
-  const getLaneStart = ({ isClient }: TimelineLane): number =>
-    isClient && hasOpenRound ? left : 0;
+  const isAxisCovered = bands.some(({ ground }) => ground.height > lanes.bottom + 0.1);
+  const caption = isAxisCovered ? '' : [axisName, model.footnote].filter(Boolean).join(' · ');
   const shownEdge = Number.isFinite(shownStep) ? layout.getEdgeAfter(shownStep) : width;
   const spans = [
     ...(columns?.stretches ?? []).map((stretch) => ({
@@ -62,30 +61,22 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   const firstDrawn = Math.min(model.currentStep, ...model.arrows.map(({ sent }) => sent.step));
   const isCut =
     model.runStart !== undefined && model.runStart < Math.max(firstDrawn, model.firstStep);
-  const isCaptionAtEnd = hasTicks || hasOpenRound;
+  const getWaitStart = ({ from }: TimelineWait): number => Math.max(left, xOf(from.step));
+  /** The solid line is left out where the server is down, since the ground behind it may have any tint. */
+  function getSolidLine({ id }: TimelineLane): string {
+    const gaps = spans.filter(
+      ({ lane, kind, isWaiting }) => lane === id && isDown(kind) && !isWaiting,
+    );
+    const ordered = gaps.toSorted((a, b) => a.x1 - b.x1);
+    const starts = [0, ...ordered.map(({ x2 }) => x2)];
+    return starts.map((x, i) => line(id, x, ordered[i]?.x1 ?? width)).join('');
+  }
+  const markerTop = bands.length > 0 ? (lanes.ys[0] ?? 0) - 0.3 : 0;
   const stubLabel = placeStubLabel(layout);
   const axisEnd = width - getTextWidth(caption) - 1;
   return (
     <>
-      {hasOpenRound && (
-        <path
-          className="timeline-round"
-          d={`M${px(left - gutter)} 0V${px(Math.max(...lanes.ys) + 1)}`}
-        />
-      )}
-      {title && (
-        <text
-          className="timeline-title"
-          x={px(title.x + 0.2)}
-          y={px((layout.phases[0]?.heading.y ?? 0.05) + title.height / 2 + BASELINE)}
-        >
-          {model.title}
-        </text>
-      )}
-      <path
-        className="timeline-lane"
-        d={model.lanes.map((lane) => line(lane.id, getLaneStart(lane), width)).join('')}
-      />
+      <path className="timeline-lane" d={model.lanes.map(getSolidLine).join('')} />
       {spans.map(({ lane, kind, x1, x2, isWaiting }, i) => (
         <g
           // biome-ignore lint/suspicious/noArrayIndexKey: spans have no identity
@@ -95,7 +86,6 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
           data-waiting={isWaiting || undefined}
         >
           <path d={line(lane, x1, x2)} />
-          {(kind === 'crashed' || kind === 'paused') && <path d={line(lane, x1, x2)} />}
         </g>
       ))}
       {model.stubs?.map((stub) => {
@@ -125,9 +115,9 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
           data-status={wait.to.step > shownStep ? 'running' : wait.status}
           data-past={wait.isPast || undefined}
           {...getWaiting(wait.from.step)}
-          x={px(xOf(wait.from.step) + WAIT_INSET)}
+          x={px(getWaitStart(wait) + WAIT_INSET)}
           y={px(lanes.yOf(wait.lane) - WAIT_HEIGHT / 2)}
-          width={px(Math.max(0, xOf(wait.to.step) - xOf(wait.from.step) - 2 * WAIT_INSET))}
+          width={px(Math.max(0, xOf(wait.to.step) - getWaitStart(wait) - 2 * WAIT_INSET))}
           height={px(WAIT_HEIGHT)}
           rx={px(WAIT_HEIGHT / 2)}
         />
@@ -137,7 +127,9 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
         className="timeline-break"
         d={waits
           ?.map(({ lane, from }) =>
-            from.step < model.firstStep ? line(lane, left + 0.3, left + 2.3) : '',
+            from.step < model.firstStep && bands.length === 0
+              ? line(lane, left + 0.3, left + 2.3)
+              : '',
           )
           .join('')}
       />
@@ -153,7 +145,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
         <LaneName
           key={lane.id}
           lane={lane}
-          x={lane.isClient && hasOpenRound ? left - gutter : -nameWidth}
+          x={-nameWidth}
           y={lanes.yOf(lane.id)}
           width={nameWidth}
           gap={lanes.gap}
@@ -167,7 +159,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
           data-kind={kind}
           data-step={at.step}
           {...getWaiting(at.step)}
-          d={`M${px(xOf(at.step))} 0V${px(Math.max(...lanes.ys) + 1)}`}
+          d={`M${px(xOf(at.step))} ${px(markerTop)}V${px(Math.max(...lanes.ys) + 1)}`}
         >
           {tooltip && <title>{tooltip}</title>}
         </path>
@@ -209,11 +201,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
               {text}
             </text>
           ))}
-        <text
-          x={isCaptionAtEnd ? px(hasOpenRound ? width - 1 : width) : 0}
-          y={axisY}
-          textAnchor={isCaptionAtEnd ? 'end' : 'start'}
-        >
+        <text x={hasTicks ? px(width) : 0} y={axisY} textAnchor={hasTicks ? 'end' : 'start'}>
           {caption}
         </text>
       </g>

@@ -19,8 +19,9 @@ interface PhaseViewProps {
   readonly fontSize: number;
 }
 
-/** How far the tint reaches beyond the heading and the tally, in em. */
+/** How far the tint reaches beyond the heading and the tally, sideways and vertically, in em. */
 const TINT_PADDING = 0.35;
+const TINT_MARGIN = 0.15;
 
 /** One phase of a round: its heading, its tally, and a tint while it is in progress. */
 export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): ReactElement {
@@ -47,7 +48,8 @@ export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): Reac
         data-waiting={!tally.isInProgress || undefined}
         x={px(left)}
         width={px(right - left)}
-        height={px(row.y + LINE_HEIGHT + Math.min(TINT_PADDING, heading.y))}
+        y={px(heading.y - TINT_MARGIN)}
+        height={px(row.y + LINE_HEIGHT - heading.y + 2 * TINT_MARGIN)}
         rx={px(0.8)}
       />
       <g

@@ -7,6 +7,7 @@ import { holdBackColumns } from '../columns/holdBackColumns';
 import { getPace } from '../pace';
 import type { SharedRows } from '../rowScale';
 import { ArrowView } from './ArrowView';
+import { BandView } from './bands/BandView';
 import { ClosingRound } from './ClosingRound';
 import { getTargetKey, listTargets, type TimelineTarget } from './findTarget';
 import { measurePlot } from './geometry';
@@ -24,6 +25,7 @@ import {
 import { getShownStep, getTravelState, type Hop, type TimelineMotion } from './motion';
 import { PhaseView } from './PhaseView';
 import { getArrowPoints } from './paths';
+import { liesOnNothing } from './placement';
 import { type Tokens as PlacedTokens, placeTokens } from './placeTokens';
 import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
@@ -92,7 +94,7 @@ function isWaiting({ kind, arrow, wait, step }: LabelRequest, hop: Hop | null): 
   return start > getShownStep(hop);
 }
 
-/** A sequence diagram that fills its container: a lane per server, with arrows, columns or both. */
+/** A sequence diagram that fills its container: a lane per server, with arrows or columns. */
 export const Timeline = memo(function Timeline(props: TimelineProps) {
   const { model, density, spacing = 'even', zoom = 1, timeRange, emphasized } = props;
   const [containerRef, measured] = useElementSize<HTMLDivElement>();
@@ -246,6 +248,12 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         onFocus={({ target }) => setFocusedKey(findTargetKey(target) ?? focusedKey)}
       >
         <g transform={`translate(${px(nameWidth)})`} data-moving={hop ? true : undefined}>
+          {layout.bands.map((placed) => (
+            <BandView
+              key={placed.isOpen ? 'open' : placed.band.firstStep}
+              {...{ placed, shownStep, fontSize, getTargetProps }}
+            />
+          ))}
           {layout.phases.map((placed) => (
             <PhaseView key={placed.phase.key} {...{ placed, shownStep, fontSize }} />
           ))}
@@ -282,8 +290,10 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 'data-message': arrow.id,
                 'data-waiting': travel === 'unsent' || undefined,
                 'data-look': getArrowLook(arrow),
-                'data-past': (arrow.focus === 'past' && !arrow.isDeciding) || undefined,
+                'data-past': (arrow.focus === 'past' && !arrow.keepsColor) || undefined,
                 'data-tone': getArrowTone(arrow),
+                'data-bundle': arrow.isBundle || undefined,
+                'data-closed': placed.x2 < layout.left || undefined,
                 ...getArrowProps(arrow),
                 ...(!labelledIds.has(arrow.id) && getRole(arrow)),
               };
@@ -309,6 +319,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                   data-waiting={isWaiting(label.request, hop) || undefined}
                   data-look={kind === 'arrow' && arrow ? getArrowLook(arrow) : undefined}
                   data-kind={kind}
+                  data-clear={
+                    (layout.bands.length > 0 && liesOnNothing(label, layout)) || undefined
+                  }
                   data-reason={
                     label.request.note?.kinds.includes('chosen') ? STAR_REASON : undefined
                   }

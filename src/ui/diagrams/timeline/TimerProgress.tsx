@@ -21,7 +21,7 @@ export function TimerProgress({ layout, motion, px }: TimerProgressProps): React
   const running = model.waits?.filter(({ status }) => status === 'running') ?? [];
 
   function getFilling({ lane, from, to }: TimelineWait): string {
-    const start = xOf(from.step) + INSET;
+    const start = Math.max(layout.left, xOf(from.step)) + INSET;
     const end = Math.max(start, xOf(to.step) - INSET);
     const getX = scaleLinear([from.time, to.time], [start, end]).clamp(true);
     return `M${px(start)} ${px(lanes.yOf(lane))}H${px(getX(motion.getTime()))}`;

@@ -12,7 +12,6 @@
  */
 
 import { binarySearchFirst } from '../../../lib/binarySearch';
-import { clamp } from '../../../lib/geometry';
 import type { LaneLayout } from './geometry';
 import type { StepScale } from './labelCandidates';
 import {
@@ -32,10 +31,8 @@ export interface Room {
   readonly width: number;
   readonly zoom: number;
   readonly maxStretch: number;
-  /** The width that columns would like to have on the left. They get what the labels do not need. */
-  readonly wantedLeft: number;
-  /** The width is what columns have left of a wider plot, so the labels keep their usual forms. */
-  readonly isRemainder?: boolean;
+  /** The width is what closed bands have left of a wider plot, so the labels keep their usual forms. */
+  readonly isBesideBands?: boolean;
 }
 
 export interface Fit {
@@ -44,9 +41,7 @@ export interface Fit {
   readonly requests: readonly LabelRequest[];
   /** Positions that are known to be free. */
   readonly reserved: readonly PlacedLabel[];
-  /** Begins at 0, although the arrows are drawn `left` further to the right. */
   readonly xOf: StepScale;
-  readonly left: number;
   readonly detail: Detail;
   /** The arrows of the plan, if the positions come from one. */
   readonly plannedArrows?: readonly TimelineArrow[];
@@ -72,11 +67,8 @@ interface Choice {
 
 /** Labels are stacked rather than leave the past less than this share of the width. */
 const PAST_SHARE = 0.3;
-const COLUMNS_SHARE = 0.45;
-/** Arrows that stand as close together as their labels allow are hard to follow. */
-const MIN_STRETCH_BESIDE_COLUMNS = 1.1;
 /** In less room, as on a phone, every phase's name has a clear place only in the narrow form. */
-export const MIN_FULL_ROUND_WIDTH = 30;
+const MIN_FULL_ROUND_WIDTH = 30;
 /** The latest labels stay, even if the beginning of the focus then has to go. */
 const MIN_LABELS = 3;
 /** More room for a label is of no use to what is already this much too wide. */
@@ -117,12 +109,9 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     ...arrows.flatMap(({ focus, sent }) => (focus === 'past' ? [] : sent.step)),
   );
   const focusStart = Math.max(start, whole.firstStep);
-  const pastWidth =
-    start > whole.firstStep
-      ? PAST_SHARE * room
-      : Math.min(options.wantedLeft, COLUMNS_SHARE * room);
+  const pastWidth = start > whole.firstStep ? PAST_SHARE * room : 0;
   const forms: readonly LabelForm[] =
-    whole.namesPhases && room < MIN_FULL_ROUND_WIDTH && !options.isRemainder
+    whole.namesPhases && room < MIN_FULL_ROUND_WIDTH && !options.isBesideBands
       ? ['narrow']
       : LABEL_FORMS;
   const { detail, focus }: Choice =
@@ -152,10 +141,8 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   }
 
   const { model, requests, xs, labels, end, overhang } = fit;
-  const unneeded = options.width - MIN_STRETCH_BESIDE_COLUMNS * end - overhang;
-  const left = clamp(unneeded, 0, options.wantedLeft);
   const factor = Math.min(
-    Math.max(1, options.width - left - overhang) / end,
+    Math.max(1, options.width - overhang) / end,
     options.maxStretch * options.zoom,
   );
   const xOf: StepScale = (step) => factor * (xs.get(step) ?? 0);
@@ -169,7 +156,6 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     model,
     requests: [...requests, ...spare],
     xOf,
-    left,
     detail,
     reserved: factor >= 1 ? labels : [],
   };

@@ -18,7 +18,7 @@ import { cutBefore, getMoments } from './window';
 /** The width in em of a message or timer that has no place in the plan. */
 const UNPLANNED_WIDTH = 3;
 
-/** Each frame tries its plan in several widths, to see what that leaves for the columns. */
+/** A plan is fitted once for each size of the picture. */
 const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
 
 /** Puts each step where it will be in the model's plan, or fits the model itself if it is not in that view yet. */
@@ -42,9 +42,7 @@ export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, w
     [0, ...steps.map(plan.xOf)],
   ).clamp(true);
   const getEnd = (start: number, planned: number | undefined): number =>
-    planned === undefined
-      ? Math.min(width - plan.left, scale(start) + UNPLANNED_WIDTH)
-      : scale(planned);
+    planned === undefined ? Math.min(width, scale(start) + UNPLANNED_WIDTH) : scale(planned);
   const ends = new Map<number, number>();
   for (const { id, sent, end, status } of model.arrows) {
     const planned = plan.model.arrows.find((one) => one.id === id)?.end.step;
@@ -80,14 +78,7 @@ export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, w
 }
 
 function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
-  const key = [
-    room.width,
-    room.zoom,
-    room.wantedLeft,
-    room.isRemainder,
-    lanes.gap,
-    lanes.bottom,
-  ].join();
+  const key = [room.width, room.zoom, room.isBesideBands, lanes.gap, lanes.bottom].join();
   const known = FITS.get(plan) ?? new Map<string, Fit>();
   const fit = known.get(key) ?? fitToLabels(plan, lanes, room);
   known.set(key, fit);

@@ -82,23 +82,17 @@ export function measurePlot(
   };
 }
 
-/** Room above the first lane and below the last, in addition to what a note needs. */
-interface LaneInsets {
-  readonly top: number;
-  readonly bottom: number;
-}
-
 /** Lanes that fill the height, for a timeline that shares them with no other diagram. */
 export function createLaneScale(
   lanes: readonly TimelineLane[],
   fullHeight: number,
-  insets: LaneInsets = { top: 0, bottom: 0 },
+  topInset = 0,
 ): ScaleBand<number> {
-  const height = fullHeight - AXIS_HEIGHT - insets.top - insets.bottom;
+  const height = fullHeight - AXIS_HEIGHT - topInset;
   const gaps = Math.max(1, lanes.length - 1);
   const margin = Math.min(LANE_MARGIN, Math.max(MIN_BOTTOM_MARGIN, height / lanes.length / 2));
   const gap = Math.max(0.5, Math.min(MAX_LANE_GAP, (height - LANE_MARGIN - margin) / gaps));
-  const middle = insets.top + (height + LANE_MARGIN - margin) / 2;
+  const middle = topInset + (height + LANE_MARGIN - margin) / 2;
   const half = (gap * lanes.length) / 2;
   return scaleBand(
     lanes.map(({ id }) => id),

@@ -68,6 +68,36 @@ export function getMarkerCandidates(
     );
 }
 
+/** A band has its title and its result where a marker's label would stand, so the label goes between the lanes. */
+export function getBandMarkerCandidates(
+  marker: TimelineMarker,
+  rows: readonly Label[],
+  lanes: LaneLayout,
+): Candidates {
+  const { height } = getSize(rows);
+  const getOuter = getMarkerCandidates(marker, rows, lanes);
+  const tops = pairs(lanes.ys, (a, b) => (a + b - height) / 2);
+  return (xOf) => {
+    const outer = getOuter(xOf);
+    const sides = outer.filter(({ y }) => y === 0);
+    return [...tops.flatMap((y) => sides.map((box) => ({ ...box, y }))), ...outer];
+  };
+}
+
+/** A timeout is named where its timer fired, however long its bar is. */
+export const getTimeoutCandidates = (
+  { lane, to }: TimelineWait,
+  rows: readonly Label[],
+  lanes: LaneLayout,
+): Candidates => {
+  const { width, height } = getSize(rows);
+  const sides = getSides(lane, height, WAIT_OFFSET, lanes);
+  return (xOf) =>
+    sides.flatMap((y) =>
+      [1, 0.5, 0].map((share) => ({ x: xOf(to.step) - share * width, y, width, height })),
+    );
+};
+
 export function getNoteCandidates(
   { lane, at, span, kinds }: TimelineNote,
   rows: readonly Label[],

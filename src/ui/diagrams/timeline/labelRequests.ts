@@ -3,10 +3,12 @@ import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
 import {
   type Candidates,
   getArrowCandidates,
+  getBandMarkerCandidates,
   getCandidatesAroundCross,
   getDropCandidates,
   getMarkerCandidates,
   getNoteCandidates,
+  getTimeoutCandidates,
   getWaitCandidates,
   hasRoomForTwoRows,
   type LabelBox,
@@ -112,10 +114,15 @@ export function getLabelRequests(
     const shorter = [abbreviate(full), STAR].map((lines) => getNoteRequest(note, lines, lanes));
     return { ...request, shorter };
   }
+  const isInBand = model.story !== undefined;
   const paleCarriers = model.arrows.filter(({ focus, movedMin }) => focus === 'past' && movedMin);
   return [
-    ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
-    ...(model.waits ?? []).flatMap((wait) => (wait.isPast ? [] : getWaitRequest(wait, lanes))),
+    ...model.markers
+      .filter(({ label }) => label)
+      .map((marker) => getMarkerRequest(marker, lanes, isInBand)),
+    ...(model.waits ?? []).flatMap((wait) =>
+      wait.isPast ? [] : getWaitRequest(wait, lanes, isInBand),
+    ),
     ...arrows.map(labelArrow),
     ...paleCarriers.map((arrow) => ({
       ...getArrowRequest(arrow, omitParts(shorten(arrow), 'tag'), lanes, 'stacked'),
@@ -172,9 +179,14 @@ const MARKER_TONES: Readonly<Record<TimelineMarker['kind'], Tone>> = {
   violation: 'fault',
 };
 
-function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelRequest {
+function getMarkerRequest(
+  marker: TimelineMarker,
+  lanes: LaneLayout,
+  isInBand: boolean,
+): LabelRequest {
   const { kind, at, label, detail } = marker;
-  const rows = (detail ? [label, detail] : [label]).map((text) => [{ text }]);
+  const texts = isInBand ? label.split(/(?<=^partition) /) : [label];
+  const rows = (detail ? [label, detail] : texts).map((text) => [{ text }]);
   return {
     key: `${kind} ${at.step}`,
     kind: 'marker',
@@ -182,7 +194,9 @@ function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelReque
     rows,
     tone: MARKER_TONES[kind],
     importance: marker.importance ?? (kind === 'network' ? 'normal' : 'essential'),
-    getCandidates: getMarkerCandidates(marker, rows, lanes),
+    getCandidates: isInBand
+      ? getBandMarkerCandidates(marker, rows, lanes)
+      : getMarkerCandidates(marker, rows, lanes),
   };
 }
 
@@ -222,7 +236,7 @@ const WAIT_TONES: Readonly<Record<TimelineWait['status'], Tone>> = {
   expired: 'strong',
 };
 
-function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
+function getWaitRequest(wait: TimelineWait, lanes: LaneLayout, isInBand: boolean): LabelRequest {
   const { lane, from, to, status, label } = wait;
   const rows = [[{ text: label }]];
   return {
@@ -233,7 +247,10 @@ function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
     tone: WAIT_TONES[status],
     importance: 'essential',
     wait,
-    getCandidates: getWaitCandidates(wait, rows, lanes),
+    getCandidates:
+      isInBand && status === 'expired'
+        ? getTimeoutCandidates(wait, rows, lanes)
+        : getWaitCandidates(wait, rows, lanes),
   };
 }
 

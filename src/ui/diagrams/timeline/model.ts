@@ -1,5 +1,6 @@
 import type { MessageCategory, MessageLabelPart } from '../../../paxos/viewModels';
 import type { ColumnsModel } from '../columns/model';
+import type { TimelineStory } from './bands/model';
 import type { Fit } from './fitToLabels';
 import type { LaneLayout } from './geometry';
 import type { LayoutOptions } from './layout';
@@ -44,13 +45,13 @@ export interface TimelineModel {
     | undefined;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
-  /** The run before the arrows. The columns take the room on the left that the arrows can spare. */
+  /** Missing if a picture of columns has none yet. */
   readonly columns?: ColumnsModel | undefined;
-  /** There are no arrows, so the columns take the whole width. */
+  /** The picture is *Ballots* or *Instances*, which have no arrows. */
   readonly hasOnlyColumns?: boolean;
-  /** The slot that all arrows are about, and the title that names it. */
+  readonly story?: TimelineStory;
+  /** The slot of the open band. */
   readonly openSlot?: number | null;
-  readonly title?: string | undefined;
   readonly stubs?: readonly TimelineStub[];
   readonly namesFirstStub?: boolean;
   /** The phases of a round that has one proposer. They get headings if there is room for all. */
@@ -133,7 +134,6 @@ export interface TimelineLane {
   readonly name: string;
   /** Follows the name, where servers have different roles. */
   readonly roles?: string;
-  /** A client has no marks, so its lane begins where the columns end. */
   readonly isClient?: boolean;
   /** An `active` server proposes or leads. */
   readonly state?: 'active' | 'crashed' | undefined;
@@ -176,8 +176,10 @@ export interface TimelineArrow extends Journey {
   readonly briefDropLabel?: string | undefined;
   /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
   readonly focus?: 'past' | 'evidence' | 'pointed' | undefined;
-  /** A past reply that has completed a majority within the focus has no label, but is not pale. */
-  readonly isDeciding?: boolean;
+  /** It has no label, but is not pale: it has completed a majority, or is a closed band's own. */
+  readonly keepsColor?: boolean;
+  /** It stands for many messages, and is thick. */
+  readonly isBundle?: boolean;
   /** The accessible name. */
   readonly name: string;
   readonly tooltip?: string;

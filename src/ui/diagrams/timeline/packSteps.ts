@@ -29,6 +29,8 @@ import { getMoments } from './window';
 
 const MIN_STEP_GAP = 0.3;
 const MIN_GAP_ON_LANE = 0.8;
+/** A band shows that a server was down, even if nothing happened meanwhile. */
+const MIN_OUTAGE_WIDTH = 1.2;
 /** The share of those gaps that a step gets if only pale arrows begin or end there. */
 const PALE_GAP_SHARE = 0.4;
 const MIN_ARROW_WIDTH = { past: 1, unlabelled: 1.5, labelled: 2.2 };
@@ -123,6 +125,8 @@ interface StepContent {
   /** The lanes on which something happens. */
   readonly touched: number[];
   readonly gapShare: number;
+  /** The room that it keeps free before itself. */
+  readonly minLead: number;
 }
 
 function getStepContents(model: TimelineModel, requests: readonly LabelRequest[]): StepContent[] {
@@ -133,9 +137,20 @@ function getStepContents(model: TimelineModel, requests: readonly LabelRequest[]
       focus === 'past' ? [] : [sent.step, end.step],
     ),
   ]);
+  const returns = (model.story?.spans ?? [])
+    .filter(({ kind, from }) => kind === 'crashed' && from.step >= model.firstStep)
+    .map(({ to }) => to?.step);
   for (const { step } of getMoments(model)) {
     const gapShare = strongSteps.has(step) ? 1 : PALE_GAP_SHARE;
-    byStep.set(step, { step, ending: [], due: [], measured: [], touched: [], gapShare });
+    byStep.set(step, {
+      step,
+      ending: [],
+      due: [],
+      measured: [],
+      touched: [],
+      gapShare,
+      minLead: returns.includes(step) ? MIN_OUTAGE_WIDTH : 0,
+    });
   }
   for (const arrow of model.arrows) {
     byStep.get(arrow.sent.step)?.touched.push(arrow.from);
@@ -227,7 +242,7 @@ function packSteps(
   return { xs, labels, covering, end: x, overhang: width - x, progress };
 
   function placeStep(
-    { step, ending, due, measured, touched, gapShare }: StepContent,
+    { step, ending, due, measured, touched, gapShare, minLead }: StepContent,
     gap: number,
   ): Progress {
     const { x, labels, arrows: placedArrows } = last;
@@ -239,7 +254,7 @@ function packSteps(
         xOf(sent.step) + MIN_ARROW_WIDTH[focus === 'past' ? focus : 'unlabelled'],
       );
     for (const request of measured) leftmost = Math.max(leftmost, getMinX(request, xOf, minWidths));
-    leftmost += gap;
+    leftmost += gap + minLead;
 
     /** @param needsClean gives up as soon as the result cannot be clean */
     const tryAt = (shift: number, needsClean: boolean) => {

@@ -130,33 +130,34 @@ type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 /**
  * The phases that have begun, or none if the round has no room for all its headings. A round with
  * a plan is judged by that, so its headings neither come and go nor move while it plays.
- * @param room where the headings may stand, from the arrows' left edge
+ * @param headingRow where the headings may begin, beside or below the band's title
  */
 export function placePhases(
   fit: ArrowsFit,
   lanes: LaneLayout,
   room: Extent,
+  headingRow: { readonly x1: number; readonly y: number; readonly isBelowTitle: boolean },
 ): readonly PlacedPhase[] {
   const { model, plannedArrows } = fit;
   const planned = (plannedArrows ? model.plan : model)?.phases ?? [];
   const extents = getExtents(planned, fit);
   const rows = getPhaseRows(lanes);
   if (!extents || !rows) return [];
-  const { headingY, tallyY } = rows;
 
+  // A title above the headings says what the proposer wants.
   const headings = placeBoxes(
-    HEADING_FORMS,
+    HEADING_FORMS.slice(headingRow.isBelowTitle ? 1 : 0),
     (form) => planned.map((phase) => getLabelWidth(phase[form])),
     extents,
-    room,
-    headingY,
+    { ...room, x1: headingRow.x1 },
+    headingRow.y,
   );
   const tallies = placeBoxes(
     ['full', 'brief'],
     (form) => planned.map((phase) => getTallyWidth(phase, form === 'brief')),
     extents,
-    { x1: 0, x2: room.x2 },
-    tallyY,
+    room,
+    rows.tallyY,
   );
   if (!headings || !tallies) return [];
   return planned.flatMap(({ key }, i) => {

@@ -56,7 +56,7 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
     ({ arrow, ...ends }): Route => ({
       ...ends,
       journey: arrow,
-      isPale: arrow.focus === 'past' && !arrow.isDeciding,
+      isPale: arrow.focus === 'past' && !arrow.keepsColor,
       isPointed: arrow.focus === 'pointed',
       trailY: ends.y1,
     }),

@@ -138,6 +138,15 @@ export function overlapsAny({ x, y, width, height }: Box, labels: readonly Place
   return false;
 }
 
+/** Such a label needs no background, which would show as a patch on a band's tint. */
+export function liesOnNothing(
+  { box }: PlacedLabel,
+  { arrows, lanes }: { readonly arrows: readonly PlacedArrow[]; readonly lanes: LaneLayout },
+): boolean {
+  const isOnLane = lanes.ys.some((y) => box.y < y && y < box.y + box.height);
+  return !isOnLane && !arrows.some((arrow) => segmentCrossesBox(arrow, box));
+}
+
 export const STRONG_ARROW_COST = 1;
 export const PAST_ARROW_COST = 0.3;
 const AT_END_COST = 0.2;

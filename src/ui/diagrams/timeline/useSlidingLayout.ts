@@ -4,7 +4,9 @@ import { interpolateNumber } from 'd3-interpolate';
 import { scaleLinear } from 'd3-scale';
 import { timer } from 'd3-timer';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { clamp } from '../../../lib/geometry';
 import { SLIDE_MS } from '../useSlidingColumns';
+import { moveBand, type PlacedBand } from './bands/placeBands';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineLayout } from './layout';
 import { getText, type TimelineModel } from './model';
@@ -100,6 +102,7 @@ export function blendLayouts(
     ...to,
     xOf: (step) => move(to.xOf(step)),
     arrows: to.arrows.map((placed) => ({ ...placed, x1: move(placed.x1), x2: move(placed.x2) })),
+    bands: to.bands.map((placed, index) => slideBand(placed, index, to, move)),
     phases: to.phases.map((placed) => movePhase(placed, move)),
     labels: to.labels.map((label) => {
       const { x, y, width } = label.box;
@@ -119,4 +122,17 @@ export function blendLayouts(
       return { ...label, box: { ...label.box, x: left } };
     }),
   };
+}
+
+/** The outer edges of the bands stay at those of the plot. */
+function slideBand(
+  placed: PlacedBand,
+  index: number,
+  { width }: TimelineLayout,
+  move: (x: number) => number,
+): PlacedBand {
+  const { ground, isOpen } = placed;
+  const x1 = index === 0 ? ground.x : clamp(move(ground.x), 0, width);
+  const x2 = isOpen ? width : clamp(move(ground.x + ground.width), x1, width);
+  return moveBand(placed, x1, x2);
 }

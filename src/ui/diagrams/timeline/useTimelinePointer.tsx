@@ -16,7 +16,6 @@ import { findTarget, getTargetKey } from './findTarget';
 import type { TimelineLayout } from './layout';
 import { PointerLabel } from './PointerLabel';
 import type { TokensHandle } from './Tokens';
-import { getMoments } from './window';
 
 /** What a click will do, and the label that says so beforehand. */
 export interface TimelineAction {
@@ -192,7 +191,7 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     if (lane === null || !props.getAction?.({ kind: 'lane', lane, step: model.currentStep }))
       return false;
     const afterColumns = layout.columns?.columns.map(({ column }) => column.lastStep) ?? [];
-    const amongArrows = [model.firstStep - 1, ...getMoments(model).map(({ step }) => step)];
+    const amongArrows = [model.firstStep - 1, ...layout.steps].sort((a, b) => a - b);
     const steps = [...new Set([...afterColumns, ...amongArrows])].filter(
       (step) => Number.isInteger(step) && step < model.currentStep,
     );

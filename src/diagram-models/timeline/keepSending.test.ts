@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { layOut } from '../../session/facts/clicks.testkit';
+import { layOut, listBandNames } from '../../session/facts/clicks.testkit';
 import { openBusySandbox } from '../../session/playback/busySandbox.testkit';
 import { getMessageSlot } from '../../session/snapshot/messageTitles';
 import { getText } from '../../ui/diagrams/timeline/model';
@@ -31,7 +31,7 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
     expect(decided.map(({ slot }) => slot).filter((slot) => !drawn.has(slot))).toEqual([]);
   });
 
-  test('leaves futile attempts to one column once a majority is back', () => {
+  test('draws no thicket of futile attempts once a majority is back', () => {
     const sandbox = openBusySandbox({ protocol });
     const { state, act, playRequests, playUntil } = sandbox;
     const followers = { basic: [2, 3], multi: [1, 3], pmmc: [1, 2] }[protocol];
@@ -41,18 +41,14 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
     act({ type: 'restart', node: followers[0] });
     const repairedAt = state().eventIndex;
     playUntil(() => state().captionTopic === 'outcome');
-    const { arrows, stubs, columns } = build(sandbox);
+    const { arrows, stubs } = layOut(build(sandbox), state()).model;
     const attempts = [...arrows, ...stubs].filter(({ category }) =>
       /^(prepare|accept)$/.test(category),
     );
-    expect(attempts.length).toBeGreaterThan(0);
-    expect(attempts.filter(({ sent }) => sent.step < repairedAt)).toEqual([]);
-    const names = columns.columns.map(({ name }) => name);
-    expect(
-      names.filter((name) => name.includes('no majority')),
-      String(names),
-    ).toHaveLength(1);
-    expect(String(names)).not.toContain('chosen');
+    const sends = [...new Set(attempts.map(({ sent }) => sent.step))];
+    const crashedAt = state().trace.actions[0];
+    expect(sends.filter((step) => step >= repairedAt)).not.toEqual([]);
+    expect(sends.filter((step) => step > crashedAt && step < repairedAt).length).toBeLessThan(3);
   });
 
   for (const clerks of [1, 2])
@@ -77,9 +73,7 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
           playUntil(
             () => state().captionTopic === 'outcome',
             () => {
-              const { model, columns } = layOut(build(sandbox), state());
-              const marks = (columns?.columns ?? []).flatMap(({ column }) => column.marks);
-              const drawn = [...model.arrows, ...marks.flatMap((mark) => mark.message ?? [])];
+              const drawn = layOut(build(sandbox), state()).model.arrows;
               if (drawn.every((one) => one.id !== id))
                 vanished.add(`${message.kind} from ${from} to ${to}, after ${frameCount} frames`);
             },
@@ -99,12 +93,9 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
       playRequests(missed);
       act({ type: 'restart', node: 1 });
       playUntil(() => state().captionTopic === 'outcome');
-      const { model, columns } = layOut(build(sandbox), state());
-      const texts = [
-        ...model.notes.map(({ lines }) => lines),
-        ...(columns?.columns ?? []).map(({ column }) => column.heading),
-      ];
-      expect(texts.map(getText).join()).toMatch(/catches up|proposed again/);
+      expect(listBandNames(layOut(build(sandbox), state())).join()).toMatch(
+        /caught up|already chosen/,
+      );
     },
   );
 });

@@ -1,0 +1,83 @@
+/*
+ * A story begins with the latest request that found nothing left of any fault. So it begins with the
+ * round that its first fault hit or followed, and lasts until the first request after the recovery.
+ */
+
+import { listLagsBetween } from '../../history/lagTrace';
+import {
+  getMessageFateAt,
+  type RunTrace,
+  type TracedMessage,
+  type TracedRequest,
+} from '../../history/runTrace';
+import { isPresent } from '../../history/slotTrace';
+import { getCutOffByPartition } from '../../snapshot/cutOff';
+import { getStanding } from '../busyRunQueries';
+import { getRequestedAt } from '../openRound';
+import {
+  listActionsBetween,
+  listBetween,
+  listSentBetween,
+  type Position,
+  sliceBetween,
+} from './traceRanges';
+
+/** These bound the work in a run of any length. */
+const MAX_REQUESTS = 120;
+const MAX_MESSAGES_PER_REQUEST = 200;
+/** So many slots beside their leader's election show that one phase 1 serves them all. */
+const SLOTS_WITH_ELECTION = 3;
+
+/** The story's first event. A story that is too long to follow `isCut` there. */
+export function findStoryStart(position: Position): {
+  readonly at: number;
+  readonly isCut: boolean;
+} {
+  const { trace, eventIndex } = position;
+  const requests = listBetween(trace.requests, 0, eventIndex, MAX_REQUESTS);
+  const linkFailedAt = findLastingLinkFault(position);
+  const first = requests.findLast(
+    (request) => request.eventIndex < linkFailedAt && startsAfresh(trace, request),
+  );
+  if (first) return { at: showsFirstElection(trace, first) ? 0 : first.eventIndex, isCut: false };
+  const isCut = requests.length === MAX_REQUESTS;
+  return { at: isCut ? (requests[0] as TracedRequest).eventIndex : 0, isCut };
+}
+
+function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
+  const before = request.eventIndex - 1;
+  const { servers } = getStanding({ trace }, before);
+  const isHealthy = servers.every((server) => isPresent(server) && !server.holes);
+  if (!request.call || !isHealthy) return false;
+  const hasLag = listLagsBetween(trace, before, before).some(({ closedAt }) => closedAt === null);
+  if (hasLag) return false;
+  const [latest] = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, 0, before, 1);
+  const slot = latest?.slot ?? null;
+  if (slot !== null && servers.every(({ lastDecided }) => lastDecided < slot)) return false;
+  const previous = getRequestedAt(trace, before);
+  if (listActionsBetween(trace, previous, before).length === 0) return true;
+  // It takes another request to show that a new leader works, or that a retry was applied only once.
+  const followsTakeover = latest?.slot === null && latest.startedAt > previous;
+  function causesDuplicate(one: TracedMessage): boolean {
+    const fate = getMessageFateAt(one, before);
+    const isHeldRequest = one.message.kind === 'request' && fate === 'underWay';
+    return isHeldRequest || (one.message.kind === 'reply' && fate === 'dropped');
+  }
+  const sent = listSentBetween(trace, previous, before, MAX_MESSAGES_PER_REQUEST);
+  return !followsTakeover && !sent.some(causesDuplicate);
+}
+
+function showsFirstElection(trace: RunTrace, { eventIndex }: TracedRequest): boolean {
+  const { decidedCount } = getStanding({ trace }, eventIndex);
+  const isEarly = decidedCount > 0 && decidedCount < SLOTS_WITH_ELECTION;
+  const isUndisturbed = (trace.actions[0] ?? Infinity) > eventIndex;
+  return trace.attempts[0]?.slot === null && isEarly && isUndisturbed;
+}
+
+/** No lane shows a deaf server or a single cut link, so their marks stay in the story while they last. */
+function findLastingLinkFault({ trace, eventIndex, snapshot }: Position): number {
+  const { cuts, nodes } = snapshot.world;
+  const cutCount = getCutOffByPartition(snapshot).length === 0 ? cuts.length : 0;
+  const faultCount = cutCount + nodes.filter(({ deaf }) => deaf).length;
+  return sliceBetween(trace.networkChanges, (at) => at, 0, eventIndex, faultCount)[0] ?? Infinity;
+}

@@ -1,0 +1,101 @@
+/* Puts the closed bands and the open one side by side, on one axis. */
+
+import { sort, sum } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import type { Fit } from '../fitToLabels';
+import { fitToPlan } from '../fitToPlan';
+import type { LaneLayout } from '../geometry';
+import type { LayoutOptions } from '../layout';
+import type { TimelineModel, TimelineSpan } from '../model';
+import { getMoments } from '../window';
+import type { TimelineStory } from './model';
+import { BAND_GAP, BAND_PADDING, type PackedBand, packClosedBands } from './packClosedBands';
+
+export interface FittedBand extends PackedBand {
+  readonly x1: number;
+  readonly x2: number;
+}
+
+export interface StoryFit {
+  /** The model has what all bands in view draw, and the labels are those of the open band. */
+  readonly fit: Omit<Fit, 'detail'>;
+  readonly closed: readonly FittedBand[];
+  /** Where the open band begins. */
+  readonly left: number;
+}
+
+/** A band's edge lies so far before its first step, and so after the crosses of the step before. */
+const EDGE_STEP = 0.25;
+/** The room for a fault of the open band that came before its first arrow in view. */
+const MARK_WIDTH = 1.5;
+
+export function fitStory(
+  whole: TimelineModel,
+  story: TimelineStory,
+  lanes: LaneLayout,
+  options: LayoutOptions,
+): StoryFit {
+  const packed = packClosedBands(story, options.width);
+  const xs = new Map<number, number>();
+  const closed = packed.map((one, index): FittedBand => {
+    const x1 = sum(packed.slice(0, index), ({ width }) => width);
+    xs.set(one.band.firstStep - EDGE_STEP, x1);
+    for (const [step, share] of one.shares) xs.set(step, x1 + share * one.width);
+    return { ...one, x1, x2: x1 + one.width - BAND_GAP };
+  });
+  const left = sum(packed, ({ width }) => width);
+  xs.set(story.open.firstStep - EDGE_STEP, left);
+  const earlyNotes = story.notes.filter(({ at }) => at.step >= story.open.firstStep);
+  const earlyMarkers = story.markers.filter(({ at }) => at.step >= story.open.firstStep);
+  const earlySteps = sort([...earlyNotes, ...earlyMarkers].map(({ at }) => at.step));
+  for (const [index, step] of earlySteps.entries())
+    xs.set(step, left + (MARK_WIDTH * (index + 1)) / earlySteps.length);
+
+  const start = left + (earlySteps.length > 0 ? MARK_WIDTH : 0);
+  const fit = fitToPlan(whole, lanes, {
+    ...options,
+    width: options.width - start - BAND_PADDING / 2,
+    isBesideBands: closed.length > 0,
+  });
+  const { model } = fit;
+  // Messages in flight end in the order of their arrivals and not of their steps, so they are no part of the scale.
+  const openXs = new Map(getMoments(model).map(({ step }) => [step, start + fit.xOf(step)]));
+  for (const [step, x] of openXs) if (step < story.open.lastStep + 1) xs.set(step, x);
+  const steps = sort(xs.keys());
+  const scale = scaleLinear([-2, ...steps], [0, ...steps.map((step) => xs.get(step) ?? 0)]).clamp(
+    true,
+  );
+  const isPlanned = (step: number): boolean =>
+    fit.plannedArrows !== undefined && step >= model.firstStep;
+  const xOf = (step: number): number =>
+    openXs.get(step) ?? (isPlanned(step) ? start + fit.xOf(step) : scale(step));
+
+  const notes = closed.flatMap((one) => one.notes);
+  const markers = closed.flatMap((one) => one.markers);
+  const isNamedEarlier = (span: TimelineSpan | undefined): boolean =>
+    span !== undefined &&
+    span.from.step < model.firstStep &&
+    story.spans.some(({ lane, kind, from, to }) => {
+      const isSame =
+        lane === span.lane && kind === span.kind && (to?.step ?? Infinity) >= model.firstStep;
+      return isSame && [...notes, ...markers].some(({ at }) => at.step === from.step);
+    });
+  const waiting = model.spans.filter(({ kind }) => kind === 'calling');
+  return {
+    closed,
+    left,
+    fit: {
+      ...fit,
+      xOf,
+      requests: fit.requests.filter(({ note }) => !isNamedEarlier(note?.span)),
+      reserved: fit.reserved.filter(({ request }) => !isNamedEarlier(request.note?.span)),
+      model: {
+        ...model,
+        arrows: [...closed.flatMap(({ band }) => band.arrows), ...model.arrows],
+        notes: [...notes, ...earlyNotes, ...model.notes],
+        markers: [...markers, ...earlyMarkers, ...model.markers],
+        spans: [...story.spans, ...waiting],
+      },
+    },
+  };
+}
