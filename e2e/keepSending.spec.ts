@@ -58,7 +58,9 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   await expect(scope.pictureChoice('Messages')).toBeChecked();
 });
 
-test('the log’s edge stays in place through a crash and a catch-up', async ({ page }) => {
+test('the log’s edge stays in place through a crash, and returns after the catch-up', async ({
+  page,
+}) => {
   const scope = await openSandbox(page);
   const getEdge = async () => (await scope.panel('Log').boundingBox()).x;
   await scope.stopClock();
@@ -70,10 +72,10 @@ test('the log’s edge stays in place through a crash and a catch-up', async ({ 
   expect(await getEdge()).toBe(edge);
   await scope.playUntil(scope.cell(/^S1, instance 8, decided/));
   await restartAndCatchUp(scope);
-  expect(await getEdge()).toBe(edge);
   await scope.playUntil(scope.narration.getByText('All servers are up'));
   await scope.playUntil(scope.panel('Timeline').filter({ hasNotText: 'restarted' }));
-  await expect(page.locator('.column-body')).toHaveCount(0);
+  await expect(page.locator('.timeline-band')).toHaveCount(1);
+  expect(await getEdge()).toBe(edge);
 });
 
 test('its captions are announced, and the focus stays in the timeline', async ({ page }) => {

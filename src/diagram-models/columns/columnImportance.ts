@@ -1,6 +1,6 @@
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
-import { type HistoryEntry } from '../../session/facts/slotHistory';
+import type { HistoryEntry } from '../../session/facts/slotHistory';
 import type { Column } from '../../ui/diagrams/columns/model';
 
 /** Folding spares what the user did and what came of it. A client's request that simply succeeded is routine. */

@@ -1,6 +1,7 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
 import { divideIntoBands, isRecovering } from '../../session/facts/bands/divideIntoBands';
+import { listBetween, sliceBetween } from '../../session/facts/bands/traceRanges';
 import { getRequestedAt } from '../../session/facts/openRound';
 import type { HistorySource } from '../../session/facts/slotHistory';
 import { countSlotEvents, type SlotEvent } from '../../session/history/slotTrace';
@@ -33,6 +34,8 @@ export function listKeptColumns(model: LogGridModel, named: readonly number[]): 
 /** The widths in em that the timeline keeps before the log gets more than it needs. */
 const TIMELINE_WIDTHS = { round: 43, wide: 64 };
 
+/** Bounds the work for a request that never ends. */
+const MAX_ATTEMPTS = 100;
 /** The slots that the log has in the narrowest window, in a new run, and beside a wide timeline. */
 const COLUMNS = { least: 2, first: 3, needed: USUAL_COLUMNS };
 
@@ -51,8 +54,9 @@ export function measureRunningLog(
   const used = run.keepsSending ? Infinity : countUsedSlots(source, run);
   const isLong = used > COLUMNS.first;
   const asksForColumns = run.picture === 'instances' || run.picture === 'ballots';
+  const needsColumns = asksForColumns || hasRivalRounds(run);
   const { bands } = divideIntoBands(run);
-  const givesWay = isRecovering(run, bands) || (asksForColumns && !run.keepsSending);
+  const givesWay = isRecovering(run, bands) || (needsColumns && !run.keepsSending);
   const hasEmptyColumns = used < COLUMNS.first;
   // In the narrowest log, a fold takes the place of the empty column.
   const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;
@@ -64,6 +68,20 @@ export function measureRunningLog(
     width: isLong ? Infinity : measure(COLUMNS.first).minWidth,
     timelineWidth: givesWay || hasEmptyColumns ? TIMELINE_WIDTHS.wide : TIMELINE_WIDTHS.round,
   };
+}
+
+/** Whether a second server or slot has had a round since the latest request. In a workload that is so all the time. */
+function hasRivalRounds({ trace, eventIndex }: HistorySource): boolean {
+  const [request] = listBetween(trace.requests, 0, eventIndex, 1);
+  if (!request || request.isInWorkload) return false;
+  const rounds = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    request.eventIndex,
+    eventIndex,
+    MAX_ATTEMPTS,
+  ).filter(({ slot }) => slot !== null);
+  return new Set(rounds.map(({ server, slot }) => `${server} ${slot}`)).size > 1;
 }
 
 /** Values come and go in a log that has filled its columns, so its room is measured for short ones. */

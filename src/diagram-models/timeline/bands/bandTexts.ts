@@ -68,7 +68,10 @@ function describeAttempt(source: ColumnSource, band: Band, attempt: Attempt): Te
   const result = toRows(describeResult(source, attempt, outcome), tone);
   if (slot === null) {
     const titles = [[{ text: `election ${formatBallot(ballot)}` }], [{ text: 'election' }]];
-    if (listBandCatchUps(band).length === 0) return { kind: 'election', titles, result, hasFailed };
+    const hasCaughtUp = listBandCatchUps(band).some(
+      ({ lag }) => (lag.closedAt ?? Infinity) <= getResultStep(band),
+    );
+    if (!hasCaughtUp || result.length === 0) return { kind: 'election', titles, result, hasFailed };
     // A server that comes back may catch up during an election, and no other band would say so.
     const servers = formatServers(listLaggingServers(band));
     const both = [

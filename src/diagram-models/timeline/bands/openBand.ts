@@ -119,6 +119,10 @@ function createEmphasis(
   const lagging = listBandCatchUps(band).map(({ lag }) => lag.server);
   const leader = findConnectedLeader(snapshot);
   const isCatchUp = band.subject.kind === 'catchUp';
+  // A rival with a value of its own shows why it lost. One that has merely timed out as well does not.
+  const isTimerRace = band.others.some(
+    (one) => one.kind === 'attempt' && one.attempt.followsTimeout,
+  );
 
   function judgeClientMessage(traced: TracedMessage, wanted: Emphasis): Emphasis {
     const { message, from, to, sentEventIndex } = traced;
@@ -150,7 +154,7 @@ function createEmphasis(
       return describeMessage(message).reports.length > 0 ? 'pointed' : wanted;
     if (role === 'own') return 'strong';
     if (role === 'late') return wanted;
-    if (role === 'beside') return isOfSlot ? wanted : 'pale';
+    if (role === 'beside') return isOfSlot && !isTimerRace ? wanted : 'pale';
     if (snapshot.world.held.some((one) => one.id === id)) return wanted;
     if (isClerk(from) || isClerk(to)) return judgeClientMessage(traced, wanted);
     const category = getMessageCategory(message);
@@ -160,7 +164,9 @@ function createEmphasis(
     if (getMessageSlots(message) && !isOfSlot) return 'absent';
     // Tries that have no band are drawn only while the caption is about them.
     const isOfOtherTry = ['prepare', 'promise', 'accept', 'accepted', 'reject'].includes(category);
-    return isOfOtherTry && wanted === 'pale' && !options.filter.showsRoutine ? 'absent' : wanted;
+    return isOfOtherTry && (wanted === 'pale' || isTimerRace) && !options.filter.showsRoutine
+      ? 'absent'
+      : wanted;
   };
 }
 

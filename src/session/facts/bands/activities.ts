@@ -100,7 +100,26 @@ export function listActivities(position: Position, since: number): readonly Acti
       !isFurtherTry(trace, one, all) &&
       !isNeedless(one.attempt, lags),
   );
-  return sort([...attempts, ...catchUps], ({ start }) => start);
+  return sort(
+    [...attempts, ...catchUps.flatMap((one) => splitAtElection(one, attempts))],
+    ({ start }) => start,
+  );
+}
+
+/** A catch-up shares the band of an election that it overlaps, but what follows that election gets its own. */
+function splitAtElection(
+  catchUp: CatchUpActivity,
+  attempts: readonly AttemptActivity[],
+): readonly CatchUpActivity[] {
+  const election = attempts.findLast(
+    (one) => one.attempt.slot === null && hasSucceeded(one.attempt) && overlap(one, catchUp),
+  );
+  if (!election || election.end >= catchUp.end) return [catchUp];
+  const early = catchUp.learned.filter(({ eventIndex }) => eventIndex < election.end);
+  const rest = { ...catchUp, start: election.end, learned: catchUp.learned.slice(early.length) };
+  return early.length > 0
+    ? [{ ...catchUp, end: election.end, learned: early, rounds: [] }, rest]
+    : [rest];
 }
 
 /** An attempt lasts until its proposer has a majority, or else until its first messages land. */
