@@ -119,6 +119,7 @@ const STORY: TimelineStory = {
     value: CHIP,
   },
   closed: [],
+  later: [],
   firstStep: 0,
   isCut: false,
   faultStep: 0,

@@ -1,5 +1,7 @@
 /* Which messages a band draws. Open and closed bands share this, so a band keeps its arrows when it narrows. */
 
+import { pluralize } from '../../../paxos/ruleText';
+import { getProtocol } from '../../../protocols/registry';
 import { groups, max } from 'd3-array';
 import {
   getMessageCategory,
@@ -37,8 +39,8 @@ type MessageRole = 'own' | 'late' | 'beside' | 'carrier' | 'touched';
 export interface BandMessages {
   /** By the id of the message. */
   readonly roles: ReadonlyMap<number, MessageRole>;
-  /** The labels of the messages that stand for many others in a long catch-up. */
-  readonly bundles: ReadonlyMap<number, string>;
+  /** The rows of the labels of the messages that stand for many others in a long catch-up. */
+  readonly bundles: ReadonlyMap<number, readonly string[]>;
 }
 
 /** Of a longer band, only so many events at either end are searched. What lies between them repeats. */
@@ -198,11 +200,11 @@ function listComingDecisions(
 function listBundles(
   source: TimelineSource,
   catchUp: CatchUpActivity,
-): readonly (readonly [number, string])[] {
+): readonly (readonly [number, readonly string[]])[] {
   const { trace, eventIndex } = source;
   const { lag, learned, rounds } = catchUp;
   const causes = learned.flatMap(({ causeId }) => trace.messages[(causeId ?? 0) - 1] ?? []);
-  const bundles: [number, string][] = [];
+  const bundles: [number, readonly string[]][] = [];
   if (isLongCatchUp(lag.missed.length)) {
     const arrived = causes.filter((one) => !isVote(one));
     const sent = arrived.length > 0 ? arrived : listComingDecisions(source, catchUp).slice(0, 1);
@@ -210,7 +212,7 @@ function listBundles(
       const first = same[0] as TracedMessage;
       const [firstSlot = 0, lastSlot = 0] = getMessageSlots(first.message) ?? [];
       const count = arrived.length > 0 ? same.length : lastSlot - firstSlot + 1;
-      bundles.push([first.id, count === 1 ? '1 decision' : `${count} decisions`]);
+      bundles.push([first.id, [pluralize(count, 'decision')]]);
     }
   }
   const [firstRound] = rounds;
@@ -224,11 +226,18 @@ function listBundles(
     Infinity,
   ).filter((one) => isMessageOf(firstRound, one.message) && !isSentToAbsentServer(source, one));
   const question = questions.find(({ to }) => to === answer?.from) ?? questions[0];
+  const askedCount = new Set(rounds.map(({ slot }) => slot)).size;
   // Rounds that the decisions have overtaken taught the server nothing.
   const isAsking = lag.closedAt === null && catchUp.end === eventIndex;
   if (question && (answer || isAsking))
-    bundles.push([question.id, `asks again for ${new Set(rounds.map(({ slot }) => slot)).size}`]);
-  if (answer) bundles.push([answer.id, votes.length === 1 ? '1 value' : `${votes.length} values`]);
+    bundles.push([
+      question.id,
+      [
+        'asks again',
+        `for ${pluralize(askedCount, getProtocol(source.snapshot.protocol).slotName)}`,
+      ],
+    ]);
+  if (answer) bundles.push([answer.id, [pluralize(votes.length, 'value')]]);
   return bundles;
 }
 

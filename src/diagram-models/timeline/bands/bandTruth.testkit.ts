@@ -118,7 +118,7 @@ export function findBandProblems(source, layout) {
   const { records, snapshot, eventIndex } = source;
   const { story, spans, notes } = layout.model;
   if (!story) return [];
-  const bands = [...story.closed, story.open];
+  const bands = [...story.closed, story.open, ...story.later];
   const problems = bands
     .filter((band) => !isTrue(source, band))
     .map((band) => `false: ${getBandName(band)}`);

@@ -161,8 +161,8 @@ function closeBand(
       return { ...arrow, focus: 'past', keepsColor: role !== 'late' && role !== 'beside' };
     if (arrow.status === 'dropped')
       return { ...arrow, focus: 'evidence', lines: omitValues(arrow) };
-    const word = bundle ?? (isRetry(traced) ? 'retry' : undefined);
-    if (word) return { ...arrow, focus: 'evidence', lines: [[{ text: word }]] };
+    const rows = bundle ?? (isRetry(traced) ? ['retry'] : undefined);
+    if (rows) return { ...arrow, focus: 'evidence', lines: rows.map((text) => [{ text }]) };
     // In two rows, a label also fits beyond the lane on which its arrow begins or ends.
     const [name = [], ...rest] = omitParts(arrow.lines, 'tag');
     const lines = rest.length > 0 ? [name, rest.flat()] : [name];

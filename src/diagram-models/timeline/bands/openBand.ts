@@ -212,7 +212,7 @@ function relabel(
   if (bundle)
     return {
       ...arrow,
-      lines: [[{ text: bundle, tone: 'strong' }]],
+      lines: bundle.map((text) => [{ text, tone: 'strong' }]),
       value: undefined,
       isBundle: true,
     };
@@ -234,6 +234,7 @@ function relabel(
   const lines = arrow.category === 'reject' ? arrow.lines.slice(0, 1) : arrow.lines;
   return {
     ...arrow,
+    keepsColor: false,
     lines: [...lines, [{ text: `in ${source.terms.position} ${own}`, tone: 'strong' }]],
   };
 }

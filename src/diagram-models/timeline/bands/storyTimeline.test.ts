@@ -169,11 +169,11 @@ test('a band keeps its strong arrows when it closes, and they take clicks', () =
 
 test('the oldest bands give way, but their crash stays, and a phone shows the open band alone', () => {
   const model = buildFocusedTimeline(crashProposerAfter(/promise/).sourceAt(), ROUND_OPTIONS);
-  const fit = (width) =>
+  const layOutIn = (width) =>
     layoutTimeline(model, { width, height: 22, spacing: 'even', zoom: 1, maxStretch: 4 });
-  expect(fit(36).bands.map(({ band }) => band.kind)).toEqual(['earlier', 'round']);
-  expect(listLabels(fit(36))).toContain('crashed');
-  expect(fit(24).bands).toHaveLength(1);
+  expect(layOutIn(36).bands.map(({ band }) => band.kind)).toEqual(['earlier', 'round']);
+  expect(listLabels(layOutIn(36))).toContain('crashed');
+  expect(layOutIn(24).bands).toHaveLength(1);
 });
 
 test('tries without a majority are one block', () => {
@@ -231,7 +231,13 @@ test('a picked slot is open even inside a block', () => {
   const run = openBareRun({ protocol: 'basic' });
   run.act({ type: 'crash', node: 3 });
   run.put(5);
-  expect(listBandNames(draw(run.sourceAt(), { openSlot: 2 })).at(-1)).toMatch(/^instance 2 a=v2/);
+  const layout = draw(run.sourceAt(), { openSlot: 3 });
+  expect(listBandNames(layout).slice(-2)).toEqual([
+    'instance 3 a=v3: ★ chosen',
+    'instance 4 a=v4: ★ chosen',
+  ]);
+  expect(layout.bands.at(-2).isOpen).toBe(true);
+  expect(findBandProblems(run.sourceAt(), layout)).toEqual([]);
 });
 
 test('a story of any length has a bounded number of bands', { tags: ['slow'] }, () => {

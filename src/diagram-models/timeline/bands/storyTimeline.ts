@@ -9,7 +9,11 @@ import { listActionsBetween } from '../../../session/facts/bands/traceRanges';
 import { getStanding } from '../../../session/facts/busyRunQueries';
 import type { TracedMessage } from '../../../session/history/runTrace';
 import type { ServerStanding } from '../../../session/history/slotTrace';
-import { joinRows, type TimelineBand } from '../../../ui/diagrams/timeline/bands/model';
+import {
+  type ClosedBand,
+  joinRows,
+  type TimelineBand,
+} from '../../../ui/diagrams/timeline/bands/model';
 import type {
   TimelineModel,
   TimelinePhase,
@@ -35,6 +39,9 @@ interface StoryOptions {
   readonly cited: ReadonlySet<number>;
 }
 
+/** So many bands after a picked one show what came of it. */
+const MAX_LATER_BANDS = 2;
+
 /** *Messages*: the story as arrows, in a band for each round. */
 export function buildStoryTimeline(
   source: TimelineSource,
@@ -46,10 +53,10 @@ export function buildStoryTimeline(
   const seen = toColumnSource(goBackTo(source, lastStep));
   const { bands, isCut } = divideIntoBands(seen, slot);
   const picked = isPicked ? bands.findLast((one) => getBandSlot(one) === slot) : undefined;
-  const latest = picked ?? bands.at(-1);
+  const band = picked ?? bands.at(-1);
   // The election that opens a new run stays plain, because the experiments' cards stand above it.
   const isOpening = !isPicked && trace.requests.length + trace.actions.length === 0;
-  if (!latest || isOpening) {
+  if (!band || isOpening) {
     const style = { ...options.style, hasFootnote: false };
     return {
       ...buildTimelineModel(source, { ...options, firstStep: 0, style }),
@@ -59,20 +66,31 @@ export function buildStoryTimeline(
     };
   }
 
-  const band = { ...latest, lastStep };
   // Under Keep sending, closed bands that come and go would push each routine round to another place.
   const standsAlone = isBusy && !isRecovering(seen, bands);
-  const earlier = standsAlone ? [] : bands.slice(0, bands.indexOf(latest));
-  const closed = buildClosedBands(seen, earlier, ({ id }: TracedMessage) => cited.has(id));
+  const earlier = standsAlone ? [] : bands.slice(0, bands.indexOf(band));
+  const isCited = ({ id }: TracedMessage): boolean => cited.has(id);
+  const closed = buildClosedBands(seen, earlier, isCited);
+  const following = bands.slice(bands.indexOf(band) + 1).slice(0, MAX_LATER_BANDS);
   const closedArrows = closed.flatMap(({ arrows }) => arrows);
   // The reply that ends an election may begin a round, and stays the election's.
   const stragglers = closedArrows.filter(({ end }) => end.step > band.firstStep);
   const openSlot = band.subject.kind === 'request' ? slot : getBandSlot(band);
-  const model = buildOpenBand(source, seen, options, {
-    band,
-    slot: openSlot,
-    closedArrows,
-    stragglers,
+  const model = buildOpenBand(
+    source,
+    seen,
+    { ...options, lastStep: band.lastStep },
+    {
+      band,
+      slot: openSlot,
+      closedArrows,
+      stragglers,
+    },
+  );
+  const openIds = new Set([...model.arrows, ...stragglers].map(({ id }) => id));
+  const omitOpenArrows = (one: ClosedBand): ClosedBand => ({
+    ...one,
+    arrows: one.arrows.filter(({ id }) => !openIds.has(id)),
   });
   const open = describeBand(seen, band);
   const { firstStep } = earlier[0] ?? band;
@@ -90,16 +108,14 @@ export function buildStoryTimeline(
     openSlot,
     story: {
       open,
-      closed: closed.map((one) => ({
-        ...one,
-        arrows: one.arrows.filter((arrow) => !stragglers.includes(arrow)),
-      })),
+      closed: closed.map(omitOpenArrows),
+      later: buildClosedBands(seen, following, isCited).map(omitOpenArrows),
       firstStep,
       isCut: isCut && !standsAlone,
       faultStep: listActionsBetween(trace, firstStep, lastStep)[0] ?? firstStep,
       hasBothPhases: !getProtocol(seen.snapshot.protocol).hasLeader,
       spans,
-      ...getFaultMarks(seen, firstStep, model.firstStep - 1),
+      ...getFaultMarks(seen, firstStep, lastStep),
     },
   };
 }

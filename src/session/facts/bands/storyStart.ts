@@ -56,6 +56,8 @@ function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
   if (slot !== null && servers.every(({ lastDecided }) => lastDecided < slot)) return false;
   const previous = getRequestedAt(trace, before);
   if (listActionsBetween(trace, previous, before).length === 0) return true;
+  const isPreviousStuck = previous > 0 && (latest?.startedAt ?? 0) < previous;
+  if (isPreviousStuck) return false;
   // It takes another request to show that a new leader works, or that a retry was applied only once.
   const followsTakeover = latest?.slot === null && latest.startedAt > previous;
   function causesDuplicate(one: TracedMessage): boolean {

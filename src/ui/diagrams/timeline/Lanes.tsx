@@ -172,6 +172,20 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
         // In a diagram with a focus, a dot without its label would only puzzle.
         const isUnlabelled = model.focusStep !== undefined && !labelledNotes.has(note);
         if (span || (isUnlabelled && !isCrash)) return null;
+        // In a narrow band, a cross could not be told from those of the messages that the crash has cost.
+        if (isCrash && bands.length > 0)
+          return (
+            <g
+              key={key}
+              className="timeline-crash"
+              data-step={at.step}
+              {...getWaiting(at.step)}
+              transform={`translate(${x} ${y})`}
+            >
+              <circle r={px(0.46)} />
+              <rect x={px(-0.26)} y={px(-0.07)} width={px(0.52)} height={px(0.14)} />
+            </g>
+          );
         return isCrash ? (
           <polyline
             key={key}

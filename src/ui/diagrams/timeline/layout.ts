@@ -15,9 +15,15 @@ import { findColumnStepAt } from '../columns/findColumnTarget';
 import { type ColumnsLayout, layoutColumns } from '../columns/layoutColumns';
 import { getTextWidth } from '../textWidth';
 import { fitStory, type StoryFit } from './bands/fitStory';
-import { getBoxLeftOf, type PlacedBand, placeBands, placeClosedLabels } from './bands/placeBands';
+import {
+  getBoxLeftOf,
+  type PlacedBand,
+  placeBands,
+  placeClosedLabels,
+  TITLE_ROW,
+} from './bands/placeBands';
 import { fitToPlan } from './fitToPlan';
-import { createLaneScale, type LaneLayout, LINE_HEIGHT, layoutLanes } from './geometry';
+import { createLaneScale, type LaneLayout, layoutLanes } from './geometry';
 import type { StepScale } from './labelCandidates';
 import { getArrowRequest, getLabelRequests } from './labelRequests';
 import type { TimelineModel } from './model';
@@ -100,7 +106,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const { model, xOf } = fit;
   const drawnXOf = options.spacing === 'even' ? moveCrosses(fit, lanes, options.width) : xOf;
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
-  const { bands, phases } = placeBands(storyFit, lanes, options.width);
+  const { bands, phases } = placeBands(storyFit, lanes);
   const texts = [
     ...phases.flatMap(({ heading, tally }) => [heading, tally]),
     ...bands.flatMap(({ title, result }) => (result ? [title.box, result.box] : title.box)),
@@ -183,7 +189,7 @@ function createOwnLaneScale(
     );
   // A band's title may stand above a client's lane, but a server needs that room for its notes.
   const needsTitleRow = story !== undefined && !lanes.some(({ isClient }) => isClient);
-  return createLaneScale(lanes, height, needsTitleRow ? LINE_HEIGHT : 0);
+  return createLaneScale(lanes, height, needsTitleRow ? TITLE_ROW : 0);
 }
 
 function placeColumns(
@@ -206,7 +212,7 @@ function placeColumns(
 type ArrowsFit = StoryFit['fit'];
 
 function fitArrows(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions): StoryFit {
-  const alone = (fit: ArrowsFit): StoryFit => ({ fit, closed: [], left: 0 });
+  const alone = (fit: ArrowsFit): StoryFit => ({ fit, closed: [], left: 0, right: options.width });
   if (whole.hasOnlyColumns)
     return alone({ model: whole, requests: [], reserved: [], xOf: () => options.width });
   const isPacked =

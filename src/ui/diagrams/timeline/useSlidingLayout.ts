@@ -128,11 +128,11 @@ export function blendLayouts(
 function slideBand(
   placed: PlacedBand,
   index: number,
-  { width }: TimelineLayout,
+  { width, bands }: TimelineLayout,
   move: (x: number) => number,
 ): PlacedBand {
-  const { ground, isOpen } = placed;
+  const { ground } = placed;
   const x1 = index === 0 ? ground.x : clamp(move(ground.x), 0, width);
-  const x2 = isOpen ? width : clamp(move(ground.x + ground.width), x1, width);
+  const x2 = index === bands.length - 1 ? width : clamp(move(ground.x + ground.width), x1, width);
   return moveBand(placed, x1, x2);
 }

@@ -1,15 +1,21 @@
 /* Puts the closed bands and the open one side by side, on one axis. */
 
-import { sort, sum } from 'd3-array';
+import { sort } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Fit } from '../fitToLabels';
 import { fitToPlan } from '../fitToPlan';
 import type { LaneLayout } from '../geometry';
 import type { LayoutOptions } from '../layout';
-import type { TimelineModel, TimelineSpan } from '../model';
+import type { Moment, TimelineModel, TimelineSpan } from '../model';
 import { getMoments } from '../window';
 import type { TimelineStory } from './model';
-import { BAND_GAP, BAND_PADDING, type PackedBand, packClosedBands } from './packClosedBands';
+import {
+  BAND_GAP,
+  getWidth,
+  type PackedBand,
+  packClosedBands,
+  packLaterBands,
+} from './packClosedBands';
 
 export interface FittedBand extends PackedBand {
   readonly x1: number;
@@ -20,8 +26,9 @@ export interface StoryFit {
   /** The model has what all bands in view draw, and the labels are those of the open band. */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
-  /** Where the open band begins. */
+  /** Where the open band begins and ends. */
   readonly left: number;
+  readonly right: number;
 }
 
 /** A band's edge lies so far before its first step, and so after the crosses of the step before. */
@@ -37,16 +44,24 @@ export function fitStory(
 ): StoryFit {
   const packed = packClosedBands(story, options.width);
   const xs = new Map<number, number>();
-  const closed = packed.map((one, index): FittedBand => {
-    const x1 = sum(packed.slice(0, index), ({ width }) => width);
-    xs.set(one.band.firstStep - EDGE_STEP, x1);
-    for (const [step, share] of one.shares) xs.set(step, x1 + share * one.width);
-    return { ...one, x1, x2: x1 + one.width - BAND_GAP };
-  });
-  const left = sum(packed, ({ width }) => width);
+  const placeFrom = (start: number, bands: readonly PackedBand[]): readonly FittedBand[] =>
+    bands.map((one, index) => {
+      const x1 = start + getWidth(bands.slice(0, index));
+      xs.set(one.band.firstStep - EDGE_STEP, x1);
+      for (const [step, share] of one.shares) xs.set(step, x1 + share * one.width);
+      return { ...one, x1, x2: x1 + one.width - BAND_GAP };
+    });
+  const later = packLaterBands(story, options.width);
+  const left = getWidth(packed);
+  const right = options.width - getWidth(later);
+  const closed = [...placeFrom(0, packed), ...placeFrom(right + BAND_GAP, later)];
+  const lastBand = later.at(-1)?.band;
+  if (lastBand) xs.set(lastBand.lastStep + 1, options.width);
+  const isEarly = ({ at }: { readonly at: Moment }): boolean =>
+    at.step >= story.open.firstStep && at.step < whole.firstStep;
   xs.set(story.open.firstStep - EDGE_STEP, left);
-  const earlyNotes = story.notes.filter(({ at }) => at.step >= story.open.firstStep);
-  const earlyMarkers = story.markers.filter(({ at }) => at.step >= story.open.firstStep);
+  const earlyNotes = story.notes.filter(isEarly);
+  const earlyMarkers = story.markers.filter(isEarly);
   const earlySteps = sort([...earlyNotes, ...earlyMarkers].map(({ at }) => at.step));
   for (const [index, step] of earlySteps.entries())
     xs.set(step, left + (MARK_WIDTH * (index + 1)) / earlySteps.length);
@@ -54,7 +69,7 @@ export function fitStory(
   const start = left + (earlySteps.length > 0 ? MARK_WIDTH : 0);
   const fit = fitToPlan(whole, lanes, {
     ...options,
-    width: options.width - start - BAND_PADDING / 2,
+    width: right - start,
     isBesideBands: closed.length > 0,
   });
   const { model } = fit;
@@ -67,8 +82,10 @@ export function fitStory(
   );
   const isPlanned = (step: number): boolean =>
     fit.plannedArrows !== undefined && step >= model.firstStep;
-  const xOf = (step: number): number =>
-    openXs.get(step) ?? (isPlanned(step) ? start + fit.xOf(step) : scale(step));
+  function xOf(step: number): number {
+    if (lastBand && step >= story.open.lastStep + 1) return scale(step);
+    return openXs.get(step) ?? (isPlanned(step) ? start + fit.xOf(step) : scale(step));
+  }
 
   const notes = closed.flatMap((one) => one.notes);
   const markers = closed.flatMap((one) => one.markers);
@@ -84,6 +101,7 @@ export function fitStory(
   return {
     closed,
     left,
+    right,
     fit: {
       ...fit,
       xOf,

@@ -11,7 +11,9 @@ import {
 /** The bands of *Messages*. The timeline's own arrows, notes and phases are those of the open band. */
 export interface TimelineStory {
   readonly open: TimelineBand;
+  /** The bands before the open one, and those after it if the user or a script has picked an earlier round. */
   readonly closed: readonly ClosedBand[];
+  readonly later: readonly ClosedBand[];
   readonly firstStep: number;
   /** The story began even before `firstStep`. */
   readonly isCut: boolean;
@@ -19,7 +21,7 @@ export interface TimelineStory {
   readonly faultStep: number;
   /** Without a leader, each round needs room for two phases. */
   readonly hasBothPhases: boolean;
-  /** The faults and repairs before the open band's arrows. */
+  /** The faults and repairs throughout the story. */
   readonly notes: readonly TimelineNote[];
   readonly markers: readonly TimelineMarker[];
   /** The states of the servers throughout the story. */

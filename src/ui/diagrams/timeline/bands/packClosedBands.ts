@@ -26,7 +26,7 @@ export interface PackedBand {
 }
 
 export const BAND_GAP = 0.45;
-export const BAND_PADDING = 0.55;
+const BAND_PADDING = 0.55;
 
 /** What the open band needs for its labels, by what it holds. */
 const OPEN_WIDTH = { twoPhases: 28, onePhase: 20, catchUp: 19 };
@@ -46,12 +46,15 @@ const MAX_EARLIER_MARKS = 2;
 
 type Form = keyof typeof FORMS;
 
+export const packLaterBands = (story: TimelineStory, plotWidth: number): readonly PackedBand[] =>
+  plotWidth < MIN_PLOT_WIDTH ? [] : story.later.map((band) => packBand(story, band, 'brief'));
+
 export function packClosedBands(story: TimelineStory, plotWidth: number): readonly PackedBand[] {
   const { closed, open, faultStep, hasBothPhases } = story;
   if (plotWidth < MIN_PLOT_WIDTH || closed.length === 0) return [];
   const roundWidth = hasBothPhases ? OPEN_WIDTH.twoPhases : OPEN_WIDTH.onePhase;
   const openWidth = open.kind === 'catchUp' ? OPEN_WIDTH.catchUp : roundWidth;
-  const room = plotWidth - openWidth;
+  const room = plotWidth - openWidth - getWidth(packLaterBands(story, plotWidth));
   const preludeCount = closed.filter(({ lastStep }) => lastStep < faultStep).length;
 
   function choose(): readonly PackedBand[] {
@@ -74,7 +77,8 @@ export function packClosedBands(story: TimelineStory, plotWidth: number): readon
   );
 }
 
-const getWidth = (packed: readonly PackedBand[]): number => sum(packed, ({ width }) => width);
+export const getWidth = (packed: readonly PackedBand[]): number =>
+  sum(packed, ({ width }) => width);
 
 function packFrom(story: TimelineStory, hiddenCount: number, form: Form): readonly PackedBand[] {
   const shown = story.closed.slice(hiddenCount);
@@ -111,7 +115,8 @@ function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBan
   ];
   const notes = marks.filter((mark) => 'lane' in mark);
   const markers = marks.filter((mark) => 'label' in mark);
-  const arrows = band.kind === 'earlier' ? [] : story.closed.flatMap((one) => one.arrows);
+  const arrows =
+    band.kind === 'earlier' ? [] : [...story.closed, ...story.later].flatMap((one) => one.arrows);
   const steps = [
     ...arrows.flatMap(({ sent, end }) => [sent.step, end.step]),
     ...marks.map(({ at }) => at.step),

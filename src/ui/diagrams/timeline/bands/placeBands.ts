@@ -30,20 +30,20 @@ interface Extent {
 }
 
 const TEXT_MARGIN = 0.2;
+export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
 /** With so much room above the first lane, the phases' headings get a row of their own under the title. */
 const TWO_ROW_HEADER = 2 * LINE_HEIGHT + 3 * TEXT_MARGIN;
 
 const MAX_HEADING_Y = 1.8;
 
 export function placeBands(
-  { fit, closed, left }: StoryFit,
+  { fit, closed, left, right }: StoryFit,
   lanes: LaneLayout,
-  width: number,
 ): { readonly bands: readonly PlacedBand[]; readonly phases: readonly PlacedPhase[] } {
   const { story, plan } = fit.model;
   if (!story) return { bands: [], phases: [] };
-  const extent = { x1: left, x2: width };
-  const room = { x1: left + TEXT_MARGIN, x2: width - TEXT_MARGIN };
+  const extent = { x1: left, x2: right };
+  const room = { x1: left + TEXT_MARGIN, x2: right - TEXT_MARGIN };
   const open = placeBand(story.open, extent, lanes, true);
   const hasTwoRows = (lanes.ys[0] ?? 0) >= TWO_ROW_HEADER;
   // In one row with the headings, which name the value, the title is only the band's name.
@@ -54,7 +54,7 @@ export function placeBands(
         x1: room.x1,
         y: Math.min(MAX_HEADING_Y, (lanes.ys[0] ?? 0) - LINE_HEIGHT - 2 * TEXT_MARGIN),
       }
-    : { x1: room.x1 + nameWidth + 0.6, y: open.title.box.y };
+    : { x1: room.x1 + nameWidth + TEXT_MARGIN, y: open.title.box.y };
   const phases = placePhases(fit, lanes, room, { ...headings, isBelowTitle: hasTwoRows });
   const name = {
     rows: [getName(story.open)],
@@ -63,8 +63,10 @@ export function placeBands(
   // In the middle, the title would be read as the first row of the heading below it.
   const title = { ...open.title, box: { ...open.title.box, x: room.x1 + TEXT_MARGIN } };
   const withPhases = { ...open, title: hasTwoRows ? title : name, result: null };
+  const withoutPhases = story.open.kind === 'catchUp' ? open : { ...open, title };
   const bands = closed.map((one) => placeBand(one.band, one, lanes, false));
-  return { bands: [...bands, phases.length > 0 ? withPhases : open], phases };
+  const all = [...bands, phases.length > 0 ? withPhases : withoutPhases];
+  return { bands: all.sort((a, b) => a.ground.x - b.ground.x), phases };
 }
 
 function placeBand(
