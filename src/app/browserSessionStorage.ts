@@ -124,7 +124,7 @@ function writeRun(
     return false;
   }
   const { position, memory, drawing } = details ?? {};
-  writeDetail(POSITION, position && `${position.slide} ${position.caption}`);
+  writeDetail(POSITION, position && formatPosition(position));
   writeDetail(DRAWING, drawing && formatDrawing(drawing));
   writeDetail(RUN_ID, memory?.id);
   writeDetail(EARLIER_RUNS, memory?.earlierRuns);
@@ -148,11 +148,15 @@ function parseDrawing(text: string | null): Drawing {
   return { picture: parsePictureName(picture), round: parseRound(round) };
 }
 
+const formatPosition = ({ slide, caption, resume = '' }: RunPosition): string =>
+  `${slide} ${caption} ${resume}`.trimEnd();
+
 function parsePosition(text: string | null): RunPosition | null {
-  const [slide, caption] = text?.split(' ') ?? [];
+  const [slide, caption, ...rest] = text?.split(' ') ?? [];
+  const resume = rest.join(' ');
   if (!Number.isInteger(Number(slide))) return null;
   const isKnown = caption === 'newRun' || caption === 'outcome' || caption === 'milestone';
-  return { slide: Number(slide), caption: isKnown ? caption : 'event' };
+  return { slide: Number(slide), caption: isKnown ? caption : 'event', ...(resume && { resume }) };
 }
 
 export const browserHistory: BrowserHistory = {

@@ -204,7 +204,9 @@ export function createSession(
         lookAt({ round, showsMessages: !round.isRedrawn });
       const isVisit =
         store.getState().lookBack.round?.lastStep === eventIndex && eventIndex < length;
-      if (isVisit) visits.resume();
+      if (!isVisit) return;
+      core.show(undefined, 'outcome');
+      visits.resume(length);
     },
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),

@@ -5,6 +5,7 @@ import type { Session } from '../../session/session';
 import type { SessionState } from '../../session/state/state';
 import type { SavedSessionStorage } from '../pageSession';
 import { getRunPosition, type RunPosition } from '../url/place';
+import { formatResume } from '../url/resumeOption';
 
 export interface AutosaveStorage
   extends Pick<SavedSessionStorage, 'onIdle' | 'onPageHide' | 'getLifetime'> {
@@ -85,7 +86,8 @@ export function startAutosave(
     const hasActed = now.undoable > before.undoable || now.redoable > before.redoable;
     // The address names an opened round at once, so a reload needs the cursor that goes with it.
     const hasOpenedRound = now.lookBack.round && now.lookBack.round !== before.lookBack.round;
-    if (hasActed || hasOpenedRound) void save();
+    const hasChangedMode = formatResume(now) !== formatResume(before);
+    if (hasActed || hasOpenedRound || hasChangedMode) void save();
   });
   for (const other of others) other.subscribe(scheduleSave);
   storage.onPageHide?.(() => hasMoved && void save());

@@ -28,6 +28,7 @@ import {
   type ScreenPlace,
   type StoredPlace,
 } from './place';
+import { applyResume } from './resumeOption';
 import { openSessionLink } from './sessionLink';
 import { asksForRun, opensNewSandbox, showsRun } from './urlOptions';
 
@@ -169,6 +170,8 @@ async function openLivePlace(
   session.choosePicture(place.picture);
   const isAtSameEvent = session.store.getState().eventIndex === place.eventIndex;
   if (isAtSameEvent) session.lookAt(place.lookBack);
+  const isReplayed = session.record.getCurrentRun().run !== place.run;
+  if (isAtSameEvent && isReplayed) applyResume(page, place.position.resume);
   layout.setState({ columns, full });
   return true;
 }
@@ -218,6 +221,8 @@ async function openNamedPlace(
   if (place.regions) layout.setState({ columns: place.regions });
   if (place.full) layout.setState({ full: place.full });
   session.showDrawing(place);
+  // What was saved is newer than the link that is still in the address.
+  applyResume(page, (getPosition(place) ?? place).resume ?? '');
   applyPreferences(session, place);
   if (isNewRun && place.kind === 'link') startLinkedRun(session, place, view);
   return true;

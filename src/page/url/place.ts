@@ -11,6 +11,7 @@ import type { Drafts } from '../drafts/drafts';
 import type { LayoutStore, PageLayout, PageView } from '../layout';
 import type { ImportedContent } from '../pageSession';
 import type { PracticeLink } from './practiceLink';
+import { formatResume } from './resumeOption';
 import { parseUrlOptions, type UrlOptions } from './urlHash';
 
 /** The stores that determine the page's content. */
@@ -77,6 +78,8 @@ export interface ScreenPlace {
 export interface RunPosition {
   readonly slide: number;
   readonly caption: Extract<CaptionTopic, string> | 'milestone';
+  /** See `formatResume`. */
+  readonly resume?: string;
 }
 
 /** What a link leaves out of a run, because it matters only in the browser that made it. */
@@ -135,8 +138,11 @@ export function capturePlace({ session, layout, order, imported, drafts }: PageS
   };
 }
 
-export function getRunPosition({ lesson: { slide }, captionTopic }: SessionState): RunPosition {
-  return { slide, caption: typeof captionTopic === 'string' ? captionTopic : 'milestone' };
+export function getRunPosition(state: SessionState): RunPosition {
+  const { lesson, captionTopic } = state;
+  const caption = typeof captionTopic === 'string' ? captionTopic : 'milestone';
+  const resume = formatResume(state);
+  return { slide: lesson.slide, caption, ...(resume && { resume }) };
 }
 
 /** A place as a history entry stores it. */

@@ -5,6 +5,7 @@ import { isRunSlide } from '../../session/lesson/playlistSlides';
 import { getDrawing } from '../../session/state/lookBack';
 import { serializePlaylist } from '../course/playlists';
 import type { PageSession } from '../pageSession';
+import { formatResume } from './resumeOption';
 import { MAX_HASH_LENGTH } from './urlHash';
 import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions';
 
@@ -33,6 +34,8 @@ export async function encodePlaceLink(
   if (!shown || !deck) {
     const sharesEvent = page.record.getSlideEventIndex(lesson.slide - 1) === eventIndex;
     if (isAtSlide && sharesEvent) options.push(`slide=${lesson.slide + 1}`);
+    const resume = formatResume(page.store.getState());
+    if (resume) options.push(`resume=${encodeURI(resume)}`);
     options.push(...getDrawingUrlOptions(getDrawing(page.store.getState())));
     options.push(...getDetailsUrlOptions(view, details));
     const linkView = view === 'stage' || view === 'bench' ? view : 'sandbox';

@@ -37,6 +37,8 @@ export interface UrlOptions {
   readonly picture: PictureName | null;
   /** `round=1-47` opens the round of slot 1 that ends with event 47. */
   readonly round: ShownRound | null;
+  /** `resume=visit-96,by-hand` says what the user was in the middle of. */
+  readonly resume: string | null;
   /** `view=stage` opens the presentation, `view=sandbox` the sandbox, `view=bench` with Details. */
   readonly view: PageView | null;
   /** `details=safety,events` says what is open with `view=bench`. */
@@ -92,6 +94,7 @@ export function parseUrlOptions(hash: string): UrlOptions {
     full: parsePanelName(parameters.get('full') ?? '') ?? null,
     picture: parsePictureName(parameters.get('picture') ?? ''),
     round: parseRound(parameters.get('round') ?? ''),
+    resume: parameters.get('resume'),
     view:
       PAGE_VIEWS.find((view) => view === parameters.get('view')) ??
       (['order', 'playlist', 'slide'].some((name) => parameters.has(name)) ? 'stage' : null),

@@ -18,8 +18,8 @@ export interface Visits {
   goToSlot(slot: number, step?: number): void;
   goToRequest(request: TracedRequest): void;
   goToEvent(eventIndex: number): void;
-  /** Takes the cursor's round for a visit from the end of the run, as after a reload. */
-  resume(): void;
+  /** Takes the cursor's place for a visit from a later event, as after a reload. */
+  resume(origin: number): void;
   /** Restores the moment and the picture that were left. Outside a visit it does nothing. */
   goBack(): void;
 }
@@ -40,10 +40,10 @@ export function createVisits(core: SessionCore, playback: PlaybackControls): Vis
     return visitOrigin ?? { eventIndex, snapshot, captionTopic, picture, lookBack, player: mode };
   }
 
-  const moveToEnd = (origin: VisitOrigin): VisitOrigin => ({
+  const moveOrigin = (origin: VisitOrigin, eventIndex: number): VisitOrigin => ({
     ...origin,
-    eventIndex: branch().length,
-    snapshot: branch().snapshotAt(branch().length) ?? origin.snapshot,
+    eventIndex,
+    snapshot: branch().snapshotAt(eventIndex) ?? origin.snapshot,
     captionTopic: 'event',
     lookBack: FOLLOWING,
   });
@@ -55,7 +55,7 @@ export function createVisits(core: SessionCore, playback: PlaybackControls): Vis
       show();
       // After a click on something later, what was left is no longer the latest.
       const isAhead = branch().eventIndex > origin.eventIndex;
-      store.setState({ visitOrigin: isAhead ? moveToEnd(origin) : origin });
+      store.setState({ visitOrigin: isAhead ? moveOrigin(origin, branch().length) : origin });
       // A what-if plays by itself, as it would have before the click.
       if (!wasStepping) player.send({ type: 'REST' });
     });
@@ -95,10 +95,7 @@ export function createVisits(core: SessionCore, playback: PlaybackControls): Vis
       else visit(request.eventIndex, () => playback.goToOutcome(request));
     },
     goToEvent: (eventIndex) => visit(eventIndex, playback.showPhaseCaption),
-    resume() {
-      core.show(undefined, 'outcome');
-      store.setState({ visitOrigin: moveToEnd(getOrigin()) });
-    },
+    resume: (origin) => store.setState({ visitOrigin: moveOrigin(getOrigin(), origin) }),
     goBack() {
       const origin = store.getState().visitOrigin;
       if (!origin) return;

@@ -1,0 +1,32 @@
+/* What the user was in the middle of, as links and saved sessions hold it: "visit-96,role-learner,by-hand". */
+
+import type { SessionState } from '../../session/state/state';
+import type { PageStores } from './place';
+
+/** Empty if there is nothing to resume. */
+export function formatResume({ visitOrigin, pickedRole, isPlayedByHand }: SessionState): string {
+  const words = [
+    visitOrigin && `visit-${visitOrigin.eventIndex}`,
+    pickedRole && `role-${pickedRole}`,
+    isPlayedByHand && 'by-hand',
+  ];
+  return words.filter(Boolean).join(',');
+}
+
+/** Ignores unknown words, and a visit that does not fit the open run. */
+export function applyResume({ session, layout }: PageStores, text = ''): void {
+  const { eventIndex, length } = session.store.getState();
+  const words = text.split(',');
+  const findValue = (prefix: string): string | undefined =>
+    words.find((word) => word.startsWith(prefix))?.slice(prefix.length);
+
+  const origin = Number(findValue('visit-'));
+  const isAhead = Number.isInteger(origin) && origin > eventIndex && origin <= length;
+  if (isAhead) session.visits.resume(origin);
+
+  // Only Details has the Inspector, and the buttons to deliver messages.
+  if (layout.getState().view !== 'bench') return;
+  const role = findValue('role-');
+  if (role) session.pickRole(role);
+  if (words.includes('by-hand')) session.store.setState({ isPlayedByHand: true });
+}
