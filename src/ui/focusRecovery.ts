@@ -5,6 +5,9 @@ const DIALOG = 'dialog, [role="dialog"]';
 /** A control in a caption, a notice, the dock or a slide's bar is followed by Next or Play, not by a neighbour. */
 const PROMPT = '.slide-heading, .hold-up, .notices, .dock, .presentation-controls';
 const MAIN_CONTROL = '.presentation-next, .dock [data-command="next-phase"]';
+/** When these close, the focus returns to the button that opened them. */
+const DETAILS = '.details-panel, .drawer';
+const DETAILS_BUTTON = '.details-toggle';
 const ACTION_KEYS = ['Enter', ' ', 'Escape', 'Delete'];
 
 /** Where a control was, recorded while it is still in the page. */
@@ -36,6 +39,8 @@ function getPlace(control: Element): Place {
 function findSuccessor({ ancestors, earlierControls }: Place): HTMLElement | undefined {
   const main = listControls(document, MAIN_CONTROL).find(isUsable);
   if (main && ancestors.some((one) => one.matches(PROMPT))) return main;
+  const opener = listControls(document, DETAILS_BUTTON).find(isUsable);
+  if (opener && ancestors.some((one) => one.matches(DETAILS) && !one.isConnected)) return opener;
   for (const ancestor of ancestors) {
     const controls = listControls(ancestor).filter((one) => one.tabIndex >= 0 && isUsable(one));
     const successor = controls.find((one) => !earlierControls.has(one)) ?? controls.at(-1);

@@ -13,7 +13,7 @@ const CHOICE_INPUT = 'select, input:is([type="range"], [type="checkbox"], [type=
 const TEXT_INPUT = `input:not(${CHOICE_INPUT}), textarea, [contenteditable]`;
 const PRESSABLE = 'button, [role="button"], a[href], summary, [role="tab"]';
 /** Elements that use arrow keys and the like themselves. */
-const CONTROL = `${CHOICE_INPUT}, button, summary`;
+const CONTROL = `${CHOICE_INPUT}, button, summary, .log-grid *`;
 
 const ACTIVATION_KEY = /^(Space|Enter)$/;
 /** Keys that act on the focused element instead of navigating. */

@@ -76,6 +76,7 @@ function MessageRow({ envelope, shownSlot, hasNames }: MessageRowProps): ReactEl
   const canDeliver = useSession(({ snapshot }) => deliver.isEnabled(snapshot, id));
   const isSelected = useSession(({ selection }) => isSameTarget(selection, target));
   const labelId = `in-flight-message-${id}`;
+  const verbId = `in-flight-drop-${id}`;
   const byHand = withPerform(session, session.actions.performByHand);
   const name = `${text(getMessageTitle(message))} from ${formatAddress(from)} to ${formatAddress(to)}`;
   const slot = getMessageSlot(message) ?? shownSlot;
@@ -122,10 +123,10 @@ function MessageRow({ envelope, shownSlot, hasNames }: MessageRowProps): ReactEl
         type="button"
         className="button in-flight-action"
         aria-label={hasNames ? text(getMessageAccessibleName(envelope)) : `Drop ${name}`}
-        aria-describedby={labelId}
+        aria-describedby={`${verbId} ${labelId}`}
         onClick={drop}
       >
-        Drop
+        <span id={verbId}>Drop</span>
       </button>
       <ContextMenuButton target={name} />
     </li>

@@ -1,6 +1,7 @@
 import { least } from 'd3-array';
 import { type FocusEvent, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { clamp } from '../../../lib/geometry';
+import { isFocusedByPointer, restoreFocus } from '../../focusTracking';
 import { type GridPosition, moveInGrid } from './gridNavigation';
 
 /** Column 0 holds the row headers. The slots follow, then the fields. */
@@ -36,6 +37,8 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
   const grid = useRef<HTMLDivElement>(null);
   const [active, setActive] = useState<GridPosition>({ row: 1, column: 1 });
   const hasFocus = useRef(false);
+  /** The cell that the focus comes from, unless a key has moved it. After a click, the keys stay the page's. */
+  const origin = useRef<HTMLElement | null>(null);
 
   const isSlot = (column: number): boolean => column > 0 && column <= slotCount;
   const row = Math.min(active.row, rowCount - 1);
@@ -47,7 +50,10 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
   // Focus follows the tab stop, also when the focused cell scrolls out of the window.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the tab stop moves
   useLayoutEffect(() => {
-    if (hasFocus.current) grid.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+    const stop = hasFocus.current && grid.current?.querySelector<HTMLElement>('[tabindex="0"]');
+    if (!stop) return;
+    if (isFocusedByPointer(origin.current)) restoreFocus(stop, origin.current);
+    else stop.focus();
   }, [row, column]);
 
   const getCellProps: GetCellProps = (cellRow, cellColumn, role = 'cell') => ({
@@ -67,6 +73,7 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
       if (!to) return false;
       // React reports no focus that a closing form gives back, but a key proves that the grid has it.
       hasFocus.current = true;
+      origin.current = null;
       if (event.key === 'Home' || event.key === 'End' || isSlot(to.column))
         showSlot(clamp(to.column - 1, 0, slotCount - 1));
       setActive(to);
@@ -75,6 +82,7 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
     onFocus({ target }: FocusEvent<HTMLElement>): void {
       if (target.dataset.row === undefined) return;
       hasFocus.current = true;
+      origin.current = target;
       const index = Number(target.getAttribute('aria-colindex'));
       setActive({ row: Number(target.dataset.row), column: index - 1 });
     },
