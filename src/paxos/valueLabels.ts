@@ -28,7 +28,7 @@ export function getLogEntryLabel(value: Value): LogEntryLabel {
   return { text, owner: formatAddress(clerk) };
 }
 
-/** A shortened key keeps this much, with its ellipsis. */
+/** A shortened key keeps this much, with its ellipsis, or a third of a very short label. */
 const MIN_KEY_LENGTH = 4;
 
 const fitText = (text: string, maxLength: number): string =>
@@ -42,7 +42,8 @@ export function shortenEntryLabel(value: Value, maxLength: number): string {
   if (!operation || operation.op === 'get') return fitText(text, maxLength);
   const operator = OPERATOR[operation.op];
   const room = maxLength - operator.length;
-  const key = fitText(operation.key, Math.max(MIN_KEY_LENGTH, room - operation.value.length));
+  const minKeyLength = Math.min(MIN_KEY_LENGTH, Math.floor(maxLength / 3));
+  const key = fitText(operation.key, Math.max(minKeyLength, room - operation.value.length));
   return `${key}${operator}${fitText(operation.value, room - key.length)}`;
 }
 

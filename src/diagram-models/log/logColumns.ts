@@ -125,6 +125,7 @@ function buildCell(
       .join(', '),
     reason: explainCell(kind, state, labels),
     value: value === null ? null : getValueBadge(scenario, value),
+    operation: value !== null && decodeOperation(value) ? value : undefined,
     detail,
     status,
     briefText: members ? abbreviateServers(members.acceptors) : undefined,

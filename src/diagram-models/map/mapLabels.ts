@@ -11,6 +11,7 @@ import type { Action } from '../../session/history/externalEvents';
 import type { TracedRequest } from '../../session/history/runTrace';
 import { describeFault } from '../../session/sentences/faultWords';
 import { formatAddress } from '../../sim/address';
+import { fitEntryLabel } from '../../ui/diagrams/fitEntryLabel';
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 import { findSegment, listSegments, type MapSource, type Segment } from './segments';
 
@@ -98,7 +99,18 @@ export function placeMapLabels(source: MapSource, width: number): readonly MapLa
       const limit = Math.min(toX(to), labels[index]?.left ?? width);
       if (getRight(label) <= limit) labels.splice(index, 0, label);
     }
-  return labels;
+  return labels.map((label, i) => {
+    const segmentEnd = toX(findSegment(source, label.eventIndex)?.to ?? 0);
+    return fitRequest(label, Math.min(segmentEnd, labels[i + 1]?.left ?? width));
+  });
+}
+
+/** Once all labels have their places, a long request takes the room that is left beside it. */
+function fitRequest(label: MapLabel, limit: number): MapLabel {
+  if (!label.request || label.width < MAX_WIDTH) return label;
+  const room = Math.max(label.width, limit - label.left);
+  const text = fitEntryLabel(label.request.value, room - PADDING);
+  return { ...label, text, width: Math.min(room, getTextWidth(text) + PADDING) };
 }
 
 type ToX = (eventIndex: number) => number;

@@ -20,6 +20,9 @@ import { findAction, getButtonProps } from './clusterButtons';
 import { InFlightList } from './InFlightList';
 import './clusterTable.css';
 
+/** The room for a value's text in a column, in em. */
+const VALUE_WIDTH = 4.25;
+
 /** The cluster as text: every server's variables in one slot, and the messages in flight. */
 export function ClusterTable({ hasOnlyDiscs }: { readonly hasOnlyDiscs: boolean }): ReactElement {
   // Scripts find the cluster, its servers and its messages by name, so only one place may have those names.
@@ -131,10 +134,11 @@ function renderVariable(
   if (name === 'accepted' && accepted)
     return (
       <>
-        {formatBallot(accepted.ballot)} <RunValue value={accepted.value} />
+        {formatBallot(accepted.ballot)} <RunValue value={accepted.value} maxWidth={VALUE_WIDTH} />
       </>
     );
-  if (name === 'decided' && decided !== null) return <RunValue value={decided} />;
+  if (name === 'decided' && decided !== null)
+    return <RunValue value={decided} maxWidth={VALUE_WIDTH} />;
   return <span className="muted">{gone === 'forgotten' ? terms.forgotten : (gone ?? '–')}</span>;
 }
 

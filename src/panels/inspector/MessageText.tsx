@@ -6,10 +6,26 @@ import type { Value } from '../../paxos/value';
 import type { ClusterMessage } from '../../protocol-api/world';
 import { getValueBadge } from '../../session/facts/valueBadges';
 import { getMessageLabel } from '../../session/sentences/messageLabel';
+import { fitEntryLabel } from '../../ui/diagrams/fitEntryLabel';
 import { ValueChip } from '../../ui/ValueChip';
-export function RunValue({ value }: { readonly value: Value }): ReactElement {
+
+/** In em. A chip with this much text fits into a row of the messages in flight. */
+const MAX_TEXT_WIDTH = 6.4;
+
+interface RunValueProps {
+  readonly value: Value;
+  readonly maxWidth?: number;
+}
+
+export function RunValue({ value, maxWidth = MAX_TEXT_WIDTH }: RunValueProps): ReactElement {
   const scenario = useSession((state) => state.scenario);
-  return <ValueChip {...getValueBadge(scenario, value)} />;
+  const badge = getValueBadge(scenario, value);
+  const text = fitEntryLabel(value, maxWidth);
+  return (
+    <span title={text === badge.text ? undefined : badge.text}>
+      <ValueChip {...badge} text={text} />
+    </span>
+  );
 }
 
 /** A message with the words and chips that it has in the timeline. */
@@ -22,7 +38,10 @@ export const MessageText = memo(function MessageText({
   const terms = useProtocolTerms();
   const lines = getMessageLabel(message, {
     terms,
-    formatValue: (value) => getValueBadge(scenario, value),
+    formatValue: (value) => ({
+      ...getValueBadge(scenario, value),
+      text: fitEntryLabel(value, MAX_TEXT_WIDTH),
+    }),
     formatSlots: () => null,
     isVerbose: false,
     showsPiggyback: false,

@@ -1,4 +1,5 @@
 import { sum } from 'd3-array';
+import { fitEntryLabel } from '../fitEntryLabel';
 import { countLines, getTextWidth } from '../textWidth';
 import type { LogCell, LogCellKind, LogField, LogFieldEntry, LogFieldValue } from './model';
 import { SPACE } from './sizes';
@@ -25,6 +26,8 @@ export interface CellRoom {
 /** A status is lighter and tighter than the text that the estimate is for. */
 const STATUS_SHARE = 0.92;
 const CELL_PADDING = 0.4;
+/** An ellipsis is wider than its estimate, and a wrapped line is not quite full. */
+const ELLIPSIS_MARGIN = 0.6;
 /** Between the parts of a line. */
 const SPACING = 0.3;
 
@@ -62,7 +65,13 @@ export function fitCell(cell: LogCell, room: CellRoom): CellText {
   const isWholeFitting = fitsWidth(room.cellLines > 1 ? [whole] : [whole, symbol]);
   const value = cell.briefText && !isWholeFitting ? toPart('value', cell.briefText) : whole;
   const forms = listForms(cell, value, room.namesEveryState).map(withoutEmptyParts);
-  return forms.find(fits) ?? (forms.at(-1) as CellText);
+  const lines = forms.find(fits) ?? (forms.at(-1) as CellText);
+
+  // A value wraps into a spare line.
+  const valueRoom = (lines.length < room.cellLines ? 2 : 1) * room.cellWidth - CELL_PADDING;
+  if (!cell.operation || getPartWidth(value) <= valueRoom) return lines;
+  const short = toPart('value', fitEntryLabel(cell.operation, valueRoom - ELLIPSIS_MARGIN));
+  return lines.map((line) => line.map((part) => (part === value ? short : part)));
 }
 
 /** Every way to word the cell, the fullest first. */

@@ -187,6 +187,8 @@ export interface LogCell {
   readonly status: string;
   /** Replaces the value's text in a cell that is too narrow for it. */
   readonly briefText?: string | undefined;
+  /** The encoded operation, whose key gives way before its value. */
+  readonly operation?: string | undefined;
   readonly isHole?: boolean;
   /** Names the majority that this vote belongs to, where that is disputed. */
   readonly majority?: string | undefined;
