@@ -69,7 +69,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const [probe, { width: probeWidth }] = useElementSize<HTMLElement>();
   const em = probeWidth / PROBE_WIDTH || 1;
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
-  const layout = rows
+  const room = rows
     ? layoutSharedLog(
         model,
         { width: size.width / rows.fontSize, density, maxColumns },
@@ -83,7 +83,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         isPhone,
       });
 
-  const view = useColumnWindow(model, layout, props, model.isOpenEnded && actions !== undefined);
+  const view = useColumnWindow(model, room, props, model.isOpenEnded && actions !== undefined);
+  const layout = { ...room, cellWidth: view.cellWidth };
   const tracks = view.tracks.map((track) => ({ ...track, column: model.getColumn(track.last) }));
   const isBesideLanes = rows !== undefined && density === 'compact';
   const scale = createSlotScale(layout, tracks, isBesideLanes);

@@ -1,6 +1,6 @@
 import { cross, pairs, range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
-import { foldLog } from './selectColumns';
+import { fitCellWidth, foldLog } from './selectColumns';
 import { createSlotScale } from './slotScale';
 
 const getRoom = (slotsWidth) => ({ slotsWidth, cellWidth: 5, gap: 0.3 });
@@ -52,6 +52,22 @@ test('any log fits its room, shows its most important column, and skips none unn
           `${[count, width, min, focus]}`,
         ).toEqual([]);
     }
+});
+
+test('cells get narrower rather than fold a kept column, but never narrower than their values', () => {
+  const log = { columnCount: 3, forgottenCount: 0, valueWidth: 3 };
+  for (const width of range(13.6, 16, 0.1))
+    for (const kept of [
+      [0, 1, 2],
+      [2, 0, 1],
+      [1, 2, 0],
+    ]) {
+      const cellWidth = fitCellWidth(log, kept, getRoom(width));
+      const tracks = foldLog(log, kept, { ...getRoom(width), cellWidth });
+      expect(tracks.map(({ isFold }) => isFold)).toEqual([false, false, false]);
+    }
+  expect(fitCellWidth(log, [2, 0], getRoom(14))).toBe(5);
+  expect(fitCellWidth({ ...log, valueWidth: 4.9 }, [0, 1, 2], getRoom(14))).toBe(5);
 });
 
 test('a position in a fold lies within it, and one out of view at the edge', () => {

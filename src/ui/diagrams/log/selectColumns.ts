@@ -9,7 +9,7 @@
 import { range, sort, sum } from 'd3-array';
 import type { LogLayout } from './layout';
 import type { LogGridModel } from './model';
-import { FOLD_WIDTH, SPARE_WIDTH } from './sizes';
+import { FOLD_WIDTH, NARROW_CELL_WIDTH, SPARE_WIDTH } from './sizes';
 
 /** A column in view, or a fold. It stands for the columns from `first` to `last`. */
 export interface Track {
@@ -30,8 +30,11 @@ const toTrack = (column: number, width: number): Track => ({
   width,
 });
 
+/** Covers rounding errors, in em. */
+const TOLERANCE = 0.01;
+
 const getFreeWidth = (tracks: readonly Track[], { slotsWidth, gap }: Room): number =>
-  slotsWidth + 0.01 - sum(tracks, ({ width }) => width + gap);
+  slotsWidth + TOLERANCE - sum(tracks, ({ width }) => width + gap);
 
 export const listWindow = (start: number, count: number, { cellWidth }: Room): readonly Track[] =>
   range(start, start + count).map((column) => toTrack(column, cellWidth));
@@ -64,6 +67,25 @@ function listTracks(columns: readonly number[], extent: Extent, room: Room): rea
 }
 
 /**
+ * Narrows the cells if that saves a kept column from being folded, as long as their values still fit.
+ * @param kept the most important first
+ */
+export function fitCellWidth(
+  model: Extent & Pick<LogGridModel, 'valueWidth'>,
+  kept: readonly number[],
+  room: Room,
+): number {
+  const least = Math.max(NARROW_CELL_WIDTH, model.valueWidth);
+  const columns = [...new Set(kept)];
+  const widths = range(columns.length, 0, -1).map((count) => {
+    const tracks = listTracks(columns.slice(0, count), model, room);
+    const free = getFreeWidth(tracks, room);
+    return free >= 0 ? room.cellWidth : room.cellWidth + (free - TOLERANCE) / count;
+  });
+  return widths.find((width) => width >= least) ?? room.cellWidth;
+}
+
+/**
  * Shows the kept columns, and then as many of the newest as fit.
  * @param kept the most important first
  * @param start forgotten columns before this one are left out, unless they are kept
@@ -83,8 +105,10 @@ export function foldLog(
   const candidates = [...new Set([...kept, ...newest])].filter(
     (column) => column >= 0 && column < columnCount,
   );
-  const shown = candidates.slice(0, 1);
-  for (const column of candidates.slice(1)) {
+  // Kept columns may fit together although two of them and the fold between them do not.
+  const allKept = candidates.filter((column) => kept.includes(column));
+  const shown = candidates.slice(0, getFree(allKept) >= 0 ? Math.max(1, allKept.length) : 1);
+  for (const column of candidates.slice(shown.length)) {
     // The empty column gives way to the first few entries, to one that matters, and to one that saves a fold.
     const isForgotten = column < (extent.forgottenCount ?? 0);
     const isAmongFirst = shown.length < (isForgotten ? 2 : 3);

@@ -15,6 +15,9 @@ export const SPACE = 0.8;
 export const FOLD_WIDTH = 2.7;
 export const SPARE_WIDTH = 1.75;
 
+/** A cell that is narrowed to make room for another still holds "decided". */
+export const NARROW_CELL_WIDTH = 4.2;
+
 /** One way to use a row's height. */
 export interface RowForm {
   readonly minCell: number;

@@ -4,6 +4,7 @@ import type { LogLayout } from './layout';
 import type { LogGridModel } from './model';
 import {
   addEmptyColumns,
+  fitCellWidth,
   foldLog,
   getDefaultStart,
   getStartShowing,
@@ -29,6 +30,7 @@ export interface ColumnWindowOptions {
 interface ColumnWindow {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly tracks: readonly Track[];
+  readonly cellWidth: number;
   /** The number of columns that can be reached. */
   readonly total: number;
   /** The width to add to the scroller's content, in pixels. */
@@ -77,9 +79,12 @@ export function useColumnWindow(
   const start = Math.min(hidden, scrolledStart ?? defaultStart);
   const step = Math.min(PIXELS_PER_COLUMN, MAX_SCROLL_WIDTH / Math.max(1, hidden));
 
+  const isFolded = folds && scrolledStart === null;
+  const cellWidth = isFolded ? fitCellWidth(model, kept, layout) : layout.cellWidth;
+
   function listTracks(): readonly Track[] {
-    if (folds && scrolledStart === null)
-      return foldLog(model, kept, layout, isAnchored ? anchor.start : 0);
+    if (isFolded)
+      return foldLog(model, kept, { ...layout, cellWidth }, isAnchored ? anchor.start : 0);
     const window = listWindow(start, visible, layout);
     const lacksSpare = hasSpareColumn && start + visible === columnCount;
     return lacksSpare ? addEmptyColumns(window, columnCount, layout) : window;
@@ -128,6 +133,7 @@ export function useColumnWindow(
   return {
     scroller,
     tracks,
+    cellWidth,
     total,
     scrollRange: hidden * step,
     isScrolledAway,
