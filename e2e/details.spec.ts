@@ -220,3 +220,107 @@ test('Details opens at the Safety tab that an earlier release stored', async ({ 
   await scope.button('Details').click();
   await expect(scope.tab('Safety')).toHaveAttribute('aria-selected', 'true');
 });
+
+test('four messages are in view, and on a phone Deliver is beside the marked line', async ({
+  page,
+}) => {
+  const scope = await openDetails(page);
+  await scope.step(3);
+  const list = page.getByRole('list', { name: 'Messages in flight' });
+  const { height } = await list.getByRole('listitem').first().boundingBox();
+  expect((await list.boundingBox()).height).toBeGreaterThan(4 * height);
+  await expect(list).toBeInViewport({ ratio: 1 });
+  await expect(
+    list.getByRole('button').filter({ hasText: 'Drop' }).first(),
+  ).toHaveAccessibleDescription(/^Drop /);
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  const deliver = page
+    .locator('.picture-diagrams')
+    .getByRole('button', { name: /^Deliver / })
+    .first();
+  await deliver.evaluate((button) => button.scrollIntoView({ block: 'end' }));
+  await deliver.click();
+  await expect(markedLines(scope).first()).toBeInViewport({ ratio: 1 });
+  await expect(scope.panel('Timeline')).toBeInViewport();
+});
+
+test('a reload and a link keep a visit, the pinned role and playing by hand', async ({ page }) => {
+  const scope = await openDetails(page);
+  await scope.server('S3, up').click();
+  await playOut(scope);
+  const latest = await scope.position.inputValue();
+  await scope.button('Go to where S3 crashed').click();
+  await scope.select('Inspected role', 'Learner');
+  async function expectResumed(): Promise<void> {
+    await expect(page.getByRole('combobox', { name: 'Inspected role' })).toHaveValue('learner');
+    await expect(scope.panel('Cluster')).toContainText('by hand');
+    await expect(scope.button('Back to the latest')).toBeVisible();
+  }
+  await scope.sessionKept();
+  await page.reload();
+  await expectResumed();
+  await scope.button('Share').click();
+  const field = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(field).toHaveValue(/run=/);
+  const link = await field.inputValue();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expectResumed();
+  await scope.button('Back to the latest').click();
+  await expect(scope.position).toHaveValue(latest);
+});
+
+test('the keys step after a click in the log, and Escape returns the focus to Details', async ({
+  page,
+}) => {
+  const scope = await openDetails(page);
+  await scope.toEnd();
+  await scope.cell(/^S1, instance 0/).click();
+  for (const key of ['ArrowLeft', 'PageUp', 'ArrowRight']) {
+    const before = await scope.position.inputValue();
+    await page.keyboard.press(key);
+    await expect(scope.position).not.toHaveValue(before);
+  }
+  await page.keyboard.press('Escape');
+  await scope.tab('Inspector').press('Escape');
+  await expect(scope.button('Details')).toBeFocused();
+});
+
+test('a long key gives way to its value in the table, and the slider has room for both', async ({
+  page,
+}) => {
+  const scope = await openDetails(page);
+  await scope.toEnd();
+  await page.getByRole('textbox', { name: 'Key' }).fill('user:1:balance');
+  await page.getByRole('textbox', { name: 'Value' }).fill('200');
+  await scope.button('Put').click();
+  await scope.toEnd();
+  const chips = row(scope, 'S1').locator('.value-chip');
+  await expect(chips).toHaveText([/…=200$/, /…=200$/]);
+  const label = page.locator('.run-marks').getByText('user:1:balance=200');
+  for (const text of [chips.first(), label])
+    expect(await text.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+});
+
+test('a small embed shows every server, with the drawer and the panel below', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#embed&view=bench&paused&scenario=opening');
+  for (const [width, height] of [
+    [960, 540],
+    [720, 450],
+  ]) {
+    await page.setViewportSize({ width, height });
+    for (const name of ['Cluster', 'Inspector', 'Events', 'Safety', 'State machines'])
+      await expect(scope.panel(name)).toBeVisible();
+    for (const server of ['S1', 'S5']) {
+      await expect(
+        page.getByRole('button', { name: `${server} in the timeline` }),
+      ).toBeInViewport();
+      await expect(scope.cell(`${server}, instance 0`)).toBeInViewport({ ratio: 1 });
+    }
+  }
+  await scope.button('Details').click();
+  await scope.openDetails();
+  await expect(scope.tab('Inspector')).toBeInViewport();
+});

@@ -10,6 +10,7 @@ import { hasDetails } from '../../../page/layout';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
 import { getAskedPicture } from '../../../session/state/lookBack';
+import { useDetailsGiveWay } from '../details/useDetailsGiveWay';
 import { ClusterBesideLog, PANEL_COMPONENTS } from '../layout/panelComponents';
 import { ExperimentButtons } from '../toolbar/experiments/ExperimentButtons';
 import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
@@ -39,10 +40,11 @@ export function SandboxPicture({ size, panel, drawer }: SandboxPictureProps): Re
   );
   const offersExperiments = isNewRun && !isEmbedded && !hasOpenDrawer;
   const machines = useMachines(size, Boolean(panel));
-  const { fit } = machines;
+  const detailsGiveWay = useDetailsGiveWay(size);
+  const fit = detailsGiveWay ? { isStacked: false, isPanelBelow: true } : machines.fit;
   const sideContent = panel ?? machines.side;
   const side = sideContent && <div className="sandbox-side">{sideContent}</div>;
-  const between = fit.isPanelBelow && side;
+  const between = fit.isPanelBelow && !detailsGiveWay && side;
   useClusterForRoles();
   const counts = { '--rows': rowCount, '--servers': serverCount } as CSSProperties;
   return (
@@ -69,6 +71,7 @@ export function SandboxPicture({ size, panel, drawer }: SandboxPictureProps): Re
           {showsCluster && offersExperiments && <ExperimentButtons />}
           {machines.below}
           {fit.isPanelBelow && drawer}
+          {detailsGiveWay && side}
         </div>
       </div>
       {!fit.isPanelBelow && drawer}
