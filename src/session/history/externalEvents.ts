@@ -1,8 +1,13 @@
+import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { getManualEventTime } from '../../sim/manualEventTime';
-import type { CutLink } from '../../sim/world';
+import type { CutLink, PendingTimer } from '../../sim/world';
 import { findEnvelope, getNode, isHeld } from '../../sim/world';
+import { getHighestSlot } from '../snapshot/logCells';
+import { getLogProgress } from '../snapshot/logMarkers';
+import { findClusterObstacle } from '../snapshot/obstacles';
 import type { BranchStep } from './branch';
 import type { TracedMessage } from './runTrace';
 
@@ -26,19 +31,40 @@ export function isExternalEvent(event: ClusterEvent, world: ClusterWorld): boole
 }
 
 /** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
-export function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
+export function nextManualEvent(snapshot: Snapshot): ClusterEvent | null {
+  const { world } = snapshot;
   const statusOf = (address: number) => getNode(world, address).status;
   const [oldest] = world.wires
     .filter(({ to }) => statusOf(to) !== 'paused')
     .toSorted((a, b) => a.id - b.id);
-  const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
   if (oldest) {
     const delivery = { type: 'deliver', wire: oldest.id } as const;
     return { ...delivery, at: getManualEventTime(world, delivery) };
   }
+  const timer = findNextTimer(snapshot);
   if (!timer) return null;
   // If the clock stood still, a short periodic timer would always come before an election timeout.
   return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
+}
+
+/** How long a client's timeout waits for the servers, in microseconds. */
+const MAX_CLIENT_DELAY = 1_000_000;
+
+/**
+ * A script lets its clients' timeouts become overdue. Without a leader, each retry takes another
+ * instance, so servers that can reach each other first finish the instances that they have begun.
+ */
+function findNextTimer(snapshot: Snapshot): PendingTimer | undefined {
+  const { world, protocol } = snapshot;
+  const timers = world.timers.filter(({ node }) => getNode(world, node).status === 'up');
+  const [first] = timers;
+  if (!first || !isClerk(first.node) || getProtocol(protocol).hasLeader) return first;
+  if (world.cuts.length > 0 || findClusterObstacle(snapshot)) return first;
+  const isUnfinished = (node: number): boolean =>
+    !isClerk(node) && (getLogProgress(snapshot, node).applied ?? -1) < getHighestSlot(snapshot);
+  return (
+    timers.find(({ node, at }) => at < first.at + MAX_CLIENT_DELAY && isUnfinished(node)) ?? first
+  );
 }
 
 /**

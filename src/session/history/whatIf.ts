@@ -21,6 +21,8 @@ export interface WhatIf {
   readonly eventIndex: number;
   /** What happens next instead. Null takes back the user's action that came next. */
   readonly action: ClusterEvent | null;
+  /** A slide has shown the script's faults up to the cursor, so they happen again. */
+  readonly isOnSlide?: boolean;
 }
 
 /** What a what-if could not keep of the user's later actions. */
@@ -67,7 +69,7 @@ export function createWhatIf(
  */
 export function applyWhatIf(
   branch: Branch,
-  { eventIndex, action }: WhatIf,
+  { eventIndex, action, isOnSlide = false }: WhatIf,
   lastEvent: number,
 ): LeftBehind {
   branch.seek(eventIndex);
@@ -75,7 +77,8 @@ export function applyWhatIf(
   const firstId = Math.min(sent + 1, ...[...wires, ...held].map(({ id }) => id));
   // An action that is taken back is neither kept nor left behind.
   const users = listUserActions(branch, action ? eventIndex : eventIndex + 1);
-  const scripted = action ? listExperimentFaults(branch, eventIndex, lastEvent) : [];
+  const keepsScript = action !== null && (isOnSlide || isExperiment(branch.run.scenario));
+  const scripted = keepsScript ? listFaults(branch, eventIndex, lastEvent) : [];
   const unlisted = scripted.filter((one) =>
     users.every((own) => own.eventIndex !== one.eventIndex),
   );
@@ -104,16 +107,23 @@ export function listUserActions(branch: Branch, after: number): readonly Action[
   });
 }
 
-/** The faults of an experiment's script look like the user's own, so those that they have seen are kept too. */
-function listExperimentFaults(branch: Branch, after: number, lastEvent: number): readonly Action[] {
-  const { run, trace } = branch;
-  if (!isExperiment(run.scenario)) return [];
+/** The faults and repairs between two events, whether the user or the script made them. */
+export function listFaults(
+  { trace, eventAt }: Pick<Branch, 'trace' | 'eventAt'>,
+  after: number,
+  lastEvent: number,
+): readonly Action[] {
   return trace.actions
     .filter((eventIndex) => eventIndex > after && eventIndex <= lastEvent)
-    .map((eventIndex) => toAction(trace, getStep(branch, eventIndex) as BranchStep));
+    .map((eventIndex) =>
+      toAction(trace, { eventIndex, event: eventAt(eventIndex) as ClusterEvent }),
+    );
 }
 
-const toAction = ({ messages }: RunTrace, { eventIndex, event }: BranchStep): Action => ({
+const toAction = (
+  { messages }: RunTrace,
+  { eventIndex, event }: Pick<BranchStep, 'eventIndex' | 'event'>,
+): Action => ({
   eventIndex,
   event,
   message: 'wire' in event ? messages[event.wire - 1] : undefined,
@@ -247,7 +257,7 @@ function getDueEvent(
 }
 
 /** The same in every run in which the message occurs, unlike its id. */
-function getMessageKey({ from, to, message }: TracedMessage): string {
+export function getMessageKey({ from, to, message }: TracedMessage): string {
   const { slots, ballot } = describeMessage(message);
   const request = message.kind === 'request' ? message.operation : message;
   return [

@@ -23,7 +23,7 @@ import { createWhatIfController, type WhatIfController } from './whatIf';
 
 /** Presents a lesson or playlist by carrying out the moves that `getLessonMove` decides. */
 export interface LessonPlayer
-  extends Pick<WhatIfController, 'perform' | 'describeActions' | 'describeStop'>,
+  extends Pick<WhatIfController, 'perform' | 'describeActions' | 'describeStop' | 'findWhatIfEnd'>,
     Pick<PlaylistCursor, 'playlist' | 'followDecks' | 'showFigureStep'>,
     Pick<TransitionPlayer, 'transition'> {
   next(): void;
@@ -247,6 +247,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       return isPerformed;
     },
     describeActions: whatIf.describeActions,
+    findWhatIfEnd: whatIf.findWhatIfEnd,
     describeStop: whatIf.describeStop,
   };
 }

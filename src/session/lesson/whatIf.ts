@@ -15,7 +15,10 @@ import { describeWhatIfEvent } from '../sentences/describeWhatIf';
 import { describeWhatIfEnd } from '../sentences/describeWhatIfEnd';
 import { hasPart } from '../stops/milestones';
 import type { Stop } from '../stops/stops';
+import { omitKeptFaults } from './keptFaults';
 import { returnToScript } from './lessonNavigation';
+import { hidesCalls, resolveSlideOptions } from './slideOptions';
+import { describeSlotDrop, findSlotDrop } from './slotDrop';
 import { listWhatIfStops } from './whatIfStops';
 
 /** Leaves a lesson to explore an alternative, and returns to it. */
@@ -24,6 +27,8 @@ export interface WhatIfController {
   readonly perform: PerformAction;
   /** Whether the cursor is at or after the what-if's last stop. */
   hasEnded(): boolean;
+  /** The event of that stop. */
+  findWhatIfEnd(): number | undefined;
   nextPhase(): void;
   /** From the user's first action, this returns to the lesson. */
   previousPhase(): void;
@@ -43,6 +48,8 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     readonly run: Run;
     readonly departure: number;
     readonly stop: LessonStop;
+    /** The script's last event that the viewer has seen. */
+    readonly slideEnd: number;
   } | null = null;
   /** The stops are simulated once for each sequence of actions. */
   let known: {
@@ -71,6 +78,14 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     const { run, length, departures, snapshotAt } = branch();
     const origin = getOrigin();
     const leavesLesson = (departures[0] ?? Infinity) > eventIndex;
+    const isInWhatIf = findFirstUserAction(branch()) !== null;
+    const slideEnd = isInWhatIf ? getSlideEnd() : branch().eventIndex;
+    const own = isInWhatIf ? getOwnActions() : [];
+    const takesAllBack = !action && own.every((one) => one.eventIndex === eventIndex + 1);
+    if (takesAllBack) {
+      returnToLesson();
+      return true;
+    }
     if (!core.beginMove()) return false;
     core.pause();
     branch().treatAsLesson();
@@ -78,18 +93,24 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     const name = `what if: ${renderPhrase(description, store.getState().preferences.words)}`;
     // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
     const earliest = (snapshotAt(eventIndex) as Snapshot).world.now + 1;
-    const whatIf = createWhatIf(branch(), action, eventIndex, earliest);
+    const whatIf = { ...createWhatIf(branch(), action, eventIndex, earliest), isOnSlide: true };
     const left = branchManager.act(whatIf, description, leavesLesson ? name : undefined);
     const [departure] = branch().departures;
     if (departure === undefined) branch().seek(eventIndexOf(origin));
     else {
-      returnPoint = { run, departure, stop: origin };
+      returnPoint = { run, departure, stop: origin, slideEnd };
       // An action that is taken back leaves the next one as the start of the what-if.
       if (!action && branch().eventIndex < departure) branch().seek(departure);
     }
     publishMove(origin);
+    const isOwn = (one: Action): boolean => own.some(({ event }) => event === one.event);
     const notes =
-      typeof left === 'string' ? [`That cannot be done now: ${left}.`] : describeLeftBehind(left);
+      typeof left === 'string'
+        ? [`That cannot be done now: ${left}.`]
+        : describeLeftBehind({
+            impossible: left.impossible.filter(isOwn),
+            later: left.later.filter(isOwn),
+          });
     if (notes.length > 0) core.showToast(notes.join(' '));
     return typeof left !== 'string';
   };
@@ -100,12 +121,26 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     return listUserActions(branch(), 0);
   }
 
+  /** A link does not say on which slide its what-if began, so any of the script's faults may have been kept. */
+  function getSlideEnd(): number {
+    const { run, departures } = branch();
+    const isKnown = returnPoint?.run === run && returnPoint.departure === departures[0];
+    return returnPoint && isKnown ? returnPoint.slideEnd : Infinity;
+  }
+
+  function getOwnActions(): readonly Action[] {
+    const { run, departures } = branch();
+    return omitKeptFaults(getActions(), run.scenario, departures[0] ?? 0, getSlideEnd());
+  }
+
   function listStops(): readonly Stop[] {
-    const { run, idAt, departures } = branch();
-    const lastActionAt = getActions().at(-1)?.eventIndex ?? departures[0] ?? 0;
+    const { run, idAt, departures, trace } = branch();
+    const lastDeparture = getActions().at(-1)?.eventIndex ?? departures[0] ?? 0;
+    // A kept fault is no departure if the script would have made it at the same place.
+    const lastActionAt = Math.max(lastDeparture, trace.actions.at(-1) ?? 0);
     const lastAction = idAt(lastActionAt);
     if (known?.run !== run || known.lastAction !== lastAction)
-      known = { run, lastAction, stops: listWhatIfStops(branch(), lastActionAt) };
+      known = { run, lastAction, stops: listWhatIfStops(branch(), lastActionAt, getOwnActions()) };
     return known.stops;
   }
 
@@ -132,7 +167,12 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   function describeStop(): string | null {
     const { words } = store.getState().preferences;
     const { eventIndex, run } = branch();
-    if (!findStopAhead()) return renderPhrase(describeWhatIfEnd(branch(), getActions()), words);
+    if (!findStopAhead()) {
+      const drop = findSlotDrop(getOwnActions());
+      const options = resolveSlideOptions(run.scenario, getOrigin());
+      const answer = drop && describeSlotDrop(branch(), drop, hidesCalls(options));
+      return renderPhrase(answer ?? describeWhatIfEnd(branch(), getActions()), words);
+    }
     const milestone = listStops().find(({ step }) => step.eventIndex === eventIndex)?.milestone;
     if (!milestone || hasPart(milestone, 'action') || isBeforePaxos(run.scenario)) return null;
     return describeMilestone(milestone, words);
@@ -156,7 +196,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   }
 
   function describeActions(): readonly string[] {
-    return getActions()
+    return getOwnActions()
       .filter(({ eventIndex }) => eventIndex <= branch().eventIndex)
       .flatMap(
         ({ event, eventIndex }) =>
@@ -167,6 +207,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   return {
     perform,
     hasEnded: () => findStopAhead() === undefined,
+    findWhatIfEnd: () => listStops().at(-1)?.step.eventIndex,
     nextPhase: () => showStop(findStopAhead()),
     previousPhase: () =>
       showStop(listStops().findLast(({ step }) => step.eventIndex < branch().eventIndex)),

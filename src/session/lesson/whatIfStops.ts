@@ -1,6 +1,9 @@
+import { decodeOperation } from '../../paxos/kv';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import type { Branch } from '../history/branch';
-import { isAction } from '../history/externalEvents';
+import type { Branch, BranchStep } from '../history/branch';
+import { type Action, isAction } from '../history/externalEvents';
 import { cursorAt, type RunCursor } from '../history/visibleChanges';
 import { describeLoneDecision } from '../sentences/describeLoneDecision';
 import { describeProgressObstacle } from '../snapshot/obstacles';
@@ -8,6 +11,7 @@ import { hasPart, isRetry } from '../stops/milestones';
 import { getStopsUntilRest } from '../stops/rest';
 import type { Stop } from '../stops/stops';
 import { isLeftover } from './exerciseMoves';
+import { findSlotDrop, type SlotDrop } from './slotDrop';
 
 /** Bounds the simulation of a what-if in which something new happens for ever. */
 const MAX_STOPS_AFTER_ACTION = 60;
@@ -16,16 +20,28 @@ const SHORT_WHAT_IF_STOPS = 3;
 /**
  * The stops of a what-if on a slide, from the user's first action on. They are the sandbox's, and
  * end where the run rests, where safety is violated, or where the clients that were waiting have their answers.
+ * @param lastActionAt may be one of the slide's faults, which the what-if has kept
+ * @param own the viewer's actions
  */
-export function listWhatIfStops(branch: Branch, lastActionAt: number): readonly Stop[] {
+export function listWhatIfStops(
+  branch: Branch,
+  lastActionAt: number,
+  own: readonly Action[],
+): readonly Stop[] {
   const firstActionAt = branch.departures[0] ?? lastActionAt;
   const cursor = { ...cursorAt(branch, firstActionAt - 1), length: lastActionAt };
   if (isBeforePaxos(branch.run.scenario)) return listLoneDecisions(cursor);
   const stops: Stop[] = [];
+  const drop = findSlotDrop(own);
   let stopsLeft = MAX_STOPS_AFTER_ACTION;
   let awaitedCalls = branch.snapshotAt(lastActionAt)?.facts.calls.length ?? 0;
   for (const stop of getStopsUntilRest(cursor)) {
     const { step, milestone } = stop;
+    const timeout = drop && step.eventIndex > lastActionAt && findUnrelatedTimeout(stop, drop);
+    if (timeout) {
+      endBefore(timeout, stops, cursor);
+      break;
+    }
     if (!isLateRejection(stop)) stops.push(stop);
     if (step.eventIndex <= lastActionAt) continue;
     const { calls } = step.after.facts;
@@ -39,8 +55,30 @@ export function listWhatIfStops(branch: Branch, lastActionAt: number): readonly 
     stopsLeft--;
     if (isAnswered || isHarmed || stopsLeft === 0) break;
   }
-  const told = skipFutileRetries(stops);
-  return branch.run.scenario.playback?.shortWhatIfs ? skipToOutcome(told, lastActionAt) : told;
+  // The slide has already told of its own losses.
+  const isKeptDrop = ({ step }: Stop): boolean =>
+    step.event.type === 'drop' && own.every(({ eventIndex }) => eventIndex !== step.eventIndex);
+  const told = skipFutileRetries(stops.filter((one) => !isKeptDrop(one) || one === stops.at(-1)));
+  const lastOwnAt = own.at(-1)?.eventIndex ?? lastActionAt;
+  return branch.run.scenario.playback?.shortWhatIfs ? skipToOutcome(told, lastOwnAt) : told;
+}
+
+/** Once the slot is decided, the timeout of a client whose request it does not hold begins another story. */
+function findUnrelatedTimeout({ milestone }: Stop, { slot }: SlotDrop): BranchStep | undefined {
+  return milestone?.parts.find(({ step: { event, before } }) => {
+    const [decision] = getSlotFacts(before.facts, slot).learned;
+    const isClientTimeout = event.type === 'fire' && isClerk(event.node);
+    return isClientTimeout && decision && decodeOperation(decision.value)?.clerk !== event.node;
+  })?.step;
+}
+
+/** Adds a last stop just before an event, so that no message is left in flight. */
+function endBefore({ eventIndex }: BranchStep, stops: Stop[], cursor: RunCursor): void {
+  if (stops.at(-1)?.step.after.world.wires.length === 0) return;
+  for (const step of cursor.stepsAfter(cursor.length, cursor.length)) {
+    if (step.eventIndex >= eventIndex) return;
+    if (step.eventIndex === eventIndex - 1) stops.push({ step, milestone: null });
+  }
 }
 
 /** Keeps the first consequences of the last action, and the end. */
