@@ -63,6 +63,8 @@ async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<
   await expect(page.locator('.column-quorum')).toHaveText(
     majorities.map((servers) => `Quorum of ${servers}`),
   );
+  for (const servers of drawn.frames ?? [])
+    await expect(page.getByRole('img', { name: `Majority of ${servers}` })).toBeVisible();
   for (const label of labels) await expectVisible(page.locator(TIMELINE_TEXTS), label);
   const hasRoomForMachines = !isPhone || rows.length === 0;
   if (machines && hasRoomForMachines)
@@ -196,6 +198,24 @@ for (const [width, height, tag] of [
   });
 }
 
+test('on a phone, a label stays between the lanes of its arrow', async ({ page }) => {
+  await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
+  for (const [words, name] of [
+    ['S3 missed that', /^accept 2.S3/],
+    ['S3 must adopt', /^accept 2.S3/],
+    ['none has a vote to report', /^promise 1.S1, S3/],
+  ] as const) {
+    await openSlide(page, words);
+    await waitForLayout(page);
+    const label = page.locator('.timeline-label').and(page.getByRole('button', { name }));
+    const id = await label.getAttribute('data-arrow');
+    const arrow = await page.locator(`.timeline-arrow[data-arrow="${id}"]`).boundingBox();
+    const { y, height } = await label.boundingBox();
+    expect(y + height / 2, words).toBeGreaterThan(arrow.y);
+    expect(y + height / 2, words).toBeLessThan(arrow.y + arrow.height);
+  }
+});
+
 test('the invited crash plays its outcome, unless Back stops it', async ({ page }) => {
   await openSlide(page, 'Try it');
   const name = await new Paxoscope(page).lane('S2').boundingBox();
@@ -212,7 +232,7 @@ test('the invited crash plays its outcome, unless Back stops it', async ({ page 
 });
 
 test('the recap leads to lesson 1, and the tour is no progress in the course', async ({ page }) => {
-  await openSlide(page, 'Min is the first');
+  await openSlide(page, 'Min is the lowest Done');
   await next(page);
   await page.getByRole('button', { name: 'Start lesson 1' }).click();
   await expect(page.getByText(/^Lesson 1 of/)).toBeVisible();

@@ -10,6 +10,8 @@ export interface Drawn {
   /** The accessible names of the timeline's columns. */
   readonly columns?: readonly RegExp[];
   readonly majorities?: readonly string[];
+  /** The majorities that are framed among arrows. */
+  readonly frames?: readonly string[];
   /** Each server's row of the log, from S1 on. */
   readonly rows?: readonly RegExp[];
   /** The machines' strip. A phone has it only on a slide without `rows`. */
@@ -24,8 +26,10 @@ const all = (row: RegExp): RegExp[] => [row, row, row];
 const ANY = /./;
 const VOTED_X = /a=x accepted/;
 const VOTED_Y = /a=y accepted/;
-const REPORT = /promise 2.S3 accepted 2.S1 a=x/;
-const NO_VOTE = /promise 1.S3 nothing accepted/;
+/** A phone leaves out the answer's own ballot. */
+const REPORT = /answer (2.S3 )?accepted 2.S1 a=x/;
+const NO_VOTE = /promise (1.S3 )?nothing accepted/;
+const STARS = [/★ a=x/, /★ a=y/];
 
 const THE_PROBLEM: readonly Drawn[] = [
   { chapter: 1, rows: all(/empty/) },
@@ -46,7 +50,7 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 2, labels: [/accept 2.S3 a=y/], rows: [VOTED_X, VOTED_X, /a=y accepted 2.S3/] },
   {
     chapter: 2,
-    labels: [/accept 2.S1 a=x/, /accept 2.S3 a=y/],
+    labels: [/accept 2.S1/, /accept 2.S3/, ...STARS],
     rows: [VOTED_X, VOTED_Y, VOTED_Y],
     showsHarm: true,
   },
@@ -54,14 +58,14 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 3, labels: [/prepare 2.S3/], rows: [VOTED_X, VOTED_X, VOTED_Y] },
   { chapter: 3, labels: [REPORT], rows: [ANY, /a=x accepted 2.S1/, /a=y accepted 1.S3/] },
   { chapter: 3, answer: /^B a=x$/, labels: [REPORT, /accept 2.S3 a=x/], rows: all(VOTED_X) },
-  { chapter: 3, labels: [REPORT], rows: all(VOTED_X) },
+  { chapter: 3, labels: [REPORT], rows: all(VOTED_X), frames: ['S1 and S2', 'S2 and S3'] },
 
-  { chapter: 4, labels: [/accept 1.S1 a=x/], rows: [VOTED_X, /promised/] },
-  { chapter: 4, labels: [NO_VOTE], rows: [VOTED_X, /promised/, /promised/] },
+  { chapter: 4, labels: [/accept 1.S1 a=x/], rows: [VOTED_X, /answered/] },
+  { chapter: 4, labels: [/answer 1.S3 nothing accepted/], rows: [VOTED_X, /answered/, /answered/] },
   { chapter: 4, labels: [/accept 1.S1 a=x/, /accept 1.S3 a=y/], rows: [VOTED_X, VOTED_X, VOTED_Y] },
   {
     chapter: 4,
-    labels: [/accept 1.S1 a=x/, /accept 1.S3 a=y/],
+    labels: [/accept 1.S1/, /accept 1.S3/, ...STARS],
     rows: [VOTED_X, VOTED_Y, VOTED_Y],
     showsHarm: true,
   },

@@ -4,17 +4,27 @@ import { useDiagramSession, useSession } from '../page/hooks/useSession';
 import { useTimelineMotion } from '../page/hooks/useTransition';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
 import { capitalize } from '../paxos/protocolLabels';
+import type { SlideHighlight } from '../session/facts/slideHighlight';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import type { SharedRows } from '../ui/diagrams/rowScale';
+import type { TimelineTarget } from '../ui/diagrams/timeline/findTarget';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../ui/useMediaQuery';
+import { wordAsAnswer } from './answerWords';
+import { QuorumFrames } from './QuorumFrames';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 import { findPage } from './timelinePages';
 import { type ShownTimeline, useSlideColumnClicks } from './useSlideColumnClicks';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useSlidePlan } from './useSlidePlan';
 
-export function useSlideTimeline({ options, spotlight }: SlideDisplay): ShownTimeline {
+export interface SlideTimelineView extends ShownTimeline {
+  /** The quorums to frame among the arrows. */
+  readonly quorums?: SlideHighlight['quorums'] | undefined;
+  readonly hasAnswers?: boolean;
+}
+
+export function useSlideTimeline({ options, spotlight }: SlideDisplay): SlideTimelineView {
   const source = useTimelineSource();
   const { record } = useDiagramSession();
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
@@ -32,19 +42,30 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): ShownTim
     const frame = { source, focusStep, options, highlight: spotlight };
     return { ...model, fitToPage: findPage({ slide, question }, frame, isPhone) };
   }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan, slide, question]);
-  return useSlideColumnClicks(source, own, options);
+  const shown = useSlideColumnClicks(source, own, options);
+  const framesQuorums = options.isGrowing && !shown.model.hasOnlyColumns;
+  const quorums = framesQuorums ? spotlight?.quorums : undefined;
+  return { ...shown, quorums, hasAnswers: options.hasAnswers };
 }
 
-interface PresentationTimelineProps extends ShownTimeline {
+interface PresentationTimelineProps extends SlideTimelineView {
   readonly rows?: SharedRows | undefined;
 }
 
 /** The slide's sequence diagram. */
 export function PresentationTimeline(props: PresentationTimelineProps): ReactElement {
-  const { model, rows, getColumnAction, wayBack } = props;
+  const { model, rows, getColumnAction, wayBack, quorums = [], hasAnswers } = props;
   const clicks = useTimelineClicks();
   const snapshot = useSession((state) => state.snapshot);
   const motion = useTimelineMotion();
+  /** The rules of phase 1 are explained by the promise, which a run with answers has yet to teach. */
+  function getReason(target: TimelineTarget): string | null {
+    const arrow = model.arrows.find(({ id }) => target.kind === 'arrow' && id === target.id);
+    const isInPhase1 = arrow?.category === 'prepare' || arrow?.category === 'promise';
+    const reason = clicks.getReason?.(target) ?? null;
+    if (!hasAnswers || reason === null) return reason;
+    return isInPhase1 ? null : wordAsAnswer(reason);
+  }
   return (
     <section className="slide-timeline" aria-label="Timeline" data-region="Timeline">
       <Timeline
@@ -54,6 +75,10 @@ export function PresentationTimeline(props: PresentationTimelineProps): ReactEle
         name={`Space-time diagram of ${snapshot.world.nodes.length} servers`}
         motion={motion}
         {...clicks}
+        getReason={getReason}
+        renderOverlay={(drawing) =>
+          quorums.length > 0 && <QuorumFrames {...{ quorums, drawing }} />
+        }
         getAction={(target) => getColumnAction(target) ?? clicks.getAction?.(target) ?? null}
       />
       {wayBack && (

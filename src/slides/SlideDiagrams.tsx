@@ -17,9 +17,12 @@ import { useMediaQuery } from '../ui/useMediaQuery';
 import { DiagramStack, type StackedDiagram } from './DiagramStack';
 import { PresentationCluster } from './PresentationCluster';
 import { PresentationLog } from './PresentationLog';
-import { PresentationTimeline, useSlideTimeline } from './PresentationTimeline';
+import {
+  PresentationTimeline,
+  type SlideTimelineView,
+  useSlideTimeline,
+} from './PresentationTimeline';
 import { PresentationVotes } from './PresentationVotes';
-import type { ShownTimeline } from './useSlideColumnClicks';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useSlideLog } from './useSlideLog';
 import './slideLayout.css';
@@ -109,7 +112,7 @@ function getPreferredDiagram(options: SlideOptions): SlideDiagram {
 }
 
 /** Above a log, which names the acceptors, the lanes' roles would take half of a phone's width. */
-function useStackedTimeline(display: SlideDisplay, hidesRoles: boolean): ShownTimeline {
+function useStackedTimeline(display: SlideDisplay, hidesRoles: boolean): SlideTimelineView {
   const timeline = useSlideTimeline(display);
   const full = timeline.model;
   const model = useMemo(

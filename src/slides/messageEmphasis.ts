@@ -6,7 +6,7 @@ import type { MessagePattern } from '../scenario/format';
 import { matchesMessage } from '../scenario/stepEvents';
 import { isRoutine } from '../session/facts/traceSelections';
 import { getMessageFateAt, type TracedMessage } from '../session/history/runTrace';
-import type { SlideOptions } from '../session/lesson/slideOptions';
+import { hidesCalls, type SlideOptions } from '../session/lesson/slideOptions';
 import { getMessageSlot } from '../session/snapshot/messageTitles';
 
 export interface TimelineSlide extends TimelineSource {
@@ -17,6 +17,7 @@ export interface TimelineSlide extends TimelineSource {
   readonly pointed: ReadonlySet<number> | null;
   /** The first event of a what-if or an exercise; infinite while the script is followed. */
   readonly departure: number;
+  readonly viewerDrops: readonly TracedMessage[];
   /** The latest messages, oldest first. */
   readonly sent: readonly TracedMessage[];
   readonly showsRoutine: boolean;
@@ -27,7 +28,7 @@ export const isInStep = (message: TracedMessage, first: number, last: number): b
 
 /**
  * How a slide's timeline draws a message. The first rule that applies decides.
- * @param matters a routine message led to one that is drawn or to a change of status, or a what-if stops at it
+ * @param matters a routine message led to one that is drawn or to a change of status, or a what-if needs it
  */
 export function getEmphasis(
   message: TracedMessage,
@@ -35,6 +36,7 @@ export function getEmphasis(
   matters: boolean,
 ): Emphasis {
   const { options, pointed, focusStep, eventIndex } = slide;
+  if (slide.viewerDrops.some(({ id }) => id === message.id)) return 'evidence';
   if (pointed?.has(message.id)) return 'strong';
 
   const fate = getMessageFateAt(message, eventIndex);
@@ -50,7 +52,10 @@ export function getEmphasis(
     hiding.length > 0 ||
     (!options.showsPast && !isNew && !isTask) ||
     (!options.showsDropped && !isInFlight && fate !== 'received');
-  if (isScripted ? isHidden : hiding.some(isLink)) return 'absent';
+  // A hidden link may carry messages in a what-if. Only an exercise goes on hiding those.
+  const staysHidden = message.fate === 'dropped' || slide.scenario.challenge !== undefined;
+  if (isScripted ? isHidden : staysHidden && hiding.some(isLink)) return 'absent';
+  if (isReplyToHiddenCall(message, slide)) return 'absent';
   if (fate !== 'received' && isSentToCrashedServer(message, slide)) return 'absent';
   if (!options.showsPiggyback && describeMessage(message.message).category === 'heartbeat-reply')
     return matters ? 'pale' : 'absent';
@@ -73,6 +78,16 @@ export function getEmphasis(
     options.diagrams.includes('log') && !isInFlight && ![message.from, message.to].some(isClerk);
   return !isNew || hasHiddenLabel || (isResultInLog && pointed !== null) ? 'pale' : 'strong';
 }
+
+/** A client that the slide leaves out stays out of a what-if, until it sends something. */
+const isReplyToHiddenCall = (
+  { to }: TracedMessage,
+  { options, sent, departure, scenario }: TimelineSlide,
+): boolean =>
+  isClerk(to) &&
+  !scenario.challenge &&
+  hidesCalls(options) &&
+  !sent.some(({ from, endEventIndex }) => from === to && (endEventIndex ?? Infinity) >= departure);
 
 const isLink = ({ kind, seq, ballot }: MessagePattern): boolean =>
   kind === undefined && seq === undefined && ballot === undefined;

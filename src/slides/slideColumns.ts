@@ -15,10 +15,11 @@ import { getHighestSlot } from '../session/snapshot/logCells';
 import type { Address } from '../sim/address';
 import type { Column, ColumnMark } from '../ui/diagrams/columns/model';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
+import { listViewerDrops } from './whatIfMessages';
 
 /**
  * A slide's timeline as columns, if its keys ask for them; otherwise null. A what-if also gets
- * *Ballots* once a rival begins, as the sandbox does.
+ * *Ballots* once a rival begins, as the sandbox does, unless it asks about an arrow.
  * @param leftAtEvent where a what-if or an exercise began
  */
 export function buildSlideColumns(
@@ -52,6 +53,9 @@ export function buildSlideColumns(
 function findContestOfWhatIf(source: TimelineSource, leftAtEvent: number | null): number | null {
   const { scenario } = source;
   if (leftAtEvent === null || scenario.challenge || isBeforePaxos(scenario)) return null;
+  const needsArrows =
+    scenario.playback?.promisesAsAnswers || listViewerDrops(source, leftAtEvent).length > 0;
+  if (needsArrows) return null;
   const { contestedSlot } = choosePicture(source);
   const contest = contestedSlot === null ? null : findLatestContest(source);
   const hasNewBallot = contest?.ballots.some(({ startedAt }) => startedAt >= leftAtEvent);

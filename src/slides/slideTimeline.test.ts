@@ -90,12 +90,13 @@ test('messages whose labels are hidden stay, as past ones', () => {
   ).toEqual(['prepare 1.S1, to 2, delivered, past', 'promise 1.S1, to 1, delivered']);
 });
 
-test('a what-if keeps the hidden links, but draws what follows from it', () => {
+test('a what-if draws what follows from it, also on a hidden link', () => {
   const script = [...PHASE_1, deliver('accept', 'S1', 'S2')];
   const keys = { hide: [{ to: 'S3' }, { kind: 'prepare' }, { kind: 'accepted' }] };
   expect(draw([...script, say(keys)], {}, null, 3).arrows).toEqual([
     'promise 1.S1, to 1, delivered',
     'accept 1.S1 x, to 2, delivered',
+    'accept 1.S1 x, to 3, pending',
     'accepted 1.S1, to 1, pending',
   ]);
 });

@@ -1,3 +1,4 @@
+import { getSlotFacts } from '../check/recordFacts';
 import { describeMessage } from '../cluster/presenters';
 import { formatLogRoles } from '../diagram-models/log/buildLogModel';
 import { getLogRow } from '../diagram-models/log/logRow';
@@ -10,15 +11,18 @@ import { toColumnSource } from '../diagram-models/timeline/columnTimeline';
 import { getRoundPhases } from '../diagram-models/timeline/roundPhases';
 import type { Emphasis, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
 import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
+import { isJsonEqual } from '../lib/json';
 import { isRoutineKind } from '../paxos/presenter';
+import type { LogCellState } from '../paxos/viewModels';
 import { isClerk } from '../protocol-api/clerkCalls';
+import type { Snapshot } from '../scenario/run';
 import { matchesMessage } from '../scenario/stepEvents';
 import type { SlideHighlight } from '../session/facts/slideHighlight';
 import { isRoutine } from '../session/facts/traceSelections';
 import type { TracedMessage } from '../session/history/runTrace';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { hidesCalls, showsChosen } from '../session/lesson/slideOptions';
-import { getHighestSlot } from '../session/snapshot/logCells';
+import { getHighestSlot, getLogCell } from '../session/snapshot/logCells';
 import { getMessageSlot } from '../session/snapshot/messageTitles';
 import { getProtocolLabels } from '../session/snapshot/protocolLabels';
 import type { SessionState } from '../session/state/state';
@@ -29,8 +33,11 @@ import type {
   TimelineNote,
   TimelineSpan,
 } from '../ui/diagrams/timeline/model';
+import { labelAsAnswer } from './answerWords';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
+import { shortenForPhone } from './phoneLabels';
 import { buildSlideColumns } from './slideColumns';
+import { listViewerDrops } from './whatIfMessages';
 
 /** More than fit on a slide, even without labels. */
 const MAX_MESSAGES = 60;
@@ -92,7 +99,7 @@ export function findStepAfterSlide(
  * @param focusStep the step's first event
  * @param highlight null if the slide points at nothing
  * @param leftAtEvent where a what-if or an exercise began. What the slide left out before then stays
- * out, and so do the links that it hides, but everything else that follows is drawn.
+ * out, but what follows is drawn.
  * @param firstStep where the window begins, if not where the slide by itself would have it
  */
 export function buildSlideTimeline(
@@ -121,12 +128,14 @@ export function buildSlideTimeline(
   const showsRoutine =
     options.showsHeartbeats ||
     sent.filter((one) => isInStep(one, focusStep, eventIndex)).every(isRoutine);
+  const viewerDrops = listViewerDrops(source, leftAtEvent);
   const slide = {
     ...source,
     options,
     focusStep,
     pointed: highlight && pointed,
     departure,
+    viewerDrops,
     sent,
     showsRoutine,
   };
@@ -141,7 +150,7 @@ export function buildSlideTimeline(
   const causes: number[] = [];
   for (const message of sent.toReversed()) {
     const isCause = message.fate === 'received' && effects.has(message.endEventIndex ?? -1);
-    const matters = isCause || isWhatIfResend(message, slide);
+    const matters = isCause || mattersInWhatIf(message, slide);
     const emphasis = getEmphasis(message, slide, matters);
     if (emphasis === 'absent') continue;
     drawn.set(message.id, emphasis);
@@ -155,16 +164,14 @@ export function buildSlideTimeline(
     firstStep: firstStep ?? Math.min(findFirstStep(slide, drawn), keptStep ?? eventIndex),
     keptStep,
     lastStep: eventIndex,
-    messageCount: MAX_MESSAGES,
-    pinned: [...pointed, ...causes],
+    messageCount: viewerDrops.length > 0 ? Math.max(MAX_MESSAGES, sent.length) : MAX_MESSAGES,
+    pinned: [...pointed, ...causes, ...viewerDrops.map(({ id }) => id)],
     focusStep,
     style: getStyle(slide),
     getEmphasis(message) {
       const emphasis = drawn.get(message.id);
       if (!emphasis) return 'absent';
-      // A growing timeline keeps so many labels that the user's own action could lose its own.
-      if (options.isGrowing && isDroppedByUser(message, slide)) return 'evidence';
-      return pointed.has(message.id) ? 'pointed' : emphasis;
+      return pointed.has(message.id) && emphasis !== 'evidence' ? 'pointed' : emphasis;
     },
     showsNote: (note) =>
       !isAboutPaleMessages(note, slide, drawn) && !(isPhone && startsUnlabelledRound(note, slide)),
@@ -175,7 +182,11 @@ export function buildSlideTimeline(
     },
   } satisfies TimelineOptions;
   const runStart = trace.messages.find((one) => !isClerk(one.from))?.sentEventIndex;
-  const plain = { ...buildTimelineModel(source, timeline), runStart };
+  const built = buildTimelineModel(source, timeline);
+  const arrows = options.hasAnswers ? built.arrows.map(labelAsAnswer) : built.arrows;
+  const worded = { ...built, arrows, runStart };
+  const plain =
+    isPhone && options.isGrowing ? shortenForPhone(worded, comparesChoices(slide)) : worded;
   const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }
@@ -202,15 +213,27 @@ function getSlidePhases(slide: TimelineSlide, { arrows }: TimelineModel): Timeli
   return getRoundPhases(toColumnSource(slide), slot, arrows);
 }
 
-/** A what-if can stop at a resend. That has had no effect yet, but the caption is about it. */
-const isWhatIfResend = (one: TracedMessage, { eventIndex, departure }: TimelineSlide): boolean =>
-  eventIndex >= departure &&
-  one.sentEventIndex === eventIndex &&
-  describeMessage(one.message).routine === 'retry';
+/** A what-if draws a routine message if it is dropped or changes a cell, and a resend at which it stops. */
+function mattersInWhatIf(one: TracedMessage, slide: TimelineSlide): boolean {
+  const { eventIndex, departure, records } = slide;
+  const { endEventIndex: end, sentEventIndex, message, fate, to } = one;
+  if (eventIndex < departure || !isRoutine(one)) return false;
+  const { routine, slots } = describeMessage(message);
+  if (sentEventIndex === eventIndex) return routine === 'retry';
+  if (end === null || end < departure || end > eventIndex) return false;
+  if (fate !== 'received') return fate === 'dropped';
+  if (!slots || isClerk(to)) return false;
+  const getCell = (at: number): LogCellState =>
+    getLogCell(records.snapshotAt(at) as Snapshot, to, slots[0]);
+  return !isJsonEqual(getCell(end - 1), getCell(end));
+}
 
-function isDroppedByUser({ endEventIndex: end }: TracedMessage, slide: TimelineSlide): boolean {
-  const isInWhatIf = end !== null && end >= slide.departure && end <= slide.eventIndex;
-  return isInWhatIf && slide.records.eventAt(end)?.type === 'drop';
+/** A growing timeline still has the arrows of a first choice when its slide points at a second. */
+function comparesChoices({ options, snapshot }: TimelineSlide): boolean {
+  const hasRivals = (slot: number): boolean =>
+    new Set(getSlotFacts(snapshot.facts, slot).chosen.map(({ value }) => value)).size > 1;
+  const targets = options.point ?? [];
+  return options.isGrowing && targets.some((one) => 'chosen' in one && hasRivals(one.chosen));
 }
 
 /** With many lanes, a message to the next lane is labelled where "leader" would be. */
@@ -269,6 +292,7 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
       isBesideLog && pointedChoices
         ? pointedChoices.filter((slot) => showsChosen(options, slot))
         : options.chosenSlots,
+    comparesChoices: comparesChoices(slide),
     notesDone: introducedParts.includes('done') || introducedParts.includes('heard'),
     notesMin: introducedParts.includes('min'),
     applyingServer: stores?.length === 1 ? (stores[0] ?? null) : null,
@@ -285,6 +309,7 @@ function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis
     messages.find(matches)?.sentEventIndex ?? eventIndex;
   const firstStrong = findSend(({ id }) => drawn.get(id) === 'strong');
   const stepStart = Math.min(
+    ...slide.viewerDrops.map(({ sentEventIndex }) => sentEventIndex),
     focusStep,
     firstStrong,
     findSend((one) => isInStep(one, focusStep, eventIndex)),

@@ -1,10 +1,8 @@
 import { useMemo } from 'react';
-import { useSession } from '../page/hooks/useSession';
-import type { Snapshot } from '../scenario/run';
+import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { resolveSlideHighlight, type SlideHighlight } from '../session/facts/slideHighlight';
-import type { TracedMessage } from '../session/history/runTrace';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
-import { isHeartbeat } from '../session/snapshot/messageTitles';
+import { getWhatIfHighlight } from './whatIfMessages';
 
 /** The settings for drawing the current slide's diagrams. */
 export interface SlideDisplay {
@@ -36,37 +34,19 @@ export function useSlideDisplay(): SlideDisplay {
       : null,
   );
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
-  const traced = useSession(({ trace }) => trace.messages);
+  const trace = useSession((state) => state.trace);
+  const scenario = useSession((state) => state.scenario);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const records = useSessionPart('record');
   const spotlight = useMemo(() => {
-    const highlight = resolveSlideHighlight(snapshot, point, traced);
+    const highlight = resolveSlideHighlight(snapshot, point, trace.messages);
     return highlight && leftAtEvent !== null
-      ? getWhatIfHighlight(highlight, snapshot, traced, leftAtEvent)
+      ? getWhatIfHighlight(
+          highlight,
+          { scenario, trace, records, eventIndex, snapshot },
+          leftAtEvent,
+        )
       : highlight;
-  }, [snapshot, point, traced, leftAtEvent]);
+  }, [snapshot, point, scenario, trace, records, eventIndex, leftAtEvent]);
   return { options, spotlight, seq: spotlight?.seq ?? currentSlot };
-}
-
-/**
- * A what-if keeps the slide's slot and messages, and adds the messages that it causes. Those that
- * the slide left out thus stay out.
- */
-function getWhatIfHighlight(
-  { messages, seq }: SlideHighlight,
-  { world }: Snapshot,
-  traced: readonly TracedMessage[],
-  leftAtEvent: number,
-): SlideHighlight {
-  const caused = world.wires
-    .filter(
-      ({ id, message }) =>
-        (traced[id - 1]?.sentEventIndex ?? 0) >= leftAtEvent && !isHeartbeat(message),
-    )
-    .map(({ id }) => id);
-  return {
-    servers: new Set(),
-    messages: new Set([...messages, ...caused]),
-    seq,
-    quorums: [],
-    targets: [],
-  };
 }

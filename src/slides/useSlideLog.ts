@@ -7,6 +7,7 @@ import type { Snapshot } from '../scenario/run';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import type { LogGridModel } from '../ui/diagrams/log/model';
 import { useMediaQuery } from '../ui/useMediaQuery';
+import { withAnsweredCells } from './answerWords';
 import type { SlideDisplay } from './useSlideDisplay';
 
 export interface SlideLog extends LessonLog {
@@ -25,8 +26,10 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
   return useMemo(() => {
     const targets = spotlight?.targets ?? [];
     const slide = { scenario, labels, options, slot: seq, targets };
-    const build = (at: Snapshot, shape?: LogGridModel): LessonLog =>
-      buildLessonLog({ ...slide, isAsking, isPhone, snapshot: at, destination: shape });
+    const build = (at: Snapshot, shape?: LogGridModel): LessonLog => {
+      const log = buildLessonLog({ ...slide, isAsking, isPhone, snapshot: at, destination: shape });
+      return options.hasAnswers ? { ...log, model: withAnsweredCells(log.model) } : log;
+    };
     const final = build(destination);
     return {
       ...final,

@@ -1,6 +1,11 @@
 import { useMemo } from 'react';
 import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
-import { useSession, useSessionPart } from '../page/hooks/useSession';
+import {
+  isPageSession,
+  useDiagramSession,
+  useSession,
+  useSessionPart,
+} from '../page/hooks/useSession';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { getForecast } from '../session/views/forecast';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
@@ -27,12 +32,17 @@ export function useSlidePlan(
     () => (isWhatIf ? getForecast(record, source, true) : null),
     [isWhatIf, record, source],
   );
-  const whatIfPlan = useMemo(
-    () =>
-      forecast && leftAtEvent !== null
-        ? buildWhatIfPlan({ ...forecast, scenario, vocabulary }, options, leftAtEvent, isPhone)
-        : null,
-    [forecast, scenario, vocabulary, options, leftAtEvent, isPhone],
-  );
+  // A what-if may end before the run rests, and then needs no room for the remainder.
+  const session = useDiagramSession();
+  const hasStops = isWhatIf && !scenario.challenge && isPageSession(session);
+  const lastStop = hasStops ? session.lessonPlayer.findWhatIfEnd() : undefined;
+  const end = Math.max(source.eventIndex, lastStop ?? Infinity);
+  const whatIfPlan = useMemo(() => {
+    if (!forecast || leftAtEvent === null) return null;
+    const eventIndex = Math.min(end, forecast.eventIndex);
+    const snapshot = forecast.records.snapshotAt(eventIndex) ?? forecast.snapshot;
+    const atEnd = { ...forecast, eventIndex, snapshot, scenario, vocabulary };
+    return buildWhatIfPlan(atEnd, options, leftAtEvent, isPhone);
+  }, [forecast, end, scenario, vocabulary, options, leftAtEvent, isPhone]);
   return scriptPlan ?? whatIfPlan;
 }

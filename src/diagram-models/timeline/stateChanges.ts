@@ -133,6 +133,8 @@ export function describeStateChanges(
     if (!choice || earlier.some(({ value }) => value === choice.value)) return [];
     if (chosenSlots !== 'all' && !chosenSlots.includes(slot)) return [];
     const star = ['★', getValuePart(choice.value, context)];
+    const past = createLabel(star, 'chosen');
+    if (style.comparesChoices) return [{ kind: 'chosen', label: past, past }];
     // The log names the value and keeps it in view.
     if (isBesideLog) {
       const voters = choice.acceptors.toSorted().map(formatAddress).join(', ');
@@ -149,7 +151,7 @@ export function describeStateChanges(
       return [{ kind: 'chosen', label, explicit, placed, isEvidence: true }];
     }
     const label = createLabel([...star, `is ${terms.chosen}`, where(slot)], 'chosen');
-    return [{ kind: 'chosen', label, past: createLabel(star, 'chosen') }];
+    return [{ kind: 'chosen', label, past }];
   });
 
   const holes = decided.slice(0, 1).flatMap(({ slot }) => {

@@ -44,6 +44,14 @@ const playback = v.pipe(
         ),
       ),
     ),
+    promisesAsAnswers: optional(
+      v.pipe(
+        v.boolean('expected true or false'),
+        v.description(
+          'Whether a slide’s timeline arrows and log call a promise an answer; default: false.',
+        ),
+      ),
+    ),
     slideButtons: optional(
       v.pipe(
         v.boolean('expected true or false'),

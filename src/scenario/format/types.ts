@@ -308,6 +308,8 @@ export interface ScenarioPlayback {
   readonly growingTimeline?: boolean;
   /** A what-if on a slide plays its outcome by itself, in three steps, and Next then goes on. */
   readonly shortWhatIfs?: boolean;
+  /** A slide's arrows and log call a promise an answer. */
+  readonly promisesAsAnswers?: boolean;
 }
 
 /** Verbs that do not change the world. */

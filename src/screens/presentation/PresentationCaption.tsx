@@ -7,6 +7,8 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { formatList } from '../../paxos/ruleText';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import { describeProgressObstacle } from '../../session/snapshot/obstacles';
+import { wordAsAnswer } from '../../slides/answerWords';
+import { useSlideOptions } from '../../slides/useSlideDisplay';
 import { useEventNarration } from './useEventNarration';
 
 /**
@@ -60,12 +62,15 @@ function WhatIfCaption() {
     () => describeActions().slice(-MAX_WHAT_IF_ACTIONS),
     [describeActions, snapshot],
   );
+  const { hasAnswers } = useSlideOptions();
+  const reword = (text: string): string => (hasAnswers ? wordAsAnswer(text) : text);
   return (
     <p className="presentation-caption presentation-what-if" aria-atomic="true">
-      <strong>What if</strong> {done.length > 0 ? formatList(done) : 'the run goes differently'}?{' '}
+      <strong>What if</strong>{' '}
+      {done.length > 0 ? reword(formatList(done)) : 'the run goes differently'}?{' '}
       {needsMajority && !hasWhatIfEnded() && describeProgressObstacle(snapshot)}{' '}
       <span className="what-if-narration">
-        <ValueText text={phase ?? narration} />
+        <ValueText text={reword(phase ?? narration)} />
       </span>
     </p>
   );

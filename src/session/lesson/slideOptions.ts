@@ -38,6 +38,8 @@ export interface SlideOptions {
   readonly showsPast: boolean;
   /** The timeline keeps the whole run in view and labelled, and is laid out from the last slide. */
   readonly isGrowing: boolean;
+  /** A promise is called an answer. */
+  readonly hasAnswers: boolean;
   readonly hiddenMessages: readonly MessagePattern[];
   /** The timeline draws these like past messages. */
   readonly paleMessages: readonly MessagePattern[];
@@ -106,6 +108,7 @@ export function resolveSlideOptions(
     showsDropped: !hides('dropped'),
     showsPast: !hides('past'),
     isGrowing: scenario.playback?.growingTimeline ?? false,
+    hasAnswers: scenario.playback?.promisesAsAnswers ?? false,
     hiddenMessages: hide.flatMap((one) => (typeof one === 'string' || 'labels' in one ? [] : one)),
     paleMessages: hide.flatMap((one) =>
       typeof one !== 'string' && 'labels' in one ? one.labels : [],

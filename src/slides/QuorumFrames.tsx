@@ -1,0 +1,65 @@
+import type { ReactElement, ReactNode } from 'react';
+import { formatServers } from '../paxos/ruleText';
+import type { Address } from '../sim/address';
+import { createToPixels } from '../ui/diagrams/timeline/LabelText';
+import { getArrowLook } from '../ui/diagrams/timeline/model';
+import type { TimelineDrawing } from '../ui/diagrams/timeline/Timeline';
+import './quorumFrames.css';
+
+interface QuorumFramesProps {
+  readonly quorums: readonly (readonly Address[])[];
+  readonly drawing: TimelineDrawing;
+}
+
+/** In em: around the arrows, and from a frame to the middle of its word. */
+const PADDING = 0.3;
+const WORD_OFFSET = 0.65;
+const WORD_WIDTH = 4.6;
+
+/** Frames the arrows among each quorum's servers, up to the one that the slide points at. */
+export function QuorumFrames({ quorums, drawing }: QuorumFramesProps): ReactElement {
+  const { layout, labels, fontSize, nameWidth } = drawing;
+  const px = createToPixels(fontSize);
+
+  function renderFrame(servers: readonly Address[]): ReactNode {
+    const within = layout.arrows.filter(
+      ({ arrow }) => servers.includes(arrow.from) && servers.includes(arrow.to),
+    );
+    const pointed = within.findLast(({ arrow }) => arrow.focus === 'pointed');
+    const [first] = within;
+    const last = pointed ?? within.at(-1);
+    if (!first || !last) return null;
+    const label = labels.find(({ request }) => request.arrow?.id === last.arrow.id)?.box;
+    const labelEnd = label && !label.isAtEnd ? label.x + label.width : 0;
+    const ys = servers.map(layout.lanes.yOf);
+    const left = nameWidth + first.x1 - PADDING;
+    const right = nameWidth + Math.max(last.x2, labelEnd) + PADDING;
+    const top = Math.min(...ys) - PADDING;
+    const bottom = Math.max(...ys) + PADDING;
+    const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);
+    const name = `Majority of ${formatServers(servers)}`;
+    return (
+      <g key={name} data-look={getArrowLook(first.arrow)} {...{ role: 'img', 'aria-label': name }}>
+        <rect
+          x={px(left)}
+          y={px(top)}
+          width={px(right - left)}
+          height={px(bottom - top)}
+          rx={px(0.5)}
+        />
+        <text
+          x={px(left + Math.max(right - left, WORD_WIDTH) / 2)}
+          y={px(hasLastLane ? bottom + WORD_OFFSET : top - WORD_OFFSET)}
+        >
+          majority
+        </text>
+      </g>
+    );
+  }
+
+  return (
+    <svg className="quorum-frames" role="presentation" fontSize={fontSize}>
+      {quorums.map(renderFrame)}
+    </svg>
+  );
+}

@@ -1,0 +1,24 @@
+import { omitParts } from '../ui/diagrams/timeline/labelRequests';
+import type { TimelineArrow, TimelineModel, TimelineNote } from '../ui/diagrams/timeline/model';
+
+/**
+ * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its
+ * arrow. It gives up what the picture says elsewhere.
+ * @param comparesChoices two stars name their values, and are the point of the slide
+ */
+export function shortenForPhone(model: TimelineModel, comparesChoices: boolean): TimelineModel {
+  const stars = comparesChoices ? model.notes.filter(({ kinds }) => kinds.includes('chosen')) : [];
+
+  function shorten(arrow: TimelineArrow): TimelineArrow {
+    const { lines, sent, end, category, reportsVotes } = arrow;
+    const endsAtStar = stars.some(({ at }) => at.step === end.step);
+    if (endsAtStar) return { ...arrow, lines: lines.slice(0, 1) };
+    const request = model.arrows.find((one) => one.end.step === sent.step);
+    const omitsBallot = category === 'promise' && (reportsVotes || request?.focus === 'pointed');
+    return omitsBallot ? { ...arrow, lines: omitParts(lines, 'tag') } : arrow;
+  }
+
+  const rank = (note: TimelineNote): TimelineNote =>
+    stars.includes(note) ? { ...note, importance: 'evidence' } : note;
+  return { ...model, arrows: model.arrows.map(shorten), notes: model.notes.map(rank) };
+}
