@@ -14,7 +14,8 @@ export function shortenForPhone(model: TimelineModel, comparesChoices: boolean):
     const endsAtStar = stars.some(({ at }) => at.step === end.step);
     if (endsAtStar) return { ...arrow, lines: lines.slice(0, 1) };
     const request = model.arrows.find((one) => one.end.step === sent.step);
-    const omitsBallot = category === 'promise' && (reportsVotes || request?.focus === 'pointed');
+    const followsRequest = arrow.status === 'pending' && request?.focus === 'pointed';
+    const omitsBallot = category === 'promise' && (reportsVotes || followsRequest);
     return omitsBallot ? { ...arrow, lines: omitParts(lines, 'tag') } : arrow;
   }
 
