@@ -19,6 +19,11 @@ export function findLastSlideOfPlan(scenario: Scenario, slide: number): number {
 
 const hidesPast = ({ hide }: Slide): boolean => hide?.includes('past') ?? false;
 
+function findPlanStart({ slides, slideEventIndexes }: Branch, lastSlide: number): number {
+  const firstSlide = slides.findLastIndex((one, i) => i <= lastSlide && hidesPast(one));
+  return (slideEventIndexes[firstSlide - 1] ?? -1) + 1;
+}
+
 /**
  * What a growing timeline is laid out from: that of its last slide, with room for the labels and
  * headings of the other slides. Null if the script does not reach that slide.
@@ -35,8 +40,7 @@ export function buildSlidePlan(
   const endsRun = lastSlide === slides.length - 1;
   const eventIndex = endsRun ? branch.eventIndex : (slideEventIndexes[lastSlide] ?? 0);
   const snapshot = branch.snapshotAt(eventIndex) as Snapshot;
-  const firstSlide = slides.findLastIndex((one, i) => i <= lastSlide && hidesPast(one));
-  const firstStep = (slideEventIndexes[firstSlide - 1] ?? -1) + 1;
+  const firstStep = findPlanStart(branch, lastSlide);
   const options = {
     ...resolveSlideOptions(scenario, { slide: lastSlide }),
     showsPhases: slides.some(({ draw }) => draw?.includes('phases')),
@@ -62,13 +66,25 @@ export function buildSlidePlan(
 export function buildWhatIfPlan(
   atRest: TimelineSource,
   options: SlideOptions,
+  lastSlide: number,
   leftAtEvent: number,
   isPhone: boolean,
 ): TimelineModel {
   // The messages from before the what-if keep the room that they had on the slides.
   const script = getScriptedRun(atRest.scenario);
   const highlight = script && mergeHighlights(script);
-  return buildSlideTimeline(atRest, leftAtEvent, options, highlight, leftAtEvent, isPhone);
+  // A past that an earlier slide has hidden does not come back.
+  const start = script ? findPlanStart(script, lastSlide) : 0;
+  const firstStep = start > 0 ? Math.min(start, leftAtEvent) : undefined;
+  return buildSlideTimeline(
+    atRest,
+    leftAtEvent,
+    options,
+    highlight,
+    leftAtEvent,
+    isPhone,
+    firstStep,
+  );
 }
 
 /** The last slide's highlight, with the messages that any slide points at. */

@@ -42,7 +42,7 @@ export function useSlidePlan(
     const eventIndex = Math.min(end, forecast.eventIndex);
     const snapshot = forecast.records.snapshotAt(eventIndex) ?? forecast.snapshot;
     const atEnd = { ...forecast, eventIndex, snapshot, scenario, vocabulary };
-    return buildWhatIfPlan(atEnd, options, leftAtEvent, isPhone);
-  }, [forecast, end, scenario, vocabulary, options, leftAtEvent, isPhone]);
+    return buildWhatIfPlan(atEnd, options, lastSlide, leftAtEvent, isPhone);
+  }, [forecast, end, scenario, vocabulary, options, lastSlide, leftAtEvent, isPhone]);
   return scriptPlan ?? whatIfPlan;
 }

@@ -60,7 +60,9 @@ export function describeSlotDrop(
   if (isRetry)
     return phrase`${proposer} tried again with ballot ${winner}, and got ${value} chosen in ${place}.`;
   const wouldStrayToClients = hidesClients || hasBusyClient(snapshot.world);
-  if (getHighestSlot(snapshot) === first && !wouldStrayToClients) return null;
+  // The outcome explains a race by what phase 1 reported.
+  const hasPhase1 = !run.scenario.cluster.broken.includes('skip-phase-1');
+  if (getHighestSlot(snapshot) === first && hasPhase1 && !wouldStrayToClients) return null;
   if (wasChosen) return phrase`${value} was already chosen in ${place}, and that stands.`;
   if (isOtherBallot)
     return phrase`${proposer} got ${value} chosen in ${place}, in ballot ${winner}.`;
