@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../check/recordFacts';
+import { sampleCases } from '../lib/scale.testkit';
 import { SLIDE_CLICKS } from '../page/clicks/clickActions';
 import { formatValue } from '../paxos/ruleText';
 import { COURSE_IDS, loadBundled } from '../scenario/catalogue.testkit';
@@ -95,7 +96,7 @@ test.each([
   expect(getHighestSlot(end.snapshot)).toBe(getHighestSlot(whatIf.slide.snapshot));
 });
 
-for (const id of [...TOUR.scenarios, ...COURSE_IDS])
+for (const id of sampleCases([...TOUR.scenarios, ...COURSE_IDS]))
   test(`every drop in ${id} draws what happens`, { tags: ['slow'] }, () => {
     expect(listProblems(checkEveryDrop(id))).toEqual([]);
   });
