@@ -32,8 +32,10 @@ export function RunControls({
   const canUndo = useSession(({ undoable }) => undoable > 0);
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const isIdle = usePointerIdle();
+  // A new run's caption asks for a request, so its buttons have to show.
+  const isNewRun = useIsNewRun();
   return (
-    <footer className="presentation-controls" data-idle={isIdle}>
+    <footer className="presentation-controls" data-quiet={isIdle && !isNewRun}>
       <h1 className="visually-hidden">{title}</h1>
       <div className="presented-run-tools">
         <PictureSwitch offersCluster />
@@ -99,6 +101,7 @@ function Transport(): ReactElement {
     <>
       <DockButton
         shape="words"
+        data-stays
         title={formatPresentationTooltip('back')}
         isDisabled={isAtStart}
         onPress={back}
@@ -110,6 +113,7 @@ function Transport(): ReactElement {
       </DockButton>
       <DockButton
         shape="words"
+        data-stays
         isPrimary={!isNewRun}
         data-command="next-phase"
         title={isOver ? NOTHING_WILL_CHANGE : undefined}

@@ -2,6 +2,8 @@ import { useEffect, useState } from 'react';
 import { isFocusedByPointer } from '../../ui/focusTracking';
 
 const IDLE_MS = 2500;
+const FADING_BUTTON =
+  ':fullscreen [aria-haspopup], [data-quiet] :is(button, [type="radio"]):not([data-stays])';
 
 /** True until the pointer is used, and again once it has rested for a moment. */
 export function usePointerIdle(): boolean {
@@ -10,11 +12,15 @@ export function usePointerIdle(): boolean {
     let timer: number | undefined;
     function rest(): void {
       setIdle(true);
-      // A menu that closes leaves its button looking as if the keyboard had focused it.
-      const focused = document.querySelector<HTMLElement>(':fullscreen [aria-haspopup]:focus');
+      // A key press or a menu that closes leaves a clicked button looking as if the keyboard had focused it.
+      const focused = document.querySelector<HTMLElement>(`:is(${FADING_BUTTON}):focus`);
       if (isFocusedByPointer(focused)) focused?.blur();
     }
-    function wake(): void {
+    function wake({ type, target }: Event): void {
+      // Clicking through a talk must not bring the other controls back at every step.
+      const isStep =
+        type === 'pointerdown' && target instanceof Element && target.closest('[data-stays]');
+      if (isStep) return;
       setIdle(false);
       window.clearTimeout(timer);
       timer = window.setTimeout(rest, IDLE_MS);
