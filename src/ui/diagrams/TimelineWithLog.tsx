@@ -34,11 +34,14 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     [width, height, em, serverCount, JSON.stringify([lanes, log, room])],
   );
   const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
+  const laneGap = rows.scale.step() * rows.fontSize;
+  const measures = {
+    '--min-rows-height': `${minHeight.toFixed(2)}em`,
+    '--first-lane': `${Math.round(rows.scale.range()[0] * rows.fontSize + laneGap / 2)}px`,
+    '--lane-gap': `${Math.round(laneGap)}px`,
+  };
   return (
-    <div
-      className="timeline-with-log"
-      style={{ '--min-rows-height': `${minHeight.toFixed(2)}em` } as CSSProperties}
-    >
+    <div className="timeline-with-log" style={measures as CSSProperties}>
       <div
         ref={box}
         style={{

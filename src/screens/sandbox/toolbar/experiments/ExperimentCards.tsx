@@ -1,17 +1,14 @@
 import { type ComponentProps, type ReactElement, useId } from 'react';
-import { useSession } from '../../../../page/hooks/useSession';
 import { Menu } from '../../../../ui/Menu';
 import { BugMenuItems } from './BugMenuItems';
 import { useExperiments } from './useExperiments';
 import './experiments.css';
 
-/** The experiments as cards on a new run's empty lanes. */
+/** The experiments as cards between a new run's lanes. */
 export function ExperimentCards(): ReactElement {
   const experiments = useExperiments();
-  // With a leader, a new run already shows its election.
-  const hasEvents = useSession(({ length }) => length > 0);
   return (
-    <div className="experiment-cards" data-above={hasEvents}>
+    <div className="experiment-cards">
       <div>
         {experiments.map(({ title, summary, play }) => (
           <Card key={title} name={title} summary={summary} onClick={play} />
