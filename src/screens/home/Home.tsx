@@ -45,7 +45,8 @@ export function Home(): ReactElement {
             <div className="hero-text">
               <h1>See how Paxos agrees</h1>
               <p>
-                Drop a message or crash a server, and see why the others still agree on one log.
+                Click an arrow to drop a message, or a server’s line to crash it. The logs still
+                agree.
               </p>
             </div>
             <div className="hero-actions">

@@ -16,7 +16,6 @@ import './live.css';
 export function LiveCluster({ run }: LiveProps): ReactElement {
   const [ref, isOnScreen] = useIsOnScreen<HTMLElement>();
   const prefersStill = useMediaQuery('(prefers-reduced-motion: reduce)');
-  const isTouch = useMediaQuery('(hover: none)');
   const [isPaused, setPaused] = useState(prefersStill);
   const isVisible = useIsPageVisible();
   const sentence = useStore(run.session.store, run.getSentence);
@@ -60,10 +59,6 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
           <RunCaption text={sentence} />
         </p>
         <LivePicture run={run} />
-        <p className="live-hint">
-          {isTouch ? 'Tap' : 'Click'} an arrow to drop the message, or a server’s line to crash it
-          there.
-        </p>
         <LiveMachines run={run} />
       </SessionProvider>
     </section>
