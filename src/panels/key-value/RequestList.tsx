@@ -79,7 +79,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
                 text={formatClerkCall(call)}
               />
             </span>{' '}
-            <b>{describeStatus(call)}</b>
+            <b data-client={formatAddress(call.clerk)}>{describeStatus(call)}</b>
           </button>
         </li>
       ))}
