@@ -19,12 +19,12 @@ const WINDOWS = [
 const ROLES = {
   basic: ['Proposer', 'Acceptor', 'Learner'],
   multi: ['Leader', 'Acceptor', 'Learner'],
-  pmmc: ['Replica', 'Leader', 'Scout', 'Commander', 'Acceptor'],
+  pmmc: ['Leader', 'Replica', 'Acceptor'],
 };
 
 /** The texts that are cut short, or that reach out of their role's row. */
 const findClippedTexts = (strip: Locator): Promise<string[]> =>
-  strip.locator('.state-row :is(span, li)').evaluateAll((all) =>
+  strip.locator('.state-row :is(span, li):visible').evaluateAll((all) =>
     all
       .filter((one) => {
         const row = one.closest('.state-row').getBoundingClientRect();
@@ -70,7 +70,7 @@ for (const [protocol, roles] of Object.entries(ROLES))
         expect((await strip.boundingBox()).height).toBeCloseTo(height, 1);
         reasons.push(...(await strip.locator('.state-row-transition:visible').allTextContents()));
       }
-      expect(reasons).toContain('a majority accepted');
+      expect(reasons.join()).toContain('a majority accepted');
       await expect(strip).toContainText(/promised \d\.S\d, accepted a=/);
     }
 
@@ -164,7 +164,7 @@ for (const { width, height, textSize } of [
 
     for (const [role, { reasons, routineReasons }] of Object.entries(ROLE_SUMMARIES))
       for (const reason of Object.values({ ...reasons, ...routineReasons })) {
-        await strip.locator(`[data-role="${role}"] .state-row-head`).evaluate(showReason, reason);
+        await strip.locator(`[data-role="${role}"] .state-row-words`).evaluate(showReason, reason);
         expect(await findClippedTexts(strip)).toEqual([]);
       }
   });

@@ -185,8 +185,8 @@ test('on a laptop the lanes are 65 px apart, and the strip gives way before they
   const user = await openSandbox(page);
   const states = user.panel('State machines').getByRole('listitem');
   for (const [servers, stateCount] of [
-    [3, 9],
-    [4, 9],
+    [3, 10],
+    [4, 10],
     [5, 3],
   ]) {
     await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));

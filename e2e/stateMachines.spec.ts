@@ -177,6 +177,7 @@ test('a tall window has all charts below the diagrams, until they are folded', a
 });
 
 test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const scope = await openWithPut(page, 2, 'sandbox');
   const strip = scope.panel('State machines');
   const acted = new Set<string>();
@@ -185,9 +186,53 @@ test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
     await scope.button('Next phase').click();
     await expect(scope.position).not.toHaveValue(before);
     await expect(strip.locator('.state-row')).toHaveCount(3);
-    const names = await strip.locator('[data-moved] .state-row-name').allTextContents();
+    const names = await strip
+      .locator('.state-row:has(.state-row-transition) .state-row-name')
+      .allTextContents();
     for (const name of names) acted.add(name);
   }
   // The strip stays with the leader's server.
   expect([...acted]).toEqual(expect.arrayContaining(['Replica', 'Leader', 'Commander']));
+});
+
+/** For each role, the state that is drawn above or around the discs of S1, S2 and S3. */
+const readDiscs = (strip: Locator): Promise<string[]> =>
+  strip.locator('.state-row').evaluateAll(async (rows) => {
+    await Promise.allSettled(
+      rows.flatMap((row) => row.getAnimations({ subtree: true })).map(({ finished }) => finished),
+    );
+    return rows.map((row) =>
+      [...row.querySelectorAll('.machine-disc')]
+        .map((disc) => {
+          const { x, width } = disc.getBoundingClientRect();
+          const states = [...row.querySelectorAll('li')];
+          return states.findLast((state) => state.getBoundingClientRect().x < x + width / 2)
+            .textContent;
+        })
+        .join(' '),
+    );
+  });
+
+test('the discs follow a race, and a click on one pins its server', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const strip = scope.panel('State machines');
+  await page.goto('./#view=sandbox');
+  await scope.button('Race two proposers').click();
+  await scope.toEnd();
+  await scope.button('Go to start').click();
+  const seen: string[][] = [];
+  while (seen.at(-1)?.[2] !== 'decided decided decided') {
+    await scope.step();
+    seen.push(await readDiscs(strip));
+  }
+  const proposers = seen.map(([proposer]) => proposer).join();
+  expect(proposers).toMatch(
+    /preparing idle preparing.*preempted idle accepting.*preempted idle decided/,
+  );
+  expect(seen.map(([, acceptor]) => acceptor)).toContain('promised promised promised');
+  expect(seen.at(-1)[1]).toBe('accepted accepted accepted');
+
+  await strip.getByRole('img', { name: 'S2: decided, did not propose' }).click();
+  await scope.button('Go to start').click();
+  await expect(strip.locator('[data-subject="true"]')).toHaveText(['S2', 'S2', 'S2']);
 });

@@ -73,24 +73,24 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 4, labels: [/reject 1.S1 promised 1.S3/], rows: [VOTED_X, /1.S3 promised/, VOTED_Y] },
   { chapter: 4, labels: [/accept 1.S3 a=y/], rows: [VOTED_X, VOTED_Y, VOTED_Y] },
 
-  { chapter: 5, labels: [/request a=x/], machines: /^S1.*Proposer.*Acceptor.*Learner/ },
+  { chapter: 5, labels: [/request a=x/], machines: /Proposer.*S1.*Acceptor.*Learner/ },
   {
     chapter: 5,
     labels: [/prepare 1.S1/, /nothing accepted/],
     rows: all(/promised/),
-    machines: /^S1.*it has a value to propose/,
+    machines: /it has a value to propose.*S1/,
   },
   {
     chapter: 5,
     labels: [/accept 1.S1 a=x/, /★ chosen/],
     rows: all(VOTED_X),
-    machines: /^S1.*a majority promised/,
+    machines: /a majority promised.*S1/,
   },
   {
     chapter: 5,
     labels: [/accepted/, /decided a=x/],
     rows: all(/a=x ✓ decided/),
-    machines: /^S1.*told of the decision/,
+    machines: /told of the decision.*S1/,
   },
   { chapter: 5, labels: [/accept 1.S1 a=x/, /reply/], rows: all(/a=x ✓✓.* x/) },
 
@@ -132,7 +132,7 @@ const FORMER_DRAWN: readonly Drawn[] = [
     rows: [/promised/],
     machines: /it has a value to propose/,
   },
-  { chapter: 2, labels: [/promise/], rows: all(/promised/), machines: /^S1/ },
+  { chapter: 2, labels: [/promise/], rows: all(/promised/), machines: /S1/ },
   {
     chapter: 2,
     labels: [/promise 1.S1/, /accept 1.S1 a=x/],
@@ -143,7 +143,7 @@ const FORMER_DRAWN: readonly Drawn[] = [
     chapter: 2,
     labels: [/★ chosen/],
     rows: [/a=x accepted/, /a=x accepted/, /promised/],
-    machines: /^S1/,
+    machines: /S1/,
   },
   {
     chapter: 2,

@@ -8,6 +8,10 @@ export interface RoleStatecharts<S = unknown> {
   readonly layouts: Readonly<Record<string, StatechartGrid>>;
   /** By role. The machines' strip leaves out a role that has no summary. */
   readonly summaries: Readonly<Record<string, RoleSummary>>;
+  /** The places in the machines' strip, each with the roles that may take it, the preferred first. */
+  readonly stripPlaces: readonly (readonly string[])[];
+  /** A disk keeps these roles' states, so `getRoleStatus` may be given one in place of a server. */
+  readonly durableRoles: readonly string[];
   /** @param taken the transitions that the server's machines for this role have just taken */
   getRoleStatus(
     role: string,
@@ -25,7 +29,7 @@ type TransitionReasons = Readonly<Record<string, string>>;
 
 /** How the machines' strip tells what a role does. */
 export interface RoleSummary {
-  /** The number of states on the usual path, if the others are drawn only while they matter. */
+  /** The number of states on the usual path, if there are others, which are drawn as a detour. */
   readonly usualStateCount?: number;
   readonly reasons: TransitionReasons;
   /** These transitions only keep the books, so they must not hide the others. */
@@ -41,16 +45,10 @@ export interface RoleStatus {
   readonly taken: readonly ObservedTransition[];
 }
 
-/** States are in column 0 or 1. Fractions lie between columns or rows. */
+/** Columns run from 0 to 1. A chart has two rows, so that each loop has room above or below it. */
 export type GridPosition = readonly [column: number, row: number];
 
 export interface StatechartGrid {
   /** In the order in which a row of states lists them: the usual path first. */
   readonly states: Readonly<Record<string, GridPosition>>;
-  /** Arrows that must go around other states. The last corner is above the target state. */
-  readonly detours?: readonly {
-    readonly from: string;
-    readonly to: string;
-    readonly corners: readonly GridPosition[];
-  }[];
 }

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
-import { useTransitionFrame } from '../page/hooks/useTransition';
 import { MachineStrip } from '../panels/state-machines/MachineStrip';
 import type { CurrentBranchReader } from '../session/state/currentBranchReader';
 import type { SessionState } from '../session/state/state';
@@ -14,14 +13,14 @@ import type { SlideDisplay } from './useSlideDisplay';
 export function SlideMachines({ options, seq }: SlideDisplay): ReactNode {
   const records = useSessionPart('record');
   const firstEvent = useSession((state) => findFirstEvent(state, records));
-  const destination = useSession((state) => state.eventIndex);
-  const { phase } = useTransitionFrame();
-  // A machine must not move before the message that moves it has arrived.
-  const lastEvent = phase?.kind === 'arriving' ? phase.from : (phase?.to ?? destination);
+  const lastEvent = useSession((state) => state.eventIndex);
   const server = parseAddress(options.machines ?? 'S1') as Address;
   return (
     <div className="slide-machines" data-hidden={options.machines === null}>
-      <MachineStrip subject={{ server, seq, firstEvent, lastEvent, describedEvent: destination }} />
+      <MachineStrip
+        subject={{ server, seq, firstEvent, lastEvent, describedEvent: lastEvent }}
+        isSingle
+      />
     </div>
   );
 }

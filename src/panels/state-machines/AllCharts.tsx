@@ -1,13 +1,14 @@
 import { ChevronsDown } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useSubject } from '../../page/hooks/useSubject';
 import { formatRole } from '../inspector/roles/statechartLabels';
-import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { LiveChart } from './LiveChart';
 import { MachinesTitle } from './MachinesTitle';
-import { MAX_ROOMY_ROLES } from './stripRow';
 import { useChartRoles } from './useChartRoles';
+import { usePinnableSubject } from './usePinnableSubject';
 import { useShowRole } from './useShowRole';
+
+/** More charts than this need smaller text, and two lines for a sentence. */
+const MAX_ROOMY_ROLES = 3;
 
 interface AllChartsProps {
   /** Otherwise a server with many roles shows those that act, as in the strip. */
@@ -15,18 +16,17 @@ interface AllChartsProps {
   onFold(): void;
 }
 
-/** A server's statecharts side by side, in the strip's place. */
+/** The roles' statecharts side by side, in the strip's place. */
 export function AllCharts({ hasRoomForAll, onFold }: AllChartsProps): ReactElement {
-  const subject = useSubject();
-  const { server, seq } = subject;
+  const { subject, onPick } = usePinnableSubject();
+  const { server } = subject;
   const roles = useChartRoles(subject, hasRoomForAll);
-  const getVariables = useRoleVariables(subject, subject.lastEvent);
   const showRole = useShowRole();
   return (
     <section className="machine-strip all-charts" aria-label="State machines">
       <div className="all-charts-title">
         <p className="machine-strip-server">
-          <MachinesTitle server={server} seq={seq} />
+          <MachinesTitle subject={subject} />
         </p>
         <button type="button" className="button button-plain machines-fold" onClick={onFold}>
           Fold <ChevronsDown size={16} aria-hidden="true" />
@@ -36,7 +36,7 @@ export function AllCharts({ hasRoomForAll, onFold }: AllChartsProps): ReactEleme
         {roles.map((view) => {
           const { role } = view.machine.chart;
           return (
-            <LiveChart key={role} view={view} variables={getVariables(role)}>
+            <LiveChart key={role} view={view} shape="low" subject={subject} onPick={onPick}>
               <button
                 type="button"
                 className="button button-link"

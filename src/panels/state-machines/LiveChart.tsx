@@ -1,33 +1,39 @@
 import type { ReactElement, ReactNode } from 'react';
+import { formatAddress } from '../../sim/address';
 import { Statechart } from '../inspector/roles/Statechart';
-import { formatTakenTransition } from '../inspector/roles/statechartLabels';
+import type { ChartShape } from '../inspector/roles/statechartLayout';
 import { useChartText } from '../inspector/roles/useChartText';
+import type { DiscOptions } from '../inspector/roles/useDiscs';
+import { useRoleVariables } from '../inspector/roles/useRoleVariables';
+import { describeMove } from './machineWords';
 import type { ChartRole } from './useChartRoles';
 import './liveChart.css';
 
-interface LiveChartProps {
+interface LiveChartProps extends DiscOptions {
   readonly view: ChartRole;
-  /** The present values of the role's variables. */
-  readonly variables: string | null;
+  readonly shape: ChartShape;
   /** The heading. */
   readonly children: ReactNode;
 }
 
-/** A role's statechart beside the run, under its variables and the reason for its last transition. */
-export function LiveChart({ view, variables, children }: LiveChartProps): ReactElement {
+/** A role's statechart beside the run, under a sentence on its last transition. */
+export function LiveChart({ children, ...chart }: LiveChartProps): ReactElement {
+  const { view, subject } = chart;
+  const { role } = view.machine.chart;
   const text = useChartText();
-  const note = (view.state !== null && variables) || view.note;
+  const getVariables = useRoleVariables(subject, subject.lastEvent);
+  // What an acceptor holds says more than an earlier transition does.
+  const isRestingAcceptor =
+    role === 'acceptor' && view.state !== null && (view.isEarlier || !view.main);
+  const variables = isRestingAcceptor && getVariables(role);
+  const sentence = variables
+    ? `${formatAddress(subject.server)} ${variables}.`
+    : text(describeMove(view, subject.server));
   return (
-    <div className="live-chart" data-role={view.machine.chart.role} data-earlier={view.isEarlier}>
+    <div className="live-chart" data-role={role} data-earlier={view.isEarlier}>
       <div className="live-chart-head">{children}</div>
-      <div className="live-chart-lines">
-        {note && <p title={note}>{note}</p>}
-        {view.reason && <p className="live-chart-reason">{text(view.reason.text)}</p>}
-        {view.main && (
-          <p className="live-chart-transition">{text(formatTakenTransition(view.main))}</p>
-        )}
-      </div>
-      <Statechart view={view} />
+      <p className="live-chart-sentence">{sentence}</p>
+      <Statechart {...chart} />
     </div>
   );
 }

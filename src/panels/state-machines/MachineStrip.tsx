@@ -4,14 +4,14 @@ import type { StripSubject } from '../../session/views/subject';
 import { type Address, formatAddress } from '../../sim/address';
 import { memoByValue } from '../../ui/memoByValue';
 import { StripRoles, StripSlot } from './StripRoles';
-import { useStripRoles } from './useStripRoles';
+import { useArrivedSubject } from './useArrivedSubject';
 
 const loadStatechartDialog = () => import('./StatechartDialog');
 
 interface MachineStripProps {
   readonly subject: StripSubject;
-  /** What the acceptor has promised and accepted. A lesson leaves it out, since it may ask for it. */
-  readonly acceptorNote?: string | null;
+  /** A slide shows only the server that it names. */
+  readonly isSingle?: boolean;
 }
 
 /** An open statechart stays with its server while the strip goes on to another. */
@@ -20,33 +20,36 @@ interface OpenChart {
   readonly role: string;
 }
 
-/** One server's state machines side by side, each with the transition just taken and its reason. */
+/** The roles' state machines side by side, each with the transition just taken and its reason. */
 export const MachineStrip = memoByValue(function MachineStrip({
-  subject,
-  acceptorNote,
+  subject: destination,
+  isSingle = false,
 }: MachineStripProps): ReactElement {
-  const { server, seq } = subject;
-  const roles = useStripRoles(subject);
+  const subject = useArrivedSubject(destination);
+  const { server } = subject;
   const [openChart, setOpenChart] = useState<OpenChart | null>(null);
   const closeChart = (): void => setOpenChart(null);
   const code = useDownload(openChart && loadStatechartDialog, closeChart);
   return (
-    <section className="machine-strip" aria-label="State machines">
+    <section
+      className="machine-strip"
+      aria-label="State machines"
+      data-brief={false}
+      data-single={isSingle}
+    >
       <StripRoles
-        roles={roles}
-        acceptorNote={acceptorNote}
+        subject={subject}
+        isSingle={isSingle}
         onOpen={(role) => setOpenChart({ server, role })}
       >
-        <span>
-          <b>{formatAddress(server)}</b>
-          <span className="machine-strip-title">’s state machines</span>
-        </span>{' '}
-        <StripSlot seq={seq} />
+        <b>{isSingle ? `${formatAddress(server)}’s state machines` : 'State machines'}</b>{' '}
+        <StripSlot subject={subject} isSingle={isSingle} />
       </StripRoles>
       {openChart && code && (
         <code.StatechartDialog
           subject={{ ...subject, server: openChart.server }}
           role={openChart.role}
+          isSingle={isSingle}
           onClose={closeChart}
         />
       )}

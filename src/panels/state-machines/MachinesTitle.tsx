@@ -3,22 +3,19 @@ import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { usePickServer } from '../../page/hooks/usePickServer';
 import { useSession } from '../../page/hooks/useSession';
-import type { ServerSlot } from '../../session/views/inspector';
-import { getPickedServer } from '../../session/views/subject';
+import { getPickedServer, type StripSubject } from '../../session/views/subject';
 import { type Address, formatAddress } from '../../sim/address';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { memoByValue } from '../../ui/memoByValue';
 import { StripSlot } from './StripRoles';
 
-/** Says whose machines the sandbox shows, with a menu to pick another server. */
-export function MachinesTitle({ server, seq }: ServerSlot): ReactElement {
+/** Says whose transitions the sandbox shows, with a menu to pick another server. */
+export function MachinesTitle({ subject }: { readonly subject: StripSubject }): ReactElement {
   const isPicked = useSession(getPickedServer) !== null;
   return (
     <>
       <b className="machine-strip-name">State machines</b>{' '}
-      <span className="machine-strip-subject">
-        <ServerMenu server={server} isPicked={isPicked} /> <StripSlot seq={seq} />
-      </span>
+      <ServerMenu server={subject.server} isPicked={isPicked} /> <StripSlot subject={subject} />
     </>
   );
 }
@@ -42,7 +39,7 @@ const ServerMenu = memoByValue(function ServerMenu({ server, isPicked }: ServerM
           type="button"
           className="button button-link machine-strip-menu"
           aria-label={`Machines of ${name}`}
-          title="Choose whose machines are shown"
+          title="Choose whose transitions are shown"
         >
           {name} <ChevronDown size={14} aria-hidden="true" />
         </button>

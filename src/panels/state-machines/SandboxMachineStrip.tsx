@@ -1,18 +1,12 @@
 import { ChevronsUp } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useSession } from '../../page/hooks/useSession';
-import { useSubject } from '../../page/hooks/useSubject';
-import { noteIdleProposer } from '../../session/views/stripRoles';
 import { MachinesTitle } from './MachinesTitle';
 import { StripRoles } from './StripRoles';
-import { keepActingRoles } from './stripRow';
-import { useAcceptorNote } from './useAcceptorNote';
+import { usePinnableSubject } from './usePinnableSubject';
 import type { ServerRoleChoice } from './useShowRole';
-import { useStripRoles } from './useStripRoles';
-import './sandboxMachineStrip.css';
 
 interface SandboxMachineStripProps {
-  /** Each role shows only its current state, on one line. */
+  /** Each role shows only its occupied states, on one line. */
   readonly isBrief: boolean;
   /** The role whose chart is open beside the picture. */
   readonly openRole: ServerRoleChoice | null;
@@ -21,26 +15,25 @@ interface SandboxMachineStripProps {
   readonly onUnfold: (() => void) | null;
 }
 
-/** The states of a server's machines, in one row. A click on a role opens its chart. */
+/** The servers on their machines, in one row. A click on a role opens its chart. */
 export function SandboxMachineStrip({
   isBrief,
   openRole,
   onOpen,
   onUnfold,
 }: SandboxMachineStripProps): ReactElement {
-  const subject = useSubject();
-  const { server, seq } = subject;
-  const snapshot = useSession((state) => state.snapshot);
-  const roles = keepActingRoles(useStripRoles(subject)).map((role) =>
-    noteIdleProposer(role, snapshot, subject),
-  );
-  const acceptorNote = useAcceptorNote(subject);
-
+  const { subject, onPick } = usePinnableSubject();
+  const { server } = subject;
   return (
-    <section className="machine-strip" aria-label="State machines" data-brief={isBrief}>
+    <section
+      className="machine-strip"
+      aria-label="State machines"
+      data-brief={isBrief}
+      data-single={false}
+    >
       <StripRoles
-        roles={roles}
-        acceptorNote={acceptorNote}
+        subject={subject}
+        onPick={onPick}
         openRole={openRole?.server === server ? openRole.role : null}
         tool={
           onUnfold && (
@@ -51,7 +44,7 @@ export function SandboxMachineStrip({
         }
         onOpen={(role) => onOpen({ server, role })}
       >
-        <MachinesTitle server={server} seq={seq} />
+        <MachinesTitle subject={subject} />
       </StripRoles>
     </section>
   );

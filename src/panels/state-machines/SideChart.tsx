@@ -1,12 +1,11 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useSubject } from '../../page/hooks/useSubject';
 import { formatAddress } from '../../sim/address';
 import { POPUP } from '../../ui/popups';
 import { useWindowKeys } from '../../ui/useWindowKeys';
-import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { LiveChart } from './LiveChart';
 import { useChartRoles } from './useChartRoles';
+import { usePinnableSubject } from './usePinnableSubject';
 import type { ServerRoleChoice } from './useShowRole';
 import { useShowRole } from './useShowRole';
 
@@ -20,9 +19,9 @@ const bringIntoView = (element: HTMLElement | null): void =>
 
 /** One role's statechart in the panel's place. */
 export function SideChart({ server, role, onClose }: SideChartProps): ReactNode {
-  const subject = { ...useSubject(), server };
+  const { subject: followed, onPick } = usePinnableSubject();
+  const subject = { ...followed, server };
   const view = useChartRoles(subject).find(({ machine }) => machine.chart.role === role);
-  const variables = useRoleVariables(subject, subject.lastEvent)(role);
   const showRole = useShowRole();
 
   function closeOnEscape(event: KeyboardEvent): void {
@@ -36,7 +35,7 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
   const name = `${formatAddress(server)}’s ${role}`;
   return (
     <section ref={bringIntoView} className="side-chart" aria-label={name}>
-      <LiveChart view={view} variables={variables}>
+      <LiveChart view={view} shape="narrow" subject={subject} onPick={onPick}>
         <b>{name}</b>
         <button
           type="button"

@@ -12,11 +12,17 @@ import './statechartDialog.css';
 interface StatechartDialogProps {
   readonly subject: StripSubject;
   readonly role: string;
+  readonly isSingle: boolean;
   onClose(): void;
 }
 
 /** The full statechart of one role in the strip. */
-export function StatechartDialog({ subject, role, onClose }: StatechartDialogProps): ReactNode {
+export function StatechartDialog({
+  subject,
+  role,
+  isSingle,
+  onClose,
+}: StatechartDialogProps): ReactNode {
   const view = useStripRoles(subject).find(({ machine }) => machine.chart.role === role);
   const { position } = useProtocolTerms();
   const { hasLeader } = useProtocolTraits();
@@ -27,7 +33,7 @@ export function StatechartDialog({ subject, role, onClose }: StatechartDialogPro
   // The portal keeps the styles of the strip and the slide away from the dialog.
   return createPortal(
     <Dialog title={title} className="pseudocode-dialog statechart-dialog" onClose={onClose}>
-      <RoleChart view={view} variables={variables} />
+      <RoleChart view={view} variables={variables} subject={subject} isSingle={isSingle} />
     </Dialog>,
     document.body,
   );

@@ -1,17 +1,21 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react';
-import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
+import { getRoleDiscs, listForgetters } from '../../session/views/roleDiscs';
 import type { StripRole } from '../../session/views/stripRoles';
-import { StateRow } from '../inspector/roles/StateRow';
-import { formatRole } from '../inspector/roles/statechartLabels';
-import { estimateRowWidth, MAX_ROOMY_ROLES, trimToUsualPath } from './stripRow';
+import { formatAddress } from '../../sim/address';
+import { formatMove, formatRole, formatTransition } from '../inspector/roles/statechartLabels';
+import { useChartText } from '../inspector/roles/useChartText';
+import { type DiscOptions, useSubjectSnapshot } from '../inspector/roles/useDiscs';
+import { useRoleVariables } from '../inspector/roles/useRoleVariables';
+import { layoutRow } from './layoutRow';
+import { describeAbsentees } from './machineWords';
+import { StateRow } from './StateRow';
+import { fillStripPlaces } from './stripPlaces';
+import { useStripRoles } from './useStripRoles';
 import './machineStrip.css';
 
-interface StripRolesProps {
-  readonly roles: readonly StripRole[];
-  /** What the acceptor has promised and accepted. */
-  readonly acceptorNote?: string | null | undefined;
-  /** Says whose roles they are. */
+interface StripRolesProps extends DiscOptions {
+  /** The strip's title. */
   readonly children: ReactNode;
   /** The role whose chart is open beside the run; undefined where charts open as a dialog. */
   readonly openRole?: string | null | undefined;
@@ -20,31 +24,61 @@ interface StripRolesProps {
   onOpen(role: string): void;
 }
 
-/** The contents of a strip: each role's states, with the transition just taken and its reason. */
+/** The contents of a strip: each role's machine, under its name and the reason for its last transition. */
 export function StripRoles(props: StripRolesProps): ReactElement {
-  const { roles, acceptorNote, children, openRole, tool, onOpen } = props;
+  const { children, openRole, tool, onOpen, ...discOptions } = props;
+  const { subject, isSingle = false } = discOptions;
+  const text = useChartText();
+  const snapshot = useSubjectSnapshot(subject);
+  const places = fillStripPlaces(useStripRoles(subject), snapshot, subject);
+  const getVariables = useRoleVariables(subject, subject.lastEvent);
+  const name = formatAddress(subject.server);
+  const options = { discCount: isSingle ? 1 : snapshot.world.nodes.length, hidesDetour: isSingle };
+  const getWidth = (role: StripRole): number =>
+    layoutRow({ ...role, main: null }, [], subject.server, options).width;
+
+  function getNote(view: StripRole, isFirst: boolean): string | null {
+    // A lesson may ask what the acceptor holds.
+    if (isSingle) return isFirst || view.state !== null ? view.note : null;
+    if (isFirst) return describeAbsentees(getRoleDiscs(snapshot, view, subject), snapshot);
+    if (view.state === null) return null;
+    const variables = view.machine.chart.role === 'acceptor' && getVariables('acceptor');
+    return variables ? `${name} ${variables}` : view.note;
+  }
+
   return (
-    <div className="machine-strip-roles" data-crowded={roles.length > MAX_ROOMY_ROLES}>
+    <div className="machine-strip-roles">
       <p className="machine-strip-server">{children}</p>
-      {roles.map((view) => {
-        const { role } = view.machine.chart;
-        const size = { '--width': estimateRowWidth(view) } as CSSProperties;
-        const hasVariables = role === 'acceptor' && acceptorNote !== undefined;
-        const note = (hasVariables && view.state !== null && acceptorNote) || view.note;
+      {places.map(({ shown: view, candidates }, index) => {
+        const { machine, main, reason } = view;
+        const { role } = machine.chart;
+        const note = getNote(view, index === 0);
+        const size = { '--width': Math.max(...candidates.map(getWidth)) } as CSSProperties;
         return (
-          <div
-            key={role}
-            className="machine-strip-role"
-            data-has-variables={hasVariables || undefined}
-            style={size}
-          >
-            <StateRow
-              view={{ ...trimToUsualPath(view), note }}
-              label={formatRole(role)}
-              reason={view.reason?.text ?? null}
-              isOpen={openRole === undefined ? undefined : openRole === role}
-              onOpen={() => onOpen(role)}
-            />
+          <div key={role} className="state-row" data-role={role} style={size}>
+            <p className="state-row-head">
+              <button
+                type="button"
+                className="state-row-name"
+                title="Show its statechart"
+                aria-expanded={openRole === undefined ? undefined : openRole === role}
+                onClick={() => onOpen(role)}
+              >
+                {formatRole(role)}
+              </button>
+              <span className="state-row-words">
+                {main && reason && (
+                  <span
+                    className="state-row-transition"
+                    title={text(`${formatMove(main)}: ${formatTransition(main, machine.used)}`)}
+                  >
+                    {text(isSingle ? reason.text : `${name}: ${reason.text}`)}
+                  </span>
+                )}
+                {note && <span className="state-row-note">{note}</span>}
+              </span>
+            </p>
+            <StateRow view={view} options={options} {...discOptions} />
           </div>
         );
       })}
@@ -53,11 +87,26 @@ export function StripRoles(props: StripRolesProps): ReactElement {
   );
 }
 
-/** Names the slot, where each has machines of its own and there are several. */
-export function StripSlot({ seq }: { readonly seq: number }): ReactNode {
+/** Names the slot, where each has machines of its own and there are several, and says who has forgotten it. */
+export function StripSlot({ subject, isSingle }: DiscOptions): ReactNode {
   const { position } = useProtocolTerms();
   const { hasLeader } = useProtocolTraits();
-  const hasSeveralSlots = useSession(({ snapshot }) => snapshot.facts.instances.size > 1);
-  const namesSlot = !hasLeader && hasSeveralSlots;
-  return namesSlot && <span className="machine-strip-slot">{`${position} ${seq}`}</span>;
+  const snapshot = useSubjectSnapshot(subject);
+  const forgetters = isSingle ? [] : listForgetters(snapshot, subject.seq);
+  const isForgotten = forgetters.length > 0;
+  const namesSlot = !hasLeader && (isForgotten || snapshot.facts.instances.size > 1);
+  if (!namesSlot) return null;
+  const isEverywhere = forgetters.length === snapshot.world.nodes.length;
+  const names =
+    forgetters.length > 2 ? forgetters.length : forgetters.map(formatAddress).join(', ');
+  return (
+    <>
+      <span className="machine-strip-slot">{`${position} ${subject.seq}`}</span>{' '}
+      {isForgotten && (
+        <span className="machine-strip-slot">
+          {isEverywhere ? 'is forgotten' : `${names} forgot it`}
+        </span>
+      )}
+    </>
+  );
 }

@@ -1,8 +1,8 @@
 import { useSession } from '../../page/hooks/useSession';
 import type { StripRole } from '../../session/views/stripRoles';
-import { noteIdleProposer } from '../../session/views/stripRoles';
 import type { StripSubject } from '../../session/views/subject';
-import { keepActingRoles } from './stripRow';
+import { useSubjectSnapshot } from '../inspector/roles/useDiscs';
+import { fillStripPlaces } from './stripPlaces';
 import { useStripRoles } from './useStripRoles';
 
 export interface ChartRole extends StripRole {
@@ -17,12 +17,14 @@ export interface ChartRole extends StripRole {
 export function useChartRoles(subject: StripSubject, hasRoomForAll = true): readonly ChartRole[] {
   // Looking further back repeats many events, which would slow a playing run down.
   const isPlaying = useSession((state) => state.playing);
-  const snapshot = useSession((state) => state.snapshot);
+  const snapshot = useSubjectSnapshot(subject);
   const all = useStripRoles(subject);
-  const current = hasRoomForAll ? all : keepActingRoles(all);
+  const current = hasRoomForAll
+    ? all
+    : fillStripPlaces(all, snapshot, subject).map(({ shown }) => shown);
   const earlier = useStripRoles(isPlaying ? null : { ...subject, firstEvent: 1 });
   return current.map((role) => {
     const last = role.main ? undefined : earlier.find(({ machine }) => machine === role.machine);
-    return { ...noteIdleProposer(last ?? role, snapshot, subject), isEarlier: last !== undefined };
+    return { ...(last ?? role), isEarlier: last !== undefined };
   });
 }

@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
 import { MachineStrip } from '../../panels/state-machines/MachineStrip';
-import { useAcceptorNote } from '../../panels/state-machines/useAcceptorNote';
 import { useCaptionSubject } from '../../panels/state-machines/useCaptionSubject';
 
 type MachinesProps = Pick<PresentationContext, 'ui'>;
@@ -15,7 +14,7 @@ export function PresentedMachines({ ui }: MachinesProps): ReactNode {
 
 function CaptionMachines(): ReactNode {
   const subject = useCaptionSubject();
-  return <MachineStrip subject={subject} acceptorNote={useAcceptorNote(subject)} />;
+  return <MachineStrip subject={subject} />;
 }
 
 export function MachinesToggle({ ui }: MachinesProps): ReactNode {
@@ -25,7 +24,7 @@ export function MachinesToggle({ ui }: MachinesProps): ReactNode {
       type="button"
       className="button button-plain"
       aria-pressed={showsMachines}
-      title="Show the state machines of the server that acts"
+      title="Show the servers’ state machines"
       onClick={() => ui.setState({ showsMachines: !showsMachines })}
     >
       Machines

@@ -112,7 +112,7 @@ describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
         const subject = { ...stop.subject, server, firstEvent: 1 };
         const views = getRoleViews(subject, { run, records, eventIndex: subject.lastEvent });
         for (const [index, role] of getStripRoles(subject, records).entries()) {
-          const hasFinished = views[index].note === 'none running';
+          const hasFinished = views[index].note?.startsWith('none');
           if (hasFinished) expect(role.state).not.toBe('waiting');
           else expect(role.state).toBe(views[index].state);
           if (role.main) expect(role.main.to).toBe(role.state);

@@ -1,8 +1,6 @@
 import { getRoleStatecharts } from '../../cluster/statecharts';
 import type { RoleSummary } from '../../protocols/roleStatecharts';
-import type { Snapshot } from '../../scenario/run';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
-import { hasOnlyLearned } from './actingRoles';
 import { getRoleViews, type RoleView } from './roleViews';
 import type { StatechartTransition } from './statecharts';
 import type { StripSubject } from './subject';
@@ -91,16 +89,4 @@ function dropOutdated(history: readonly StripRole[], current: StripRole): readon
     const latest = isOneOfSeveral ? history.find((other) => other.note === note) : current;
     return main !== null && state === latest?.state;
   });
-}
-
-/** Every server's proposer ends in the state "decided", which could be read as its own success. */
-export function noteIdleProposer(
-  role: StripRole,
-  snapshot: Snapshot,
-  subject: StripSubject,
-): StripRole {
-  const isDecidedProposer = role.machine.chart.role === 'proposer' && role.state === 'decided';
-  return isDecidedProposer && hasOnlyLearned(snapshot, subject)
-    ? { ...role, note: 'did not propose' }
-    : role;
 }

@@ -2,7 +2,6 @@ import type { Box } from '../../../lib/geometry';
 import { boxToSvg, parsePx } from './boxToSvg';
 import { copySvgElement, getFontAttributes } from './copySvgElement';
 import { getPaintAttributes, parsePaint } from './paint';
-import { getPolygonPoints } from './polygonPoints';
 import type { StripePatterns } from './stripePatterns';
 import { createSvgNode, type SvgNode } from './svgNode';
 import { getRenderedTextLines, type TextClip } from './textLines';
@@ -42,12 +41,7 @@ export function htmlToSvg(
   const inside = getChildrenInPaintOrder(element).flatMap((node) =>
     convertNode(node, element, context, within),
   );
-  const all = [
-    ...own,
-    ...convertPseudoElement(element, '::before', box, context),
-    ...inside,
-    ...convertPseudoElement(element, '::after', box, context),
-  ];
+  const all = [...own, ...inside, ...convertPseudoElement(element, box, context)];
   const opacity = Number(style.opacity || 1);
   return opacity === 1 || all.length === 0 ? all : [createSvgNode('g', { opacity }, all)];
 }
@@ -113,14 +107,13 @@ function getClipInside(style: CSSStyleDeclaration, box: DOMRect, limit: TextClip
   return { right, bottom, hasEllipsis: isClamped || style.textOverflow === 'ellipsis' };
 }
 
-/** Handles lines drawn with an empty, absolutely positioned `::after`, and polygons in either place. */
+/** Handles lines drawn with an empty, absolutely positioned `::after`. */
 function convertPseudoElement(
   element: Element,
-  pseudo: '::before' | '::after',
   box: DOMRect,
   context: HtmlToSvgContext,
 ): SvgNode[] {
-  const style = getComputedStyle(element, pseudo);
+  const style = getComputedStyle(element, '::after');
   const isShape = style.content === '""' && style.position === 'absolute';
   if (!isShape || style.display === 'none') return [];
   const place = {
@@ -129,12 +122,7 @@ function convertPseudoElement(
     width: parsePx(style.width),
     height: parsePx(style.height),
   };
-  if (style.clipPath.startsWith('polygon(')) {
-    const points = getPolygonPoints(style.clipPath, place);
-    const fill = getPaintAttributes('fill', parsePaint(style.backgroundColor));
-    return [createSvgNode('polygon', { points, opacity: style.opacity, ...fill })];
-  }
-  return pseudo === '::after' ? boxToSvg(style, place, context.patterns) : [];
+  return boxToSvg(style, place, context.patterns);
 }
 
 const toBox = ({ left, top, width, height }: DOMRect, { area }: HtmlToSvgContext): Box => ({

@@ -2,17 +2,18 @@ import { type ReactElement, useState } from 'react';
 import type { RoleView } from '../../../session/views/roleViews';
 import { Statechart } from './Statechart';
 import { TransitionList } from './TransitionList';
+import type { DiscOptions } from './useDiscs';
 import './pseudocode.css';
 import './roleChart.css';
 
-interface RoleChartProps {
+interface RoleChartProps extends DiscOptions {
   readonly view: RoleView;
   /** The present values of the role's variables. */
   readonly variables: string | null;
 }
 
 /** Lists the transitions of the state that the user chose, or else those that the event chose from. */
-export function RoleChart({ view, variables }: RoleChartProps): ReactElement {
+export function RoleChart({ view, variables, ...discOptions }: RoleChartProps): ReactElement {
   const [picked, setPicked] = useState<{ state: string; at: string } | null>(null);
   const at = `${view.state} ${view.main?.id}`;
   const listed =
@@ -24,6 +25,8 @@ export function RoleChart({ view, variables }: RoleChartProps): ReactElement {
       {view.note && <p className="role-chart-note muted">{view.note}</p>}
       {variables && <p className="role-chart-note">{`Now: ${variables}`}</p>}
       <Statechart
+        shape="narrow"
+        {...discOptions}
         view={view}
         listing={{ state: listed, onList: (state) => setPicked({ state, at }) }}
       />

@@ -6,11 +6,18 @@ import {
   useMemo,
 } from 'react';
 import type { RoleView } from '../../../session/views/roleViews';
-import { getChartBounds } from './chartBounds';
+import { compareMarks, getDiscMarks } from './discMarks';
 import { LABEL_LINE_HEIGHT, placeEdgeLabels } from './edgeLabels';
+import { placeLoopLabels } from './loopLabels';
 import { formatMachineEvent, formatMove, formatState, formatTransition } from './statechartLabels';
-import { layoutStatechart, STATE_NODE_SIZE, type StatechartEdge } from './statechartLayout';
+import {
+  type ChartShape,
+  layoutStatechart,
+  STATE_NODE_SIZE,
+  type StatechartEdge,
+} from './statechartLayout';
 import { useChartText } from './useChartText';
+import { type DiscOptions, useDiscs } from './useDiscs';
 import './statechart.css';
 
 /** The list of one state's transitions that goes with a chart. A click on a state lists that one. */
@@ -19,19 +26,36 @@ interface StateListing {
   onList(state: string): void;
 }
 
-interface StatechartProps {
+const DISC = { radius: 9.5, ring: 11.3, pitch: 21.5, y: 9, capacity: 4 };
+const NAME_Y = -12;
+
+interface StatechartProps extends DiscOptions {
+  readonly shape: ChartShape;
   readonly view: RoleView;
   readonly listing?: StateListing;
 }
 
-/** A role's state machine, with the current state and the transitions just taken. */
-export function Statechart({ view, listing }: StatechartProps): ReactElement {
+/** A role's state machine, with the servers on its states and the transitions just taken. */
+export function Statechart({
+  view,
+  shape,
+  listing,
+  ...discOptions
+}: StatechartProps): ReactElement {
   const { machine, state, taken } = view;
   const { chart, used } = machine;
   const text = useChartText();
-  const layout = useMemo(() => layoutStatechart(machine), [machine]);
+  const layout = useMemo(() => layoutStatechart(machine, shape), [machine, shape]);
   const labels = useMemo(() => placeEdgeLabels(layout), [layout]);
-  const bounds = useMemo(() => getChartBounds(layout, labels), [layout, labels]);
+  const { discs, machinesKey, getStateProps, getMarkProps } = useDiscs(view, discOptions);
+  const marks = layout.nodes.flatMap((node) =>
+    getDiscMarks(discs, node.state, discOptions.subject.server, DISC.capacity).map((mark) => ({
+      ...mark,
+      x: node.x + mark.offset * DISC.pitch,
+      y: node.y + DISC.y,
+    })),
+  );
+  const isOccupied = (name: string): boolean => discs.some((disc) => disc.state === name);
   const isTaken = ({ transitions }: StatechartEdge): boolean =>
     transitions.some((transition) => taken.includes(transition));
   const isTakenOn = ({ transitions }: StatechartEdge, label: string): boolean =>
@@ -43,8 +67,8 @@ export function Statechart({ view, listing }: StatechartProps): ReactElement {
     // biome-ignore lint/a11y/useSemanticElements: an SVG diagram with buttons in it
     <svg
       className="chart"
-      viewBox={`${bounds.x} ${bounds.y} ${bounds.width} ${bounds.height}`}
-      style={{ '--chart-width': bounds.width } as CSSProperties}
+      viewBox={`0 0 ${layout.width} ${layout.height}`}
+      style={{ '--chart-width': layout.width } as CSSProperties}
       role="group"
       aria-label={text(`Statechart of the ${chart.role}${now}`)}
     >
@@ -73,12 +97,25 @@ export function Statechart({ view, listing }: StatechartProps): ReactElement {
           ))}
         </text>
       ))}
+      {placeLoopLabels(layout, taken).map(({ edge, takenEvent, rest, box }) => (
+        <g key={edge.id}>
+          <title>{text(describe(edge))}</title>
+          <text
+            className="chart-label"
+            data-loop
+            x={box.x + box.width / 2}
+            y={box.y + box.height / 2}
+          >
+            {takenEvent && <tspan data-taken>{text(takenEvent)}</tspan>}
+            <tspan>{text(rest)}</tspan>
+          </text>
+        </g>
+      ))}
       {layout.nodes.map(({ state: name, x, y }) => (
         <g
           key={name}
           className="chart-node"
-          data-present={name === state || undefined}
-          data-moved={(name === state && taken.length > 0) || undefined}
+          {...getStateProps(name)}
           {...(listing && getButtonProps(name, listing))}
         >
           <rect
@@ -86,13 +123,26 @@ export function Statechart({ view, listing }: StatechartProps): ReactElement {
             y={y - STATE_NODE_SIZE.height / 2}
             width={STATE_NODE_SIZE.width}
             height={STATE_NODE_SIZE.height}
-            rx={STATE_NODE_SIZE.height / 2}
+            rx={9}
           />
-          <text x={x} y={y}>
+          <text x={x} y={isOccupied(name) ? y + NAME_Y : y}>
             {text(formatState(name))}
           </text>
         </g>
       ))}
+      <g key={machinesKey}>
+        {marks.sort(compareMarks).map((mark) => (
+          <g
+            key={mark.key}
+            style={{ transform: `translate(${mark.x}px, ${mark.y}px)` }}
+            {...getMarkProps(mark)}
+          >
+            <circle className="chart-ring" r={DISC.ring} />
+            <circle className="chart-disc" r={DISC.radius} />
+            <text>{mark.text}</text>
+          </g>
+        ))}
+      </g>
     </svg>
   );
 }

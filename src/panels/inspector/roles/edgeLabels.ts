@@ -31,11 +31,12 @@ export function placeEdgeLabels(layout: StatechartLayout): readonly EdgeLabel[] 
   function getCost(edge: StatechartEdge, box: Box): number {
     const labels = [...placed.values()].filter((label) => label.edge !== edge);
     const obstacles = [...states, ...labels.map((label) => label.box)];
+    // The first and the last line belong to the labels of the loops.
     const isInside =
       box.x >= 0 &&
-      box.y >= 0 &&
+      box.y > LABEL_LINE_HEIGHT &&
       box.x + box.width <= layout.width &&
-      box.y + box.height <= layout.height;
+      box.y + box.height < layout.height - LABEL_LINE_HEIGHT;
     let cost = COST.overlap * (obstacles.filter((it) => boxesOverlap(it, box)).length + +!isInside);
     for (const gap of LABEL_GAPS)
       cost += COST.nearLabel * labels.filter((it) => boxesOverlap(it.box, box, gap)).length;
@@ -51,7 +52,7 @@ export function placeEdgeLabels(layout: StatechartLayout): readonly EdgeLabel[] 
       const events = edge.transitions.map(({ event }) => event);
       return { edge, lines: [...new Set(events)].map(formatMachineEvent) };
     })
-    .sort((a, b) => getWidth(b.lines) - getWidth(a.lines));
+    .sort((a, b) => getLabelWidth(b.lines) - getLabelWidth(a.lines));
   // Wide labels choose first. Later passes move a label out of the way of those placed after it.
   for (let pass = 0; pass < PASSES; pass++) {
     for (const { edge, lines } of unplaced) {
@@ -74,7 +75,7 @@ function getCandidates(
   hasOpposite: boolean,
 ): readonly { readonly box: Box; readonly rank: number }[] {
   const [a, b] = points as readonly [Point, Point];
-  const width = getWidth(lines);
+  const width = getLabelWidth(lines);
   const height = LABEL_LINE_HEIGHT * lines.length;
   const length = Math.hypot(b.x - a.x, b.y - a.y);
   const normal = { x: (b.y - a.y) / length, y: (a.x - b.x) / length };
@@ -91,7 +92,7 @@ function getCandidates(
   );
 }
 
-const getWidth = (lines: readonly string[]): number =>
+export const getLabelWidth = (lines: readonly string[]): number =>
   FONT_SIZE * Math.max(...lines.map((line) => getTextWidth(line))) + 2 * PADDING;
 
 const DOT = { width: 2, height: 2 };

@@ -74,6 +74,6 @@ export function formatMove({ from, to }: Pick<StatechartTransition, 'from' | 'to
   return from === to ? `stays ${formatState(from)}` : `${formatState(from)} to ${formatState(to)}`;
 }
 
-/** For example, "on promise / count the promise". A loop has no room for a label in the chart. */
+/** For example, "on promise / count the promise". */
 export const formatTakenTransition = (transition: StatechartTransition): string =>
   `on ${formatMachineEvent(transition.event)}${formatActions(transition)}`;

@@ -1,3 +1,4 @@
+import { cross } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import {
   getReachableTransitions,
@@ -5,6 +6,7 @@ import {
   type Statechart,
 } from '../../../session/views/statecharts';
 import { placeEdgeLabels } from './edgeLabels';
+import { placeLoopLabels } from './loopLabels';
 import { layoutStatechart, STATE_NODE_SIZE } from './statechartLayout';
 
 const known = (['basic', 'multi', 'pmmc'] as const).flatMap(getStatecharts);
@@ -23,11 +25,14 @@ describe.each([
   ...known.map((chart) => [`${chart.protocol}, ${chart.role}`, chart] as const),
   ['a stranger', strange] as const,
 ])('the statechart of %s', (_name, chart) => {
-  const layout = layoutStatechart({
-    chart,
-    states: chart.states,
-    used: new Set(chart.transitions),
-  });
+  const layout = layoutStatechart(
+    {
+      chart,
+      states: chart.states,
+      used: new Set(chart.transitions),
+    },
+    'narrow',
+  );
   const { nodes, edges, width, height } = layout;
 
   test('shows every state within bounds and without overlap', () => {
@@ -54,16 +59,15 @@ describe.each([
   test.each(['wait', 'retry', 'backoff', 'pre-vote'] as const)(
     'has and labels just the arrows in use under the policy %s, in bounds and clear of states and labels',
     (preemption) => {
-      for (const edition of [1, 2, 3] as const) {
+      for (const [edition, shape] of cross([1, 2, 3], ['narrow', 'low'])) {
         const used = getReachableTransitions(chart, { preemption, edition });
         const reached = [...new Set([chart.initial, ...[...used].map(({ to }) => to)])];
-        const layout = layoutStatechart({ chart, states: reached, used });
+        const layout = layoutStatechart({ chart, states: reached, used }, shape);
         const { nodes, width, height } = layout;
         expect(new Set(layout.edges.flatMap(({ transitions }) => transitions))).toEqual(used);
-        const labels = placeEdgeLabels(layout);
-        const moves = [...used].filter(({ from, to }) => from !== to);
+        const labels = [...placeEdgeLabels(layout), ...placeLoopLabels(layout, [])];
         expect(new Set(labels.map(({ edge }) => edge.id))).toEqual(
-          new Set(moves.map(({ from, to }) => `${from} ${to}`)),
+          new Set([...used].map(({ from, to }) => `${from} ${to}`)),
         );
         const states = nodes.map(({ x, y }) => ({
           x: x - STATE_NODE_SIZE.width / 2,

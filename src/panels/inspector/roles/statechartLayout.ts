@@ -1,7 +1,7 @@
 import type { Point } from '../../../lib/geometry';
 import type { GridPosition, StatechartGrid } from '../../../protocols/roleStatecharts';
 import type { RoleChart } from '../../../session/views/roleViews';
-import type { Statechart, StatechartTransition } from '../../../session/views/statecharts';
+import type { StatechartTransition } from '../../../session/views/statecharts';
 
 /** `x` and `y` are the state's centre. */
 export interface StatechartNode extends Point {
@@ -28,49 +28,68 @@ export interface StatechartLayout {
   readonly edges: readonly StatechartEdge[];
 }
 
-export const STATE_NODE_SIZE = { width: 88, height: 28 } as const;
+/** A state has its name above its discs. */
+export const STATE_NODE_SIZE = { width: 88, height: 46 } as const;
 
-const WIDTH = 340;
-const LEFT = 64;
-const RIGHT = 264;
-/** Leaves room for labels above the first row and below the last. */
-const TOP = 40;
-const ROW_HEIGHT = 62;
+/** A chart is `narrow` in a panel, and `low` beside others below the diagrams. */
+export type ChartShape = 'narrow' | 'low';
+
+/** From the first column to the last, and from row to row. */
+const SPANS = {
+  narrow: { usual: { x: 230, y: 120 }, large: { x: 280, y: 200 } },
+  low: { usual: { x: 190, y: 112 }, large: { x: 400, y: 126 } },
+};
+/** A chart of one state needs width only for its loop's label. */
+const LONE_STATE_SPAN = 70;
+const MAX_USUAL_ARROWS = 3;
+/** From a state's centre to the chart's edge, with room for a loop and its label. */
+const MARGIN = { x: 46, y: 54 };
+const LOOP_HEIGHT = 13;
 /** Half the distance between two arrows in opposite directions. */
 const PARALLEL_OFFSET = 5;
 
 /** Has only the states and transitions that the run's edition and settings can reach. */
-export function layoutStatechart({ chart, states, used }: RoleChart): StatechartLayout {
-  const nodes = placeStates(states, chart.grid);
+export function layoutStatechart(
+  { chart, states, used }: RoleChart,
+  shape: ChartShape,
+): StatechartLayout {
+  const moves = [...used].filter(({ from, to }) => from !== to);
+  const arrowCount = new Set(moves.map(({ from, to }) => `${from} ${to}`)).size;
+  const span = SPANS[shape][arrowCount > MAX_USUAL_ARROWS ? 'large' : 'usual'];
+  const nodes = placeStates(states, chart.grid, span);
   const pairs = new Map<string, StatechartTransition[]>();
   for (const transition of chart.transitions.filter((one) => used.has(one))) {
     const id = `${transition.from} ${transition.to}`;
     pairs.set(id, [...(pairs.get(id) ?? []), transition]);
   }
-  const edges = [...pairs].map(([id, transitions]) => edgeOf(chart, nodes, id, transitions, pairs));
+  const edges = [...pairs].map(([id, transitions]) => edgeOf(nodes, id, transitions, pairs));
   const lowest = Math.max(...nodes.map(({ y }) => y));
-  return { width: WIDTH, height: lowest + TOP, nodes, edges };
+  const width = nodes.length > 1 ? span.x : LONE_STATE_SPAN;
+  return { width: width + 2 * MARGIN.x, height: lowest + MARGIN.y, nodes, edges };
 }
 
-const toPoint = ([column, row]: GridPosition): Point => ({
-  x: Math.round(LEFT + column * (RIGHT - LEFT)),
-  y: TOP + row * ROW_HEIGHT,
+const toPoint = ([column, row]: GridPosition, span: Point): Point => ({
+  x: Math.round(MARGIN.x + column * span.x),
+  y: Math.round(MARGIN.y + row * span.y),
 });
 
 /** States without a fixed position are placed below the others. */
-function placeStates(states: readonly string[], grid: StatechartGrid): StatechartNode[] {
+function placeStates(
+  states: readonly string[],
+  grid: StatechartGrid,
+  span: Point,
+): StatechartNode[] {
   const places = grid.states;
   const known = states.filter((state) => places[state]);
   const below = 1 + Math.max(-1, ...known.map((state) => places[state]?.[1] ?? 0));
   let unplacedCount = 0;
   return states.map((state) => {
     const position = places[state] ?? [unplacedCount % 2, below + Math.floor(unplacedCount++ / 2)];
-    return { state, ...toPoint(position) };
+    return { state, ...toPoint(position, span) };
   });
 }
 
 function edgeOf(
-  { grid }: Statechart,
   nodes: readonly StatechartNode[],
   id: string,
   transitions: readonly StatechartTransition[],
@@ -81,21 +100,19 @@ function edgeOf(
   const b = nodes.find(({ state }) => state === to) as StatechartNode;
   const shared = { id, from, to, transitions };
   if (a === b) return { ...shared, ...getLoopShape(a) };
-  const detour = grid.detours?.find((one) => one.from === from && one.to === to);
-  if (detour) return { ...shared, ...getRoutedShape(a, b, detour.corners.map(toPoint)) };
   return { ...shared, ...getStraightShape(a, b, pairs.has(`${to} ${from}`) ? PARALLEL_OFFSET : 0) };
 }
 
 type EdgeShape = Pick<StatechartEdge, 'path' | 'tip' | 'points'>;
 
-/** A small loop on the outer side of a state. */
+/** A small loop above a state of the first row, and below any other. Its first point is its summit. */
 function getLoopShape({ x, y }: Point): EdgeShape {
-  const side = x < WIDTH / 2 ? -1 : 1;
-  const edge = x + (side * STATE_NODE_SIZE.width) / 2;
-  const out = edge + side * 20;
-  const path = `M${edge} ${y - 6}C${out} ${y - 14} ${out} ${y + 14} ${edge} ${y + 6}`;
-  const tip = { x: edge, y: y + 6, angle: side < 0 ? -28 : 208 };
-  return { path, tip, points: [{ x: out, y }, tip] };
+  const side = y === MARGIN.y ? -1 : 1;
+  const edge = y + (side * STATE_NODE_SIZE.height) / 2;
+  const out = edge + side * 1.3 * LOOP_HEIGHT;
+  const path = `M${x - 8} ${edge}C${x - 14} ${out} ${x + 14} ${out} ${x + 8} ${edge}`;
+  const tip = { x: x + 8, y: edge, angle: -side * 95 };
+  return { path, tip, points: [{ x, y: edge + side * LOOP_HEIGHT }, tip] };
 }
 
 function getStraightShape(a: Point, b: Point, apart: number): EdgeShape {
@@ -122,28 +139,6 @@ function getBorderPoint(middle: Point, unit: Point, shift: Point): Point {
       : (STATE_NODE_SIZE.height / 2 - Math.sign(unit.y) * shift.y) / Math.abs(unit.y);
   const along = Math.min(alongX, alongY);
   return { x: middle.x + shift.x + unit.x * along, y: middle.y + shift.y + unit.y * along };
-}
-
-/** A line with rounded corners that ends at the top border of the target state. */
-function getRoutedShape(a: Point, b: Point, corners: readonly Point[]): EdgeShape {
-  const start = { x: a.x + STATE_NODE_SIZE.width / 2, y: a.y };
-  const end = { x: corners.at(-1)?.x ?? b.x, y: b.y - STATE_NODE_SIZE.height / 2 };
-  const line = [start, ...corners, end];
-  const turns = corners.map((corner, i) => {
-    const [before, after] = [line[i] as Point, line[i + 2] as Point];
-    const [into, out] = [towards(corner, before), towards(corner, after)];
-    return `L${into.x} ${into.y}Q${corner.x} ${corner.y} ${out.x} ${out.y}`;
-  });
-  const path = `M${start.x} ${start.y}${turns.join('')}L${end.x} ${end.y}`;
-  return { path, tip: { ...end, angle: 90 }, points: line };
-}
-
-const CORNER_RADIUS = 9;
-
-function towards(from: Point, to: Point): Point {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const share = Math.min(CORNER_RADIUS, length / 2) / length;
-  return { x: round(from.x + (to.x - from.x) * share), y: round(from.y + (to.y - from.y) * share) };
 }
 
 const round = (value: number) => Math.round(value * 10) / 10;

@@ -16,28 +16,19 @@ const INSTANCE_MACHINES = {
 export const statecharts: RoleStatecharts<Peer> = {
   machines: { ...INSTANCE_MACHINES, replica: createReplicaRole(REPLICA_RULES).machine },
   summaries: ROLE_SUMMARIES,
+  stripPlaces: [['proposer'], ['acceptor'], ['learner']],
+  durableRoles: ['acceptor', 'learner'],
   layouts: {
     proposer: {
       states: {
-        idle: [0, 0],
-        preparing: [0, 1],
-        accepting: [0, 3.4],
-        decided: [1, 3.4],
+        idle: [0, 1],
+        preparing: [0.15, 0],
+        accepting: [1, 0],
+        decided: [0.5, 1],
         outvoted: [1, 1],
       },
-      detours: [
-        {
-          from: 'idle',
-          to: 'decided',
-          corners: [
-            [1.345, 0],
-            [1.345, 2.7],
-            [1.14, 2.7],
-          ],
-        },
-      ],
     },
-    acceptor: { states: { untouched: [0, 0], promised: [0, 1.4], accepted: [1, 1.4] } },
+    acceptor: { states: { untouched: [0, 0], promised: [1, 0], accepted: [1, 0.8] } },
     learner: { states: { unaware: [0, 0], decided: [1, 0] } },
     replica: { states: { resting: [0, 0], waiting: [1, 0] } },
   },

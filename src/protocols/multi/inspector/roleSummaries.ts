@@ -3,6 +3,7 @@ import type { RoleSummary } from '../../roleStatecharts';
 
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   leader: {
+    usualStateCount: 3,
     reasons: {
       'is alone': 'it is the only server',
       'second miss in a row': 'it hears from no leader',
@@ -40,6 +41,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   },
   acceptor: LOG_ACCEPTOR_SUMMARY,
   learner: {
+    usualStateCount: 1,
     reasons: {
       'leaves no hole': 'told of a decision',
       'learn and execute': 'an earlier slot is missing',

@@ -11,13 +11,14 @@ const machines = {
 export const statecharts: RoleStatecharts<MultiServer> = {
   machines,
   summaries: ROLE_SUMMARIES,
+  stripPlaces: [['leader'], ['acceptor'], ['learner']],
+  durableRoles: ['acceptor', 'learner'],
   layouts: {
-    // A zigzag avoids crossing lines and leaves room for labels between rows.
     leader: {
-      states: { following: [0, 0], electing: [1, 1.6], leading: [0, 3.2], 'backing off': [1, 3.2] },
+      states: { following: [0, 0], electing: [0.7, 1], leading: [1, 0], 'backing off': [0, 1] },
     },
     acceptor: { states: { free: [0, 0], bound: [1, 0] } },
-    learner: { states: { 'in order': [0, 0], hole: [1, 0] } },
+    learner: { states: { 'in order': [0, 0], hole: [1, 1] } },
   },
   getRoleStatus: (role, server, _slot, taken) => ({
     state: server[role as keyof typeof machines].value,

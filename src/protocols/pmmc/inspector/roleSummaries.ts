@@ -17,6 +17,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     },
   },
   leader: {
+    usualStateCount: 2,
     reasons: {
       BEGIN: 'the server started',
       PROPOSE: 'a replica proposed a value',

@@ -22,19 +22,21 @@ export const statecharts: RoleStatecharts<PmmcServer> = {
     lease: leaseMachine,
   },
   summaries: ROLE_SUMMARIES,
+  stripPlaces: [['leader'], ['commander', 'scout', 'replica', 'lease'], ['acceptor']],
+  durableRoles: ['replica', 'acceptor'],
   layouts: {
-    replica: { states: { serving: [0.5, 0] } },
+    replica: { states: { serving: [0, 0] } },
     leader: {
-      states: { scouting: [1, 1.8], active: [0, 3.6], waiting: [0, 0], 'backing off': [1, 3.6] },
+      states: { scouting: [1, 0], active: [0, 0], waiting: [0.35, 1], 'backing off': [0, 1] },
     },
     scout: {
-      states: { waiting: [0, 1.4], adopted: [1, 0], preempted: [1, 1.4], stopped: [1, 2.8] },
+      states: { waiting: [0, 0], adopted: [1, 0], preempted: [1, 1], stopped: [0, 1] },
     },
     commander: {
-      states: { waiting: [0, 1.4], decided: [1, 0], preempted: [1, 1.4], stopped: [1, 2.8] },
+      states: { waiting: [0, 0], decided: [1, 0], preempted: [1, 1], stopped: [0, 1] },
     },
     acceptor: { states: { free: [0, 0], bound: [1, 0] } },
-    lease: { states: { idle: [0, 0], asking: [1, 1.5], holding: [0, 3] } },
+    lease: { states: { idle: [0, 0], asking: [1, 0], holding: [0.5, 1] } },
   },
   getRoleStatus(role, server, slot, taken) {
     if (role === 'scout')
@@ -49,7 +51,7 @@ export const statecharts: RoleStatecharts<PmmcServer> = {
 };
 
 /**
- * Of a leader's scouts or commanders, the wanted one, or else one that has just acted or is running.
+ * Of a leader's scouts or commanders, the wanted one. If any will do, one that has just acted or is running.
  * One that has just finished is no longer on the server, but still in `taken`.
  */
 function pickOne<C>(
@@ -60,8 +62,9 @@ function pickOne<C>(
 ): RoleStatus {
   const nameOf = ({ context }: RoleState<unknown>): string => getName(context as C);
   const all = [...taken.map(({ after }) => after).reverse(), ...running];
-  const shown = all.find((one) => nameOf(one) === wanted) ?? all[0];
-  if (!shown) return { state: null, note: 'none running', taken: [] };
+  const shown = wanted ? all.find((one) => nameOf(one) === wanted) : all[0];
+  if (!shown)
+    return { state: null, note: wanted ? `none for ${wanted}` : 'none running', taken: [] };
   const note = nameOf(shown);
   return { state: shown.value, note, taken: taken.filter(({ after }) => nameOf(after) === note) };
 }

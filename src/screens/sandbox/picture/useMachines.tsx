@@ -68,15 +68,11 @@ export function useMachines(size: Size, hasDetails: boolean): Machines {
     fit,
     below: (
       <ThrottledRender pace="legible">
-        {showsAll ? (
-          <div className="picture-charts">
-            {charts && (
-              <charts.AllCharts
-                hasRoomForAll={fit.hasRoomForAllCharts}
-                onFold={() => setFolded(true)}
-              />
-            )}
-          </div>
+        {showsAll && charts ? (
+          <charts.AllCharts
+            hasRoomForAll={fit.hasRoomForAllCharts}
+            onFold={() => setFolded(true)}
+          />
         ) : (
           <SandboxMachineStrip
             isBrief={fit.hasBriefStrip && !isLow}

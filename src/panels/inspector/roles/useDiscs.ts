@@ -1,0 +1,71 @@
+import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useProtocolTraits } from '../../../page/hooks/useVocabulary';
+import type { Snapshot } from '../../../scenario/run';
+import { getValueBadge } from '../../../session/facts/valueBadges';
+import { getRoleDiscs, type RoleDisc } from '../../../session/views/roleDiscs';
+import type { RoleView } from '../../../session/views/roleViews';
+import type { StripSubject } from '../../../session/views/subject';
+import type { Address } from '../../../sim/address';
+import { type DiscMark, describeMark } from './discMarks';
+import { useChartText } from './useChartText';
+import './discs.css';
+
+/** Whose discs a machine shows, and what a click on one does. */
+export interface DiscOptions {
+  readonly subject: StripSubject;
+  /** Only the subject's server has a disc. */
+  readonly isSingle?: boolean | undefined;
+  readonly onPick?: ((server: Address) => void) | undefined;
+}
+
+interface Discs {
+  readonly discs: readonly RoleDisc[];
+  /** Changes with the machines, since a disc that slid to another slot's state would suggest a transition. */
+  readonly machinesKey: string;
+  getStateProps(state: string): object;
+  getMarkProps(mark: DiscMark): object;
+}
+
+/** The run at the moment that the machines show. */
+export function useSubjectSnapshot({ lastEvent }: StripSubject): Snapshot {
+  const latest = useSession((state) => state.snapshot);
+  const snapshot = useSessionPart('record').snapshotAt(lastEvent);
+  return snapshot ?? latest;
+}
+
+/** What the strip and the full charts share: the servers on a machine, and how they and its states look. */
+export function useDiscs(view: RoleView, { subject, isSingle, onPick }: DiscOptions): Discs {
+  const scenario = useSession((state) => state.scenario);
+  const { hasLeader } = useProtocolTraits();
+  const text = useChartText();
+  const all = getRoleDiscs(useSubjectSnapshot(subject), view, subject);
+  const discs = isSingle ? all.filter(({ server }) => server === subject.server) : all;
+  return {
+    discs,
+    machinesKey: hasLeader ? view.machine.chart.protocol : String(subject.seq),
+    getStateProps(state) {
+      const values = new Set(discs.filter((one) => one.state === state).map(({ value }) => value));
+      const [value = null] = values.size === 1 ? values : [];
+      return {
+        'data-machine-state': state,
+        'data-occupied': values.size > 0,
+        'data-look':
+          value === null ? undefined : (getValueBadge(scenario, value).styleIndex ?? 'none'),
+      };
+    },
+    getMarkProps(mark) {
+      const [server] = mark.servers.length === 1 ? mark.servers : [];
+      const isClickable = onPick !== undefined && server !== undefined;
+      // The keyboard picks a server from the menu, which spares it up to 27 stops.
+      return {
+        className: 'machine-disc',
+        role: 'img',
+        'aria-label': text(describeMark(mark)),
+        'data-kind': mark.kind,
+        'data-subject': !isSingle && server === subject.server,
+        'data-clickable': isClickable,
+        onClick: isClickable ? () => onPick(server) : undefined,
+      };
+    },
+  };
+}

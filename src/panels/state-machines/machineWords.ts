@@ -1,0 +1,32 @@
+import { formatList } from '../../paxos/ruleText';
+import type { Snapshot } from '../../scenario/run';
+import type { RoleDisc } from '../../session/views/roleDiscs';
+import type { StripRole } from '../../session/views/stripRoles';
+import { type Address, formatAddress } from '../../sim/address';
+import { formatState } from '../inspector/roles/statechartLabels';
+
+const nameServers = (servers: readonly Address[]): string =>
+  servers.length > 2 ? `${servers.length} servers` : formatList(servers.map(formatAddress));
+
+/** Explains the pale and the missing discs of a proposer or leader; empty if there are none. */
+export function describeAbsentees(discs: readonly RoleDisc[], { world }: Snapshot): string {
+  const down = world.nodes
+    .filter(({ status }) => status === 'crashed')
+    .map(({ address }) => address);
+  const bystanders = discs.filter(({ kind }) => kind === 'bystander').map(({ server }) => server);
+  const notes = [
+    down.length > 0 && `${nameServers(down)} crashed`,
+    bystanders.length > 0 && `${nameServers(bystanders)} only learned`,
+  ];
+  return notes.filter(Boolean).join(', ');
+}
+
+/** For example, "S1 moved to “accepting”: a majority promised." */
+export function describeMove({ state, note, main, reason }: StripRole, server: Address): string {
+  const name = formatAddress(server);
+  if (state === null) return `${name}: ${note}.`;
+  const place = `“${formatState(state)}”`;
+  if (!main || !reason) return `${name} is in ${place}.`;
+  const verb = main.from === main.to ? 'stayed in' : 'moved to';
+  return `${name} ${verb} ${place}: ${reason.text}.`;
+}

@@ -1,0 +1,29 @@
+import { getRoleStatecharts } from '../../cluster/statecharts';
+import type { Snapshot } from '../../scenario/run';
+import type { ServerSlot } from '../../session/views/inspector';
+import { getRoleDiscs } from '../../session/views/roleDiscs';
+import type { StripRole } from '../../session/views/stripRoles';
+
+export interface StripPlace {
+  readonly shown: StripRole;
+  /** All roles that may take this place, and so need room in it. */
+  readonly candidates: readonly StripRole[];
+}
+
+/** A place that several roles share goes to one that has just moved, or else to one that is running. */
+export function fillStripPlaces(
+  roles: readonly StripRole[],
+  snapshot: Snapshot,
+  subject: ServerSlot,
+): readonly StripPlace[] {
+  return getRoleStatecharts(snapshot.protocol).stripPlaces.flatMap((names) => {
+    const candidates = names.flatMap((name) =>
+      roles.filter(({ machine }) => machine.chart.role === name),
+    );
+    const shown =
+      candidates.find(({ reason }) => reason?.isRoutine === false) ??
+      candidates.find((role) => getRoleDiscs(snapshot, role, subject).length > 0) ??
+      candidates[0];
+    return shown ? { shown, candidates } : [];
+  });
+}
