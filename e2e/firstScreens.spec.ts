@@ -197,7 +197,7 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 0.9 });
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
-      expect(await readTexts(page, '.machine-strip')).toContain('a majority promised');
+      expect(await readTexts(page, '.machine-strip')).toContain('S1: a majority promised');
 
       await accept.click();
       await expect(scope.panel('Live cluster')).toContainText(/was dropped.* still a majority/);
@@ -225,7 +225,7 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       const scope = await openSandbox(page);
       await checkRequest(scope, scope.button('Next phase'), scope.narration);
       await scope.panel('State machines').scrollIntoViewIfNeeded();
-      expect(await readTexts(page, '.machine-strip')).toContain('promised 1.S1, accepted a=x');
+      expect(await readTexts(page, '.machine-strip')).toContain('S1 promised 1.S1, accepted a=x');
     });
 
     test('five servers and two clients fit', async ({ page }) => {
@@ -455,6 +455,8 @@ test('on a phone, the bar keeps three rows with an answer, a branch and two clie
   expect(await bar.boundingBox()).toEqual(box);
 
   await scope.choose('Experiments', 'Race two proposers');
+  await expect(scope.button('Controls')).toHaveAttribute('aria-expanded', 'false');
+  await scope.button('Controls').click();
   await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
   expect(await bar.boundingBox()).toEqual(box);
   for (const name of ['Key', 'Value']) {

@@ -52,7 +52,9 @@ export class Paxoscope {
     const isFolded = await toggle.and(this.page.locator('[aria-expanded="false"]')).isVisible();
     if (isFolded) await toggle.click();
     await use();
-    if (isFolded) await toggle.click();
+    // A choice from a list or a menu folds them by itself.
+    const isOpen = await toggle.and(this.page.locator('[aria-expanded="true"]')).isVisible();
+    if (isFolded && isOpen) await toggle.click();
   }
 
   /** Chooses an option of one of the sandbox's lists, such as Servers or Speed. */

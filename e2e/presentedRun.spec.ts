@@ -251,11 +251,11 @@ for (const viewport of [
     if (viewport.width < 540) await talk.button('Controls').click();
     await talk.choose('Network', 'Partition…');
     await talk.press(() => page.getByRole('dialog').locator('[type="submit"]').click());
-    await talk.press(() => talk.choose('Network', 'Heal the network'));
+    await talk.withControls(() => talk.press(() => talk.choose('Network', 'Heal the network')));
     await expect(talk.panel('Timeline')).toBeVisible();
     await talk.pictureChoice('Cluster').click();
     await expect(talk.server('S3, up')).toBeVisible();
-    await expect(talk.button('Network')).toHaveCount(1);
+    await talk.withControls(() => expect(talk.button('Network')).toHaveCount(1));
   });
 
 test('the dock adds a client and goes to the end, where Next is disabled', async ({ page }) => {
