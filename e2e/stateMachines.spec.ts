@@ -191,8 +191,8 @@ test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
       .allTextContents();
     for (const name of names) acted.add(name);
   }
-  // The strip stays with the leader's server.
-  expect([...acted]).toEqual(expect.arrayContaining(['Replica', 'Leader', 'Commander']));
+  // The strip stays with the leader's server, where a commander that acts takes the replica's place.
+  expect([...acted]).toEqual(expect.arrayContaining(['Leader', 'Commander', 'Acceptor']));
 });
 
 /** For each role, the state that is drawn above or around the discs of S1, S2 and S3. */
@@ -218,6 +218,7 @@ test('the discs follow a race, and a click on one pins its server', async ({ pag
   const strip = scope.panel('State machines');
   await page.goto('./#view=sandbox');
   await scope.button('Race two proposers').click();
+  await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
   await scope.toEnd();
   await scope.button('Go to start').click();
   const seen: string[][] = [];

@@ -28,7 +28,8 @@ export function StateRow({ view, options, ...discOptions }: StateRowProps): Reac
   const { width, states, marks } = layoutRow(view, discs, discOptions.subject.server, options);
   return (
     <div className="state-row-machine" style={{ '--machine-width': width } as CSSProperties}>
-      <svg viewBox={`0 -0.2 ${width} ${ROW_HEIGHT}`} aria-hidden="true">
+      {/* The last state's loop reaches one em further. */}
+      <svg viewBox={`0 -0.2 ${width + 1} ${ROW_HEIGHT}`} aria-hidden="true">
         {getRowArrows(view, states).map(({ id, isTaken, path, tip }) => (
           <g key={id} className="state-row-arrow" data-taken={isTaken}>
             <path d={path} />

@@ -89,7 +89,7 @@ const TURNS = fc.array(arbitraryTurn([...repeatVerb(8, 'put'), ...COMMON_USER_VE
 for (const protocol of ['basic', 'multi', 'pmmc'])
   testCases(
     `${protocol}: every disc stands on its machine's real state, and no state moves`,
-    10,
+    20,
     (numRuns) => {
       const bugs = getProtocol(protocol).bugs.flatMap(({ rules }) => rules);
       fc.assert(

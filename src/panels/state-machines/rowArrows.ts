@@ -68,7 +68,7 @@ function getElbow(a: RowState, b: RowState): ArrowShape {
 function getLoop({ x, y, width }: RowState): ArrowShape {
   const right = x + width;
   return {
-    path: `M${right - INSET} ${y}c0.6 -0.5 2.4 0.1 0.9 0.35`,
+    path: `M${right - INSET} ${y}c0.6 -0.5 2.1 0.1 0.9 0.35`,
     tip: { x: right, y: y + 0.4, angle: 175 },
   };
 }
