@@ -14,6 +14,9 @@ import { fillStripPlaces } from './stripPlaces';
 import { useStripRoles } from './useStripRoles';
 import './machineStrip.css';
 
+/** Beside a panel, more discs leave no room for the roles' names on their line. */
+const MAX_ROOMY_DISCS = 3;
+
 interface StripRolesProps extends DiscOptions {
   /** The strip's title. */
   readonly children: ReactNode;
@@ -47,7 +50,7 @@ export function StripRoles(props: StripRolesProps): ReactElement {
   }
 
   return (
-    <div className="machine-strip-roles">
+    <div className="machine-strip-roles" data-crowded={options.discCount > MAX_ROOMY_DISCS}>
       <p className="machine-strip-server">{children}</p>
       {places.map(({ shown: view, candidates }, index) => {
         const { machine, main, reason } = view;
