@@ -79,7 +79,10 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
                 text={formatClerkCall(call)}
               />
             </span>{' '}
-            <b data-client={formatAddress(call.clerk)}>{describeStatus(call)}</b>
+            <b>
+              <span data-client={formatAddress(call.clerk)} aria-hidden="true" />
+              {describeStatus(call)}
+            </b>
           </button>
         </li>
       ))}
