@@ -9,11 +9,8 @@ import {
   type PhaseEntry,
   type PhaseHistoryEntry,
 } from '../../session/facts/phaseHistory';
-import {
-  type AcceptorResponse,
-  type BallotPhase,
-  findDecidingVote,
-} from '../../session/facts/phases';
+import type { AcceptorResponse, BallotPhase } from '../../session/facts/phases';
+import { wasIgnored } from '../../session/facts/rejections';
 import { formatValueLabel } from '../../session/facts/valueBadges';
 import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
 import { isUnscripted } from '../../session/history/slides';
@@ -503,18 +500,15 @@ function getLook(
       return { kind: 'accepted', label, reply };
     }
     case 'rejected': {
-      const hasMajority =
-        phase.kind === 'prepare' ? proposal !== null : findDecidingVote(phase) !== undefined;
-      // A rejection that stopped nobody must not look like the one that ended a ballot.
-      const stoppedNobody = hasMajority && origin === null;
-      const hasArrived = reply !== 'lost' && reply !== 'inFlight';
+      // A column of its own is there to show that the acceptor refused, whoever still listened.
+      const isPale = origin === null && response.reply && wasIgnored(context, response.reply);
       // Its cause stands further right, so the lane alone does not explain it.
       const cause = laterRejections.includes(response) ? response.higherBallot : null;
       return {
         kind: 'rejected',
         label: [{ text: cause ? `rejects after ${formatBallot(cause)}` : 'rejects' }],
         briefLabel: [{ text: cause ? 'late' : 'no' }],
-        reply: stoppedNobody ? 'late' : hasArrived ? undefined : reply,
+        reply: isPale ? 'late' : reply,
       };
     }
     case 'ignored':

@@ -126,6 +126,7 @@ export function checkBallots(source, slot) {
   for (const { address } of source.snapshot.world.nodes) {
     const marks = listLane(columns, address);
     checkBallotOrder(source, marks);
+    checkPaleReplies(source, marks);
     const votes = ballots.filter(({ acceptors }) => acceptors.includes(address)).map(formatVote);
     const decisions = learned
       .filter(({ server }) => server === address)
@@ -159,12 +160,30 @@ function checkBallotOrder({ trace }, marks) {
     ).toBe(timed.slice(index + 1).some((other) => other.at < at));
 }
 
-/** No phase that began before a deciding vote stands to the right of its star. */
+/** No phase or fault that began before a deciding vote stands to the right of its star. */
 function checkStarOrder(columns) {
   for (const [index, { footer = [], tally, name }] of columns.entries()) {
     if (!tally || !getText([footer]).startsWith('★')) continue;
-    const later = columns.slice(index + 1).filter(({ repliesTo, isLate }) => repliesTo && !isLate);
+    const later = columns
+      .slice(index + 1)
+      .filter(
+        ({ key, repliesTo, isLate }) =>
+          (repliesTo && !isLate) || /^(crash|pause|network)/.test(key),
+      );
     for (const { firstStep } of later)
       expect(firstStep, name).toBeGreaterThanOrEqual(tally.steps[tally.majority - 1]);
+  }
+}
+
+/** The arrival of a pale rejection has not made its proposer count it or give up. */
+function checkPaleReplies({ trace, records }, marks) {
+  for (const { kind, reply, message, column } of marks) {
+    if (kind !== 'rejected' || reply !== 'late') continue;
+    const { from, endEventIndex } = trace.messages[message.id - 1];
+    const answer = trace.messages.find(
+      (one) => one.sentEventIndex === endEventIndex && one.to === from,
+    );
+    const rules = records.recordAt(answer.endEventIndex).explanations.map(({ rule }) => rule);
+    expect(rules.join(), column.name).not.toMatch(/Rejection|loseRound|stepDown|preempted/);
   }
 }

@@ -10,6 +10,7 @@ import {
   isCountedPromise,
   isVote,
 } from '../../session/facts/phases';
+import { wasGivenUp } from '../../session/facts/rejections';
 import { isUnscripted } from '../../session/history/slides';
 import { countSlotEvents } from '../../session/history/slotTrace';
 import { formatAddress } from '../../sim/address';
@@ -79,7 +80,7 @@ function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhas
   if (hasGoneOn || supersededAt !== null || abandonedAt !== null) return true;
   // A majority has promised the ballot that chose, so a lower one can never get its own.
   const hasLost = contest.choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
-  if (hasLost || isDefeated(source, phase)) return true;
+  if (hasLost || isDefeated(source, phase) || wasGivenUp(source, phase.ballot)) return true;
 
   const state = snapshot.world.nodes[ballot.server - 1]?.state;
   if (!state) return true;

@@ -123,7 +123,7 @@ function createBuilder() {
   const lanes = createLaneOrder();
   /** By acceptor: the latest entry in which it came back. */
   const latestReturns = new Map<Address, number>();
-  let latestPhase = -1;
+  let latestPhaseOrFault = -1;
   let latestChoice = -1;
   let latestNetworkChange = -1;
 
@@ -139,8 +139,8 @@ function createBuilder() {
     if (response.lostRequest && position === firstPositions.get(phase)) return true;
     if ((latestReturns.get(acceptor) ?? -1) > position) return true;
     const isOvertaken = !lanes.allows(acceptor, position);
-    // The star of a choice spans all lanes, so it must also follow the phases that this acceptor has not seen.
-    const isOvertakenChoice = findDecidingVote(phase) === response && latestPhase > position;
+    // The star of a choice spans all lanes, so it must also follow the phases and faults that this acceptor has not seen.
+    const isOvertakenChoice = findDecidingVote(phase) === response && latestPhaseOrFault > position;
     if (result === 'accepted') return isOvertaken || isOvertakenChoice || latestChoice > position;
     if (result !== 'rejected') return isOvertaken;
     // Only the first rejection of an accept is news.
@@ -177,7 +177,7 @@ function createBuilder() {
     entries,
     beginPhase(phase: BallotPhase): void {
       const position = pushPhase(phase, null);
-      latestPhase = position;
+      latestPhaseOrFault = position;
       firstPositions.set(phase, position);
       latestPositions.set(phase, position);
     },
@@ -207,6 +207,7 @@ function createBuilder() {
         event.kind === 'decision';
       if (hasNoEntry) return entries.length - 0.5;
       const position = push({ kind: 'status', event });
+      if (event.kind !== 'lead') latestPhaseOrFault = position;
       if (event.kind === 'network') latestNetworkChange = position;
       else lanes.addMark(event.server, position);
       if (event.kind === 'restart' || event.kind === 'resume')
