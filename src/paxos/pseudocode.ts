@@ -25,6 +25,8 @@ export type LineValueKind =
 
 interface LineOptions {
   readonly shows?: LineValueKind;
+  /** For an action with a condition: the rule or the kind of message that shows that it was taken. */
+  readonly effect?: string;
   /** Set if the line applies only under this value of `preemption`, `sync`, `tellDone` or `announce`. */
   readonly policy?: MachineSettings['preemption'] | 'logs' | 'all' | 'until-answered';
   /** Slides leave out details, and show garbage collection only in lessons about it. */

@@ -8,6 +8,7 @@ const PREPARE = ['acceptor.promise', 'acceptor.rejectPrepare'] as const;
 const ACCEPT = ['acceptor.accept', 'acceptor.rejectAccept'] as const;
 const HEAR_DONE = ['library.hearDone', 'library.hearAllDone'] as const;
 const RELAYED_DONE = { ...GARBAGE_COLLECTION, policy: 'all' } as const;
+const ACKS = { ...DETAIL, policy: 'until-answered' } as const;
 const START = ['proposer.start', 'library.startForgotten', 'library.startDecided'] as const;
 const APPLY = ['replica.apply', 'replica.skipRepeated'] as const;
 
@@ -83,10 +84,8 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         },
       ),
       line(1, 'decide, and send decided(value) to all', ['proposer.decide'], { shows: 'value' }),
-      line(1, 'resend it while an ack is missing', ['proposer.tellAgain', 'proposer.noteAnswer'], {
-        ...DETAIL,
-        policy: 'until-answered',
-      }),
+      line(1, 'resend it while an ack is missing', ['proposer.tellAgain'], ACKS),
+      line(1, 'note each ack', ['proposer.noteAnswer'], ACKS),
       line(
         0,
         'if either phase is rejected or times out:',
@@ -156,12 +155,8 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
     role: 'learner',
     page: 'Paxos',
     lines: [
-      line(
-        0,
-        'on decided(value): decide it, if undecided',
-        ['learner.learn', 'learner.hearAgain'],
-        { shows: 'value' },
-      ),
+      line(0, 'on decided(value): decide it, if undecided', ['learner.learn'], { shows: 'value' }),
+      line(0, 'ignore a repeated decision', ['learner.hearAgain'], DETAIL),
     ],
   },
   {
@@ -233,7 +228,7 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
       line(1, 'else: apply it to the store', ['replica.apply'], {
         bugs: { 'append-twice': 'apply it, even if it is a duplicate' },
       }),
-      line(1, 'reply, if the client asked me', APPLY),
+      line(1, 'reply, if the client asked me', APPLY, { effect: 'reply' }),
       line(1, 'call Done(instance)', APPLY, GARBAGE_COLLECTION),
       line(0, 'if a hole stays open:', ['replica.fillHole']),
       line(1, 'propose a no-op in that instance', ['replica.fillHole']),

@@ -46,12 +46,7 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
         'leader.fillGap',
       ]),
       line(0, 'on a command: drop it, unless I lead', REQUEST),
-      line(
-        1,
-        'if new, send accept for the next free slot',
-        ['leader.propose', 'leader.proposeNothing'],
-        { shows: 'entry' },
-      ),
+      line(1, 'if new, send accept for the next free slot', ['leader.propose'], { shows: 'entry' }),
       line(0, 'on a reply to an accept:', [...VOTE, 'leader.ignoreVote']),
       line(1, 'count it only if it accepts my ballot', [...VOTE, 'leader.ignoreVote'], {
         shows: 'counted',
@@ -71,11 +66,12 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
         'leader.resend',
         'leader.sendP1A',
       ]),
-      line(1, 'tell all what every server has applied', ['leader.beat', 'leader.noteExecuted'], {
+      line(1, 'tell all what every server has applied', ['leader.beat'], {
         shows: 'all applied',
         ...GARBAGE_COLLECTION,
         bugs: { 'clear-at-majority': 'tell all what a majority has applied' },
       }),
+      line(0, 'on a heartbeat’s reply: note what it applied', ['leader.noteExecuted'], DETAIL),
       line(0, 'on pre-vote: say whether I hear a leader', ['leader.answerFirst'], PRE_VOTE),
       line(0, 'if no majority answers me: step down', ['leader.noQuorum'], PRE_VOTE),
     ],
@@ -142,7 +138,7 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
       line(0, 'for each decided command, in slot order:', APPLY),
       line(1, 'if it is a duplicate: skip it', ['service.skipRepeated']),
       line(1, 'else: apply it to the store', ['service.apply']),
-      line(1, 'reply, if I took the request', APPLY),
+      line(1, 'reply, if I took the request', APPLY, { effect: 'reply' }),
     ],
   },
 ];

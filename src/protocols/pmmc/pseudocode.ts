@@ -24,19 +24,22 @@ export const PMMC_PSEUDOCODE: readonly RolePseudocode<PmmcRuleId | keyof KvRuleF
     page: 'Replica',
     legend: 'slot_in is the next slot to propose in, and slot_out the next to apply.',
     lines: [
-      line(0, 'on a new command: queue it', [
-        'replica.request',
-        'replica.ignoreRequest',
-        'replica.leaveRequest',
-      ]),
+      line(0, 'on a new command: queue it', ['replica.request']),
       line(1, 'a read, under a lease: answer it', ['replica.readLocally'], DETAIL),
+      line(
+        0,
+        'ignore any other request',
+        ['replica.ignoreRequest', 'replica.leaveRequest'],
+        DETAIL,
+      ),
       line(0, 'while slot_in < slot_out + WINDOW:', ['replica.proposeSlot', 'replica.windowFull']),
       line(1, 'take a command from the queue', ['replica.proposeSlot']),
       line(1, 'propose it for slot_in to the leaders', ['replica.proposeSlot'], { shows: 'entry' }),
       line(1, 'slot_in += 1', ['replica.proposeSlot']),
-      line(0, 'on a decision: put it in the log', ['replica.learn', 'replica.ignoreDecision'], {
+      line(0, 'on a decision: put it in the log', ['replica.learn'], {
         shows: 'entry',
       }),
+      line(0, 'ignore a repeated decision', ['replica.ignoreDecision'], DETAIL),
       line(0, 'while slot_out is decided:', [...PERFORM, 'replica.putBack', 'replica.hole']),
       line(1, 'if my command lost it: queue it again', ['replica.putBack']),
       line(1, 'if it is a reconfiguration:', PERFORM),
@@ -58,7 +61,9 @@ export const PMMC_PSEUDOCODE: readonly RolePseudocode<PmmcRuleId | keyof KvRuleF
       line(1, 'if the slot is forgotten: ignore it', ['leader.passOverCleared'], DETAIL),
       line(1, 'if it is decided: send the decision', ['leader.answerDecided'], DETAIL),
       line(1, 'keep only the first for that slot', ['leader.note']),
-      line(1, 'if new, and I lead: start a commander', ['leader.note']),
+      line(1, 'if new, and I lead: start a commander', ['leader.note'], {
+        effect: 'commander.begin',
+      }),
       line(0, 'when my scout succeeds:', ['leader.active', 'leader.respect']),
       line(1, 'if it is a duplicate: ignore it', ['leader.ignoreAdopted'], DETAIL),
       line(1, 'per slot, adopt the highest-ballot vote', ['leader.respect'], {

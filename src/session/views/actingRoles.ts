@@ -85,6 +85,16 @@ const MILESTONE_ROLES: Partial<Record<MilestoneKind, readonly string[]>> = {
   caption: ['proposer'],
 };
 
+/** Whatever else runs in the same event only leads up to these, or follows from them. */
+const DECIDING_AND_ADOPTING_RULES = [
+  'proposer.decide',
+  'leader.decide',
+  'commander.decide',
+  'proposer.adoptHighest',
+  'leader.adopt',
+  'leader.respect',
+];
+
 const isForgetting = (rule: string): boolean => getNotableKind(rule) === 'forget';
 
 /** The role that an event's sentence or milestone is about; null if no server ran any code. */
@@ -97,7 +107,11 @@ export function findEventRole(
   const roles = rules.map(getRuleRole);
   const named = kind && MILESTONE_ROLES[kind]?.find((role) => roles.includes(role));
   if (named) return named;
-  const main = (kind === 'min' && rules.find(isForgetting)) || findHeadlineRule(rules) || rules[0];
+  const main =
+    (kind === 'min' && rules.find(isForgetting)) ||
+    rules.find((rule) => DECIDING_AND_ADOPTING_RULES.includes(rule)) ||
+    findHeadlineRule(rules) ||
+    rules[0];
   return main ? getRuleRole(main) : null;
 }
 

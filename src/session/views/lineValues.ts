@@ -64,7 +64,8 @@ function compareWithPromise(sign: string, isMet: (order: number) => boolean): De
   return (facts, context) => {
     const { ballot = null } = facts;
     const promised = getEarlierPromise(facts, context);
-    if (context.hasOnlyOperands) return { text: `${nameBallot(ballot)}, ${nameBallot(promised)}` };
+    if (context.hasOnlyOperands)
+      return { text: `ballot ${nameBallot(ballot)}, promised ${nameBallot(promised)}` };
     return {
       text: `${nameBallot(ballot)} ${sign} ${nameBallot(promised)}?`,
       holds: isMet(compareBallots(ballot, promised)),
@@ -79,7 +80,8 @@ function describeHigherBallot(
   if (!ballot) return null;
   // A leader compares with its own ballot, and a follower with the highest that it had seen.
   const operands = higher ? [higher, ballot] : [ballot, before as Ballot | null];
-  return { text: operands.map(nameBallot).join(hasOnlyOperands ? ', ' : ' > ') };
+  const [heard, held] = operands.map(nameBallot);
+  return { text: hasOnlyOperands ? `heard ${heard}, had ${held}` : `${heard} > ${held}` };
 }
 
 function describeMajority(
@@ -102,7 +104,7 @@ function describeMin(
   if (heardProgress.length === 0) return null;
   const heard = heardProgress.map(({ slot }) => slot ?? -1);
   const lowest = Math.min(...heard);
-  const text = hasOnlyOperands ? heard.join(', ') : `${lowest} + 1 = ${lowest + 1}`;
+  const text = hasOnlyOperands ? `Done ${heard.join(', ')}` : `${lowest} + 1 = ${lowest + 1}`;
   return { text: text.replaceAll('-', '−') };
 }
 

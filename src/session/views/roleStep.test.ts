@@ -118,6 +118,14 @@ const CHECKS = {
     hasBug ? undefined : getNumbers(text)[0] === getLogProgress(after, server).firstKept - 1,
 };
 
+/** The words of a line, and the message that must have been sent if it is marked. */
+const SENDING_LINES = [
+  [/^reply, if|resend the reply/, 'reply'],
+  [/^if new/, 'accept'],
+  [/^resend it/, 'decided'],
+  [/^tell all/, 'heartbeat'],
+];
+
 function checkValues({ session, state }, subject, votes, checked) {
   const { record } = session;
   const { eventIndex, scenario } = state();
@@ -148,6 +156,13 @@ function checkValues({ session, state }, subject, votes, checked) {
   for (const { role } of getRoleCode(scenario.cluster)) {
     const { lines, isEarlier, hidesBug } = getRoleStep(subject, role, record, scenario.cluster);
     if (isEarlier) continue;
+    for (const { text } of lines.filter(({ hasRun }) => hasRun))
+      for (const [words, category] of SENDING_LINES)
+        if (words.test(text))
+          expect(
+            sent.map((one) => one.category),
+            text,
+          ).toContain(category);
     const folded = foldLines(lines, 7);
     expect(lines.every((line) => !line.hasRun || folded.includes(line))).toBe(true);
     for (const line of lines.filter(({ value }) => value)) {
@@ -188,15 +203,21 @@ function checkTable({ session, state }, subject) {
   }
 }
 
-/** An event's own sentence is about the subject's server and slot, and its rule is among the marked lines. */
+/** An event's own sentence is about the subject's server and slot, and the rule that decided or adopted, or else its own, is among the marked lines. */
 function checkSubject({ session, state }, subject) {
   const { eventIndex, narration, scenario, snapshot } = state();
   const caption = getCaption(state(), session.record, true);
   const { headline } = session.record.summaryAt(eventIndex);
   if (caption !== narration.headline || !(headline.node <= 3)) return;
+  const { rule } =
+    session.record
+      .recordAt(eventIndex)
+      .explanations.find((one) =>
+        /^(proposer|leader|commander)\.(decide|adopt|respect)/.test(one.rule),
+      ) ?? headline;
   expect(subject, caption).toMatchObject({
     server: headline.node,
-    role: getRuleRole(headline.rule),
+    role: getRuleRole(rule),
     describedEvent: eventIndex,
   });
   const instance = /^Instance (\d+):/.exec(caption)?.[1];
@@ -206,8 +227,8 @@ function checkSubject({ session, state }, subject) {
   // A bug can remove the line.
   if (!snapshot.world.broken?.length)
     expect(
-      lines.some(({ hasRun, rules }) => hasRun && rules.includes(headline.rule)),
-      headline.rule,
+      lines.some(({ hasRun, rules }) => hasRun && rules.includes(rule)),
+      rule,
     ).toBe(true);
 }
 

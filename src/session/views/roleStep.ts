@@ -74,8 +74,12 @@ export function getRoleStep(
   const fired = getScopeExplanations(scope, outcome).filter(
     ({ rule }) => getRuleRole(rule) === role,
   );
-  const listRuns = ({ rules }: PseudocodeLine): readonly Explanation[] =>
-    fired.filter(({ rule }) => rules.includes(rule));
+  const hasHappened = (effect: string): boolean =>
+    outcome !== undefined &&
+    (outcome.explanations.some(({ rule }) => rule === effect) ||
+      outcome.posted.some(({ wire }) => wire.message.kind === effect));
+  const listRuns = ({ rules, effect }: PseudocodeLine): readonly Explanation[] =>
+    effect && !hasHappened(effect) ? [] : fired.filter(({ rule }) => rules.includes(rule));
   const bugs = after.world.broken ?? [];
   const hidesBug = !showsAllBugs(allCode, bugs);
   const used = code.lines

@@ -58,7 +58,7 @@ function describeReplica(
     ['window', `slots ${slotOut} to ${slotOut + window - 1}`],
     ['requests', requests.length === 0 ? 'none' : requests.map(formatShortEntry).join(', ')],
     ['proposals', formatCourseSlotMap(getSlotEntries(proposals), slot, formatShortEntry)],
-    [`slot ${slot} is decided by`, acceptors.map(formatAddress).join(', ')],
+    [`acceptors of slot ${slot}`, acceptors.map(formatAddress).join(', ')],
   ];
   if (lease) {
     const notHeld = lease.context.term?.isTooShort ? 'too short' : 'not held';
