@@ -65,3 +65,7 @@ export function formatShortEntry(value: Value): string {
   const { text, owner } = getLogEntryLabel(value);
   return owner ? `${shortText(text)} ${owner}` : shortText(text);
 }
+
+/** Whether a plain value reads like a client's request, such as `a=1`, `get a` or `Put(a, 1)`. */
+export const resemblesRequest = (value: Value): boolean =>
+  decodeOperation(value) === null && /^[^=]+=|^\s*(get|put|append)[\s(]/i.test(value);

@@ -126,3 +126,16 @@ test('New run keeps the protocol, the clients and the speed', { tags: ['slow'] }
   expect(state().scenario.cluster).toMatchObject({ protocol: 'multi', peers: 5, clerks: 2 });
   expect(state().speed).toBe(0.02);
 });
+
+test.each([
+  ['a=1', true],
+  ['a += 1', true],
+  ['Put(a, 1)', true],
+  ['pear', false],
+])('the proposal %s is said not to reach the store: %s', async (value, isFlagged) => {
+  const { field, open, act } = await renderForms();
+  await open({ kind: 'start', server: 1 });
+  field('Value').value = value;
+  await act(() => field('Value').dispatchEvent(new Event('input', { bubbles: true })));
+  expect(document.body.textContent.includes('will not reach the store')).toBe(isFlagged);
+});
