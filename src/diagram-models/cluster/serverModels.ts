@@ -13,6 +13,7 @@ import type { BallotVotes } from '../../protocol-api/historyVariables';
 import type { Violation } from '../../protocol-api/properties/property';
 import type { ValueBadge } from '../../session/facts/valueBadges';
 import { getNamedServer } from '../../session/sentences/violationSummaries';
+import { formatStatus } from '../../session/snapshot/statusLabel';
 import { type Address, formatAddress } from '../../sim/address';
 import type { CardRow, ServerModel, TextPart } from '../../ui/diagrams/cluster/model';
 
@@ -90,7 +91,7 @@ export function getServerModel(
     accessibleName: `${name}, ${status}${deaf ? ', deaf' : ''}`,
     status,
     tags: [
-      ...(status === 'up' ? [] : [status]),
+      ...(status === 'up' ? [] : [formatStatus(status)]),
       ...(deaf ? ['deaf'] : []),
       ...(context.showsOwnValue ? getOwnValueTags(view, context) : []),
       ...getRoleTags(view, groupRoles),

@@ -57,7 +57,7 @@ export const listAnnouncements = (
 
 const STATUS_MARKS: Readonly<Record<StatusEvent['kind'], Pick<ColumnMark, 'kind' | 'word'>>> = {
   crash: { kind: 'fault', word: 'crashed' },
-  pause: { kind: 'fault', word: 'paused' },
+  pause: { kind: 'fault', word: 'suspended' },
   restart: { kind: 'repair', word: 'restarted' },
   resume: { kind: 'repair', word: 'resumed' },
   lead: { kind: 'leader', word: 'leader' },

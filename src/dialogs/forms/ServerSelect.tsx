@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { formatStatus } from '../../session/snapshot/statusLabel';
 import { formatAddress } from '../../sim/address';
 import { acceptsCommands } from './commandServer';
 import { useSnapshotAt } from './useSnapshotAt';
@@ -20,7 +21,7 @@ export function ServerSelect({
         {nodes.map(({ address, status }) => (
           <option key={address} value={address} disabled={status !== 'up'}>
             {formatAddress(address)}
-            {status === 'up' ? '' : ` (${status})`}
+            {status === 'up' ? '' : ` (${formatStatus(status)})`}
           </option>
         ))}
       </select>

@@ -121,7 +121,7 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
 
 function describeStatus({ status, deaf }: ServerRow): string {
   if (status === 'crashed') return 'disk';
-  if (status === 'paused') return 'paused';
+  if (status === 'paused') return 'suspended';
   return deaf ? 'deaf' : '';
 }
 

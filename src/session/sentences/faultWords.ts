@@ -35,7 +35,7 @@ const FAULT_VERBS: Readonly<Record<FaultKind, Verb>> = {
     'restart with an empty disk',
     'restarted with an empty disk',
   ),
-  pause: passive('paused'),
+  pause: passive('suspended'),
   resume: active('resumes', 'resume', 'resumed'),
   partition: passive('partitioned'),
   heal: passive('healed'),

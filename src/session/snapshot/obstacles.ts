@@ -1,7 +1,7 @@
 import { isProposing } from '../../cluster/serverQueries';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatServers } from '../../paxos/ruleText';
-import type { ServerRole } from '../../paxos/viewModels';
+import type { ServerRole, ServerStatus } from '../../paxos/viewModels';
 import type { ClusterWorld } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
@@ -46,8 +46,8 @@ export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
 export function findObstacleClause(snapshot: Snapshot): Obstacle | null {
   return (
     findMissingMajority(snapshot) ??
-    findMissingRole(snapshot, 'leader', 'every server that can lead is down') ??
-    findMissingRole(snapshot, 'replica', 'every replica is down') ??
+    findMissingRole(snapshot, 'leader', 'every server that can lead') ??
+    findMissingRole(snapshot, 'replica', 'every replica') ??
     findSplitNetwork(snapshot)
   );
 }
@@ -75,6 +75,14 @@ export function canCall(world: ClusterWorld, from: Address, to: Address): boolea
   );
 }
 
+/** @param servers none of them is up */
+function nameOutage(world: ClusterWorld, servers: readonly Address[]): string {
+  const words = servers.map((one) =>
+    getNode(world, one).status === 'paused' ? 'suspended' : 'down',
+  );
+  return [...new Set(words)].sort().join(' or ');
+}
+
 function findMissingMajority(snapshot: Snapshot): Obstacle | null {
   const { world } = snapshot;
   const { acceptors, majority } = getCurrentAcceptors(snapshot);
@@ -83,7 +91,7 @@ function findMissingMajority(snapshot: Snapshot): Obstacle | null {
   const kind = acceptors.length === world.nodes.length ? 'servers' : 'acceptors';
   const count =
     up === 0
-      ? `all ${kind} are down`
+      ? `all ${kind} are ${nameOutage(world, acceptors)}`
       : `only ${up} of ${acceptors.length} ${kind} ${isOrAre(up)} up`;
   return {
     text: `no majority: ${count}`,
@@ -92,12 +100,13 @@ function findMissingMajority(snapshot: Snapshot): Obstacle | null {
   };
 }
 
-function findMissingRole(snapshot: Snapshot, role: ServerRole, text: string): Obstacle | null {
+function findMissingRole(snapshot: Snapshot, role: ServerRole, subject: string): Obstacle | null {
   const { world } = snapshot;
   const holders = world.nodes
     .map(getAddress)
     .filter((server) => getServerRoles(snapshot, server).includes(role));
   if (holders.some((server) => isUp(world, server))) return null;
+  const text = `${subject} is ${nameOutage(world, holders)}`;
   return { text, remedy: createRestartRemedy(world, holders) };
 }
 
@@ -140,20 +149,28 @@ export function findStrandedClient({ world }: Snapshot, client: Address): Obstac
   const servers = getCalledServers(world, client);
   if (servers.length === 0 || servers.some((server) => canCall(world, client, server))) return null;
   const areDown = !servers.some((server) => isUp(world, server));
+  const state = areDown ? nameOutage(world, servers) : 'unreachable';
   const name = formatAddress(client);
   return {
     text:
       servers.length === world.nodes.length
         ? `${name} cannot reach any server.`
-        : `${name} only calls ${formatServers(servers)}, which ${isOrAre(servers.length)} ${areDown ? 'down' : 'unreachable'}.`,
+        : `${name} only calls ${formatServers(servers)}, which ${isOrAre(servers.length)} ${state}.`,
     remedy: areDown ? createRestartRemedy(world, servers) : HEAL_REMEDY,
   };
 }
 
 /** A clause such as "S3 is down"; null if all servers are up. */
 export function describeDownServers(world: ClusterWorld): string | null {
-  const down = world.nodes.map(getAddress).filter((server) => !isUp(world, server));
-  return down.length > 0 ? `${formatServers(down)} ${isOrAre(down.length)} down` : null;
+  const describe = (status: ServerStatus, word: string): readonly string[] => {
+    const servers = world.nodes.filter((node) => node.status === status).map(getAddress);
+    return servers.length > 0
+      ? [`${formatServers(servers)} ${isOrAre(servers.length)} ${word}`]
+      : [];
+  };
+  return (
+    [...describe('crashed', 'down'), ...describe('paused', 'suspended')].join(', and ') || null
+  );
 }
 
 /** A clause on what healing would undo between running nodes; null if there is nothing. */
