@@ -16,9 +16,13 @@ import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
 import { describeCalls, describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogFieldId, LogHighlights, NoteWriter } from './logSource';
-import { getMinNotes } from './minNote';
 import { getDuplicateNotes } from './sandboxNotes';
-import { describeMajorities, describeMinRule, describeWindows } from './slideNotes';
+import {
+  describeMajorities,
+  describeMinRule,
+  describeMinWait,
+  describeWindows,
+} from './slideNotes';
 
 const MIN_COLUMNS = 2;
 /** An exercise or a what-if goes beyond the script, and gets up to this many as it uses them. */
@@ -103,7 +107,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const notes: readonly NoteWriter[] = [
     ...(hasHoleNote && explains('waiting') ? [describeHoles] : []),
     ...(hasDuplicateNote && explains('duplicates') ? [getDuplicateNotes] : []),
-    ...(showsGarbageCollection ? [getMinNotes, describeKeptDecisions] : []),
+    ...(showsGarbageCollection ? [describeMinWait, describeKeptDecisions] : []),
     ...(showsCalls ? [describeCalls] : []),
     ...(hasMinRule && explains('min') ? [describeMinRule] : []),
     ...(hasWindowNote ? [describeWindows] : []),

@@ -14,6 +14,7 @@ import { getHighestSlot, getServerData } from '../../session/snapshot/logCells';
 import { getLogMarkers, getProposalWindow } from '../../session/snapshot/logMarkers';
 import type { MinStanding } from '../../session/snapshot/minStanding';
 import { getServerContext } from '../../session/snapshot/serverView';
+import { formatStatus } from '../../session/snapshot/statusLabel';
 import { formatAddress, parseAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { getChipWidth } from '../../ui/diagrams/log/fitCell';
@@ -29,7 +30,7 @@ import { buildLogColumn } from './logColumns';
 import { type FieldReader, getFieldReaders, getProgressMarker } from './logFields';
 import { getLogRow } from './logRow';
 import type { LogSource } from './logSource';
-import { describeHoldUp, findExplainedStanding } from './minNote';
+import { describeHoldUp, explainOwnMin, findExplainedStanding } from './minNote';
 
 /** The log grid's model for one snapshot. Its cost does not depend on the length of the log. */
 export function buildLogModel(source: LogSource): LogGridModel {
@@ -140,10 +141,9 @@ function buildRow(
   const { snapshot, highlights, labels } = source;
   const { server, status, roles, progress, markers } = row;
   const name = formatAddress(server);
-  const conditions = [
-    ...(status === 'up' ? [] : [status]),
-    ...(findServer(snapshot.world, server)?.deaf ? ['deaf'] : []),
-  ];
+  const outage = status === 'up' ? [] : [status];
+  const deafness = findServer(snapshot.world, server)?.deaf ? ['deaf'] : [];
+  const conditions = [...outage.map(formatStatus), ...deafness];
   const isCutOff = status === 'up' && getCutOffByPartition(snapshot).includes(server);
   const roleList = formatLogRoles(roles);
   // Where roles are listed, "leader" is one of them, whether or not it is active.
@@ -161,11 +161,14 @@ function buildRow(
   const hasBar = fields.some(
     ({ id, role }) => role === 'progress' && !source.reservedFields?.includes(id),
   );
+  // A slide may be asking for this very sum.
+  const explainsOwnMin = source.explainsMin === 'always' || source.explainsMin === 'at rest';
+  const reason = hasLine && explainsOwnMin ? explainOwnMin(source, row) : undefined;
   const detail = conditions.join(', ') || (isCutOff ? 'cut off' : isLeader ? 'leader' : roleList);
   return {
     id: server,
     name,
-    accessibleName: [name, ...conditions, ...(isLeader ? ['leader'] : [])].join(', '),
+    accessibleName: [name, ...outage, ...deafness, ...(isLeader ? ['leader'] : [])].join(', '),
     detail: source.hasBareNames ? '' : detail,
     isLeader: isLeader && !source.hasBareNames,
     isCutOff,
@@ -174,16 +177,17 @@ function buildRow(
     highlight: highlights?.row?.(server),
     window: window ? [window[0] - labels.first, window[1] - labels.first] : undefined,
     boundary: hasLine
-      ? { slot: progress.firstKept, column: progress.firstKept - labels.first }
+      ? { slot: progress.firstKept, column: progress.firstKept - labels.first, reason }
       : undefined,
     progressCount: hasBar ? countUpTo(progress[getProgressMarker(source).of]) : undefined,
     appliedCount: countUpTo(progress.applied),
     holdUp: describeHoldUp(source, standing, server),
-    values: fields.map(({ id, read }) => {
+    values: fields.map(({ id, role, read }) => {
       const value = read(row);
       return (
         value && {
           ...value,
+          ...(role === 'boundary' && { reason }),
           highlight: id === 'window' ? undefined : highlights?.part?.(server, id),
         }
       );

@@ -13,7 +13,7 @@ import { toSentence } from '../../session/sentences/joinClauses';
 import { getLogCell } from '../../session/snapshot/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
-import type { LogSource, NoteContext } from './logSource';
+import type { LogSource, NoteContext, NoteWriter } from './logSource';
 import { shorten } from './logStore';
 import { shortenKey } from './shortenKey';
 
@@ -27,6 +27,17 @@ export const formatFact = ({ snapshot, labels }: HoleSource, fact: Fact): string
 
 export const formatFactSentence = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
   renderPhrase(toSentence(describeFact(fact, snapshot.protocol, labels)));
+
+/** A running log has one note: that of the first writer with something to say. */
+export const chooseNote =
+  (...writers: readonly NoteWriter[]): NoteWriter =>
+  (context) => {
+    for (const write of writers) {
+      const [note] = write(context);
+      if (note) return [note];
+    }
+    return [];
+  };
 
 const isPointedAt = ({ highlights }: LogSource, servers: readonly Address[], part: LogPartName) =>
   servers.some((server) => highlights?.part?.(server, part));

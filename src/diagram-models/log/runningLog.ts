@@ -12,16 +12,24 @@ import type { LogField, LogGridModel, LogShape } from '../../ui/diagrams/log/mod
 import { FOLD_WIDTH, type LogMeasures, measureLog, SPARE_WIDTH } from '../../ui/diagrams/log/sizes';
 import { createStoreField, getKeyWidth, limitKeys } from '../../ui/diagrams/log/storeField';
 import { getLogShape } from './buildLogModel';
-import { describeHoles, describeKeptDecisions } from './logNotes';
+import { chooseNote, describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
-import { getMinNotes } from './minNote';
+import { describeKeptEntries, describeLowestMin, introduceMin } from './minNote';
 
 export const RUNNING_LOG_OPTIONS = {
   fields: ['done', 'applied', 'min', 'store'],
   showsChosen: true,
   showsGarbageCollection: true,
   explainsMin: 'at rest',
-  notes: [describeHoles, getMinNotes, describeKeptDecisions],
+  notes: [
+    chooseNote(
+      describeHoles,
+      describeKeptEntries,
+      describeLowestMin,
+      introduceMin,
+      describeKeptDecisions,
+    ),
+  ],
 } as const;
 
 /** The caption's slots, the newest, the first hole and the lowest Min, in the order of their importance. */

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { getFirstChosenSlot, getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
@@ -8,14 +9,21 @@ import {
   isHole,
   isProposingInSlot,
 } from '../../cluster/serverQueries';
-import { formatList } from '../../paxos/ruleText';
+import { encodeOperation } from '../../paxos/kv';
+import { formatList, formatValue } from '../../paxos/ruleText';
+import { resemblesRequest } from '../../paxos/valueLabels';
+import type { ClerkCall } from '../../protocol-api/clerkCalls';
+import type { SlotFacts } from '../../protocol-api/historyVariables';
+import type { Snapshot } from '../../scenario/run';
 import { getValueBadge } from '../../session/facts/valueBadges';
+import { listLatestCalls } from '../../session/snapshot/latestCalls';
 import { getHighestSlot, getServerData } from '../../session/snapshot/logCells';
 import { getLogProgress } from '../../session/snapshot/logMarkers';
-import { formatAddress } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import { formatSession } from './logFields';
 import {
+  chooseNote,
   describeHoles,
   describeKeptDecisions,
   type HoleSource,
@@ -23,20 +31,26 @@ import {
   mindsHoles,
 } from './logNotes';
 import type { LogSource, NoteContext, NoteWriter } from './logSource';
-import { getMinNotes } from './minNote';
+import { describeKeptEntries, describeLowestMin, introduceMin } from './minNote';
 
 /** The sandbox also says what the user can do, and why nothing happens. */
 export const SANDBOX_NOTES: readonly NoteWriter[] = [
-  getWrongStoreNotes,
-  getEmptyLogNotes,
-  getUnawaitedHoleNotes,
-  describeHoles,
-  getDuplicateNotes,
-  getMinNotes,
-  describeKeptDecisions,
-  getWindowNotes,
-  getEmptyStoreNotes,
-  getUncollectedNotes,
+  chooseNote(
+    getWrongStoreNotes,
+    getEmptyLogNotes,
+    getUnawaitedHoleNotes,
+    describeHoles,
+    getDuplicateNotes,
+    getPlainValueNotes,
+    describeKeptEntries,
+    describeLowestMin,
+    getQueueNotes,
+    introduceMin,
+    describeKeptDecisions,
+    getEmptyStoreNotes,
+    getUncollectedNotes,
+  ),
+  getWindowLegend,
 ];
 
 /** Points out the first hole that will stay until the user fills it. */
@@ -86,22 +100,45 @@ function getWrongStoreNotes({ model }: NoteContext): readonly LogNote[] {
   return text ? [{ kind: 'store', text }] : [];
 }
 
-/** Once the latest request has come twice, this shows the entry that keeps it from being applied twice. */
-export function getDuplicateNotes({ snapshot, labels, rows }: NoteContext): readonly LogNote[] {
-  const { facts, world } = snapshot;
-  const call = facts.calls.at(-1);
-  const retry = call?.tries.slice(1).at(-1);
-  if (!call || !retry || (world.broken ?? []).length > 0) return [];
+/** Older entries are out of view. */
+const RECENT_SLOTS = 12;
+
+function listRecentSlots(snapshot: Snapshot): readonly SlotFacts[] {
+  const end = getHighestSlot(snapshot) + 1;
+  return range(Math.max(0, end - RECENT_SLOTS), end).map((slot) =>
+    getSlotFacts(snapshot.facts, slot),
+  );
+}
+
+/** The servers that have skipped a second entry of the call. */
+const listSkippers = (snapshot: Snapshot, call: ClerkCall): readonly Address[] =>
+  listRecentSlots(snapshot).flatMap(({ chosen, skippedBy = [] }) =>
+    chosen[0]?.value === encodeOperation(call) ? skippedBy : [],
+  );
+
+/** The servers that have answered a retry of the call after it was chosen. */
+function listRepliers({ facts, world }: Snapshot, call: ClerkCall): readonly Address[] {
+  const retry = call.tries.at(-1);
   const [choice] = getSlotFacts(facts, getFirstChosenSlot(facts, call)).chosen;
-  const { skippedBy = [] } = getSlotFacts(facts, getHighestSlot(snapshot));
-  const hasReplied = (server: number): boolean =>
+  const hasReplied = (server: Address): boolean =>
     server === call.answeredBy ||
     world.wires.some(
       ({ from, to, message }) => from === server && to === call.clerk && message.kind === 'reply',
     );
-  const wasChosenBefore = choice !== undefined && choice.at < retry.at;
-  const catchers = [...(wasChosenBefore ? retry.servers.filter(hasReplied) : []), ...skippedBy];
-  for (const server of catchers) {
+  return retry && choice && choice.at < retry.at ? retry.servers.filter(hasReplied) : [];
+}
+
+/**
+ * Once one of the latest requests has come twice, this shows the entry that keeps it from being
+ * applied twice. A request that the log marks as a duplicate comes first.
+ */
+export function getDuplicateNotes({ snapshot, labels, rows }: NoteContext): readonly LogNote[] {
+  if ((snapshot.world.broken ?? []).length > 0) return [];
+  const retried = listLatestCalls(snapshot).filter(({ tries }) => tries.length > 1);
+  const catches = [listSkippers, listRepliers].flatMap((listServers) =>
+    retried.flatMap((call) => listServers(snapshot, call).map((server) => ({ server, call }))),
+  );
+  for (const { server, call } of catches) {
     const entry = rows[server - 1]?.store?.sessions.find(
       ({ clerk, id }) => clerk === call.clerk && id === call.id,
     );
@@ -113,27 +150,35 @@ export function getDuplicateNotes({ snapshot, labels, rows }: NoteContext): read
   return [];
 }
 
-/** For a panel, where a window may have no field and its queue out of view. */
-function getWindowNotes({
-  snapshot,
-  scenario,
-  labels,
-  fields,
-  model,
-}: NoteContext): readonly LogNote[] {
+/** A typed value such as a=1 is drawn like a Put, and the store would seem to have lost it. */
+function getPlainValueNotes({ snapshot }: LogSource): readonly LogNote[] {
+  if (snapshot.world.clerks.length === 0) return [];
+  const value = listRecentSlots(snapshot)
+    .flatMap(({ chosen, proposed }) => chosen[0]?.value ?? proposed)
+    .findLast(resemblesRequest);
+  if (value === undefined) return [];
+  return [
+    { kind: 'info', text: `${formatValue(value)} is a plain value: only requests fill the store.` },
+  ];
+}
+
+/** A replica's queue has no field. */
+function getQueueNotes({ snapshot, scenario }: NoteContext): readonly LogNote[] {
   const { getQueuedValues } = getPresenter(snapshot.protocol).log;
-  if (!getQueuedValues || model.columnCount === 0) return [];
-  const queues = snapshot.world.nodes.flatMap(({ address: server, status }): LogNote[] => {
+  return snapshot.world.nodes.flatMap(({ address: server, status }): LogNote[] => {
     const data = status === 'crashed' ? null : getServerData(snapshot, server);
-    const queued = data ? getQueuedValues(data) : [];
+    const queued = (data && getQueuedValues?.(data)) ?? [];
     if (queued.length === 0) return [];
     const texts = queued.slice(0, MAX_LISTED).map((value) => getValueBadge(scenario, value).text);
     if (queued.length > MAX_LISTED) texts.push(`${queued.length - MAX_LISTED} more`);
     return [{ kind: 'info', text: `Queued at ${formatAddress(server)}: ${formatList(texts)}.` }];
   });
+}
+
+function getWindowLegend({ labels, model }: NoteContext): readonly LogNote[] {
+  const isShaded = model.columnCount > 0 && model.rows.some(({ window }) => window);
   const text = `Shaded: the window, or the ${labels.position}s in which a replica may propose`;
-  const legend: LogNote[] = fields.includes('window') ? [{ kind: 'window', text }] : [];
-  return [...legend, ...queues.slice(0, MAX_LISTED)];
+  return isShaded ? [{ kind: 'window', text }] : [];
 }
 
 /** Explains why applying a bare value, such as pear, has left the store empty. */

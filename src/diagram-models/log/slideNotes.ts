@@ -1,10 +1,31 @@
 /* The notes under the log that only slides have. */
 
-import { findMinFormula } from '../../session/facts/minFacts';
+import type { MinReason } from '../../session/facts/facts';
+import { findMinFormula, findMinReason } from '../../session/facts/minFacts';
+import { listHolders } from '../../session/snapshot/minStanding';
 import type { LogColumn, LogNote } from '../../ui/diagrams/log/model';
-import { formatFact } from './logNotes';
+import { formatFact, formatFactSentence } from './logNotes';
 import type { NoteContext } from './logSource';
 import { findExplainedStanding } from './minNote';
+
+/** For whom the best informed server's Min waits. */
+export function describeMinWait(source: NoteContext): readonly LogNote[] {
+  const { snapshot, highlights, standing } = source;
+  if (!standing) return [];
+  const { observer, min, lowestHeard } = standing;
+  const holders = standing.holders.map(({ server }) => server);
+  if (holders.length === 0 || holders.includes(observer)) return [];
+  const stuck = listHolders(standing, 'fault', 'behind');
+  const reason: MinReason | null =
+    stuck.length > 0
+      ? { kind: 'holdersStuck', observer, min, holders: stuck }
+      : findMinReason(snapshot, { observer, min, holders }, lowestHeard);
+  if (!reason) return [];
+  const text = formatFactSentence(source, reason);
+  const briefText = formatFactSentence(source, { ...reason, kind: 'progressAwaited' });
+  const isEmphasized = holders.some((server) => highlights?.part?.(server, 'blocking'));
+  return [{ kind: 'gc', text, briefText, isEmphasized }];
+}
 
 /** Works out one server's Min, briefly enough for one line of a phone, unless another note explains something. */
 export function describeMinRule(source: NoteContext): readonly LogNote[] {

@@ -53,7 +53,9 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
 
   function describeStatus(call: ClerkCall): string {
     if (call.returnedAt !== null) return describeResult(call);
-    return isBrief ? 'waiting' : describeWait(call, nodes.length);
+    if (!isBrief) return describeWait(call, nodes.length);
+    // The form beside it may be set to another client.
+    return clerks.length > 1 ? `${formatAddress(call.clerk)} waiting` : 'waiting';
   }
 
   return (

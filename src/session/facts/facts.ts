@@ -4,15 +4,30 @@ import type { Vote } from '../../paxos/vote';
 import type { Address } from '../../sim/address';
 
 /**
- * What a caption can state about Min, the log's slots and adoption. `narration/factWords.ts` has the
+ * What a caption can state about Min, the log's slots and adoption. `sentences/factWords.ts` has the
  * words for each kind, and those for the faults of `faults.ts`.
  */
 export type Fact = MinFact | SlotFact | AdoptionFact;
 
-export type MinFact = Forgetting | MinWait | MinReason | CollectionHeld | MinFormula | HolderFact;
+export type MinFact =
+  Forgetting | MinWait | MinReason | CollectionHeld | SlotsHeld | MinFormula | HolderFact;
+
+/** One server's Min, and the servers from which it has to hear more. */
+export interface MinView {
+  readonly observer: Address;
+  readonly min: number;
+  readonly holders: readonly Address[];
+}
+
+/** These slots cannot be forgotten while the holders are out of reach. */
+export interface SlotsHeld {
+  readonly kind: 'slotsHeld';
+  readonly slots: readonly number[];
+  readonly holders: readonly Address[];
+}
 
 /** How the observer works out its Min. */
-export interface MinFormula extends Omit<MinWait, 'kind'> {
+export interface MinFormula extends MinView {
   readonly kind: 'minFormula';
   /** This is null until the observer has heard a Done from every server. */
   readonly lowestHeard: number | null;
@@ -30,7 +45,7 @@ interface CollectionHeld {
 }
 
 /** Why the observer's Min is no higher. Without holders, it has heard the same from every server. */
-export type MinReason = Omit<MinWait, 'kind'> &
+export type MinReason = MinView &
   (
     | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
     /** The brief form of any reason. */

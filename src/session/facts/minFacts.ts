@@ -1,9 +1,12 @@
-import { bisectRight } from 'd3-array';
+import { bisectRight, least, range } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
+import { getPresenter } from '../../cluster/presenters';
+import type { ClusterSettings } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
 import type { Run, Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { BranchStep } from '../history/branch';
+import { getCurrentAcceptors } from '../snapshot/cutOff';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
 import {
   findCarriedDone,
@@ -11,9 +14,21 @@ import {
   listHolders,
   type MinStanding,
 } from '../snapshot/minStanding';
+import { isMissing } from '../snapshot/missingSlots';
+import { isUp } from '../snapshot/obstacles';
+import { getServerContext } from '../snapshot/serverView';
 import { choosePicture } from './choosePicture';
 import type { ExplainedRun } from './explainRun';
-import type { DoneCarrier, Forgetting, HolderFact, MinFormula, MinReason, MinWait } from './facts';
+import type {
+  DoneCarrier,
+  Forgetting,
+  HolderFact,
+  MinFormula,
+  MinReason,
+  MinView,
+  MinWait,
+  SlotsHeld,
+} from './facts';
 import { isRepair } from './recentEvents';
 
 type MinSource = ExplainedRun & { readonly run: Run };
@@ -60,20 +75,14 @@ function findDoneCarrier({ outcome, before }: BranchStep, min: number): DoneCarr
   };
 }
 
-/**
- * Null if a leader has cleared nothing yet, or has done so on its predecessor's word.
- * @param stuck the holders that are more than a moment behind
- */
+/** Null if a leader has cleared nothing yet, or has done so on its predecessor's word. */
 export function findMinReason(
   snapshot: Snapshot,
-  standing: MinStanding,
-  stuck: readonly Address[],
+  view: MinView,
+  lowestHeard: number,
 ): MinReason | null {
-  const { observer, min, lowestHeard } = standing;
-  if (stuck.length > 0) return { kind: 'holdersStuck', observer, min, holders: stuck };
+  const { min, holders } = view;
   const { first, hasLeader } = getProtocol(snapshot.protocol);
-  const holders = standing.holders.map(({ server }) => server);
-  const view = { observer, min, holders };
   if (hasLeader) {
     if (holders.length > 0) return { kind: 'slotKept', ...view };
     return min > first && min === lowestHeard + 1 ? { kind: 'allCleared', ...view } : null;
@@ -110,6 +119,29 @@ export function findHolderFact(
   const progress = (hasLeader ? applied : done) ?? -1;
   if (progress < min) return { kind: 'holderBehind' };
   return { kind: 'holderUnheard', lastHeard: lowestHeard < first ? null : lowestHeard };
+}
+
+/** Null unless the observer is done with slots that it has to keep for a server that is out of reach. */
+export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsHeld | null {
+  const holders = listHolders(standing, 'fault');
+  const { done, applied } = getLogProgress(snapshot, standing.observer);
+  const slots = range(standing.min, (done ?? applied ?? -1) + 1);
+  return holders.length > 0 && slots.length > 0 ? { kind: 'slotsHeld', slots, holders } : null;
+}
+
+/** Null unless a running acceptor keeps a slot only because it has heard less than another. */
+export function findLowerMin(snapshot: Snapshot, settings: ClusterSettings): MinReason | null {
+  const { world, protocol } = snapshot;
+  const getMin = (server: Address): number => getLogProgress(snapshot, server).firstKept;
+  const running = getCurrentAcceptors(snapshot).acceptors.filter((one) => isUp(world, one));
+  const observer = least(running, getMin);
+  if (observer === undefined) return null;
+  const min = getMin(observer);
+  if (min === getHighestMin(snapshot) || isMissing(snapshot, observer, min)) return null;
+  const context = getServerContext(snapshot, observer);
+  const { blockers } = getPresenter(protocol).log.describeGarbageCollection(context, settings);
+  const holders = blockers.filter((one) => one !== observer);
+  return { kind: 'slotKept', observer, min, holders };
 }
 
 /** What the user's faults and repairs have done to Min; null if nothing. */

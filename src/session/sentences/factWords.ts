@@ -51,8 +51,15 @@ const FACT_WORDS: FactWords = {
     const awaited = holders.length > 0 ? nameOrCount(holders) : 'every server';
     return `${subject} waits for ${nameProgress(min, terms)} from ${awaited}`;
   },
-  slotKept: ({ observer, min, holders }, terms) =>
-    `${formatAddress(observer)} keeps ${terms.position} ${min}: it has not heard ${nameProgress(min, terms)} from ${nameOrCount(holders)}`,
+  slotsHeld: ({ slots, holders }, terms) =>
+    phrase`${toPhrase(formatSlots(slots, terms))} ${isOrAre(slots.length)} kept: ${terms.hasLeader ? 'clearing' : 'Min'} waits for ${nameOrCount(holders)}`,
+  slotKept: ({ observer, min, holders }, terms) => {
+    const news =
+      holders.length > 0
+        ? `${nameProgress(min, terms)} from ${nameOrCount(holders)}`
+        : `that all have ${terms.applied} it`;
+    return `${formatAddress(observer)} keeps ${terms.position} ${min}: it has not heard ${news}`;
+  },
   allCleared: ({ observer, min }, { position, forgotten, applied }) =>
     `${formatAddress(observer)} has ${forgotten} up to ${position} ${min - 1}, which every replica has ${applied}`,
   noDoneHeard: ({ observer, min, holders }) =>

@@ -45,7 +45,7 @@ export const LogFieldView = memoByValue(function LogFieldView(props: LogFieldVie
   const { field, place, label, style, name, value, row, gridProps, children } = props;
   const isLabel = place === 'label';
   const isTable = field.subcolumns !== undefined && place === 'column' && value !== null;
-  const reason = isLabel ? field.description : value?.problem;
+  const reason = value?.reason ?? (isLabel ? field.description : value?.problem);
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: the role is in gridProps
     <div

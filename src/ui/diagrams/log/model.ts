@@ -95,8 +95,10 @@ export interface LogRow {
   readonly highlight?: LogHighlight | undefined;
   /** The first and last column in which it may propose. */
   readonly window?: readonly [number, number] | undefined;
-  /** The first slot that it has not garbage-collected. */
-  readonly boundary?: { readonly column: number; readonly slot: number } | undefined;
+  /** The first slot that it has not garbage-collected, and why. */
+  readonly boundary?:
+    | { readonly column: number; readonly slot: number; readonly reason?: string | undefined }
+    | undefined;
   /** How many columns its bar covers. */
   readonly progressCount?: number | undefined;
   /** How many columns it has applied, which in basic Paxos may differ from its Done. */
@@ -112,6 +114,8 @@ export interface LogFieldValue {
   readonly entries: readonly LogFieldEntry[];
   /** The number of keys in a store, which may be more than its entries. */
   readonly keyCount?: number;
+  /** What pointing at it says, in place of its field's description. */
+  readonly reason?: string | undefined;
   /** Says what is wrong with a store. */
   readonly problem?: string | undefined;
   readonly highlight?: LogHighlight | undefined;

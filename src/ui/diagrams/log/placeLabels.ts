@@ -21,6 +21,8 @@ export interface PlacedLabel {
   readonly text: string;
   readonly left: number;
   readonly width: number;
+  /** The row whose Min it gives. */
+  readonly owner?: LogRow | undefined;
 }
 
 export interface LogLabels {
@@ -76,11 +78,12 @@ function createLine(from: number, to: number) {
       kind: PlacedLabel['kind'],
       text: string,
       getPlaces: (width: number) => readonly number[],
+      owner?: LogRow,
       overhang = 0,
     ): boolean {
       const width = getTextWidth(text) + PADDING[kind];
       const left = getPlaces(width).find((one) => isFree(one, width, overhang));
-      if (left !== undefined) labels.push({ kind, text, left, width });
+      if (left !== undefined) labels.push({ kind, text, left, width, owner });
       return left !== undefined;
     },
     listPlacesBeside: (width: number): number[] =>
@@ -162,12 +165,12 @@ function placeBoundaries(
     // The number stands under its own slot, unless the label of the bar needs that place.
     const isBarEndingThere = row.progressCount === column + 1;
     const addBelow = (): boolean =>
-      (lines[i] as Line).add('boundary', text, isBarEndingThere ? leftFirst : rightFirst);
+      (lines[i] as Line).add('boundary', text, isBarEndingThere ? leftFirst : rightFirst, row);
     if (isPointedAt(row)) addBelow();
     if (!endsStep || step.some(isPointedAt)) continue;
 
     if (layout.hasRowLabels) {
-      const isAtTop = step[0] === rows[0] && head.add('boundary', text, rightFirst);
+      const isAtTop = step[0] === rows[0] && head.add('boundary', text, rightFirst, step[0]);
       if (!isAtTop) addBelow();
     } else if (!namedInHead.has(column)) {
       namedInHead.add(column);
@@ -190,7 +193,9 @@ function placeBoundaries(
         [`${owners}: ${number}`, aside, overhang],
         [`${step[0]?.name}…: ${number}`, aside, overhang],
       ] as const;
-      forms.some(([wording, getPlaces, extra]) => head.add('boundary', wording, getPlaces, extra));
+      forms.some(([wording, getPlaces, extra]) =>
+        head.add('boundary', wording, getPlaces, step[0], extra),
+      );
     }
   }
 }

@@ -8,14 +8,16 @@ export function renderLabels(
   labels: readonly PlacedLabel[],
 ): ReactNode {
   const description = model.fields.find(({ role }) => role === 'boundary')?.description;
-  return labels.map(({ kind, text, left, width }, i) => (
+  return labels.map(({ kind, text, left, width, owner }, i) => (
     <span
       // biome-ignore lint/suspicious/noArrayIndexKey: a label keeps its element while its number changes
       key={i}
       className="log-label"
       style={{ left: scale.toCss(left), width: scale.toCss(width) }}
       data-kind={kind}
-      {...getReasonProps(kind === 'boundary' ? description : undefined)}
+      {...getReasonProps(
+        kind === 'boundary' ? (owner?.boundary?.reason ?? description) : undefined,
+      )}
       aria-hidden="true"
     >
       {text}
@@ -35,7 +37,11 @@ export function renderBoundary(context: RowContext, row: number): ReactNode {
         <i className="log-ground" style={scale.getSpan(scale.start, groundEnd - 1)} />
       )}
       {isInView && (
-        <i className="log-boundary" style={{ left: scale.toCss(scale.getEdge(column)) }} />
+        <i
+          className="log-boundary"
+          style={{ left: scale.toCss(scale.getEdge(column)) }}
+          {...getReasonProps(model.rows[row]?.boundary?.reason)}
+        />
       )}
     </>
   );
