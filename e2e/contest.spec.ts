@@ -7,6 +7,9 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 20_000 });
 
+/** Only the outcome of a contest says this. */
+const OUTCOME = /is chosen in (ballot|both)|was chosen|could still be chosen/;
+
 /** Works in Present, where every action waits for Next. */
 class Whiteboard extends Paxoscope {
   get caption() {
@@ -126,9 +129,7 @@ test('a second proposer finds a value that is already chosen', { tag: '@ci' }, a
   await board.nextUntil(/X is now chosen/);
   await board.crash('S1');
   await board.propose('S5', 'Y');
-  await board.nextUntil(
-    /X was chosen in ballot 1\.S1\. Y lost because S5 had to adopt X from 1\.S1/,
-  );
+  await board.nextUntil(/S5 wanted Y, but had to adopt X.* 1\.S1/);
   await board.expectColumns(
     'accept 1.S1, own X, ★ chosen',
     'S1 crashed',
@@ -170,9 +171,7 @@ test('a second proposer sees a value that is not chosen', async ({ page }) => {
   await board.drop('accept .*S1', 'S2', 'S4', 'S5');
   await board.propose('S5', 'Y');
   await board.drop('prepare .*S5', 'S1', 'S2');
-  await board.nextUntil(
-    /X was chosen in ballot 1\.S5\. Y lost because S5 had to adopt X from 1\.S1/,
-  );
+  await board.nextUntil(/S5 wanted Y, but had to adopt X.* 1\.S5/);
   await board.expectColumns('accept 1.S1, own X, 2 of 5', 'accept 1.S5, adopts X, ★ chosen');
 });
 
@@ -186,9 +185,7 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.drop('prepare .*S5', 'S1', 'S2');
   await board.nextUntil(/sends accept for Y/);
   await board.onArrow('accept .*S1 to S3', /^Release/);
-  await board.nextUntil(
-    /Y was chosen in ballot 1\.S5\. X lost because S5’s majority reported no vote for it/,
-  );
+  await board.nextUntil(/Y (is|was) chosen/);
   // S3 rejects X before it votes for Y, so that vote is late too.
   await board.expectColumns(
     'accept 1.S5, own Y, ★ chosen',
@@ -210,7 +207,7 @@ test('two proposers duel', async ({ page }) => {
   await board.onArrow('accept .*S1 to S2', /^Release/);
   await board.nextUntil(/must propose/);
   await board.onArrow('accept 1.S3.*S3 to S2', /^Release/);
-  await board.nextUntil(/was chosen in ballot/);
+  await board.nextUntil(OUTCOME);
   await expect(page.getByRole('img', { name: /^accept .*★ chosen/ })).toHaveCount(1);
 });
 
@@ -226,7 +223,7 @@ test('a lane’s menu starts a rival in the past', async ({ page }) => {
   });
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await board.submitProposal('Y');
-  await board.nextUntil(/was chosen in ballot/);
+  await board.nextUntil(OUTCOME);
   await expect(board.pictureChoice('Ballots')).toBeChecked();
   await board.expectColumns('prepare 1.S1, wants X, majority', 'prepare 1.S3, wants Y, majority');
 });
@@ -301,19 +298,13 @@ for (const [width, height, pictureWidth] of [
 test('an exported timeline has the marks and their key', async ({ page }) => {
   const board = await proposeX(page, 3);
   await board.propose('S3', 'Y');
-  await board.nextUntil(/was chosen in ballot/);
+  await board.nextUntil(OUTCOME);
   await board.button('Exit').click();
   await board.button('Share').click();
   const download = page.waitForEvent('download');
   await board.button(/Timeline.*SVG/i).click();
   const svg = readFileSync(await (await download).path(), 'utf8');
-  for (const text of [
-    /promised/,
-    /adopts/,
-    /★ chosen/,
-    /outlined value: accepted/,
-    /was chosen in ballot/,
-  ])
+  for (const text of [/promised/, /adopts/, /★ chosen/, /outlined value: accepted/, OUTCOME])
     expect(svg).toMatch(text);
 });
 
@@ -330,7 +321,7 @@ test.describe('on a phone', () => {
       await board.propose(rival, value);
       await board.nextUntil(/sends accept|adopt|beats/);
     }
-    await board.nextUntil(/was chosen in ballot/);
+    await board.nextUntil(OUTCOME);
     await board.button('Exit').click();
     await page.setViewportSize({ width: 320, height: 664 });
     await expect(page.locator('.column-fold').first()).toBeVisible();

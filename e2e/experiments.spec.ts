@@ -47,20 +47,20 @@ for (const [size, input, viewport] of [
     test('one click shows a race, and Put works afterwards', async ({ page }) => {
       const user = await openSandbox(page, input);
       await start(user, 'Race two proposers');
-      await user.playUntil(caption(user, 'b=y won; a=x lost because'));
+      await user.playUntil(caption(user, 'a=x needs another instance'));
       await expect(user.narration).toBeInViewport();
       await user.playUntil(user.button('Play'));
-      await expect(user.cell(/^S\d, key\/value store: (a: x, b: y|b: y, a: x)$/)).toHaveCount(3);
+      await expect(user.cell(/^S\d, instance 0, decided/)).toHaveCount(3);
       await expect(page.locator('.details-toggle')).toHaveAttribute('aria-expanded', 'false');
       await user.send('Put', 'a=z ok');
-      await user.playUntil(caption(user, /a=z is answered|C1 got its answer|was served once/));
+      await user.playUntil(caption(user, /a=z is answered/));
     });
 
     test('one click blocks garbage collection', async ({ page }) => {
       const user = await openSandbox(page, input);
       await start(user, 'Block garbage collection');
       await user.playUntil(caption(user, 'S3 blocks garbage collection'));
-      await user.playUntil(user.panel('Log').getByText('S3 is holding up garbage collection'));
+      await user.playUntil(user.panel('Log').getByText('waits for S3'));
       await user.expectAccessible();
     });
   });
@@ -119,7 +119,7 @@ test('a double click crashes a server once, and its menu has no Done', async ({ 
   const user = await openSandbox(page, 'mouse');
   await user.pictureChoice('Cluster').click();
   await user.server('S2, up').dblclick();
-  await user.playUntil(caption(user, 'S2 crashed'));
+  await user.playUntil(caption(user, 'S1 and S3 can still reach'));
   await expect(user.position).toHaveValue('1');
   await user.server('S1, up').click({ button: 'right' });
   await expect(page.getByRole('menuitem', { name: 'Propose…' })).toBeVisible();
@@ -167,7 +167,7 @@ for (const options of ['protocol=basic', 'protocol=multi', 'picture=cluster'])
   });
 
 for (const [experiment, ending, value] of [
-  ['Race two proposers', 'b=y won slot 1', 'b=y'],
+  ['Race two proposers', 'b=y won', 'b=y'],
   ['Make a hole', 'a no-op filled the hole', 'no-op'],
 ] as const)
   test(`in PMMC, ${experiment} plays to the round that its last caption names`, async ({

@@ -200,11 +200,11 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       expect(await readTexts(page, '.machine-strip')).toContain('S1: a majority promised');
 
       await accept.click();
-      await expect(scope.panel('Live cluster')).toContainText(/was dropped.* still a majority/);
+      await expect(scope.panel('Live cluster')).toContainText(/still a majority/);
       await waitForLayout(page);
       await expectPhases(page);
       await scope.onTimeline(/^reply/).click();
-      await expect(scope.panel('Live cluster')).toContainText(/were dropped\. C1 retried/);
+      await expect(scope.panel('Live cluster')).toContainText(/C1 retried|adopt/);
       await expect(scope.onTimeline(/^reply .*S1 to C1, dropped/)).toBeAttached();
       expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
       expect(await findLayoutProblems(page)).toEqual([]);

@@ -29,7 +29,7 @@ function readField(scope: Paxoscope, field: string): Promise<string[]> {
 async function restartAndCatchUp(scope: Paxoscope): Promise<void> {
   await scope.select('Speed', '0.02');
   await scope.lane('S3', 'restart').press('Enter');
-  await scope.playUntil(scope.narration.getByText('S3 caught up'));
+  await scope.playUntil(scope.narration.getByText(/S3 .*caught up/));
   await scope.select('Speed', '0.1');
 }
 
@@ -161,12 +161,12 @@ test('Next phase and Previous go through the stops that it plays', async ({ page
   await scope.lane('S3').press('Enter');
   await scope.playUntil(scope.narration.getByText('S3 crashes'));
   await next.click();
-  await scope.playUntil(scope.narration.getByText('S3 crashed'));
+  await scope.playUntil(scope.narration.getByText('can still reach a majority'));
   await next.click();
   await scope.playUntil(scope.cell(/^S1, instance 1, decided/));
   await expect(scope.narration).toHaveText(/S3 is down/);
   await scope.button('Previous phase').click();
-  await scope.playUntil(scope.narration.getByText('S3 crashed'));
+  await scope.playUntil(scope.narration.getByText('can still reach a majority'));
   await expect(getSwitch(page)).toBeChecked();
 });
 

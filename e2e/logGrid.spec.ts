@@ -54,7 +54,7 @@ test('the note on Min appears once a server holds it up', async ({ page }) => {
   await scope.lane('S3').click();
   await scope.button('Put').click();
   await scope.toEnd();
-  await expect(footer).toContainText('S3 is holding up garbage collection');
+  await expect(footer).toContainText('waits for S3');
   await expect(page.locator('[data-holds-up] .log-bar')).toHaveCount(1);
 });
 

@@ -37,7 +37,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await user.pointAtArrow(/^reply C1\.1/);
     await page.mouse.down();
     await page.mouse.up();
-    await playUntilCaption(user, 'without applying a+=x again');
+    await playUntilCaption(user, 'a+=x was applied only once');
     await expect(user.onTimeline(/^reply C1\.1, S1 to C1, dropped/)).toBeVisible();
     for (const server of SERVERS) await expect(store(user, server, 'a: x')).toBeVisible();
 
@@ -168,7 +168,7 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await user.pointAtArrow(/^reply C1\.1/);
     await page.mouse.down();
     await page.mouse.up();
-    await playUntilCaption(user, 'without applying a=x again');
+    await playUntilCaption(user, 'a=x was applied only once');
     await user.button('Undo').click();
     await playUntilCaption(user, 'a=x is answered');
   });
@@ -224,7 +224,7 @@ test('a rival proposal, a hole and a crash are added to a finished Put', async (
   await page.mouse.click(name.x + name.width + 20, name.y + name.height / 2, { button: 'right' });
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await user.button('Propose').click();
-  await playUntilCaption(user, /pear was chosen in instance 0.*a=x lost and moved to instance 1/);
+  await playUntilCaption(user, /a=x lost instance 0 to pear.* instance 1/);
   await expect(user.pictureChoice('Ballots')).toBeChecked();
   await expect(page.getByLabel('accept 1.S3, own pear, ★ chosen')).toHaveCount(1);
 

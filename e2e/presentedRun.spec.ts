@@ -64,16 +64,16 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.send('Put');
   await talk.nextUntil('replies to C1');
   await talk.dropInFlight(/^reply C1\.2/);
-  await talk.nextUntil('C1 retried, and S2 answered without applying a=y again');
+  await talk.nextUntil('a=y was applied only once');
 
   await talk.send('Put');
   await talk.nextUntil('a=z is now chosen');
   await talk.clickName('S1', 'crash it');
   await talk.nextUntil('already accepted in instance 2');
-  await talk.nextUntil('a=z was decided in instances 2 and 3');
+  await talk.nextUntil('a=z is in instances 2 and 3');
   await expect(talk.cell(/^S2, instance 2, decided: put\("a","z"\)/)).toBeVisible();
   await talk.clickName('S1', 'restart it');
-  await talk.nextUntil('S1 caught up');
+  await talk.nextUntil('S1 has caught up');
 
   await talk.send('Put');
   await talk.nextUntil('sends prepare');
@@ -84,9 +84,9 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await expect(talk.cell(/^S2, instance 4, decided: no-op/)).toBeVisible();
 
   await talk.send('Put');
-  await talk.nextUntil('without a new Done from S1');
+  await talk.nextUntil('C1 retried');
   await talk.clickName('S1', 'restart it');
-  await talk.nextUntil('S2’s Min has moved to 5, now that S1 is back');
+  await talk.nextUntil('S1 has caught up');
   await expect(talk.cell(/^S2, Min 5/)).toBeVisible();
   expect(talk.presses).toBeLessThanOrEqual(62);
 });

@@ -63,9 +63,8 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   const afterSix = { applied: ['b=7'], done: 5, min: 5, store: ['1x', '7', '3'] };
   for (const server of [1, 2, 3])
     await expectRow(server, { ...afterSix, forgotten: SIX_REQUESTS.slice(0, 5) });
-  await expect(footer).toHaveText(
-    'S1’s Min is 4 + 1: it last heard Done 4 from S2 and S3, whose Done 5 has not reached it yet.',
-  );
+  await expect(footer).toBeEmpty();
+  await expect(user.cell('S2, Min 5')).toHaveAttribute('aria-description', /^S2’s Min is 4 \+ 1/);
 
   await user.lane('S3').click();
   await play('c=8');

@@ -26,7 +26,7 @@ for (const { input, viewport } of DEVICES)
       await user.send('Get', 'get a → x');
       expect(user.activations).toBeLessThanOrEqual(5);
 
-      await expect(user.panel('Log')).toContainText('S3 is holding up garbage collection');
+      await expect(user.panel('Log')).toContainText('waits for S3');
       await expect(user.cell(/^S1, instance 0, decided/)).toBeVisible();
       await user.expectAccessible();
 

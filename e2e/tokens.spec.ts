@@ -104,10 +104,12 @@ test('pointing at a rejection, a cell and Min says why', async ({ page }) => {
   await page.locator('.column-mark[data-kind="rejected"][data-lane="2"]').hover();
   await expect(card).toContainText(/^S2 rejects accept 1\.S1: .*1\.S3/);
   await expect(card.locator('.click-label')).toHaveText('drop it');
-  await user.cell(/^S2, instance 1, decided/).hover();
-  await expect(card).toHaveText(/^S2 knows that instance 1 holds a=x/);
+  await user.cell(/^S2, instance 0, decided/).hover();
+  await expect(card).toHaveText(/^S2 knows that instance 0 holds b=y/);
+  await user.button('Put').click();
+  await user.toEnd();
   await page.locator('.log-head .log-label', { hasText: 'Min' }).hover();
-  await expect(card).toHaveText(/^Min is one more than the lowest Done/);
+  await expect(card).toHaveText(/^S1’s Min is \d \+ 1/);
 });
 
 test('in the cluster, pointing at a message and the focus on a server say why', async ({

@@ -192,7 +192,7 @@ for (const [width, height, tag] of [
     await expectVisible(page.locator('.timeline-label'), /dropped/);
     await expect(caption(page)).toContainText('A majority accepted, so a=x is now chosen');
     await expectVisible(page.locator(TIMELINE_TEXTS), /★ chosen/);
-    await expect(caption(page)).toContainText('S1 and S3 were still a majority.');
+    await expect(caption(page)).toContainText('S1 and S3 were still a majority');
     await next(page);
     await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);
   });

@@ -22,7 +22,7 @@ test('on the first slide, a click on S3 followed by Next ends with apple decided
 }) => {
   await page.goto('./#view=stage&scenario=introduction');
   await crash(page, 'S3');
-  await nextUntil(page, 'apple is chosen.');
+  await nextUntil(page, 'so apple was chosen');
   await expect(caption(page)).toContainText('What if S3 crashes?');
   for (const reload of [false, true]) {
     if (reload) {
@@ -44,7 +44,7 @@ test('two crashes leave no majority, until a server comes back', async ({ page }
   await expect(server(page, 'S1, up')).toContainText('1.S1');
   await page.getByRole('button', { name: 'S2: restart it' }).click();
   await expect(caption(page)).not.toContainText('No majority');
-  await nextUntil(page, 'apple is chosen.');
+  await nextUntil(page, 'got apple chosen');
 });
 
 test('a past arrow and a server’s name start a what-if, also by keyboard', async ({ page }) => {

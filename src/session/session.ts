@@ -121,6 +121,7 @@ export function createSession(
     isRoutineAt: (eventIndex) => branch().isRoutineAt(eventIndex),
     externalEvents: () => branch().externalEvents(),
     stepsAfter: (...range) => branch().stepsAfter(...range),
+    getTrace: () => branch().trace,
     isScriptOver: (...at) => branch().isScriptOver(...at),
     isDeparture: (eventIndex) => branch().departures.includes(eventIndex),
     getCaptionedBranch: () => toCaptionedBranch(branch()),

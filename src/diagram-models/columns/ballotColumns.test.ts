@@ -201,9 +201,7 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
     'decided Y',
   ]);
   expect(captions).toContainEqual(expect.stringMatching(/rejects? accept 1\.S1/));
-  expect(captions.at(-1)).toBe(
-    'Y was chosen in ballot 1.S3. X lost because the higher ballot 1.S3 preempted its accept.',
-  );
+  expect(captions.at(-1)).toBe('Y was chosen, because its ballot 1.S3 is higher than X’s 1.S1.');
 });
 
 test('the reply to a late accept travels back to its proposer', () => {
@@ -463,9 +461,7 @@ test('Ballots stays on the contest when the losing request takes another instanc
   start(run, 3, 'Y');
   run.goByPhase();
   expect(choosePicture(run.state())).toMatchObject({ picture: 'ballots', contestedSlot: 0 });
-  expect(run.caption()).toMatch(
-    /^Y was chosen in instance 0, in ballot 1\.S3\. a=x lost and moved to instance 1 because [^;]*$/,
-  );
+  expect(run.caption()).toMatch(/^a=x lost instance 0 to Y.* instance 1/);
 });
 
 function deliver(run, category, from, to) {
@@ -504,13 +500,11 @@ test('the outcome tells an adoption before the choice that followed it', () => {
   runPhase1(run, 2, 1, 'Y');
   deliver(run, 'accept', 1, 3);
   run.rest();
-  expect(run.caption()).toMatch(
-    /^Y lost because S2 had to adopt X from 1.S1. X was chosen only after that adoption, in both 1.S1 and \d.S2/,
-  );
+  expect(run.caption()).toMatch(/S2.* adopt X from S1.* X is chosen/);
   checkCaption(run);
 });
 
-test('an outcome that only counts the losers refers to no adoption', () => {
+test('an outcome with many losers tells the adoption', () => {
   const run = openRun({ peers: 5 });
   function gatherPromises(proposer, value, others) {
     start(run, proposer, value);
@@ -525,7 +519,7 @@ test('an outcome that only counts the losers refers to no adoption', () => {
   gatherPromises(5, 'Y', [3, 4]);
   for (const acceptor of [1, 2]) deliver(run, 'accept', 3, acceptor);
   run.rest();
-  expect(run.caption()).toMatch(/^X was chosen in ballot 1.S3. 3 other values lost/);
+  expect(run.caption()).toMatch(/S5.* adopt X from S3/);
 });
 
 test('a retry competes only until a majority knows the decision', () => {

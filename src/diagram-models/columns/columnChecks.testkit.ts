@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { boxesOverlap } from '../../lib/geometry';
-import { layOut, listClicks } from '../../session/facts/clicks.testkit';
+import { layOut } from '../../session/facts/clicks.testkit';
 import { findFalseMilestoneSentences } from '../../session/sentences/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '../../session/sentences/claims/outcome.testkit';
 import { findOutcome } from '../../session/views/findOutcome';
@@ -69,15 +69,12 @@ export function checkLayouts(model, state) {
 
 /** @param checksMilestones their claims know only the sentences of runs with a single request */
 export function checkCaption(run, checksMilestones = true) {
-  const { captionTopic, trace } = run.state();
+  const { captionTopic } = run.state();
   const caption = run.caption();
   const isOutcome = findOutcome(run.state(), run.session.record) !== null;
   // The answer's own sentence is checked with those of the rules.
   if (/^C\d gets a reply/.test(caption) || (!isOutcome && !checksMilestones)) return;
-  const observed = observeRun(run, () => {
-    const { protocol, peers } = run.state().scenario.cluster;
-    return trace.requests.length > 1 ? null : listClicks(protocol, peers)[0].undisturbedAt;
-  });
+  const observed = observeRun(run);
   if (isOutcome) expect(findFalseSentences(caption, observed), caption).toEqual([]);
   else expect(findFalseMilestoneSentences(caption, captionTopic, observed), caption).toEqual([]);
 }

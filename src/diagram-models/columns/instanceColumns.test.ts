@@ -180,9 +180,7 @@ test('a hole stays on Messages, with its cause in two bands before the no-op’s
   expect(layout.model.stubs.map(({ to }) => to)).toEqual([1, 1, 1]);
   expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
   expect(captions).toContainEqual(expect.stringContaining('fills a hole'));
-  expect(captions.at(-1)).toBe(
-    'S1 crashed. A no-op filled the hole in instance 0, a=x could then be applied in instance 1, and C1 got its answer.',
-  );
+  expect(captions.at(-1)).toBe('A no-op filled the hole in instance 0, so a=x could be applied.');
 });
 
 test('no proposal is in progress once several servers have filled the same holes', {
@@ -253,9 +251,7 @@ test('only overlapping requests in different slots call for Instances', () => {
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(choosePicture(run.state()).picture).toBe('instances');
-  expect(run.caption()).toBe(
-    'a=x was decided in slot 1 and a=y in slot 2. C1 and C2 got their answers.',
-  );
+  expect(run.caption()).toBe('Slots 1 and 2 hold a=x and a=y, in that order.');
   run.call(0, 'put', 'z');
   expect(choosePicture(run.state()).picture).toBe('messages');
 });

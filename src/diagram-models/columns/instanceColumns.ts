@@ -7,7 +7,7 @@ import { decodeOperation, type KvOperation } from '../../paxos/kv';
 import { formatList, formatServers } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
-import { wasMissed } from '../../session/facts/catchUps';
+import { findLagOf } from '../../session/facts/catchUps';
 import { findContest, findReply } from '../../session/facts/contest';
 import { getRequestedAt } from '../../session/facts/openRound';
 import { type AcceptorResponse, findDecidingVote, listPhases } from '../../session/facts/phases';
@@ -303,13 +303,15 @@ function addAnnouncements(
 
 function getCatchUpColumn(
   source: ColumnSource,
-  { server, decisions, lostValue, proposal }: CatchUpEntry,
+  { server, decisions, lostValue }: CatchUpEntry,
 ): Column {
   const { trace, terms } = source;
   const name = formatAddress(server);
-  const senders = decisions.map(
-    ({ causeId }) => trace.messages[(causeId ?? 0) - 1]?.from ?? server,
-  );
+  const lags = decisions.map((one) => findLagOf(trace, one));
+  const senders = decisions.map(({ slot, causeId }, index) => {
+    const learned = lags[index]?.learned.findLast((one) => one.slot === slot);
+    return (learned ? learned.toldBy : trace.messages[(causeId ?? 0) - 1]?.from) ?? server;
+  });
   const others = [...new Set(senders)].filter((one) => one !== server);
   const origin = others.length > 2 ? `${others.length} servers` : formatSorted(others);
   const inOrder = decisions.toSorted((a, b) => a.slot - b.slot);
@@ -325,7 +327,7 @@ function getCatchUpColumn(
       ? `${inOrder.length} ${terms.position}s`
       : `${terms.position}${inOrder.length > 1 ? 's' : ''} ${formatList(inOrder.map(({ slot }) => String(slot)))}`;
   const from = others.length > 0 ? [`from ${origin}`] : [];
-  const wasBehind = proposal !== undefined || decisions.some((one) => wasMissed(source, one));
+  const wasBehind = lags.some((lag) => lag !== null);
   const isCatchUp = wasBehind && findLostSlot(source.snapshot, server) === null;
   const verb = isCatchUp ? 'catches up' : 'learns';
   const column: Column = {

@@ -216,7 +216,7 @@ test('a phone keeps the winner’s promises and votes, which the caption cites',
   start(run, 1, 'A');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'B was chosen in ballot 1.S3. A lost because S3’s majority reported no vote for it.',
+    'S1 wanted A, but had to adopt B from S2’s promise: B at 1.S3 beats A at 1.S1. B is chosen in both ballots, 1.S3 and 2.S1.',
   );
   const layout = layOutAt(buildPicture(run.source(), 'ballots'), 23);
   expect(listNames(layout).slice(0, 2)).toEqual([

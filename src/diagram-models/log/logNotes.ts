@@ -9,7 +9,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { LogPartName } from '../../scenario/format/types';
 import type { Fact } from '../../session/facts/facts';
 import { describeFact } from '../../session/sentences/factWords';
-import { toSentence } from '../../session/sentences/joinClauses';
+import { toSentence } from '../../session/sentences/toSentence';
 import { getLogCell } from '../../session/snapshot/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';

@@ -103,14 +103,20 @@ function checkLabels(model, width, rowHeight) {
 /** A log of two slots and one key, in em. */
 const NARROWEST_LOG = 17.5;
 
-function checkNotes({ notes, footerLines }, snapshot) {
+function checkNotes({ notes, rows, footerLines }, snapshot) {
+  const getData = (server) => getServerData(snapshot.world.nodes[server - 1]);
+  expect(notes.length).toBeLessThanOrEqual(1);
   for (const note of notes.filter(({ kind }) => kind === 'gc' || kind === 'hole')) {
     expect(fitNotes([note], NARROWEST_LOG, footerLines), note.text).toHaveLength(1);
-    const [, server, lowest] = note.text.match(/^S(\d)’s Min is (\d+) \+ 1/) ?? [];
-    if (!server) continue;
-    const data = getServerData(snapshot.world.nodes[server - 1]);
-    expect(getFirstRetainedSlot(data), note.text).toBe(Number(lowest) + 1);
-    expect(Math.min(...data.done), note.text).toBe(Number(lowest));
+    const [, server, slot, other] =
+      note.text.match(/^S(\d) keeps instance (\d+).* from S(\d)/) ?? [];
+    if (server) expect(getData(server).done[other - 1], note.text).toBeLessThan(Number(slot));
+  }
+  for (const { id, boundary } of rows) {
+    const [, lowest] = boundary?.reason?.match(/Min is (\d+) \+ 1/) ?? [];
+    if (!lowest) continue;
+    expect(getFirstRetainedSlot(getData(id)), boundary.reason).toBe(Number(lowest) + 1);
+    expect(Math.min(...getData(id).done), boundary.reason).toBe(Number(lowest));
   }
 }
 
@@ -159,10 +165,8 @@ test('the log, the timeline and the caption name the same server as holding Min'
   send(run, 'put', 'a', '3');
   crash(run, 2);
   send(run, 'put', 'a', '4');
-  expect(run.caption()).toMatch(/^S2 and S3 are down.* but S3 is holding up garbage collection\.$/);
-  expect(getNotes(run)).toEqual([
-    'S3 is holding up garbage collection: S1 has not heard Done 0 from it.',
-  ]);
+  expect(run.caption()).toMatch(/cannot be forgotten without S3\.$/);
+  expect(getNotes(run)).toEqual(['Instances 0 to 3 are kept: Min waits for S3.']);
   expect(build(run.state()).rows.filter(({ holdUp }) => holdUp)).toMatchObject([{ name: 'S3' }]);
   expect(buildPicture(run.source(), 'instances').columns.row.holds.at(-1).label).toBe('held by S3');
 });
@@ -172,10 +176,10 @@ test('a server that is cut off holds Min in the view of the majority', { tags: [
   for (const value of '12') send(run, 'put', 'a', value);
   run.act({ type: 'partition', groups: [[1], [2, 3]] });
   for (const value of '345') send(run, 'put', 'a', value);
-  expect(getNotes(run).join()).toMatch(/^S1 is holding up garbage collection: S[23] has not heard/);
+  expect(getNotes(run).join()).toMatch(/Min waits for S1/);
 });
 
-test('the first forgetting gets a caption, and a later one a label and a note', () => {
+test('the first forgetting gets a caption, and a later one a label and a sum for pointing', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   send(run, 'put', 'a', '1');
   expect(getNotes(run)).toEqual([]);
@@ -183,8 +187,11 @@ test('the first forgetting gets a caption, and a later one a label and a note', 
     'S3’s promise brings Done 0, so S1’s Min moves to 1: it forgets instance 0.',
   );
   expect(send(run, 'put', 'a', '3').join()).not.toContain('brings');
-  expect(getNotes(run)).toEqual([
+  expect(getNotes(run)).toEqual([]);
+  expect(build(run.state()).rows.map(({ boundary }) => boundary.reason)).toEqual([
     'S1’s Min is 1 + 1: it last heard Done 1 from S2 and S3, whose Done 2 has not reached it yet.',
+    expect.stringMatching(/^S2’s Min is 1 \+ 1/),
+    expect.stringMatching(/^S3’s Min is 1 \+ 1/),
   ]);
   const { arrows, story } = buildPicture(run.source(), 'messages');
   expect(arrows.filter(({ lines }) => getText(lines).includes('with Done 1'))).toMatchObject([
@@ -299,7 +306,7 @@ test('a store is marked if it has applied a request twice, but not if it lags', 
   expect(new Set(marks)).toEqual(new Set(['0 false', '1 false', '2 true']));
 });
 
-test('a halted request explains a step in the Min line, and a playing one does not', () => {
+test('a halted request explains a step in the Min line, and a playing one only the rule', () => {
   const run = openRun({ protocol: 'basic' });
   send(run, 'put', 'a', '1');
   run.call(0, 'put', '2');
@@ -308,9 +315,11 @@ test('a halted request explains a step in the Min line, and a playing one does n
   expect(getMins()).toEqual([1, 0, 0]);
   const { snapshot, scenario } = run.state();
   const source = { snapshot, scenario, labels: getProtocolLabels('basic'), ...RUNNING_LOG_OPTIONS };
-  expect(buildLogModel(source).notes).toEqual([]);
+  expect(buildLogModel(source).notes).toMatchObject([
+    { text: 'Min is the lowest Done heard, plus 1.' },
+  ]);
   expect(buildLogModel({ ...source, isHalted: true }).notes).toMatchObject([
-    { text: 'S1’s Min is 0 + 1: the lowest Done that it has heard is 0, from every server.' },
+    { text: 'S2 keeps instance 0: it has not heard Done 0 from S3.' },
   ]);
 });
 
@@ -342,4 +351,22 @@ test('in low rows, a higher Min is named to the right of a lower one', () => {
     const texts = sort(head, ({ left }) => left).map(({ text }) => text);
     expect(texts.join(), `${width} em`).toMatch(/Min 5.* 6/);
   }
+});
+
+test('a plain value that looks like a Put keeps its note after a Get', () => {
+  const run = openRun({});
+  run.act({ type: 'call', node: 2, request: { type: 'start', seq: 0, value: 'a=1' } });
+  run.goByPhase();
+  send(run, 'get', 'a');
+  expect(getNotes(run)).toEqual(['a=1 is a plain value: only requests fill the store.']);
+});
+
+test('with two clients, the note is about the request that the log marks as a duplicate', () => {
+  const run = openRun({ clerks: 2 });
+  run.call();
+  run.goByPhase(3);
+  crash(run, 1);
+  run.call(1, 'get');
+  run.goByPhase();
+  expect(getNotes(run)).toEqual([expect.stringContaining('duplicate table has C1.1')]);
 });

@@ -45,7 +45,7 @@ describe.each(PROTOCOL_NAMES)('any message of a Put in %s', (protocol) => {
         .toContain(wire);
       const slot = message.seq ?? message.slot;
       const place = slot === undefined ? '' : ` in \\w+ ${slot}`;
-      expect.soft(run.caption(), about).toMatch(new RegExp(`released.*[SC]${to % 100} .*${place}`));
+      expect.soft(run.caption(), about).toMatch(new RegExp(`^[SC]${to % 100} .*${place}`));
       expect.soft(findFalseSentences(run.caption(), observeRun(run)), about).toEqual([]);
     }
   });
@@ -70,7 +70,7 @@ test.each([
   for (const { id } of accepts) run.act({ type, wire: id });
   run.rest();
   expect(listMarks()).toMatchObject([{ kind }, { kind }]);
-  expect(run.caption().includes('rejected the late accepts for 1.S1 in instance 0')).toBe(
+  expect(run.caption().includes('rejected the late accept of a=x at 1.S1 in instance 0')).toBe(
     type === 'release',
   );
 });

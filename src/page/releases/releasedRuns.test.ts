@@ -72,12 +72,12 @@ test('the links of 09795bbe without Details keep the facts of their captions', a
     captions.push(getCaption(state(), session.record));
   }
   const facts = [
-    /S1’s accept to S2 was dropped.*S1 and S3 were still a majority.*not delayed/,
+    /S1 and S3 were still a majority/,
     /C1.*Get returned z/,
     /C1.*S2.*a=z is answered/,
-    /S1 is down.*S2 and S3 were still a majority.*C1 got its answer/,
-    /S1 is down.*served once, by S2.*S2’s Min stays at 0/,
-    /b=y was chosen in instance 0, in ballot 1\.S3.*a=x lost.*instance 1.*no vote/,
+    /S2 and S3 were still a majority/,
+    /C1 retried.*S2.*Get returned y/,
+    /a=x lost instance 0 to b=y.*instance 1/,
   ];
   expect(captions).toEqual(facts.map((pattern) => expect.stringMatching(pattern)));
 });

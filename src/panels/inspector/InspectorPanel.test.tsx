@@ -112,7 +112,7 @@ describe('the inspector', () => {
       [request, request],
     );
     await act(() => stepTimes(session, 2));
-    expect(page.textContent).toContain('slot 1 is decided by');
+    expect(page.textContent).toContain('acceptors of slot 1');
   });
 
   test('crashes its server, and then offers to restart it', async () => {

@@ -262,7 +262,7 @@ test.each([true, false])(
         .join('\n')
         .split(/\n.*b=2/)[0];
       expect(beforeNext.split('\n').at(-1)).toMatch(
-        /was dropped(\.|, but) .*(majority|served|answered|needed|learned|delayed)/,
+        /still a majority|so it stays chosen|C1 retried|caught up/,
       );
       expect(answered() > 1).toBe(isRunning);
     }
@@ -296,7 +296,7 @@ test.each([true, false])(
     run.setRunning(isRunning);
     run.perform({ type: 'drop', wire: state().snapshot.world.wires[0].id }, '');
     play(20);
-    expect(sentences.map(({ text }) => text).join()).toMatch(/was dropped.* still a majority/);
+    expect(sentences.map(({ text }) => text).join()).toMatch(/still a majority/);
   },
 );
 

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { getFirstRetainedVote, getNodeKvState } from '../../cluster/serverQueries';
+import { buildLogModel } from '../../diagram-models/log/buildLogModel';
+import { RUNNING_LOG_OPTIONS } from '../../diagram-models/log/runningLog';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
@@ -17,6 +19,7 @@ import { createSandboxScenario } from '../sandbox/newRun';
 import { createTestSession } from '../session.testkit';
 import { getLogCell } from '../snapshot/logCells';
 import { getMessageSlot } from '../snapshot/messageTitles';
+import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { getShownPicture } from '../state/lookBack';
 import { DEFAULT_POLICY } from '../state/playerMachine';
 import { getCaption } from '../views/caption';
@@ -104,13 +107,23 @@ test.each(getExperiments('multi'))('$title keeps the setting to exchange logs', 
   expect(runToVerdict(scenario)).toMatchObject({ verdict: 'pass' });
 });
 
-test('the race begins in Ballots, and its second instance is one stop', () => {
+test('the race rests in Ballots once all know the winner, and Play goes on to the loser', () => {
   const race = getExperiments('basic').find(({ title }) => title === 'Race two proposers');
-  const { state, playOn } = start(createExperimentScenario(race, { protocol: 'basic', peers: 3 }));
+  const { session, state, playOn } = start(
+    createExperimentScenario(race, { protocol: 'basic', peers: 3 }),
+  );
   expect(getShownPicture(state(), false)).toBe('ballots');
-  const captions = [...new Set(playOn())].slice(0, -1);
-  expect(captions.filter((text) => text.includes('instance 1'))).toEqual([
+  const captions = [...new Set(playOn())];
+  expect(captions).toContain(
+    'S1 sends accept, but abandons ballot 1.S1: too many have rejected it.',
+  );
+  expect(captions.at(-1)).toContain('needs another instance');
+  for (const server of [1, 2, 3])
+    expect(getLogCell(state().snapshot, server, 0).state).toBe('decided');
+  session.playback.playOn();
+  expect([...new Set(playOn())].slice(-2)).toEqual([
     'S1 runs an ordinary round in instance 1.',
+    expect.stringMatching(/^a=x lost instance 0/),
   ]);
 });
 
@@ -153,7 +166,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     test('every request of its own is answered, and a store has every key', {
       tags: ['slow'],
     }, () => {
-      const { state, playOn } = start(create(title));
+      const { session, state, playOn } = start(create(title));
+      playOn();
+      session.playback.autoplay();
       playOn();
       const { facts, world } = state().snapshot;
       const keys = facts.calls.map(({ key }) => key).sort();
@@ -210,13 +225,23 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(captions.length / FRAMES_PER_SECOND).toBeGreaterThan(10);
       expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(35);
       put();
-      expect(playOn().at(-1)).toMatch(
-        /^S\d is down[.,] .*C1 (got its answer|retried and was served once)|^C1 gets a reply from S\d: .* is answered/,
-      );
+      expect(playOn().at(-1)).toMatch(/k=v (was chosen|chosen|once|is answered)/);
       expect(state().snapshot.facts.calls.at(-1).returnedAt).not.toBeNull();
       expect(state().snapshot.violations).toEqual([]);
     });
   });
+
+  test.each(['Race two proposers', 'Make a hole'])(
+    '%s does not speak of Min',
+    { tags: ['slow'] },
+    (title) => {
+      const { state, playOn } = start(create(title));
+      expect(playOn().join()).not.toMatch(/\bMin\b|garbage/);
+      const labels = getProtocolLabels(protocol);
+      const { notes, rows } = buildLogModel({ ...state(), labels, ...RUNNING_LOG_OPTIONS });
+      expect([...notes, ...rows.flatMap(({ holdUp }) => holdUp ?? [])]).toEqual([]);
+    },
+  );
 
   test('the hole is drawn before the no-op', { tags: ['slow'] }, () => {
     const { state, playOn } = start(create('Make a hole'));

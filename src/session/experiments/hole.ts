@@ -37,7 +37,7 @@ function crashProposer(script: ScriptBuilder): void {
   script.waitFor({ promised: { peer: 'S2', seq: 0, ballot: '1.S1' } });
   script.add('kill', { peer: 'S1' });
   script.say(
-    'S1 begins instance 0 for **a=x**, but crashes in phase 1. The client will try S2, which takes instance 1.',
+    'S1 begins instance 0 for **a=x**, but crashes. S2 has seen instance 0 in use, so the client’s retry will take instance 1.',
     { not: { chosen: { slot: 0 } } },
   );
   script.waitFor({ hole: { peer: 'S2', slot: 0 } });

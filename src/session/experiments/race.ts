@@ -26,6 +26,8 @@ const isChosen = (slot: number, value: string): Condition => ({
   chosen: { slot, allowed: [value] },
 });
 
+const isOpen = (slot: number): Condition => ({ not: { chosen: { slot } } });
+
 const isKnownToAll = ({ servers }: ScriptBuilder, seq: number): Condition => ({
   decided: { seq, peers: { is: servers.length } },
 });
@@ -53,13 +55,12 @@ function raceProposers(script: ScriptBuilder): void {
   );
   reachOthersFirst('accept');
   script.waitFor(isChosen(0, WINNER));
-  script.say('A majority has accepted **b=y**, so it is chosen. **a=x** needs another instance.');
-  script.waitFor(...script.servers.map((peer) => ({ kv: { peer, key: 'a', allowed: ['x'] } })));
-  script.waitForAnswers();
+  script.say('A majority has accepted **b=y**, so it is chosen.');
+  script.waitFor(isKnownToAll(script, 0));
   script.say(
-    `**b=y** won; **a=x** lost because a majority promised the higher ballot ${ballot} before they could accept it. **a=x** then got instance 1.`,
+    `**b=y** won, because a majority promised its higher ballot ${ballot}. **a=x** needs another instance.`,
     isChosen(0, WINNER),
-    isChosen(1, LOSER),
+    isOpen(1),
   );
   script.point(
     ...others.flatMap((to) => [
@@ -95,10 +96,11 @@ function raceLeaders(script: ScriptBuilder): void {
   script.add('run', { ms: 4 });
   script.add('deliver', { kind: 'p2b', from: witness, to: old, nth: 1 });
   script.waitFor(isKnownToAll(script, 1), { leader: rival });
+  // The new leader has C1's request too, and decides it before its followers hear of slot 1.
   script.waitForAnswers();
   const ballot = formatBallot(getSlotFacts(script.simulate().facts, 1).chosen[0]?.ballot ?? null);
   script.say(
-    `**b=y** won; **a=x** lost because a majority had promised ${rival}’s higher ballot ${ballot}. ${old} has stepped down, and **a=x** got slot 2.`,
+    `**b=y** won, because a majority had promised ${rival}’s higher ballot ${ballot}. **a=x** needed another slot.`,
     isChosen(1, WINNER),
     isChosen(2, LOSER),
     { leader: rival },
@@ -130,24 +132,11 @@ function raceReplicas(script: ScriptBuilder): void {
   script.startPut('C1', 'a', 'x', [late]);
   script.say(`${late} does not know that, and proposes **a=x** for the same slot.`);
   script.point(proposal(early, 1), proposal(late, 1));
-  script.waitFor({ status: { peer: late, seq: 1, is: 'decided' } });
+  script.waitFor(isKnownToAll(script, 1));
   script.say(
-    `${late} learns that **b=y** is decided in slot 1, so it proposes **a=x** again, for slot 2.`,
+    `**b=y** won, because it reached the leader ${leader} first. **a=x** needs another slot.`,
     isChosen(1, WINNER),
+    isOpen(2),
   );
-  script.point(proposal(late, 2));
-  script.waitFor(isKnownToAll(script, 2));
-  script.waitForAnswers();
-  script.say(
-    `**b=y** won slot 1; **a=x** lost because it reached the leader ${leader} later. **a=x** then got slot 2.`,
-    isChosen(1, WINNER),
-    isChosen(2, LOSER),
-  );
-  script.point(
-    proposal(early, 1),
-    proposal(late, 1),
-    ...decidingRound(script, 1),
-    sent({ kind: 'decision', to: late, seq: 1 }),
-    proposal(late, 2),
-  );
+  script.point(proposal(early, 1), proposal(late, 1), ...decidingRound(script, 1));
 }

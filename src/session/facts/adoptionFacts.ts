@@ -1,10 +1,7 @@
 import { describeMessage } from '../../cluster/presenters';
 import { NO_OP } from '../../paxos/value';
 import type { ClusterOutcome } from '../../protocol-api/world';
-import { listCatchUps } from './catchUps';
-import { choosePicture } from './choosePicture';
 import { findLatestContest } from './contest';
-import type { ExplainedRun } from './explainRun';
 import type { AdoptionFact } from './facts';
 import type { RunSource } from './recentEvents';
 import { getAdoptedBallot } from './valueRoute';
@@ -40,21 +37,4 @@ export function findHighestVote(source: RunSource, eventIndex: number): Adoption
   const { highest, beaten, basis } = ballot?.proposal ?? {};
   if (!ballot || !highest || !beaten || basis !== 'forced') return null;
   return { kind: 'highestVote', proposer: ballot.proposer, highest, beaten };
-}
-
-/** The explanation's adoption, if the picture draws it. */
-export function findPastAdoption(source: ExplainedRun): AdoptionFact | null {
-  const { adoption, choices } = source;
-  // Ballots draws the promises of one slot only.
-  const drawnSlot = choosePicture(source).contestedSlot ?? adoption?.slot;
-  if (!adoption || adoption.slot !== drawnSlot) return null;
-  const { proposer, value, promise, eventIndex, slot } = adoption;
-  // A server may adopt a vote in every slot that it has missed, and none of them stands for the others.
-  const isPartOfCatchUp = listCatchUps(source).some(
-    ({ server, since, missed }) =>
-      server === proposer && since < eventIndex && missed.length > 1 && missed.includes(slot),
-  );
-  if (isPartOfCatchUp && value !== source.request?.value) return null;
-  const wasChosen = choices.some((one) => one.slot === slot && one.eventIndex < eventIndex);
-  return { kind: 'adopted', proposer, value, reporter: promise?.from ?? null, wasChosen };
 }

@@ -49,12 +49,13 @@ function expectTrueOutcome(run, pattern) {
 describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
   test('has the slots that the server never learned, however often it is interrupted', SLOW, () => {
     const run = missRequests({ protocol }, { type: 'crash', node: 3 }, 6);
+    const missed = listUnlearned(run, 3);
     for (let steps = 2; listUnlearned(run, 3).length > 0; steps *= 2) {
       run.act({ type: 'restart', node: 3 });
       const expected = {
         server: 3,
         since: run.state().eventIndex,
-        missed: listUnlearned(run, 3),
+        missed,
         until: null,
       };
       for (const _ of range(steps)) {
@@ -76,8 +77,8 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
       const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
       run.act({ type: 'restart', node: 3 });
       expect(listCaptions(run).join()).not.toContain('garbage-collect');
-      expectTrueOutcome(run, /S3 caught up/);
-      expect(run.caption()).not.toContain('had to propose');
+      expectTrueOutcome(run, /^S3 has caught up/);
+      expect(run.caption()).not.toContain('adopt');
     },
   );
 
@@ -93,8 +94,8 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
         expect.stringMatching(/^S4 and S5 catch up on the (\d+ )?\w+ that they missed/),
       ]);
       if (!hasRequest) expect(captions.join()).toContain('catch up on the 6 ');
-      expect(captions.slice(0, -1).join()).not.toContain('was healed');
-      expectTrueOutcome(run, /S4 and S5 caught up/);
+      expect(captions.slice(0, -1).join()).not.toContain('caught up');
+      expectTrueOutcome(run, /S4 and S5 have caught up/);
     },
   );
 });
@@ -123,7 +124,7 @@ test.each([
   run.call();
   run.act({ type: 'heal' });
   expect(listCatchUps(run.state())).toMatchObject([{ server, missed: listUnlearned(run, server) }]);
-  expectTrueOutcome(run, new RegExp(`S${server} caught up`));
+  expectTrueOutcome(run, new RegExp(`S${server} has caught up`));
 });
 
 test('with three clients, the outcome of a leader’s crash names the takeover', SLOW, () => {
@@ -132,7 +133,7 @@ test('with three clients, the outcome of a leader’s crash names the takeover',
     for (const client of range(3)) run.call(client, 'put', `v${client}`);
     run.step(steps);
     run.act({ type: 'crash', node: 2 });
-    expectTrueOutcome(run, /S2 crashed.*S[13] took over/);
+    expectTrueOutcome(run, /S[13] took over|new leader S[13]/);
   }
 });
 

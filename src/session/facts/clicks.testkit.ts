@@ -131,6 +131,5 @@ export function listClicks(protocol, peers) {
       clicks.push({ steps, event: { type: 'drop', wire: id } });
     }
   }
-  const { returnedAt } = run.state().snapshot.facts.calls[0];
-  return clicks.map((click) => ({ protocol, peers, undisturbedAt: returnedAt, ...click }));
+  return clicks.map((click) => ({ protocol, peers, ...click }));
 }

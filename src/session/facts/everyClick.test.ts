@@ -13,7 +13,7 @@ import { listBandNames, listClicks, openRun } from './clicks.testkit';
 /** The fast tier checks every so-manyth click. */
 const SAMPLE = 71;
 
-function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
+function checkClick({ protocol, peers, steps, event }) {
   function click() {
     const run = openRun({ protocol, peers });
     run.call();
@@ -25,21 +25,14 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const clickedAt = run.state().eventIndex;
   expect(run.rest()).toBe(true);
   const caption = run.caption();
-  const { snapshot, trace } = run.state();
+  const { snapshot } = run.state();
   const { labels, model, columns, phases, bands } = run.layout();
   const inView = columns?.columns.map(({ column }) => column) ?? [];
   const texts = labels.map(({ request }) => getText(request.rows));
   const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${[...inView.map(({ name }) => name), ...listBandNames({ bands }), ...texts].join(' | ')}]`;
 
-  const name = formatAddress(event.node ?? trace.messages[event.wire - 1].from);
-  expect(caption, about).toMatch(
-    new RegExp(`^(The leader )?${name}( crashed|’s [^.]+ was dropped)`),
-  );
-  const observed = observeRun(run, () => undisturbedAt);
+  const observed = observeRun(run);
   expect(findFalseSentences(caption, observed), about).toEqual([]);
-  expect(caption.includes('not delayed'), about).toBe(
-    snapshot.facts.calls[0].returnedAt === undisturbedAt,
-  );
   expect(caption.split(' ').length, about).toBeLessThanOrEqual(28);
 
   const byPhase = click();
@@ -74,7 +67,7 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const choices = [0, 1, 2].flatMap((slot) => getSlotFacts(snapshot.facts, slot).chosen);
   const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
   const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
-  const starred = inView.find(({ footer = [] }) => getText([footer]) === '★ chosen');
+  const starred = inView.find(({ footer = [] }) => getText([footer]).startsWith('★ chosen'));
   const decided =
     inView.some(({ name }) => /^Instance \d: a=x, proposed by .* decided at/.test(name)) ||
     listBandNames({ bands })
@@ -82,7 +75,10 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
       .some((name) => name.includes('a=x: ★ chosen'));
   if (starred)
     expect(
-      starred.marks.flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
+      inView
+        .filter(({ group }) => group === starred.group)
+        .flatMap(({ marks }) => marks)
+        .flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
       about,
     ).toEqual(expect.arrayContaining(first.acceptors));
   else if (!decided && texts.includes('★')) {
@@ -158,25 +154,16 @@ function improvise(protocol, seed) {
       .snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null);
     if (!isWaiting && pick(4) > 0) run.call(0, ['put', 'append'][pick(2)], `x${round}`);
     if (!isWaiting && pick(3) === 0) run.call(1, 'put', `y${round}`);
-    let before = null;
     for (let clicks = 1 + pick(3); clicks > 0; clicks--) {
       run.step(pick(4 * peers));
-      before ??= run.state().snapshot;
       click();
     }
     if (!run.rest(40)) continue;
-    function getUndisturbedAt() {
-      const { run: simulator } = run.session.record.getCurrentRun();
-      let snapshot = before;
-      while (snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null))
-        snapshot = simulator.step(snapshot, simulator.next(snapshot)).state;
-      return Math.max(...snapshot.facts.calls.map(({ returnedAt }) => returnedAt));
-    }
     const caption = run.caption();
     // Without a fault the caption is the answer's own, which the tests of the rules check.
     if (/^C\d gets a reply/.test(caption) && run.state().trace.actions.length === 0) continue;
     expect(
-      findFalseSentences(caption, observeRun(run, getUndisturbedAt)),
+      findFalseSentences(caption, observeRun(run)),
       `seed ${seed}, round ${round}: ${caption}`,
     ).toEqual([]);
     captions.push(caption);

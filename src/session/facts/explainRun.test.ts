@@ -44,11 +44,11 @@ describe('the subject', () => {
       run.rest();
     }
     expect(run.caption()).toBe(
-      'S3 is down, but S1 and S2 were still a majority. C1 got its answer, but S1’s Min stays at 0 without a new Done from S3.',
+      'A majority still got a=2 chosen, but instances 0 and 1 cannot be forgotten without S3.',
     );
     run.act({ type: 'restart', node: 3 });
     run.rest();
-    expect(run.caption()).toBe('S3 restarted. S3 caught up on the missed decisions.');
+    expect(run.caption()).toBe('S3 has caught up on instances 0 and 1: it learned them from S1.');
     expect(getLabels(run)).toContain('decided a=1');
     expect(listBandNames(run.layout()).at(-1)).toMatch(/^S3 catches up: caught up/);
     const last = run.state().trace.notables.findLast(({ kind }) => kind === 'decide');
@@ -84,7 +84,7 @@ describe('the subject', () => {
       [2],
     ]);
     expect(run.caption()).toBe(
-      'a=y was chosen in instance 0, in ballot 1.S2. a=x lost and moved to instance 1 because the higher ballot 1.S2 preempted its accept.',
+      'a=x lost instance 0 to a=y, and was decided in instance 1 instead.',
     );
   });
 
@@ -94,7 +94,7 @@ describe('the subject', () => {
     dropNext(run, 'accept', ({ to }) => to === 3);
     run.act({ type: 'crash', node: 1 });
     run.rest();
-    expect(run.caption()).toContain('a=x was decided in instances 0 and 1 but applied only once');
+    expect(run.caption()).toContain('from its own vote');
     expect(getLabels(run)).toContainEqual(expect.stringMatching(/own vote a=x/));
     expect(listBandNames(run.layout())[0]).toBe('instance 0 a=x: ★ chosen, nobody knows');
   });
@@ -118,21 +118,17 @@ test('with uneven delays, the caption claims only that a majority remained', () 
   run.call();
   dropNext(run, 'prepare', ({ to }) => to === 2);
   run.rest();
-  expect(run.caption()).toBe(
-    'S1’s prepare to S2 was dropped, but S1 and S3 were still a majority. C1 got its answer.',
-  );
+  expect(run.caption()).toBe('The promises of S1 and S3 were still a majority, so a=x was chosen.');
 });
 
-test('a server that crashed after its vote is not named as part of a majority', () => {
+test('a server that crashed after its vote counts by that vote', () => {
   const run = openRun({});
   run.call();
   dropNext(run, 'accept', ({ to }) => to === 2);
   while (getWires(run, 'accepted').length === 0) run.step();
   run.act({ type: 'crash', node: 3 });
   run.rest();
-  expect(run.caption()).toContain(
-    'S1’s accept to S2 was dropped, and S3 crashed. S3’s vote still counted',
-  );
+  expect(run.caption()).toContain('The votes of S1 and S3');
 });
 
 describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
@@ -204,8 +200,11 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
 
 describe('a new run', () => {
   test.each([
-    [{ type: 'crash', node: 2 }, 'The leader S2 crashed. S3 took over.'],
-    [{ type: 'partition', groups: [[2], [1, 3]] }, 'The network was partitioned. S3 took over.'],
+    [{ type: 'crash', node: 2 }, 'S3 took over as leader.'],
+    [
+      { type: 'partition', groups: [[2], [1, 3]] },
+      'S3 took over as leader. S2 still believes that it leads.',
+    ],
   ])('plays the election after %j', (event, caption) => {
     const run = openRun({ protocol: 'multi' });
     run.session.actions.perform(event, '');

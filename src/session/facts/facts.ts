@@ -9,8 +9,7 @@ import type { Address } from '../../sim/address';
  */
 export type Fact = MinFact | SlotFact | AdoptionFact;
 
-export type MinFact =
-  Forgetting | MinWait | MinReason | CollectionHeld | SlotsHeld | MinFormula | HolderFact;
+export type MinFact = Forgetting | MinReason | CollectionHeld | SlotsHeld | MinFormula | HolderFact;
 
 /** One server's Min, and the servers from which it has to hear more. */
 export interface MinView {
@@ -71,23 +70,13 @@ export interface DoneCarrier {
   readonly isRelayed: boolean;
 }
 
-/** The observer's Min waits for absent servers, or has moved now that they are back. */
-export interface MinWait {
-  readonly kind: 'minHeld' | 'minReleased';
-  readonly observer: Address;
-  readonly min: number;
-  readonly holders: readonly Address[];
-}
-
 export type SlotFact =
-  /** No server has decided these slots. A later one is decided if they are holes. */
-  | { readonly kind: 'holes' | 'undecided'; readonly slots: readonly number[] }
   /** The decision of slot `later` has just left these holes. */
   | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
   /** Only this server has the hole, because it has missed the decision. */
   | { readonly kind: 'ownHole'; readonly server: Address; readonly slot: number }
   | {
-      readonly kind: 'fillingOwnHole' | 'ownHoleFilled';
+      readonly kind: 'fillingOwnHole';
       readonly server: Address;
       readonly slot: number;
     }
@@ -98,46 +87,11 @@ export type SlotFact =
   /** These replicas can apply nothing more until the hole is filled. */
   | { readonly kind: 'holeAwaited'; readonly servers: readonly Address[]; readonly slot: number }
   /** This is the brief form of `holeAwaited`. */
-  | { readonly kind: 'applyingBlocked'; readonly slot: number }
-  /** No-ops are decided in these slots, which were holes. `lost` was proposed there, and is chosen nowhere. */
-  | { readonly kind: 'filledHoles'; readonly slots: readonly number[]; readonly lost: Value | null }
-  | { readonly kind: 'decided'; readonly entries: readonly SlotValue[] }
-  /** The value has waited for the hole below it, and is applied now. */
-  | ({ readonly kind: 'unblocked' } & SlotValue)
-  /** These values are chosen, but no server has decided them. */
-  | { readonly kind: 'unnoticedChoices'; readonly entries: readonly SlotValue[] }
-  /** The value is decided because a later ballot adopted it. */
-  | ({ readonly kind: 'recovered' } & SlotValue)
-  /** The value is decided in this slot, after another has won the one before. */
-  | ({ readonly kind: 'displaced' } & SlotValue)
-  /** An operation is decided in several slots, of which these are recent. */
-  | {
-      readonly kind: 'duplicate';
-      readonly value: Value;
-      readonly slots: readonly number[];
-      readonly isApplied: boolean;
-    }
-  /** A server that was behind has proposed the value in these decided slots, and so learned theirs. */
-  | {
-      readonly kind: 'learnedByProposing';
-      readonly server: Address;
-      readonly value: Value;
-      readonly slots: readonly number[];
-    };
+  | { readonly kind: 'applyingBlocked'; readonly slot: number };
 
 export type AdoptionFact =
   /** The proposer is now sending accepts for a value that an earlier ballot got accepted. */
   | ({ readonly kind: 'adopting'; readonly proposer: Address } & SlotValue)
-  /** It has done so. Without a `reporter`, the vote was its own. */
-  | {
-      readonly kind: 'adopted';
-      readonly proposer: Address;
-      readonly value: Value;
-      readonly reporter: Address | null;
-      readonly wasChosen: boolean;
-    }
-  /** It has given up its own value for this vote's. */
-  | { readonly kind: 'adoptedInstead'; readonly proposer: Address; readonly vote: Vote }
   /** It has heard of votes for different values. */
   | {
       readonly kind: 'highestVote';
@@ -153,7 +107,7 @@ export type AdoptionFact =
       readonly filled: readonly number[];
     };
 
-export interface SlotValue {
+interface SlotValue {
   readonly slot: number;
   readonly value: Value;
 }

@@ -2,17 +2,18 @@
 
 import { bisectRight } from 'd3-array';
 import type { Address } from '../../sim/address';
+import type { RunTrace } from '../history/runTrace';
 import type { DecisionEvent } from '../history/slotTrace';
-import { findReturn, isLongCatchUp } from './catchUps';
+import { findLagOf, isLongCatchUp } from './catchUps';
 import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory';
 
 /**
  * Makes each long catch-up one entry, which stands where it ends. It also takes the new slots that
  * the server has learned meanwhile, so that the server's lane still reads in its true order.
  */
-export function joinLongCatchUps(history: SlotHistory): SlotHistory {
+export function joinLongCatchUps(history: SlotHistory, trace: RunTrace): SlotHistory {
   const { entries } = history;
-  const groups = groupPieces(entries).filter((pieces) => pieces.length > 1);
+  const groups = groupPieces(entries, trace).filter((pieces) => pieces.length > 1);
   if (groups.length === 0) return history;
   const joined: (HistoryEntry | null)[] = [...entries];
   for (const pieces of groups) {
@@ -44,7 +45,9 @@ function movePosition(position: number, kept: readonly number[]): number {
 }
 
 /** The pieces of a long catch-up belong together, unless a fault or election lies between them. */
-function groupPieces(entries: readonly HistoryEntry[]): readonly CatchUpEntry[][] {
+function groupPieces(entries: readonly HistoryEntry[], trace: RunTrace): readonly CatchUpEntry[][] {
+  const isInLongCatchUp = (decision: DecisionEvent): boolean =>
+    isLongCatchUp(findLagOf(trace, decision)?.missed.length ?? 0);
   const groups: CatchUpEntry[][] = [];
   const open = new Map<Address, CatchUpEntry[]>();
   for (const entry of entries) {
@@ -62,9 +65,4 @@ function groupPieces(entries: readonly HistoryEntry[]): readonly CatchUpEntry[][
     open.set(entry.server, begun);
   }
   return groups;
-}
-
-function isInLongCatchUp({ after, server, slot }: DecisionEvent): boolean {
-  const missed = findReturn(after, server)?.missed ?? [];
-  return isLongCatchUp(missed.length) && missed.includes(slot);
 }

@@ -1,24 +1,17 @@
-import { bisectRight, least, range } from 'd3-array';
+import { least, range } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import type { ClusterSettings } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
-import type { Run, Snapshot } from '../../scenario/run';
+import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { BranchStep } from '../history/branch';
 import { getCurrentAcceptors } from '../snapshot/cutOff';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
-import {
-  findCarriedDone,
-  findMinStanding,
-  listHolders,
-  type MinStanding,
-} from '../snapshot/minStanding';
+import { findCarriedDone, listHolders, type MinStanding } from '../snapshot/minStanding';
 import { isMissing } from '../snapshot/missingSlots';
 import { isUp } from '../snapshot/obstacles';
 import { getServerContext } from '../snapshot/serverView';
-import { choosePicture } from './choosePicture';
-import type { ExplainedRun } from './explainRun';
 import type {
   DoneCarrier,
   Forgetting,
@@ -26,14 +19,8 @@ import type {
   MinFormula,
   MinReason,
   MinView,
-  MinWait,
   SlotsHeld,
 } from './facts';
-import { isRepair } from './recentEvents';
-
-type MinSource = ExplainedRun & { readonly run: Run };
-
-const MAX_EVENTS_SINCE_REPAIR = 1000;
 
 /** Whether a move of Min to this slot is the run's first, or frees the slots that a hold-up has kept. */
 export function isNotableForgetting({ before }: BranchStep, min: number): boolean {
@@ -142,54 +129,4 @@ export function findLowerMin(snapshot: Snapshot, settings: ClusterSettings): Min
   const { blockers } = getPresenter(protocol).log.describeGarbageCollection(context, settings);
   const holders = blockers.filter((one) => one !== observer);
   return { kind: 'slotKept', observer, min, holders };
-}
-
-/** What the user's faults and repairs have done to Min; null if nothing. */
-export const findMinWait = (source: MinSource): MinWait | null =>
-  findReleasedMin(source) ?? findHeldMin(source);
-
-/** The servers that hold up garbage collection by being down or cut off, unless it waits for others too. */
-function findAbsentHolders({ run }: MinSource, snapshot: Snapshot): readonly Address[] {
-  const standing = findMinStanding(snapshot, run.scenario.cluster);
-  if (!standing || standing.isObserverCutOff) return [];
-  const absent = listHolders(standing, 'fault');
-  // A leader hears from its other followers at the next heartbeat, just after the client's answer.
-  const holdAlone =
-    getProtocol(snapshot.protocol).hasLeader || absent.length === standing.holders.length;
-  return holdAlone ? absent : [];
-}
-
-/** Each server has its own Min, so the fact says whose it means. Null without holders. */
-function toMinWait(
-  { run, snapshot }: MinSource,
-  kind: MinWait['kind'],
-  holders: readonly Address[],
-): MinWait | null {
-  if (holders.length === 0) return null;
-  const observer = findMinStanding(snapshot, run.scenario.cluster, holders)?.observer ?? 1;
-  return { kind, observer, min: getLogProgress(snapshot, observer).firstKept, holders };
-}
-
-function findHeldMin(source: MinSource): MinWait | null {
-  const { snapshot, request } = source;
-  const hasEnded = request !== undefined && Number.isFinite(request.endedAt);
-  return hasEnded ? toMinWait(source, 'minHeld', findAbsentHolders(source, snapshot)) : null;
-}
-
-/** Only the first move after the repair is news, and the one that completes the recovery. */
-function findReleasedMin(source: MinSource): MinWait | null {
-  const { records, trace, snapshot, eventIndex, firstStep } = source;
-  const repairedAt = trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
-  const event = records.eventAt(repairedAt);
-  const isRecent = eventIndex - repairedAt <= MAX_EVENTS_SINCE_REPAIR;
-  if (!event || !isRecent || !isRepair({ event, message: undefined })) return null;
-  const [broken, start] = [repairedAt, firstStep].map((at) =>
-    records.snapshotAt(Math.max(0, at - 1)),
-  );
-  if (!broken || !start) return null;
-  const [from, to] = [getHighestMin(broken), getHighestMin(snapshot)];
-  const isSummedUp = choosePicture({ trace, eventIndex, snapshot }).picture === 'instances';
-  const isNews = getHighestMin(start) === from || (isSummedUp && to > getHighestMin(start));
-  if (to <= from || !isNews) return null;
-  return toMinWait(source, 'minReleased', findAbsentHolders(source, broken));
 }

@@ -1,5 +1,6 @@
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
+import { findLatestLag } from '../history/lagTrace';
 import {
   type ClusterStanding,
   countSlotEvents,
@@ -16,7 +17,7 @@ const MAX_SLOT_EVENTS = 200;
 
 /**
  * The proposals with which a server that was behind has carried the latest request through
- * decided slots in a row. Empty if there is no such server.
+ * the slots that it had missed. Empty if there is no such server.
  */
 export function listCatchUpProposals({
   trace,
@@ -28,16 +29,12 @@ export function listCatchUpProposals({
   const end = countSlotEvents(trace.slotEvents, eventIndex);
   const start = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
   const events = trace.slotEvents.slice(Math.max(start, end - MAX_SLOT_EVENTS), end);
+  const isInMissedSlot = ({ server, slot, eventIndex: at }: ProposalEvent): boolean =>
+    findLatestLag(trace, server, at)?.missed.some((one) => one.slot === slot) ?? false;
   const all = events
     .filter((event) => event.kind === 'proposal')
-    .filter(({ isRedundant, value }) => isRedundant && value !== NO_OP);
-  const own = all.filter(({ server }) => server === all[0]?.server);
-  const isConsecutive = own.every(({ slot }, index) => slot - index === own[0]?.slot);
-  // A single slot that was decided during the request has merely been lost to a rival.
-  const isRace =
-    own.length === 1 &&
-    events.some((one) => one.kind === 'decision' && one.isFirst && one.slot === own[0]?.slot);
-  return isConsecutive && !isRace ? own : [];
+    .filter((one) => one.isRedundant && one.value !== NO_OP && isInMissedSlot(one));
+  return all.filter(({ server }) => server === all[0]?.server);
 }
 
 const hasAbsentServer = ({ servers }: ClusterStanding): boolean =>

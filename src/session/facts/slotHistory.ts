@@ -29,7 +29,7 @@ import {
   type SlotEvent,
   type StatusEvent,
 } from '../history/slotTrace';
-import { findReturn } from './catchUps';
+import { findLagOf } from './catchUps';
 import { createLaneOrder } from './laneOrder';
 import { joinLongCatchUps } from './longCatchUps';
 import type { RunSource } from './recentEvents';
@@ -121,27 +121,10 @@ export function getSlotHistory(source: HistorySource, options: HistoryOptions): 
   const builder = createHistoryBuilder(source);
   const changes = events.map((event) => ({ position: builder.add(event), after: event.after }));
   const start = (all[first - 1] as SlotEvent).after;
-  return joinLongCatchUps({ entries: builder.finish(), start, changes });
+  return joinLongCatchUps({ entries: builder.finish(), start, changes }, source.trace);
 }
 
 const opensEntry = ({ isFirst, isConflict }: DecisionEvent): boolean => isFirst || isConflict;
-
-/** Whether a partition has spared both the proposer and this server, which therefore learns the slot as usual. */
-function isBesidePartition(
-  decision: DecisionEvent,
-  { proposer, decisions }: DecidedEntry,
-): boolean {
-  const cutOff = [decisions[0] as DecisionEvent, decision].flatMap(({ after }) =>
-    after.servers.flatMap(({ isCutOff }, index) => (isCutOff ? index + 1 : [])),
-  );
-  const hasMissed = findReturn(decision.after, decision.server)?.missed.includes(decision.slot);
-  return (
-    cutOff.length > 0 &&
-    !cutOff.includes(proposer) &&
-    !cutOff.includes(decision.server) &&
-    !hasMissed
-  );
-}
 
 function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: number): number {
   const earliest = Math.max(1, end - minEntries * MAX_EVENTS_PER_ENTRY);
@@ -244,14 +227,6 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     return proposers.includes(server) ? server : (proposers[0] ?? server);
   }
 
-  /** Whether the decision came with the first announcement, and nothing held that up. */
-  function isOnTime({ causeId }: DecisionEvent, entry: DecidedEntry): boolean {
-    const cause = causeId === null ? undefined : trace.messages[causeId - 1];
-    const decidedAt = entry.decisions[0]?.eventIndex ?? 0;
-    if (!cause || cause.endedAt === null) return false;
-    return cause.sentEventIndex <= decidedAt && cause.endedAt <= cause.dueAt;
-  }
-
   function addLaterDecision(decision: DecisionEvent): number {
     const { server, slot, value } = decision;
     const position = entries.findLastIndex(
@@ -260,9 +235,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     const entry = entries[position];
     if (entry?.kind === 'decided') {
       const neededNetworkChange =
-        latestNetworkChange > position &&
-        !isOnTime(decision, entry) &&
-        !isBesidePartition(decision, entry);
+        latestNetworkChange > position && findLagOf(trace, decision) !== null;
       const isRepeated = entry.decisions.some((one) => one.server === server);
       if (lanes.allows(server, position) && !neededNetworkChange && !isRepeated) {
         entry.decisions.push(decision);

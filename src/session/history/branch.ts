@@ -27,6 +27,8 @@ export interface Branch {
   readonly length: number;
   readonly snapshot: Snapshot;
   readonly trace: RunTrace;
+  /** The same, for a reader that outlives the next event. */
+  getTrace(): RunTrace;
   /** All slides of the script, and the event index of each one reached on this branch. */
   readonly slides: readonly Slide[];
   readonly slideEventIndexes: readonly number[];
@@ -256,6 +258,7 @@ export function createBranch(run: Run): Branch {
     get trace() {
       return trace;
     },
+    getTrace: () => trace,
     slides,
     slideEventIndexes: slideLog.eventIndexes,
     questions,

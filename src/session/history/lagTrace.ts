@@ -1,20 +1,23 @@
 /*
  * A server is behind when it lacks a decided slot that no message in flight brings, and a message to it
- * has been lost since that slot was proposed. The kind of fault does not matter. The second condition
- * leaves out the followers of a calm run, which always learn a decision a little late.
+ * from the slot's proposer has been lost since the proposal. The kind of fault does not matter. The second
+ * condition leaves out the followers of a calm run, which always learn a decision a little late.
  */
 
 import { bisector } from 'd3-array';
 import { getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { getTouchedSlots } from '../../cluster/serverQueries';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { ClusterMessage } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
+import type { Envelope } from '../../sim/world';
 import { isMissing, listMissingSlots } from '../snapshot/missingSlots';
 import { getServerRoles } from '../snapshot/serverRoles';
 import { createAppendOnlyIndex } from './appendOnlyIndex';
 import type { RunTrace, TracedMessage } from './runTrace';
-import type { MarkedStep, SlotEvent } from './slotTrace';
+import type { Happening, MarkedStep } from './slotTrace';
 
 /** The time from when a replica misses a slot until it has all that it has missed. */
 export interface Lag {
@@ -53,22 +56,33 @@ interface Replica {
   /** The slots of its open lag that it has yet to learn. */
   readonly lacking: Set<number>;
   lag: GrowingLag | undefined;
-  lastLossAt: number;
+  /** By sender: the event at which a message to it was last lost. */
+  readonly losses: Map<Address, number>;
 }
 
-type Past = Pick<RunTrace, 'messages' | 'slotEvents'>;
+/** A slot event, of which the tracer does not need the standing. */
+export type TimedHappening = Happening & { readonly eventIndex: number };
 
-interface LagTracer {
+interface Past {
+  readonly messages: readonly TracedMessage[];
+  readonly slotEvents: readonly TimedHappening[];
+}
+
+export interface LagTracer {
   /** @param events what the step has added to the slot events */
-  append(step: MarkedStep, events: readonly SlotEvent[], past: Past): void;
+  append(step: MarkedStep, events: readonly Happening[], past: Past): void;
   getLags(): readonly Lag[];
+  /** The slots of a server's open lag that it has yet to learn. */
+  getLacking(server: Address): ReadonlySet<number>;
 }
 
 /** Bounds the search for the promise that reported a value. */
 const MAX_ROUND_MESSAGES = 1000;
 
 const BY_EVENT = bisector(({ eventIndex }: MissedSlot) => eventIndex);
-const indexBySlot = createAppendOnlyIndex((one: SlotEvent) => ('slot' in one ? one.slot : null));
+const indexBySlot = createAppendOnlyIndex((one: TimedHappening) =>
+  'slot' in one ? `${one.server} ${one.slot}` : null,
+);
 const indexByServer = createAppendOnlyIndex(({ server }: Lag) => server);
 
 const isLoss = (fate: TracedMessage['fate']): boolean => fate !== 'underWay' && fate !== 'received';
@@ -90,6 +104,15 @@ export function listLagsBetween({ lags }: RunTrace, first: number, last: number)
     .flatMap((own) => own.slice(byClosing.left(own, first), byOpening.right(own, last)))
     .sort((a, b) => a - b)
     .map((index) => copyUpTo(lags[index] as Lag, last));
+}
+
+/** A server's latest lag, as it stood after this event. */
+export function findLatestLag({ lags }: RunTrace, server: Address, eventIndex: number): Lag | null {
+  const own = indexByServer(lags).get(server) ?? [];
+  const byOpening = bisector((index: number) => (lags[index] as Lag).openedAt);
+  const lag = lags[own[byOpening.right(own, eventIndex) - 1] ?? -1];
+  if (!lag) return null;
+  return lag.closedAt !== null && lag.closedAt <= eventIndex ? lag : copyUpTo(lag, eventIndex);
 }
 
 /** The missed slots that the server has not learned yet. */
@@ -115,14 +138,13 @@ export function createLagTracer(
     const lag = lags.findLast((one) => one.server === server && one.closedAt === null);
     const lacking = new Set(lag && listLackingSlots(lag));
     const awaited = new Set(listUnlearned(snapshot, server).filter((slot) => !lacking.has(slot)));
-    replicas.set(server, { server, awaited, lacking, lag, lastLossAt: -1 });
+    replicas.set(server, { server, awaited, lacking, lag, losses: new Map() });
   }
-  for (const { to, fate, endEventIndex } of earlier.messages)
-    if (isLoss(fate)) noteLoss(to, endEventIndex ?? 0);
+  for (const one of earlier.messages) if (isLoss(one.fate)) noteLoss(one, one.endEventIndex ?? 0);
 
-  function noteLoss(server: Address, at: number): void {
-    const replica = replicas.get(server);
-    if (replica) replica.lastLossAt = Math.max(replica.lastLossAt, at);
+  function noteLoss({ from, to }: Pick<TracedMessage, 'from' | 'to'>, at: number): void {
+    const losses = replicas.get(to)?.losses;
+    losses?.set(from, Math.max(losses.get(from) ?? 0, at));
   }
 
   function miss(replica: Replica, slot: number, at: number): void {
@@ -137,10 +159,10 @@ export function createLagTracer(
     awaited.delete(slot);
   }
 
-  function append(step: MarkedStep, events: readonly SlotEvent[], past: Past): void {
+  function append(step: MarkedStep, events: readonly Happening[], past: Past): void {
     const { eventIndex: at, event, outcome, after } = step;
-    for (const { wire, fate } of outcome.posted) if (isLoss(fate)) noteLoss(wire.to, at);
-    if (outcome.ended && isLoss(outcome.ended.how)) noteLoss(outcome.ended.wire.to, at);
+    for (const { wire, fate } of outcome.posted) if (isLoss(fate)) noteLoss(wire, at);
+    if (outcome.ended && isLoss(outcome.ended.how)) noteLoss(outcome.ended.wire, at);
     for (const replica of replicas.values()) {
       const { server, awaited } = replica;
       if (server === outcome.node && step.notables.includes('decide')) learn(replica, step, past);
@@ -157,7 +179,11 @@ export function createLagTracer(
     }
   }
 
-  return { append, getLags: () => lags };
+  return {
+    append,
+    getLags: () => lags,
+    getLacking: (server) => replicas.get(server)?.lacking ?? new Set(),
+  };
 }
 
 const isReplica = (snapshot: Snapshot, server: Address): boolean =>
@@ -167,21 +193,28 @@ const listUnlearned = (snapshot: Snapshot, server: Address): readonly number[] =
   isReplica(snapshot, server) ? listMissingSlots(snapshot, server) : [];
 
 function hasMissed(
-  { server, lastLossAt }: Replica,
+  { server, losses }: Replica,
   slot: number,
-  { world }: Snapshot,
+  { world, facts }: Snapshot,
   { slotEvents }: Past,
 ): boolean {
   // No message brings anything to a server that is not running.
   if (world.nodes[server - 1]?.status !== 'up') return true;
-  if (lastLossAt < 0) return false;
-  const proposal = slotEvents[indexBySlot(slotEvents).get(slot)?.[0] ?? 0] as SlotEvent;
-  if (lastLossAt < proposal.eventIndex) return false;
+  const isAboutSlot = ({ to, message }: Envelope<ClusterMessage>): boolean =>
+    to === server && isMessageAboutSlot(message, slot);
+  function hasLostMessageFrom(proposer: Address): boolean {
+    const lostAt = losses.get(proposer);
+    if (lostAt === undefined) return false;
+    const proposal = indexBySlot(slotEvents).get(`${proposer} ${slot}`)?.[0];
+    return lostAt >= (slotEvents[proposal ?? 0] as TimedHappening).eventIndex;
+  }
+  const { chosen, learned } = getSlotFacts(facts, slot);
+  // With a bug, a value may be decided without a ballot that tells who proposed it.
+  const proposers = [...chosen.map(({ ballot }) => ballot.server), learned[0]?.server ?? 0];
+  // A message that the user holds back is lost for the time being.
+  if (!proposers.some(hasLostMessageFrom) && !world.held.some(isAboutSlot)) return false;
   return !world.wires.some(
-    ({ to, message }) =>
-      to === server &&
-      getMessageCategory(message) === 'decided' &&
-      isMessageAboutSlot(message, slot),
+    (one) => isAboutSlot(one) && getMessageCategory(one.message) === 'decided',
   );
 }
 

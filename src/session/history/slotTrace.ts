@@ -90,16 +90,6 @@ export interface ClusterStanding {
   readonly min: number;
   /** The servers for which Min waits because they are, or were, down or cut off. */
   readonly minHeldBy: readonly Address[];
-  /** The latest return of each server that has been down, cut off or deaf, oldest first. */
-  readonly returns: readonly ServerReturn[];
-}
-
-export interface ServerReturn {
-  readonly server: Address;
-  /** The event of the repair that brought it back. */
-  readonly since: number;
-  /** The decided slots that it lacked then, in ascending order. */
-  readonly missed: readonly number[];
 }
 
 export interface ServerStanding {
@@ -126,7 +116,7 @@ export interface MarkedStep {
 }
 
 type WithoutBase<T> = T extends BaseEvent ? Omit<T, keyof BaseEvent> : never;
-type Happening = WithoutBase<SlotEvent>;
+export type Happening = WithoutBase<SlotEvent>;
 
 /** A proposal far beyond the log's end leaves more holes than are worth counting. */
 const MAX_COUNTED_HOLES = 100;
@@ -143,7 +133,7 @@ export const countSlotEvents = (events: readonly SlotEvent[], eventIndex: number
 export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
   const { first } = getProtocol(initial.protocol);
   const servers = getServerStandings(initial, [], null, () => 0);
-  const after = { servers, decidedCount: 0, min: first, minHeldBy: [], returns: [] };
+  const after = { servers, decidedCount: 0, min: first, minHeldBy: [] };
   return { kind: 'quiet', eventIndex: 0, after };
 }
 
@@ -171,7 +161,6 @@ export function findSlotEvents(
   const standing: ClusterStanding = {
     servers,
     decidedCount,
-    returns: updateReturns(step, servers, previous),
     min,
     minHeldBy: findMinHolders(after, servers, min, previous, settings),
   };
@@ -196,34 +185,17 @@ export function findSlotEvents(
 const isAbsent = (server: ServerStanding | undefined): boolean =>
   server !== undefined && !isPresent(server);
 
-function updateReturns(
-  { eventIndex, before, after }: MarkedStep,
-  servers: readonly ServerStanding[],
-  previous: ClusterStanding,
-): readonly ServerReturn[] {
-  const returned = servers.flatMap((standing, index) => {
-    const hearsAgain = before.world.nodes[index]?.deaf && !after.world.nodes[index]?.deaf;
-    const wasAway = isAbsent(previous.servers[index]) || hearsAgain;
-    return wasAway && isPresent(standing) ? index + 1 : [];
-  });
-  if (returned.length === 0) return previous.returns;
-  return [
-    ...previous.returns.filter(({ server }) => !returned.includes(server)),
-    ...returned.map((server) => ({
-      server,
-      since: eventIndex,
-      missed: listMissingSlots(after, server),
-    })),
-  ];
-}
-
 /** A disk is lost either at the restart, or already at the crash. */
 function hasLostDisk({ event, before }: MarkedStep): boolean {
   if (event.type !== 'restart') return false;
   return event.storage === 'lost' || before.world.nodes[event.node - 1]?.disk === null;
 }
 
-function findProposals({ outcome, after, notables }: MarkedStep): WithoutBase<ProposalEvent>[] {
+export function findProposals({
+  outcome,
+  after,
+  notables,
+}: MarkedStep): WithoutBase<ProposalEvent>[] {
   const server = outcome.node;
   if (server === null) return [];
   const values = new Map<number, Value>();
@@ -254,7 +226,7 @@ function findIgnoredProposals({ event, outcome }: MarkedStep): WithoutBase<Ignor
 }
 
 /** One rule may decide several slots, so they are read from the history variables. */
-function findDecisions({
+export function findDecisions({
   event,
   outcome,
   before,

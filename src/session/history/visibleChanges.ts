@@ -92,17 +92,17 @@ export function isCollection(
 
 /** A branch, read from one of its events. */
 export interface RunCursor
-  extends Pick<Branch, 'eventIndex' | 'eventAt' | 'stepsAfter' | 'isScriptOver'> {
+  extends Pick<Branch, 'eventIndex' | 'getTrace' | 'eventAt' | 'stepsAfter' | 'isScriptOver'> {
   /** The events after this one are simulated. */
   readonly length: number;
 }
 
 /** The same branch, read from another event. */
 export function cursorAt(
-  { eventAt, stepsAfter, isScriptOver, length }: RunCursor,
+  { getTrace, eventAt, stepsAfter, isScriptOver, length }: RunCursor,
   eventIndex: number,
 ): RunCursor {
-  return { eventAt, stepsAfter, isScriptOver, length, eventIndex };
+  return { getTrace, eventAt, stepsAfter, isScriptOver, length, eventIndex };
 }
 
 export interface UpcomingChange {
@@ -147,4 +147,15 @@ export function findLastChange(
       return eventIndex;
   }
   return first;
+}
+
+/** Whether the latest visible change was only garbage collection. */
+export function endsWithCollection(
+  branch: Pick<Branch, 'eventAt' | 'recordAt' | 'snapshotAt'>,
+  eventIndex: number,
+): boolean {
+  const changedAt = findLastChange(branch, eventIndex);
+  const event = branch.eventAt(changedAt);
+  const outcome = branch.recordAt(changedAt);
+  return event !== undefined && outcome !== undefined && isCollection(event, outcome);
 }

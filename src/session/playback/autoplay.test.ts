@@ -97,7 +97,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.actions.perform({ type: 'crash', node }, '');
     const captions = playOut();
     expect(captions.map(({ text }) => text).join()).toMatch(
-      /crashes.*has no reply.*S\d crashed( before a=x was chosen)?[.,] .*(C1 (retried|got)|applied only once).*\.$/,
+      /crashes.*has no reply.*(C1 retried|took over).*\.$/,
     );
     expect(listUnread(captions)).toEqual([]);
     session.actions.perform({ type: 'restart', node }, '');
@@ -144,7 +144,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
       put();
       if (goesToEnd) session.playback.finish();
       playOut();
-      expect(caption()).toBe('S2 and S3 are down. C1 is still waiting.');
+      expect(caption()).toBe('Nothing can be chosen: only S1 is up. C1 is still waiting.');
       const { eventIndex } = state();
       expect(session.playback.nextPhase()).toBe(false);
       return eventIndex;
@@ -309,6 +309,6 @@ test('after a leader’s crash, the caption of the next answer does not change b
   session.actions.perform({ type: 'crash', node: 2 }, '');
   playOut();
   put();
-  const outcomes = playOut().filter(({ text }) => text.includes('got its answer'));
-  expect(outcomes.map(({ text }) => text)).toEqual([expect.stringContaining('S2 is holding up')]);
+  const outcomes = playOut().filter(({ text }) => /took over|forgotten|answered/.test(text));
+  expect(outcomes.map(({ text }) => text)).toEqual([expect.stringContaining('S3 took over')]);
 });

@@ -12,23 +12,11 @@ import { createReader } from './readingTime';
 
 const FRAME_MS = 1000 / FRAMES_PER_SECOND;
 
-/** When the latest request would have been answered without the actions that it met. */
-function simulateAnswer({ session: { record }, state }) {
-  const { trace, snapshot } = state();
-  const { run } = record.getCurrentRun();
-  const actedAt = trace.actions.find((at) => at > trace.requests.at(-1).eventIndex);
-  const getCall = ({ facts }) => facts.calls[snapshot.facts.calls.length - 1];
-  let undisturbed = record.snapshotAt(actedAt - 1);
-  while (getCall(undisturbed).returnedAt === null)
-    undisturbed = run.step(undisturbed, run.next(undisturbed)).state;
-  return getCall(undisturbed).returnedAt;
-}
-
 function findFalsehoods(sandbox) {
   const { snapshot, captionTopic } = sandbox.state();
   const caption = sandbox.caption();
   if (captionTopic === 'routine') return findFalseLastingClauses(caption, snapshot);
-  const run = observeRun(sandbox, () => simulateAnswer(sandbox));
+  const run = observeRun(sandbox);
   if (captionTopic === 'outcome') return findFalseSentences(caption, run);
   return findFalseMilestoneSentences(caption, captionTopic, run);
 }

@@ -3,13 +3,7 @@ import type { Branch, BranchStep } from '../history/branch';
 import { getStep } from '../history/visibleChanges';
 import type { CaptionTopic } from '../state/state';
 import type { Milestone, MilestoneFinder } from '../stops/milestones';
-import {
-  createMilestoneFinder,
-  fallTogether,
-  hasPart,
-  isMilestone,
-  resumeMilestones,
-} from '../stops/milestones';
+import { fallTogether, hasPart, isMilestone, resumeMilestones } from '../stops/milestones';
 import { findStopToPlay } from '../stops/rest';
 import type { LegPlayer, Way } from './legPlayer';
 
@@ -25,7 +19,7 @@ export interface MilestonePacer {
 }
 
 export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): MilestonePacer {
-  let find = createMilestoneFinder();
+  let find: MilestoneFinder = () => null;
   let steps: BranchStep[] = [];
   let latest: Milestone | null = null;
 

@@ -9,6 +9,8 @@ interface PaceOptions {
   /** The screen's policy. */
   readonly pacesStops: boolean;
   readonly isAtScriptCaption: boolean;
+  /** The user plays on after an experiment that ends early. */
+  readonly isPastScript: boolean;
 }
 
 /** Whether the run follows a script whose captions explain it. */
@@ -24,10 +26,10 @@ export const playsExperiment = ({ scenario, lesson, speed }: PacedState): boolea
 /** At a speed that the user has raised, no stop waits for its reader. */
 export function waitsForReader(
   state: PacedState,
-  { pacesStops, isAtScriptCaption }: PaceOptions,
+  { pacesStops, isAtScriptCaption, isPastScript }: PaceOptions,
 ): boolean {
   const { speed, lesson } = state;
-  if (!isNarrated(state)) return pacesStops && speed <= SANDBOX_SPEED;
+  if (!isNarrated(state) || isPastScript) return pacesStops && speed <= SANDBOX_SPEED;
   // The last caption stays at rest, so nothing waits for it.
   if (lesson.slide === lesson.slides - 1) return false;
   // A script's own captions are what it is played for, at any speed and on any screen.

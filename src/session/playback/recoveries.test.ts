@@ -90,12 +90,11 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     const [{ server, missed: slots }] = listCatchUps(state());
     const told = captions.join('\n');
     expect(told).toMatch(new RegExp(`catches up on the ${slots.length} \\w+ that it missed`));
-    expect(captions.at(-1), told).toContain(`S${server} caught up`);
-    // Slots are listed only for the sake of a duplicate among them.
-    if (!captions.at(-1).includes('applied only once'))
-      expect(captions.at(-1), told).not.toContain('was decided in');
+    expect(captions.at(-1), told).toMatch(new RegExp(`^S${server} .*caught up`));
     if (getLeader(sandbox) !== leader)
-      expect(told).toMatch(new RegExp(`S${getLeader(sandbox)} (is elected|took over|won a new)`));
+      expect(told).toMatch(
+        new RegExp(`S${getLeader(sandbox)} (is elected|took over|won a new|leads now)`),
+      );
     expect([...undrawn].join()).toBe('');
   });
 

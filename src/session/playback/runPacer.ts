@@ -7,6 +7,7 @@ import {
   isRunning,
   type UpcomingChange,
 } from '../history/visibleChanges';
+import { endsEarly } from '../state/earlyEnd';
 import type { CaptionTopic, SessionState } from '../state/state';
 import { isMilestone, isScriptMilestone } from '../stops/milestones';
 import { findStopToPlay } from '../stops/rest';
@@ -41,10 +42,23 @@ export function createRunPacer(
     return plan;
   }
 
+  /** The event of the last caption, once an experiment that ends early has got there; otherwise infinite. */
+  function findEarlyEnd(): number {
+    const { slides, slideEventIndexes, hasLeftLesson, eventIndex } = getBranch();
+    const saidAt = slideEventIndexes[slides.length - 1] ?? Infinity;
+    const isReached = saidAt <= eventIndex && !hasLeftLesson(eventIndex);
+    return isReached && endsEarly(getState().scenario, getBranch(), saidAt) ? saidAt : Infinity;
+  }
+
   function isPaced(): boolean {
     const saidAt = getBranch().slideEventIndexes[getState().lesson.slide];
     const isAtScriptCaption = isScriptMilestone(milestones.getLatest(), saidAt);
-    return waitsForReader(getState(), { pacesStops: pacesStops(), isAtScriptCaption });
+    const isPastScript = findEarlyEnd() < getBranch().eventIndex;
+    return waitsForReader(getState(), {
+      pacesStops: pacesStops(),
+      isAtScriptCaption,
+      isPastScript,
+    });
   }
 
   function getFullSpeedTarget(now: Micros, { travelMs, isPointing }: FrameTime): Micros {
@@ -94,6 +108,10 @@ export function createRunPacer(
     },
     noteEvent() {
       const found = milestones.noteEvent();
+      if (findEarlyEnd() === getBranch().eventIndex) {
+        nextStopAt = null;
+        return true;
+      }
       const isAtKnownStop = getBranch().eventIndex === nextStopAt;
       const mayRest = found === 'repeat' || !hasWorkLeft() || (isAtKnownStop && found === null);
       if (mayRest) lookForRest();

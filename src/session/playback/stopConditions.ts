@@ -17,8 +17,8 @@ import { getProtocol, getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import { describeFact } from '../sentences/factWords';
-import { toSentence } from '../sentences/joinClauses';
 import { describeSummaryItem } from '../sentences/narrator';
+import { toSentence } from '../sentences/toSentence';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal';
 

@@ -42,7 +42,7 @@ export function describeBusyCluster(source: RunSource): PhraseOrString {
     eventIndex,
     snapshot: records.snapshotAt(eventIndex) ?? snapshot,
   };
-  return phrase`${faults ?? describeHealth(snapshot)} ${describeLag(source) ?? describeProgress(start)}.`;
+  return phrase`${faults ?? describeHealth(snapshot)} ${describeLag(source, eventIndex) ?? describeProgress(start)}.`;
 }
 
 function describeFaults(snapshot: Snapshot): string | null {
@@ -60,11 +60,19 @@ function describeHealth(snapshot: Snapshot): string {
   return losesMessages(snapshot) ? `${servers}, but the network loses messages.` : `${servers}.`;
 }
 
-function describeLag(source: RunSource): string | null {
+/** @param start the request's first event. A lag that opens later may close before it can be read. */
+function describeLag(source: RunSource, start: number): string | null {
   const catchUps = listCatchUps(source);
   const [loss] = catchUps.flatMap(({ server }) => describeLostSlot(source.snapshot, server) ?? []);
   if (loss) return loss;
-  const behind = catchUps.filter(isInProgress).map(({ server }) => server);
+  const behind = catchUps
+    .filter(
+      (one) =>
+        isInProgress(one) &&
+        one.since <= start &&
+        (one.followsRepair || !losesMessages(source.snapshot)),
+    )
+    .map(({ server }) => server);
   if (behind.length === 0) return null;
   return `${formatServers(behind)} ${isOrAre(behind.length)} still behind the others`;
 }

@@ -1,8 +1,8 @@
 import { formatServers } from '../../paxos/ruleText';
 import { type Address, formatAddress } from '../../sim/address';
 import type { CatchUp } from '../facts/catchUps';
-import type { Lag } from '../snapshot/missingSlots';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
+import type { Backlog } from '../stops/followLags';
 import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { describeLostSlot } from './describeLostSlot';
@@ -37,7 +37,7 @@ export function describeFold(
 function listShortLags(
   parts: readonly MilestonePart[],
   catchUps: readonly CatchUp[],
-): readonly Lag[] {
+): readonly Backlog[] {
   const isPartOf = ({ server, missed }: CatchUp, { kind, step, slot }: MilestonePart): boolean =>
     kind === 'catchUp' && step.outcome.node === server && missed.includes(slot ?? -1);
   const told = catchUps.filter(
@@ -56,7 +56,7 @@ function describeSubject(servers: readonly Address[], leader: Address | null): s
 }
 
 /** A server has not missed a slot that was decided after its return, although it may not know that one yet. */
-function countMissed({ server, missing }: Lag, catchUps: readonly CatchUp[]): number {
+function countMissed({ server, missing }: Backlog, catchUps: readonly CatchUp[]): number {
   const own = catchUps.find(
     (one) => one.server === server && one.missed.includes(missing[0] ?? -1),
   );

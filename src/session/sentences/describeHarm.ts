@@ -4,7 +4,7 @@ import type { Value } from '../../paxos/value';
 import { VIOLATION_TITLES, type Violation } from '../../protocol-api/properties/property';
 import type { Snapshot } from '../../scenario/run';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
-import { describeGet } from './describeAnswers';
+import { describeGet } from './outcomes/answers';
 import { describeViolation, summarizeViolationWithSlot } from './violationSummaries';
 
 /** The closing caption of a run that has violated safety: the harm, and the first rule broken on the way to it. */

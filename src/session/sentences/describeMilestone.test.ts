@@ -9,8 +9,8 @@ import { openRun } from '../facts/clicks.testkit';
 import { findFalseMilestoneSentences } from './claims/milestones.testkit';
 import { observeRun } from './claims/outcome.testkit';
 import { describeMilestone } from './describeMilestone';
-import { toSentence } from './joinClauses';
 import { nameValue } from './nameValue';
+import { toSentence } from './toSentence';
 
 const countWords = (text) => text.split(' ').length;
 

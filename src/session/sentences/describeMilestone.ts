@@ -1,15 +1,17 @@
 import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
-import { isAdopted } from '../facts/adoptionFacts';
+import { findHighestVote, isAdopted } from '../facts/adoptionFacts';
 import { isNotableForgetting } from '../facts/minFacts';
+import type { RunSource } from '../facts/recentEvents';
 import { isUndecided } from '../facts/slotFacts';
 import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { summarizeEvent } from './eventSummary';
-import { countWords, toSentence } from './joinClauses';
+import { describeFact } from './factWords';
 import { getWording, isInMinority, type Wording } from './milestoneWords';
 import { countArticles } from './nameValue';
 import { describeSummaryItem } from './narrator';
+import { toSentence } from './toSentence';
 
 /** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
 const MAX_WORDS = 14;
@@ -23,6 +25,17 @@ export function describeMilestone(milestone: Milestone, vocabulary: VocabularyNa
   CAPTIONS.set(milestone, caption);
   return renderPhrase(caption, vocabulary);
 }
+
+/** The caption for the start of a phase 2 whose proposer has heard of votes for different values; otherwise null. */
+export function describeHighestVote(
+  { eventIndex, parts }: Milestone,
+  source: RunSource,
+): string | null {
+  const fact = parts[0]?.kind === 'accept' ? findHighestVote(source, eventIndex) : null;
+  return fact && `${renderPhrase(describeFact(fact, source.snapshot.protocol))}.`;
+}
+
+const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;
 
 function describeParts(parts: readonly MilestonePart[]): PhraseOrString {
   const main = findMainPart(parts);

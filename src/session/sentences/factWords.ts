@@ -1,23 +1,18 @@
 import { formatBallot } from '../../paxos/ballot';
-import {
-  joinPhrases,
-  type PhraseOrString,
-  phrase,
-  renderPhrase,
-  toPhrase,
-} from '../../paxos/phrase';
+import { type PhraseOrString, phrase, renderPhrase, toPhrase } from '../../paxos/phrase';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatList, formatServers, formatValue } from '../../paxos/ruleText';
 import type { Vote } from '../../paxos/vote';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import type { DoneCarrier, Fact, Forgetting, SlotValue } from '../facts/facts';
+import type { DoneCarrier, Fact, Forgetting } from '../facts/facts';
 import { isOrAre } from '../snapshot/obstacles';
 import { getProtocolLabels } from '../snapshot/protocolLabels';
-import { nameNewValue, nameValue } from './nameValue';
+import { nameValue } from './nameValue';
 
 const MAX_NAMED_SERVERS = 3;
+const MAX_NAMED_RUNS = 4;
 
 interface Terms extends ProtocolLabels {
   /** With a leader, servers garbage-collect and have no Min. */
@@ -32,16 +27,6 @@ type FactWords = {
 const FACT_WORDS: FactWords = {
   forgetting: (fact, terms) =>
     terms.hasLeader ? describeCollection(fact, terms) : describeMovedMin(fact, terms),
-  minHeld: ({ observer, min, holders }, { hasLeader }) =>
-    hasLeader
-      ? describeHolders(holders)
-      : `${formatAddress(observer)}’s Min stays at ${min} without a new Done from ${formatServers(holders)}`,
-  minReleased: ({ observer, min, holders }, { hasLeader }) => {
-    const reason = `now that ${formatServers(holders)} ${isOrAre(holders.length)} back`;
-    return hasLeader
-      ? phrase`garbage collection goes on, ${reason}`
-      : `${formatAddress(observer)}’s Min has moved to ${min}, ${reason}`;
-  },
   collectionHeld: ({ holders }) => describeHolders(holders),
   holdersStuck: ({ observer, min, holders }, terms) =>
     `${describeHolders(holders)}: ${formatAddress(observer)} has not heard ${nameProgress(min, terms)} from ${holders.length === 1 ? 'it' : 'them'}`,
@@ -79,13 +64,10 @@ const FACT_WORDS: FactWords = {
   holderUnheard: ({ lastHeard }) =>
     lastHeard === null ? 'but not heard' : `but last heard as ${lastHeard}`,
 
-  holes: ({ slots }, terms) => describeHoles(slots, terms),
   newHoles: ({ slots, later }, terms) =>
     phrase`${describeHoles(slots, terms)}, because ${terms.position} ${later} is decided first`,
   ownHole: ({ server, slot }, { position }) =>
     `${formatAddress(server)} has a hole in ${position} ${slot}`,
-  undecided: ({ slots }, terms) =>
-    phrase`${toPhrase(formatSlots(slots, terms))} ${isOrAre(slots.length)} still open`,
   holeAwaited: ({ servers, slot }, { position }) =>
     `${formatServers(servers)} ${isOrAre(servers.length)} waiting for the hole in ${position} ${slot}`,
   applyingBlocked: ({ slot }, { position }) =>
@@ -95,39 +77,9 @@ const FACT_WORDS: FactWords = {
   fillingHole: ({ slot }, { position }) => phrase`a no-op fills a hole in ${position} ${slot}`,
   fillingOwnHole: ({ server, slot }, { position }) =>
     `${formatAddress(server)} catches up and fills its hole in ${position} ${slot}`,
-  ownHoleFilled: ({ server, slot }, { position }) =>
-    `${formatAddress(server)} caught up and filled its hole in ${position} ${slot}`,
-  filledHoles: ({ slots, lost }, terms) => {
-    const filling = slots.length === 1 ? 'a no-op filled the hole' : 'no-ops filled the holes';
-    const origin = lost === null ? '' : ` that ${formatValue(lost)} left`;
-    return phrase`${toPhrase(filling)}${origin} in ${formatSlots(slots, terms)}`;
-  },
-  decided: ({ entries }, terms) => describeEntries(entries, phrase`was decided`, terms),
-  recovered: (entry, terms) => describeEntries([entry], 'was adopted', terms),
-  unblocked: ({ slot, value }, { position }) =>
-    phrase`${formatValue(value)} could then be applied in ${position} ${slot}`,
-  unnoticedChoices: ({ entries }, terms) =>
-    phrase`${describeEntries(entries, phrase`is chosen`, terms)} although no server knows it`,
-  displaced: ({ slot, value }, { position }) =>
-    phrase`${formatValue(value)} lost ${position} ${slot - 1} but was decided in ${position} ${slot}`,
-  duplicate: ({ value, slots, isApplied }, terms) => {
-    const again = slots.length === 1 ? ' again' : '';
-    const decided = phrase`${formatValue(value)} was decided${again} in ${formatSlots(slots, terms)}`;
-    return isApplied ? phrase`${decided} but applied only once` : decided;
-  },
-  learnedByProposing: ({ server, value, slots }, terms) =>
-    `${formatAddress(server)} was behind, so it first tried ${formatValue(value)} in ${formatSlots(slots, terms)} and learned ${slots.length === 1 ? 'its value' : 'their values'}`,
 
   adopting: ({ proposer, value, slot }, { position }) =>
     phrase`${formatAddress(proposer)} must propose ${nameValue(value)}, which was already accepted in ${position} ${slot}`,
-  adopted: ({ proposer, value, reporter, wasChosen }) => {
-    const duty = `had to propose it${wasChosen ? ' again' : ''}`;
-    return reporter === null
-      ? `${formatAddress(proposer)} had itself accepted ${formatValue(value)}, so it ${duty}`
-      : `${formatAddress(reporter)}’s promise reported ${formatValue(value)}, so ${formatAddress(proposer)} ${duty}`;
-  },
-  adoptedInstead: ({ proposer, vote }) =>
-    `${formatAddress(proposer)} had to adopt ${formatValue(vote.value)} from ${formatBallot(vote.ballot)}`,
   highestVote: ({ proposer, highest, beaten }) =>
     `${describeHigherVote(highest, beaten)}, so ${formatAddress(proposer)} must propose ${formatValue(highest.value)}`,
   takeover: ({ leader, adopted, filled }, { position }) => {
@@ -165,31 +117,18 @@ const nameOrCount = (servers: readonly Address[]): string =>
 export const describeHigherVote = (highest: Vote, beaten: Vote): string =>
   `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
 
-/** "slot 1", "slots 1 and 3" or "slots 1 to 4 and 6". */
-function formatSlots(slots: readonly number[], { position }: Terms): string {
+/** "slot 1", "slots 1 and 3" or "slots 1 to 4 and 6". Slots that are scattered more widely are counted. */
+export function formatSlots(slots: readonly number[], { position }: ProtocolLabels): string {
   const runs: number[][] = [];
   for (const slot of slots) {
     if (runs.at(-1)?.at(-1) === slot - 1) runs.at(-1)?.push(slot);
     else runs.push([slot]);
   }
+  if (runs.length > MAX_NAMED_RUNS) return `${slots.length} ${position}s`;
   const names = runs.flatMap((run) =>
     run.length > 2 ? `${run[0]} to ${run.at(-1)}` : run.map(String),
   );
   return `${position}${slots.length > 1 ? 's' : ''} ${formatList(names)}`;
-}
-
-/** "X was decided in slot 1 and Y in slot 2". */
-function describeEntries(
-  entries: readonly SlotValue[],
-  verb: PhraseOrString,
-  { position }: Terms,
-): PhraseOrString {
-  const parts = entries.map(
-    ({ slot, value }, index) =>
-      phrase`${nameNewValue(value)}${index === 0 ? phrase` ${verb}` : ''} in ${position} ${slot}`,
-  );
-  const last = parts.pop() ?? '';
-  return parts.length > 0 ? phrase`${joinPhrases(parts)} and ${last}` : last;
 }
 
 const describeHoles = (slots: readonly number[], terms: Terms): PhraseOrString =>

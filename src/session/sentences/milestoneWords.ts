@@ -4,7 +4,7 @@ import { getLastDecidedSlot, isHole, isProposingInSlot } from '../../cluster/ser
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { encodeOperation } from '../../paxos/kv';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { formatServers, formatValue } from '../../paxos/ruleText';
+import { formatServers, formatValue, readBallot } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { type ClusterMessage, getServerState } from '../../protocol-api/world';
@@ -62,6 +62,7 @@ const PART_WORDS: Partial<Record<MilestoneKind, (context: Context) => Wording | 
   elected: describeElection,
   accept: describeAccept,
   rejected: describeRejection,
+  abandoned: describeAbandonment,
   chosen: describeChoice,
   decided: describeDecision,
   reply: describeReply,
@@ -248,6 +249,17 @@ function describeRejection(context: Context): Wording | null {
   }
   const stepsDown = outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'stepDown');
   return stepsDown ? describeDeed(context, 'is preempted by a higher ballot') : null;
+}
+
+/** The promise that completes a majority may arrive together with the rejection that rules one out. */
+function describeAbandonment({ outcome, parts, node, name }: Context): Wording {
+  const loss = outcome.explanations.find(({ rule }) => rule === 'proposer.loseRound');
+  const ballot = formatBallot(readBallot(loss?.because.ballot));
+  const hasJustSent = parts.some(
+    ({ kind, step }) => kind === 'accept' && step.outcome.node === node,
+  );
+  const deed = hasJustSent ? 'sends accept, but abandons' : 'abandons';
+  return { full: `${name} ${deed} ballot ${ballot}: too many have rejected it` };
 }
 
 function describeChoice({ after, slot, place, where, hasBug }: Context): Wording | null {

@@ -18,7 +18,7 @@ const start = (run, node, value, seq = 0) =>
 function close(run) {
   run.goByPhase();
   const caption = run.caption();
-  const observed = observeRun(run, () => run.state().snapshot.facts.calls.at(-1).returnedAt);
+  const observed = observeRun(run);
   expect(findFalseSentences(caption, observed), caption).toEqual([]);
   return caption;
 }
@@ -46,11 +46,11 @@ test('a Get that was cut off says what it returned, and where it went', { tags: 
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, in ballot 1.S2. get a lost because S3 was cut off from the majority; C1 is still waiting.',
+    'a=y was chosen in instance 1, because S3 could not reach a majority with get a. C1 is still waiting.',
   );
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, in ballot 1.S2. get a lost and moved to instance 2 because S3 was cut off from the majority; C1’s Get returned y.',
+    'get a lost instance 1 to a=y, and was decided in instance 2 instead. C1’s Get returned y.',
   );
 });
 
@@ -105,7 +105,7 @@ test('a stale Get says what it returned, and its request is drawn', () => {
   expect(strong.map(({ category }) => category)).toEqual(['request', 'reply']);
 });
 
-test('of two PMMC leaders, the one that got the request chosen took over', () => {
+test('of two PMMC leaders, the subject is the one that got the request chosen', () => {
   const run = openRun({ protocol: 'pmmc' });
   run.call();
   for (const { id } of waitForMessages(run, 'p2a')) run.act({ type: 'hold', wire: id });
@@ -115,7 +115,7 @@ test('of two PMMC leaders, the one that got the request chosen took over', () =>
   run.step(7);
   run.act({ type: 'crash', node: 3 });
   expect(close(run)).toBe(
-    '2 accepts were delayed, and S1 and S2 rejected the late accepts for 0.S3. S1 took over, S3 crashed, and C1 got its answer.',
+    'S1 and S2 rejected the late accept of a=x at 0.S3, having promised 1.S1. S2 leads now.',
   );
   expect(getLeaders(getWorld(run))).toEqual([1, 2]);
   expect(run.layout().columns.columns.at(-1).column.name).toBe('S2 became leader');
@@ -137,7 +137,7 @@ test('a Get with which its server catches up ends on the instances that it went 
   while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
   expect([...new Set(pictures)]).toEqual(['messages', 'instances']);
   expect(close(run)).toBe(
-    'S3 was behind, so it first tried get a in instances 0 to 2 and learned their values. C1’s Get returned 3, but S1 is still trying.',
+    'S3 caught up on instances 0 to 2 from S2 before it answered C1. C1’s Get returned 3.',
   );
   const { column } = run.layout().columns.columns.find((one) => /catches up/.test(one.column.name));
   expect([getText(column.heading), column.proposer]).toEqual(['get a loses catches up', 3]);
@@ -147,7 +147,7 @@ test('a command that lost its slot in PMMC says so', () => {
   const run = openRun({ protocol: 'pmmc' });
   run.act({ type: 'call', node: 1, request: { type: 'propose', value: 'X' } });
   run.act({ type: 'call', node: 3, request: { type: 'propose', value: 'Y' } });
-  expect(close(run)).toBe('Y was decided in slot 1. X lost slot 1 but was decided in slot 2.');
+  expect(close(run)).toBe('X lost slot 1 to Y, and was decided in slot 2 instead.');
 });
 
 test('promises that are released after the next ballot has begun are said to be ignored', () => {
@@ -158,7 +158,7 @@ test('promises that are released after the next ballot has begun are said to be 
   run.goByPhase(1);
   for (const { id } of getWorld(run).held) run.act({ type: 'release', wire: id });
   expect(close(run)).toBe(
-    '2 promises were delayed. S1 ignored the late promises for 1.S1, and X is chosen.',
+    'S1 had begun a higher ballot, so it ignored the late promises for 1.S1. X is chosen in ballot 2.S1.',
   );
 });
 
@@ -175,25 +175,25 @@ test('a proposal in a forgotten instance is said to be ignored', () => {
   );
 });
 
-test('a hole’s caption says that the client was answered', () => {
+test('a hole’s caption names the source of its value, and that a retry was applied once', () => {
   const run = openRun({});
   run.call();
   run.act({ type: 'drop', wire: waitForMessages(run, 'accept').at(-1).id });
   run.act({ type: 'crash', node: 1 });
   expect(close(run)).toBe(
-    'S1’s accept to S3 was dropped, S1 crashed, and C1 retried. a=x was decided in instances 0 and 1 but applied only once, and C1 got its answer.',
+    'S2 wanted a no-op, but had to adopt a=x in instance 0 from its own vote. a=x is in instances 0 and 1, but was applied only once.',
   );
 });
 
-test('many losers are counted', () => {
+test('many losers are told by the first instance, which Ballots shows', () => {
   const run = openRun({ peers: 4, clerks: 4 });
   for (const client of range(4)) run.call(client, 'append', 'wxyz'[client]);
   expect(close(run)).toBe(
-    'a+=z was chosen in instance 0, in ballot 1.S4. 3 other values lost and moved to later instances; C1, C2, C3 and C4 got their answers.',
+    'a+=y lost instance 0 to a+=z, and was decided in instance 1 instead. a+=x is in instances 2 and 3, but was applied only once.',
   );
 });
 
-test('a duplicate that displaced a no-op is told without that no-op', () => {
+test('a duplicate that displaced a no-op is said to be applied once', () => {
   const run = openRun({});
   const weather = { ...getWorld(run).weather, delay: [10, 60], loss: 0.3, replyLoss: 0.3 };
   run.act({ type: 'weather', weather });
@@ -203,9 +203,9 @@ test('a duplicate that displaced a no-op is told without that no-op', () => {
     return run.caption();
   });
   expect(captions).toEqual([
-    'C1 gets a reply from S3: a+=x is answered.',
-    'C1 gets a reply from S1: a+=y is answered.',
-    'a+=z was decided in instances 2 to 4 but applied only once. C1 got its answer.',
+    'S3 had to adopt a+=x from S1’s promise.',
+    'C1 retried, and S1 answered from its duplicate table, so a+=y was applied only once.',
+    expect.stringContaining('a+=z is in instances 2 to 4, but was applied only once.'),
   ]);
   expect(getSlotFacts(run.state().snapshot.facts, 3).proposed).toContain('no-op');
 });
@@ -227,7 +227,7 @@ test('every hole below a decision is named', () => {
   expect(run.goByPhase().map(({ caption }) => caption)).toContain(
     'Instances 1 and 2 are holes, because instance 3 is decided first.',
   );
-  expect(close(run)).toBe('Instances 1 and 2 are holes. pear was decided in instance 3.');
+  expect(close(run)).toBe('pear is decided in instance 3, but instances 1 and 2 are still holes.');
 });
 
 test('holes that are filled one after the other are told together, and each round names its no-op', () => {
@@ -241,7 +241,7 @@ test('holes that are filled one after the other are told together, and each roun
     run.goByPhase();
   }
   expect(close(run)).toBe(
-    'No-ops filled the holes in instances 1 and 2. pear could then be applied in instance 3.',
+    'No-ops filled the holes in instances 1 and 2, so pear could be applied.',
   );
   const [prepare] = buildPicture(run.source(), 'messages').phases;
   expect(prepare.heading.map(({ text }) => text)).toEqual(['prepare', '1.S1', 'wants', 'no-op']);
@@ -264,7 +264,7 @@ test('losses in both phases name both majorities', () => {
   ])
     run.act({ type: 'drop', wire: waitForMessages(run, kind).find(({ to }) => to === server).id });
   expect(close(run)).toContain(
-    'one majority (S1, S2 and S3) promised and another (S1, S3 and S4) accepted',
+    'One majority (S1, S2 and S3) promised and another (S1, S3 and S4) accepted',
   );
 });
 
@@ -279,13 +279,13 @@ test('a Get that had to try one decided instance ends on that, and the picture k
   const call = { op: 'get', key: 'a', value: '', servers: [3] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   expect(close(run)).toBe(
-    'S3 was behind, so it first tried get a in instance 0 and learned its value. C1’s Get returned y.',
+    'S3 caught up on instances 0 and 1 before it answered C1. C1’s Get returned y.',
   );
   const headings = run.layout().columns.columns.map(({ column }) => getText(column.heading));
   expect(headings).toContainEqual('request get a must catch up');
 });
 
-test('a value that a no-op has replaced is told, with the drops from before the last proposal', () => {
+test('a value that a no-op has replaced gives way to what the new leader did', () => {
   const run = openRun({ protocol: 'multi' });
   const propose = (value) =>
     run.act({ type: 'call', node: 2, request: { type: 'propose', value } });
@@ -295,12 +295,14 @@ test('a value that a no-op has replaced is told, with the drops from before the 
   run.act({ type: 'drop', wire: waitForMessages(run, 'p2a').at(-1).id });
   run.act({ type: 'crash', node: 2 });
   expect(close(run)).toBe(
-    '3 accepts were dropped, S2 crashed, and S3 took over. A no-op filled the hole that A left in slot 1, and B was decided in slot 2.',
+    'The new leader S3 adopted B in slot 2 from S1’s promise, and a no-op filled the hole in slot 1.',
   );
 });
 
 test('a value that survives beside a no-op is said to be adopted', () => {
-  expect(close(makeTwoHoles())).toContain('X was adopted in instance 0, a no-op filled the hole');
+  expect(close(makeTwoHoles())).toContain(
+    'S5 adopted X in instance 0 from S2’s promise, and a no-op filled the hole',
+  );
 });
 
 test('votes of a majority in different ballots are the point of their contest', () => {
@@ -317,7 +319,7 @@ test('votes of a majority in different ballots are the point of their contest', 
   run.act({ type: 'restart', node: 1 });
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    'A majority accepted X, but never in the same ballot. Y was chosen in ballot 2.S2.',
+    'A majority accepted X, but never in the same ballot, so Y could still be chosen.',
   );
 });
 
@@ -348,7 +350,7 @@ test('a repair alone is not told as if it had threatened the request', () => {
   run.call();
   run.step(2);
   run.act({ type: 'restart', node: 3 });
-  expect(close(run)).not.toContain('not delayed');
+  expect(close(run)).not.toContain('still a majority');
 });
 
 test('the claims notice a false clause beside a true one', () => {
@@ -357,12 +359,54 @@ test('the claims notice a false clause beside a true one', () => {
   run.call();
   run.goByPhase();
   const check = (caption) => findFalseSentences(caption, observeRun(run));
-  expect(check('S3 is down, but S1 and S2 were still a majority. C1 got its answer.')).toEqual([]);
-  expect(check('S3 is down, but S1 and S3 were still a majority. C1 got its answer.')).not.toEqual(
-    [],
-  );
-  expect(check('S3 is down. C1 got its answer, and instance 0 is a hole.')).not.toEqual([]);
-  expect(check('S3 is down, and nobody minds. C1 got its answer.')).not.toEqual([]);
+  const truth = 'The votes of S1 and S2 were still a majority, so a=x was chosen.';
+  expect(check(truth)).toEqual([]);
+  expect(check(truth.replace('S2', 'S3'))).toHaveLength(1);
+  expect(check(`${truth} C1 is still waiting.`)).toHaveLength(1);
+  expect(check(`${truth} Nobody minds.`)).toHaveLength(1);
+});
+
+test('the claims notice true events in a false order', () => {
+  const run = openRun({});
+  for (const value of 'xy') {
+    run.call(0, 'put', value);
+    run.goByPhase();
+  }
+  const caption = 'a=y was chosen first, in instance 1, but had to wait for a=x in instance 0.';
+  expect(findFalseSentences(caption, observeRun(run))).toHaveLength(1);
+});
+
+test('a dropped heartbeat has its own reason', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.call();
+  run.act({ type: 'drop', wire: waitForMessages(run, 'heartbeat')[0].id });
+  expect(close(run)).toBe('A lost heartbeat does no harm, because the next one repeats it.');
+});
+
+test('a lost majority outranks whatever came before it', () => {
+  const run = openRun({});
+  run.call();
+  waitForMessages(run, 'accept');
+  run.act({ type: 'crash', node: 1 });
+  run.goByPhase();
+  run.act({ type: 'crash', node: 2 });
+  run.rest();
+  expect(close(run)).toBe('Nothing can be chosen: only S3 is up.');
+});
+
+test('a catch-up is credited to the server whose promise had the value', () => {
+  const run = openRun({ peers: 5 });
+  const splitAfter = (last) =>
+    run.act({ type: 'partition', groups: [range(1, last + 1), range(last + 1, 6)] });
+  splitAfter(3);
+  run.call();
+  run.goByPhase();
+  splitAfter(2);
+  const call = { op: 'get', key: 'a', value: '', servers: [5] };
+  run.act({ type: 'call', node: 101, request: { type: 'call', call } });
+  expect(close(run)).toContain('S5 caught up on instance 0 from S3');
+  const names = buildPicture(run.source(), 'instances').columns.columns.map(({ name }) => name);
+  expect(names).toContain('S5 catches up on instance 0 from S3');
 });
 
 test('a no-op that is decided before the next instance fills no hole', () => {
@@ -370,6 +414,6 @@ test('a no-op that is decided before the next instance fills no hole', () => {
   for (const [seq, value] of ['no-op', 'X'].entries())
     run.act({ type: 'call', node: 1, request: { type: 'start', seq, value } });
   run.rest();
-  expect(run.caption()).toBe('A no-op was decided in instance 0 and X in instance 1.');
+  expect(run.caption()).toBe('Instances 0 and 1 hold no-op and X, in that order.');
   expect(findFalseSentences(run.caption(), observeRun(run))).toEqual([]);
 });

@@ -1,7 +1,6 @@
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { getCutOffServers, isUp } from './obstacles';
-import { getServerRoles } from './serverRoles';
 
 export const listServers = ({ world }: Snapshot): readonly Address[] =>
   world.nodes.map(({ address }) => address);
@@ -12,9 +11,3 @@ export function listConnected(snapshot: Snapshot): readonly Address[] {
   const cutOff = getCutOffServers(snapshot, up);
   return up.filter((server) => !cutOff.includes(server));
 }
-
-const isReplica = (snapshot: Snapshot, server: Address): boolean =>
-  getServerRoles(snapshot, server).includes('replica');
-
-export const listConnectedReplicas = (snapshot: Snapshot): readonly Address[] =>
-  listConnected(snapshot).filter((server) => isReplica(snapshot, server));

@@ -3,7 +3,7 @@ import { getFirstRetainedSlot, getServerDataAt, isDecidedIn } from '../../cluste
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import { listConnectedReplicas, listServers } from './connectedServers';
+import { listServers } from './connectedServers';
 import { getHighestSlot } from './logCells';
 
 /** A proposal far beyond the log's end leaves more slots than are worth searching. */
@@ -31,17 +31,6 @@ export function findLostSlot(snapshot: Snapshot, server: Address): number | null
     others.length > 0 && others.every((one) => getFirstKept(snapshot, one) > slot);
   return isForgotten && isMissing(snapshot, server, slot) ? slot : null;
 }
-
-export interface Lag {
-  readonly server: Address;
-  readonly missing: readonly number[];
-}
-
-/** The replicas that lack decisions, and that nothing keeps from learning them. */
-export const listLags = (snapshot: Snapshot): readonly Lag[] =>
-  listConnectedReplicas(snapshot)
-    .map((server) => ({ server, missing: listMissingSlots(snapshot, server) }))
-    .filter(({ server, missing }) => missing.length > 0 && findLostSlot(snapshot, server) === null);
 
 function getFirstKept({ world }: Snapshot, server: Address): number {
   const data = getServerDataAt(world, server);

@@ -15,8 +15,6 @@ import { getServerRoles } from './serverRoles';
 /** A present condition that stands in the way of progress. */
 export interface Obstacle {
   readonly text: string;
-  /** The text as a whole clause, if it is only a label. */
-  readonly clause?: string;
   /** The user has chosen to wait, so this is a reminder and not the headline. */
   readonly isReminder?: boolean;
   /** Null if no single action ends the condition. */
@@ -95,7 +93,6 @@ function findMissingMajority(snapshot: Snapshot): Obstacle | null {
       : `only ${up} of ${acceptors.length} ${kind} ${isOrAre(up)} up`;
   return {
     text: `no majority: ${count}`,
-    clause: `there is no majority because ${count}`,
     remedy: createRestartRemedy(world, acceptors),
   };
 }

@@ -13,6 +13,7 @@ export interface CurrentBranchReader
     | 'snapshotAt'
     | 'isRoutineAt'
     | 'externalEvents'
+    | 'getTrace'
     | 'stepsAfter'
     | 'isScriptOver'
   > {

@@ -86,7 +86,8 @@ export const isPhaseStop = (stop: BusyStop, { topic }: BusyState): boolean =>
 
 function* listBusyStops(branch: Branch, { isRecovering, told }: BusyProgress): Generator<BusyStop> {
   const cursor = cursorAt(branch, branch.eventIndex);
-  const catchUps = listCatchUps(branch);
+  // On a lossy network, some server always lacks a slot for a moment.
+  const catchUps = listCatchUps(branch).filter(({ followsRepair }) => followsRepair);
   let restsAt = cursor.eventIndex;
   let stuckAt: number | null = null;
 

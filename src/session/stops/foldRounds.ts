@@ -4,17 +4,14 @@
  */
 
 import { sum } from 'd3-array';
-import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { getProtocol } from '../../protocols/registry';
-import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { type Micros, msToMicros } from '../../sim/time';
 import { isLongCatchUp } from '../facts/catchUps';
 import type { BranchStep } from '../history/branch';
 import { getNotableKind } from '../history/visibleChanges';
-import { listConnected } from '../snapshot/connectedServers';
-import { isMissing, type Lag, listLags, listMissingSlots } from '../snapshot/missingSlots';
+import { isMissing } from '../snapshot/missingSlots';
 import { getLeaders } from '../snapshot/requestOutlook';
+import type { Backlog } from './followLags';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 type Parts = readonly MilestonePart[];
@@ -49,7 +46,7 @@ export function createRoutineRoundFolder(): (parts: Parts) => Parts {
 
 interface OpenFold {
   readonly firstEvent: number;
-  lags: readonly Lag[];
+  lags: readonly Backlog[];
   /** When a server last learned one of the slots. */
   advancedAt: Micros;
   /** A stop in the middle would hold up the catch-up, so an election is told at its end. */
@@ -106,9 +103,9 @@ export function createCatchUpFolder(): (
       return { parts: isComplete && election ? [election] : [], isCatchingUp: true };
     }
 
-    for (const part of parts.filter(mayBeginCatchUp)) {
+    for (const part of parts) {
       if (hasStalled && part.kind !== 'catchUp') continue;
-      const lags = listLongLags(first.before, part.step.outcome.node as Address);
+      const lags = listLongLags(part);
       if (lags.length === 0) continue;
       current = {
         lags,
@@ -142,28 +139,15 @@ function isOver(fold: OpenFold, step: BranchStep): boolean {
   return countMissing(fold.lags) === 0 || isStalled(fold, step) || isTooLong;
 }
 
-/** A server learns a slot that it has missed or, without a leader, asks a majority by proposing in one. */
-function mayBeginCatchUp({ kind, slot, step }: MilestonePart): boolean {
-  if (kind === 'catchUp') return true;
-  if (kind !== 'prepare' || slot === undefined) return false;
-  const { before, outcome } = step;
-  if (getProtocol(before.protocol).hasLeader || !isKnown(before, slot)) return false;
-  return listConnected(before).includes(outcome.node ?? 0);
-}
-
 const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
   outcome.node === server &&
   outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'decide');
 
-const isKnown = ({ facts }: Snapshot, slot: number): boolean =>
-  getSlotFacts(facts, slot).learned.length > 0;
-
-/** Empty unless the server lacks many slots. The servers that came back with it share its stop. */
-function listLongLags(snapshot: Snapshot, server: Address): readonly Lag[] {
-  const missing = listMissingSlots(snapshot, server);
-  if (!isLongCatchUp(missing.length)) return [];
-  const lags = listLags(snapshot).filter((lag) => isLongCatchUp(lag.missing.length));
-  return lags.some((lag) => lag.server === server) ? lags : [{ server, missing }];
+/** Empty unless the part's server learns, or asks for, one of many missed slots. The servers that came back with it share its stop. */
+function listLongLags({ backlogs = [], step }: MilestonePart): readonly Backlog[] {
+  const long = backlogs.filter(({ missing }) => isLongCatchUp(missing.length));
+  return long.some(({ server }) => server === step.outcome.node) ? long : [];
 }
 
-const countMissing = (lags: readonly Lag[]): number => sum(lags, ({ missing }) => missing.length);
+const countMissing = (lags: readonly Backlog[]): number =>
+  sum(lags, ({ missing }) => missing.length);

@@ -1,7 +1,6 @@
 import { getMessageCategory, getMessageSlots } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import { getTouchedSlots, isHole } from '../../cluster/serverQueries';
-import { isSameBallot } from '../../paxos/ballot';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterMessage, ClusterWorld } from '../../protocol-api/world';
@@ -10,8 +9,6 @@ import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
-import type { PastAction } from '../facts/recentEvents';
-import { isMissed, isRepair } from '../facts/recentEvents';
 import type { BranchStep } from '../history/branch';
 import { isAction } from '../history/externalEvents';
 import {
@@ -23,8 +20,7 @@ import {
 } from '../history/visibleChanges';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
 import { isHeartbeat } from '../snapshot/messageTitles';
-import type { Lag } from '../snapshot/missingSlots';
-import { listLags } from '../snapshot/missingSlots';
+import type { Backlog, StepLags } from './followLags';
 
 /** In order of importance: a caption that is too long leaves out the later ones. */
 export const MILESTONE_KINDS = [
@@ -36,6 +32,7 @@ export const MILESTONE_KINDS = [
   'decided', // The first server learns that.
   'hole', // A server has decided a slot, but not the one before it.
   'elected', // A server becomes leader.
+  'abandoned', // In an experiment, a proposer gives up its ballot.
   'accept', // Phase 2 begins.
   'prepare', // Phase 1 begins.
   'reply', // A server replies to a client that is waiting.
@@ -56,17 +53,16 @@ export interface MilestonePart {
   readonly slot?: number | undefined;
   /** The message that was sent, for the kinds that are about one. */
   readonly sent?: Envelope<ClusterMessage> | undefined;
+  /** For a part that learns or asks for a slot that its server has missed: who is behind just before it. */
+  readonly backlogs?: readonly Backlog[];
   /** Set if the part also stands for the milestones that follow it (`foldRounds.ts`). */
   readonly fold?:
     | { readonly kind: 'round' }
-    | { readonly kind: 'catchUp'; readonly lags: readonly Lag[] };
+    | { readonly kind: 'catchUp'; readonly lags: readonly Backlog[] };
 }
 
 /** What one step achieves, whether or not that has been shown before. */
-export function findParts(
-  step: BranchStep,
-  actions: readonly PastAction[],
-): readonly MilestonePart[] {
+export function findParts(step: BranchStep, lags: StepLags): readonly MilestonePart[] {
   const { event, outcome, after } = step;
   if (isLeftToScript(step)) return [];
   if (causesViolation(step)) return [{ kind: 'violation', step }];
@@ -77,8 +73,12 @@ export function findParts(
   const sender = event.type === 'call' ? event.node : outcome.ended?.wire.from;
   const isScriptedRequest = isAction(step) && sender !== undefined && isClerk(sender);
   if (outcome.node !== null && !isScriptedRequest && isVisibleChange(event, outcome, after.world))
-    parts.push(...findSends(step), ...findLogChanges(step, outcome.node, actions));
-  return parts.map((part) => ({ ...part, step }));
+    parts.push(...findSends(step), ...findLogChanges(step, outcome.node, lags));
+  const isInMissedSlot = ({ kind, slot = -1 }: Omit<MilestonePart, 'step'>): boolean =>
+    (kind === 'catchUp' || kind === 'prepare') && lags.lacks(outcome.node ?? 0, slot);
+  return parts.map((part) =>
+    isInMissedSlot(part) ? { ...part, step, backlogs: lags.listBacklogs() } : { ...part, step },
+  );
 }
 
 /** If nothing can travel before the script's next caption, a stop would tell the same twice over a still picture. */
@@ -90,7 +90,12 @@ function isLeftToScript(step: BranchStep): boolean {
   return causesViolation(step) && !hasMessageInFlight(world);
 }
 
-function findSends({ outcome, before, after }: BranchStep): Omit<MilestonePart, 'step'>[] {
+function findSends({
+  outcome,
+  before,
+  after,
+  experiment,
+}: BranchStep): Omit<MilestonePart, 'step'>[] {
   const rules = outcome.explanations.map(({ rule }) => rule);
   const posted = outcome.posted.filter(({ wire }) => !isHeartbeat(wire.message));
   const findSent = (kind: string | undefined) =>
@@ -111,6 +116,7 @@ function findSends({ outcome, before, after }: BranchStep): Omit<MilestonePart, 
   if (reply && isAwaited(reply, before.world)) parts.push({ kind: 'reply', sent: reply });
   if (parts.length > 0) return parts;
   if (posted.some(({ fate }) => fate === 'lost')) return [{ kind: 'lost' }];
+  if (experiment && rules.includes('proposer.loseRound')) return [{ kind: 'abandoned' }];
   const { conflictRules } = getPresenter(after.protocol).events;
   return rules.some((rule) => conflictRules.includes(rule)) ? [{ kind: 'rejected' }] : [];
 }
@@ -130,16 +136,12 @@ const isAwaited = ({ to, message }: Envelope<ClusterMessage>, { clerks }: Cluste
 function findLogChanges(
   { event, outcome, before, after }: BranchStep,
   node: Address,
-  actions: readonly PastAction[],
+  lags: StepLags,
 ): Omit<MilestonePart, 'step'>[] {
   const state = isClerk(node) ? null : getServerState(after.world, node);
   if (!state) return [];
   const { first, hasLeader } = getProtocol(after.protocol);
   const parts: Omit<MilestonePart, 'step'>[] = [];
-  // A release accounts only for what its own message brings.
-  const causes = actions.filter(
-    (one) => one.event.type !== 'release' || one.event.wire === outcome.ended?.wire.id,
-  );
   const touched =
     before.facts.instances === after.facts.instances
       ? []
@@ -150,14 +152,13 @@ function findLogChanges(
     if (old.chosen.length === 0 && now.chosen.length > 0) parts.push({ kind: 'chosen', slot });
     if (now.learned.length === old.learned.length) continue;
     const isFirstToLearn = old.learned.length === 0;
-    const wasKeptFromIt = causes.some((action) => isMissed(after, node, slot, action));
+    const wasKeptFromIt = lags.lacks(node, slot);
     if (isFirstToLearn) parts.push({ kind: 'decided', slot });
-    else if (wasKeptFromIt || hasMissedSlot(before, node, slot))
-      parts.push({ kind: 'catchUp', slot });
+    else if (wasKeptFromIt) parts.push({ kind: 'catchUp', slot });
 
     const followsHole = slot > first && isHole(state, slot - 1);
     // A server that is catching up learns its slots in any order, and those holes are no news.
-    const isFollowersHole = !wasKeptFromIt && hasMissedSlot(after, node, slot - 1);
+    const isFollowersHole = !wasKeptFromIt && lags.lacks(node, slot - 1);
     if (followsHole && (isFirstToLearn || isFollowersHole))
       parts.push({ kind: 'hole', slot: slot - 1 });
   }
@@ -167,24 +168,9 @@ function findLogChanges(
     const getMin = (snapshot: Snapshot): number =>
       hasLeader ? getLogProgress(snapshot, node).firstKept : getHighestMin(snapshot);
     // What is collected between a repair and its catch-up is only left over from before the fault.
-    const awaitsCatchUp = (): boolean =>
-      listLags(after).some(({ server, missing: [slot = -1] }) =>
-        actions.some((action) => isRepair(action) && isMissed(after, server, slot, action)),
-      );
-    const isLeftOver = hasLeader && awaitsCatchUp();
+    const isLeftOver = hasLeader && lags.listBacklogs().length > 0;
     if (getMin(after) > getMin(before) && !isLeftOver)
       parts.push({ kind: 'min', slot: getMin(after) });
   }
   return parts;
-}
-
-/** Whether the server has a hole only because it has missed a decision: the slots were chosen in order. */
-function hasMissedSlot({ world, facts }: Snapshot, server: Address, slot: number): boolean {
-  const state = getServerState(world, server);
-  const { chosen, asked } = getSlotFacts(facts, slot);
-  const [choice] = chosen;
-  const [nextChoice] = getSlotFacts(facts, slot + 1).chosen;
-  if (!state || !choice || !nextChoice) return false;
-  const neededAnotherRound = !isSameBallot(asked.at(-1)?.ballot ?? null, choice.ballot);
-  return !neededAnotherRound && choice.at <= nextChoice.at && isHole(state, slot);
 }

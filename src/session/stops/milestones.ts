@@ -1,9 +1,9 @@
 import { describeMessage } from '../../cluster/presenters';
 import type { ClusterEvent } from '../../protocol-api/world';
 import { findEnvelope } from '../../sim/world';
-import type { PastAction } from '../facts/recentEvents';
 import type { BranchStep } from '../history/branch';
 import { isAction } from '../history/externalEvents';
+import type { RunTrace } from '../history/runTrace';
 import {
   causesViolation,
   hasBusyClient,
@@ -12,6 +12,7 @@ import {
   showsNewCaption,
 } from '../history/visibleChanges';
 import { createCatchUpFolder, createRoutineRoundFolder } from './foldRounds';
+import { followLags } from './followLags';
 import {
   findParts,
   isRejectedAccept,
@@ -98,15 +99,14 @@ export const isUnaskedRetry = (milestone: Milestone): boolean =>
 
 /** Bounds the memory of a long run without actions. */
 const MAX_REMEMBERED = 500;
-const MAX_ACTIONS = 20;
 /** Bounds the work of finding out which retries have been shown before the cursor. */
 const MAX_EARLIER_EVENTS = 250;
 
-export function createMilestoneFinder(): MilestoneFinder {
+export function createMilestoneFinder(trace: RunTrace): MilestoneFinder {
   const shown = new Set<string>();
   const foldRoutineRound = createRoutineRoundFolder();
   const foldCatchUp = createCatchUpFolder();
-  let actions: readonly PastAction[] = [];
+  const getLagsBefore = followLags(trace);
 
   function isNew(part: MilestonePart): boolean {
     if (shown.size > MAX_REMEMBERED) shown.clear();
@@ -126,15 +126,7 @@ export function createMilestoneFinder(): MilestoneFinder {
   }
 
   return (group) => {
-    const all = group.flatMap((step) => {
-      const { event, outcome } = step;
-      if (event.type !== 'call' && isAction(step))
-        actions = [
-          ...actions.slice(-MAX_ACTIONS),
-          { event, message: outcome.ended?.wire, cuts: step.before.world.cuts },
-        ];
-      return findParts(step, actions);
-    });
+    const all = group.flatMap((step) => findParts(step, getLagsBefore(step)));
     // After an action, the same attempt may end differently, so it is worth seeing again.
     if (group.some(isAction)) shown.clear();
     const folded = foldCatchUp(group, foldRoutineRound(all));
@@ -186,7 +178,7 @@ export function resumeMilestones(cursor: RunCursor): {
   /** The one whose caption stays until the next, if the cursor is between two. */
   readonly latest: Milestone | null;
 } {
-  const find = createMilestoneFinder();
+  const find = createMilestoneFinder(cursor.getTrace());
   const steps: BranchStep[] = [];
   if (cursor.eventIndex > 0)
     for (const step of cursor.stepsAfter(findScanStart(cursor))) {

@@ -72,7 +72,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     run.rest();
     run.call();
     expect(run.rest()).toBe(true);
-    expect(run.caption()).toMatch(/^S1 is paused[.,]/);
+    expect(run.caption()).toMatch(/a=x (was chosen|chosen|once)/);
   });
 
   test.each([
@@ -105,7 +105,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           .layout('messages')
           .arrows.some(({ arrow }) => arrow.category === 'reply');
         expect(hasReply, run.caption()).toBe(isAnswered);
-        expect(run.caption()).toMatch(isAnswered ? /C1|a=x.* applied/ : /C1/);
+        expect(run.caption().includes('C1 is still waiting'), run.caption()).toBe(!isAnswered);
         return run.caption();
       });
       expect(new Set(ends)).toEqual(new Set([ends[0]]));
@@ -121,15 +121,11 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
   };
   expect(say(() => run.call())).toMatch('replies to C1');
   crash(run, 3);
-  expect(say(() => run.call(0, 'put', 'y'))).toMatch(
-    /S1’s Min stays at 0 without a new Done from S3\.$/,
-  );
+  expect(say(() => run.call(0, 'put', 'y'))).toMatch(/cannot be forgotten without S3\.$/);
   expect(say(() => run.act({ type: 'restart', node: 3 }))).toMatch(
-    /S3 catches up.*Min has moved to 1, now that S3 is back\.$/s,
+    /S3 catches up.*S3 has caught up on instance 1/s,
   );
-  expect(say(() => run.call(0, 'put', 'z'))).toMatch(
-    /C1 got its answer\. S1’s Min has moved to 2, now that S3 is back\.$/s,
-  );
+  expect(say(() => run.call(0, 'put', 'z'))).toMatch(/so all servers can forget it\.$/);
   expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is answered\.$/);
   const start = { type: 'start', seq: 5, value: 'pear' };
   expect(say(() => run.act({ type: 'call', node: 2, request: start }))).toMatch(
@@ -165,7 +161,7 @@ test('a request’s outcome is one move away, from any later point', () => {
 });
 
 describe('the outcome', () => {
-  test('keeps the order of the actions', () => {
+  test('does not recount the actions', () => {
     const run = openRun({});
     run.call();
     run.goByPhase(3);
@@ -176,7 +172,7 @@ describe('the outcome', () => {
     ])
       run.act({ type, node });
     run.rest();
-    expect(run.caption()).toMatch(/^S2 crashed and restarted, and S3 crashed\./);
+    expect(run.caption()).toMatch(/^The votes of S1 and S2/);
   });
 
   test('concerns the slot that was hit', () => {
@@ -190,27 +186,25 @@ describe('the outcome', () => {
     run.act({ type: 'drop', wire: id });
     run.rest();
     expect([run.caption(), run.state().getCurrentSlot()]).toEqual([
-      'S3’s accept to S1 was dropped. a=x was decided in slot 1 and get a in slot 2, C2’s Get returned x, and C1 got its answer.',
+      expect.stringMatching(/a=x was chosen in slot 1\. C2’s Get returned x/),
       1,
     ]);
   });
 
-  test('gives a retry its cause', () => {
+  test('gives a retry its server', () => {
     const run = openRun({});
     run.act({ type: 'partition', groups: [[1], [2, 3]] });
     run.call(0, 'get');
     run.rest();
-    expect(run.caption()).toContain('S1 could not reach a majority, so C1 retried');
+    expect(run.caption()).toContain('C1 retried, and S2 answered');
   });
 
-  test('says who is still trying', () => {
+  test('keeps the result of a Get that waited for a hole', () => {
     const run = openRun({});
     for (const from of [2, 3]) cut(run, from, 1);
     run.call(0, 'get');
     run.rest();
-    expect(run.caption()).toMatch(
-      /get a could then be applied in instance 1\. C1’s Get found nothing, but S1 is still trying\.$/,
-    );
+    expect(run.caption()).toMatch(/filled the hole.* C1’s Get found nothing\.$/);
   });
 
   test('does not call a partition a stall while another client is with the majority', () => {
@@ -226,15 +220,15 @@ describe('the outcome', () => {
     expect(run.caption()).toMatch('S3, S4 and S5 can still reach a majority');
     run.call(1);
     run.rest();
-    expect(run.caption()).toMatch('S2 could not be reached');
+    expect(run.caption()).toMatch('C2 retried, and S3');
   });
 
-  test('counts cut links, and promises no progress in a stalled cluster', () => {
+  test('promises no progress in a stalled cluster', () => {
     const run = openRun({ protocol: 'multi' });
     for (const from of [1, 2]) cut(run, from, 3);
     run.rest();
     expect(run.caption()).toBe(
-      '2 links were cut. No request would be answered: S3 can send its prepares, but cannot hear a majority.',
+      'No request would be answered: S3 can send its prepares, but cannot hear a majority.',
     );
   });
 });
@@ -327,7 +321,7 @@ test('Next phase goes on until the followers have garbage-collected too', () => 
   expect(run.caption()).toMatch(/^S1 and S3 garbage-collect up to slot 1/);
 });
 
-test('a crash that came after a retry is told after it', () => {
+test('a crash that came after a retry does not hide it', () => {
   const run = openRun({});
   run.call();
   run.goByPhase(2);
@@ -335,7 +329,7 @@ test('a crash that came after a retry is told after it', () => {
   run.goByPhase(5);
   crash(run, 1);
   run.rest();
-  expect(run.caption()).toMatch(/S1 tried again.* S1 crashed/);
+  expect(run.caption()).toMatch(/^S1 tried again/);
 });
 
 test('after a heal, only the servers that were cut off catch up', () => {
@@ -352,7 +346,7 @@ test('after a heal, only the servers that were cut off catch up', () => {
   while (run.state().snapshot.facts.calls[0].returnedAt === null) run.step();
   run.act({ type: 'heal' });
   const told = getCaptions(run.goByPhase()).join(' ');
-  expect(told).toMatch('S1 and S2 caught up');
+  expect(told).toMatch('S1 and S2 have caught up');
   expect(told).not.toMatch(/S[345] catches up/);
 });
 

@@ -96,7 +96,7 @@ const getLastActivity = ({ lastChange, start }: Stretch): number => lastChange?.
 
 /** Unlike `getStops`, this gives an answer without simulating what follows it. */
 export function* findCandidates(cursor: RunCursor): Generator<Candidate> {
-  const findMilestone = createMilestoneFinder();
+  const findMilestone = createMilestoneFinder(cursor.getTrace());
   let stretch = beginStretch(findScanStart(cursor));
 
   for (const group of groupSteps(cursor.stepsAfter(stretch.start, cursor.length))) {

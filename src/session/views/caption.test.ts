@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { phrase } from '../../paxos/phrase';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { loadBundled } from '../../scenario/catalogue.testkit';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
 import { createTestSession } from '../session.testkit';
 import { getActiveLeaders } from '../snapshot/leaderView';
+import { getHighestSlot } from '../snapshot/logCells';
 import { getCaption } from './caption';
 
 function openSandbox(protocol: ProtocolName = 'basic') {
@@ -45,6 +47,7 @@ test('only the sandbox’s caption says to press Put, not the summary that a pre
 
 test.each(PROTOCOL_NAMES)('a Put ends on its answer, in the diagrams’ words: %s', (protocol) => {
   const { session, state, put } = openSandbox(protocol);
+  session.playback.electFirstLeader();
   expect(put().at(-1)).toMatch(/^C1 gets a reply from S\d: a=x is answered\.$/);
   for (let event = 1; event <= state().eventIndex; event++)
     expect(
@@ -57,7 +60,7 @@ test('a race ends by saying who won and why', () => {
   start(1, 0, 'pear');
   start(3, 0, 'plum');
   expect(playUntilIdle().at(-1)).toBe(
-    'plum was chosen in ballot 1.S3. pear lost because the higher ballot 1.S3 preempted its accept.',
+    'plum was chosen, because its ballot 1.S3 is higher than pear’s 1.S1.',
   );
 });
 
@@ -82,7 +85,7 @@ describe.each(['multi', 'pmmc'] as const)('%s', (protocol) => {
       `S${node} crashes; what it promised and accepted stays on its disk.`,
     );
     expect(playUntilIdle().at(-1)).toBe(
-      `The leader S${node} crashed. S${getActiveLeaders(state().snapshot).at(-1)} took over.`,
+      `S${getActiveLeaders(state().snapshot).at(-1)} took over as leader.`,
     );
   });
 
@@ -104,4 +107,17 @@ test('a what-if branch is named after its action', () => {
   const wire = state().snapshot.world.wires[0]?.id ?? 0;
   session.lessonPlayer.perform({ type: 'drop', wire }, phrase`Dropped ${'prepare'}.`);
   expect(state().branches.map(({ name }) => name)).toContain('what if: Dropped prepare.');
+});
+
+test('a script’s caption yields once its instance is over', () => {
+  const { session, state, frames } = createTestSession(loadBundled('opening'));
+  const captionsBySlot = [];
+  session.playback.setSpeed(1);
+  session.playback.play();
+  while (captionsBySlot.length < 5) {
+    frames(1);
+    captionsBySlot[getHighestSlot(state().snapshot)] = getCaption(state(), session.record);
+  }
+  expect(captionsBySlot[1]).toContain('S2 starts instance 1');
+  expect(captionsBySlot.slice(2).join()).not.toContain('S2 starts instance 1');
 });

@@ -1,41 +1,65 @@
 import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import { listCatchUps } from '../facts/catchUps';
 import { isExperiment } from '../history/slides';
+import { countSlotEvents } from '../history/slotTrace';
 import { findLastChange } from '../history/visibleChanges';
 import { describeBusyCluster } from '../sentences/describeBusyCluster';
 import { describeCluster } from '../sentences/describeCluster';
-import { describeHighestVote } from '../sentences/describeContest';
 import { describeFold } from '../sentences/describeFold';
-import { describeMilestone } from '../sentences/describeMilestone';
+import { describeHighestVote, describeMilestone } from '../sentences/describeMilestone';
 import { describeOpenedRound } from '../sentences/describeOpenedRound';
 import { getFollowedProposer } from '../snapshot/followedProposer';
 import { getLeaders } from '../snapshot/requestOutlook';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
+import { endsEarly } from '../state/earlyEnd';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
 import { hasPart, isScriptMilestone } from '../stops/milestones';
+import { findNextStop } from '../stops/stops';
 import { findOutcome } from './findOutcome';
+
+/** Bounds the work for a caption that stays through a long run. */
+const MAX_SLOT_EVENTS = 200;
 
 /**
  * Whether the caption is the script's. It describes the script's own run, so it ends with the user's
- * first action. It gives way to an experiment's next stop and, except in a lesson, to single steps.
+ * first action. It gives way to an experiment's next stop and, except in a lesson, to single steps
+ * and to the slots that follow its own.
  */
 export function isScriptCaption(state: SessionState, record: CurrentBranchReader): boolean {
   const { lesson, playing, player, eventIndex, captionTopic, scenario } = state;
   if (lesson.text === null || lesson.leftAtSlide !== null || state.lookBack.round) return false;
-  if (lesson.stepping === 'beats' || lesson.isAtSlideStart || player === 'resting') return true;
+  if (lesson.stepping === 'beats' || lesson.isAtSlideStart) return true;
   const saidAt = record.getSlideEventIndex(lesson.slide) ?? 0;
+  const hasConcluded = lesson.slide === lesson.slides - 1;
+  if (hasConcluded && eventIndex > saidAt && endsEarly(scenario, record, saidAt)) return false;
+  if (!isExperiment(scenario) && isSlotOver(state, saidAt)) return false;
+  if (player === 'resting') return true;
   if (isExperiment(scenario)) {
-    const hasConcluded = lesson.slide === lesson.slides - 1;
     // The last caption of a bug's run tells the harm, also if the wrong answer has yet to arrive.
     const isHarm = typeof captionTopic === 'object' && hasPart(captionTopic, 'violation');
     if (hasConcluded && (playing || captionTopic === 'outcome' || isHarm)) return true;
     if (typeof captionTopic === 'object') return isScriptMilestone(captionTopic, saidAt);
   }
   return playing || findLastChange(record, eventIndex) <= saidAt;
+}
+
+/** Whether the slots that the script's caption points at have been decided since, and a round has begun elsewhere. */
+function isSlotOver({ lesson, trace, eventIndex }: SessionState, saidAt: number): boolean {
+  const slots = (lesson.point ?? []).flatMap((target) =>
+    'seq' in target ? (target.seq ?? []) : [],
+  );
+  const start = countSlotEvents(trace.slotEvents, saidAt);
+  const end = Math.min(start + MAX_SLOT_EVENTS, countSlotEvents(trace.slotEvents, eventIndex));
+  const events = trace.slotEvents.slice(start, end);
+  const isDecidedSince = (slot: number): boolean =>
+    events.some((one) => one.kind === 'decision' && one.isFirst && one.slot === slot);
+  const hasMovedOn = events.some((one) => one.kind === 'proposal' && !slots.includes(one.slot));
+  return slots.length > 0 && slots.every(isDecidedSince) && hasMovedOn;
 }
 
 /**
@@ -90,13 +114,15 @@ function describeTopic(
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
   const fold =
     typeof captionTopic === 'object' ? describeFold(captionTopic, listCatchUps(state)) : undefined;
-  if (fold) return fold;
+  // The last stop of a run has its outcome.
+  if (fold && (state.keepsSending || !endsAtCursor(state, record))) return fold;
   // Keep sending gives the outcome a stop of its own, and it must not cut short the caption before it.
   const awaitsOutcome = state.keepsSending && typeof captionTopic === 'object';
   const outcome = awaitsOutcome ? null : findOutcome(state, record);
   if (outcome) return renderPhrase(outcome, preferences.words);
   if (typeof captionTopic === 'object')
     return (
+      fold ??
       describeHighestVote(captionTopic, { ...state, records: record }) ??
       describeMilestone(captionTopic, preferences.words)
     );
@@ -105,6 +131,18 @@ function describeTopic(
   if (isStepped) return narration?.headline;
   // Heartbeats, polls and retransmissions do not replace the last real change.
   return record.narrationAt(findLastChange(record, eventIndex))?.headline;
+}
+
+/** Looking ahead is slow, and the caption is read on every change of the session's state. */
+const ENDS = new WeakMap<Snapshot, boolean>();
+
+function endsAtCursor(state: SessionState, record: CurrentBranchReader): boolean {
+  const { snapshot, eventIndex, playing } = state;
+  if (playing) return false;
+  const ends =
+    ENDS.get(snapshot) ?? findNextStop({ ...record, eventIndex, length: eventIndex }) === null;
+  ENDS.set(snapshot, ends);
+  return ends;
 }
 
 /** How many messages were released in a row up to this event, as one click on “Release them” does. */

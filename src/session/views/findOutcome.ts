@@ -4,15 +4,17 @@ import type { Snapshot } from '../../scenario/run';
 import { isInProgress, listCatchUps } from '../facts/catchUps';
 import { explainRun } from '../facts/explainRun';
 import { findIgnoredProposal } from '../facts/openRound';
+import { getOutcomeScope, type OutcomeScope } from '../facts/outcomeScope';
 import {
+  endsWithCollection,
   findLastChange,
   hasBusyClient,
   hasMessageInFlight,
-  isCollection,
   isRunning,
 } from '../history/visibleChanges';
 import { describeHarm } from '../sentences/describeHarm';
-import { describeBallotReuse, describeResult, getResultEvent } from '../sentences/outcome';
+import { describeOutcome } from '../sentences/outcome';
+import { describeBallotReuse } from '../sentences/outcomes/answers';
 import { describeViolation } from '../sentences/violationSummaries';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import type { SessionState } from '../state/state';
@@ -20,7 +22,10 @@ import { hasPart } from '../stops/milestones';
 import { isAtRest } from '../stops/rest';
 
 /** The caption is read on every change of the session's state. */
-const OUTCOMES = new WeakMap<Snapshot, { readonly text: PhraseOrString | null }>();
+const OUTCOMES = new WeakMap<
+  Snapshot,
+  { readonly scope: OutcomeScope; readonly text: PhraseOrString | null }
+>();
 
 const RESTS = new WeakMap<Snapshot, boolean>();
 
@@ -40,7 +45,7 @@ export function findOutcome(
     records.recordAt(index)?.explanations.some(({ rule }) => rule === 'clerk.return') ?? false;
   // An outcome before the catch-up would be followed by a second one.
   const awaitsCatchUp = (): boolean =>
-    listCatchUps(state).some(isInProgress) &&
+    listCatchUps(state).some((one) => one.followsRepair && isInProgress(one)) &&
     !isAtRest({ ...records, eventIndex, length: eventIndex });
   const isAtAnswer =
     hasReturned(milestone?.eventIndex ?? eventIndex) &&
@@ -61,27 +66,33 @@ export function findOutcome(
   if (brokenRule) return endsRecovery ? describeViolation(brokenRule, snapshot.protocol) : null;
   // A run that nobody has touched is described event by event.
   if (!isKnown && trace.actions.length === 0 && explanation.requests.length === 0) return null;
-  const changedAt = findLastChange(records, eventIndex);
-  const [event, outcome] = [records.eventAt(changedAt), records.recordAt(changedAt)];
-  // Garbage collection is played only when the user asks for it, or when Keep sending ends a recovery with it.
-  if (!endsRecovery && event && outcome && isCollection(event, outcome)) return null;
+  // After a calm request, garbage collection is the news. A recovery keeps its outcome.
+  const isCollecting = !endsRecovery && endsWithCollection(records, eventIndex);
+  if (isCollecting && trace.actions.length === 0) return null;
   if (!isKnown) {
     // Routine events change nothing, so one look ahead serves them all.
-    const changed = records.snapshotAt(changedAt) ?? snapshot;
+    const changed = records.snapshotAt(findLastChange(records, eventIndex)) ?? snapshot;
     const rests = RESTS.get(changed) ?? isAtRest({ ...records, eventIndex, length: eventIndex });
     RESTS.set(changed, rests);
     if (!rests) return null;
   }
   // What the servers did afterwards is beside the point.
   if (harm) return describeHarm(harm, snapshot);
-  const { run } = records.getCurrentRun();
-  const source = { ...explanation, trace, records, eventIndex, snapshot, run };
+  const source = { ...explanation, trace, records, eventIndex, snapshot };
   const ignored = findIgnoredProposal(source);
   if (ignored) return records.narrationAt(ignored.eventIndex)?.headline ?? null;
-  const known = OUTCOMES.get(snapshot) ?? { text: describeResult(source) };
-  OUTCOMES.set(snapshot, known);
-  if (known.text) return known.text;
-  const result = records.narrationAt(getResultEvent(explanation) ?? 0)?.headline ?? null;
-  const reuse = describeBallotReuse(source);
-  return result && reuse ? `${result} ${reuse}` : result;
+  const known = OUTCOMES.get(snapshot);
+  const scope = known?.scope ?? getOutcomeScope(source, records.getCurrentRun().run);
+  const text = known ? known.text : describeOutcome(scope);
+  OUTCOMES.set(snapshot, { scope, text });
+  return text ?? (isCollecting ? null : describePlainResult(scope, records));
+}
+
+/** A run without a fault ends on the sentence of its answer, its decision or its election. */
+function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader): string | null {
+  const endedAt = scope.requests[0]?.endedAt ?? Infinity;
+  const electedAt = scope.notables.findLast(({ kind }) => kind === 'lead')?.eventIndex ?? 0;
+  const result = records.narrationAt(Number.isFinite(endedAt) ? endedAt : electedAt)?.headline;
+  const reuse = describeBallotReuse(scope);
+  return result && reuse ? `${result} ${reuse}.` : (result ?? null);
 }

@@ -5,12 +5,13 @@ import { getProtocol } from '../../protocols/registry';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { explainRun } from '../facts/explainRun';
-import { findMinWait } from '../facts/minFacts';
 import { getRequestedAt } from '../facts/openRound';
+import { getOutcomeScope } from '../facts/outcomeScope';
 import { getRoleInstance } from '../history/branchRecords';
 import { getMessageFateAt } from '../history/runTrace';
 import { findLastChange } from '../history/visibleChanges';
 import { findMainPart } from '../sentences/describeMilestone';
+import { isAboutMin } from '../sentences/outcome';
 import { getFollowedProposer } from '../snapshot/followedProposer';
 import { findMinStanding } from '../snapshot/minStanding';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
@@ -190,10 +191,8 @@ function findMinObserver(state: SessionState, records: CurrentBranchReader): Add
   }
   if (playing || trace.actions.length === 0 || !findOutcome(state, records)) return null;
   const source = { ...state, records };
-  return (
-    findMinWait({ ...source, ...explainRun(source), run: records.getCurrentRun().run })?.observer ??
-    null
-  );
+  const scope = getOutcomeScope({ ...source, ...explainRun(source) }, records.getCurrentRun().run);
+  return (isAboutMin(scope) && findMinStanding(snapshot, scenario.cluster)?.observer) || null;
 }
 
 /**

@@ -34,9 +34,11 @@ function holdsUpCollection(run, server) {
   return !reachesMajority(run, server) && isKept;
 }
 
+/** It lacked that many slots at a repair or, if lost messages have left it behind, a moment ago. */
 const hasMissed = (run, server, count) =>
   run.actions
     .filter(({ event }) => ['restart', 'heal', 'partition'].includes(event.type))
+    .concat(isLossy(run) ? run.steps.findLast(({ event }) => event.at < run.world.now) : [])
     .map(({ index }) => listUnlearned(run.record.snapshotAt(index), server).length)
     .some((missed) => (count ? missed === Number(count) : missed > 0));
 

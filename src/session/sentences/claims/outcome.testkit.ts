@@ -1,23 +1,26 @@
-import { range } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { getSlotFacts } from '../../../check/recordFacts';
 import { describeMessage } from '../../../cluster/presenters';
+import { binarySearchFirst } from '../../../lib/binarySearch';
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
-import { capitalize } from '../../../paxos/protocolLabels';
+import { encodeOperation } from '../../../paxos/kv';
 import { formatValue } from '../../../paxos/ruleText';
+import { getLogCell } from '../../snapshot/logCells';
 import { getLogProgress } from '../../snapshot/logMarkers';
 import { getLeaders } from '../../snapshot/requestOutlook';
-import { CONTEST_CLAIMS } from './contest.testkit';
-import { LOST_SLOT_CLAIM, listSlots, SLOT_CLAIMS } from './slots.testkit';
+import { getServerView } from '../../snapshot/serverView';
+import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
+import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
-// read the whole record of the run, and nothing of the explanation.
+// read the whole record of the run, and nothing of the explanation or of the lags. Events that a
+// sentence names in the past tense must have happened in the order in which it names them.
 
 const toAddresses = (names) =>
   (names.match(/[SC]\d/g) ?? []).map((name) => Number(name[1]) + (name[0] === 'C' ? 100 : 0));
 const toAddress = (name) => toAddresses(name)[0];
 
-/** @param getUndisturbedAt when the last answer would have come without the clicks */
-export function observeRun({ session: { record }, state }, getUndisturbedAt) {
+export function observeRun({ session: { record }, state }) {
   const { snapshot, eventIndex, trace } = state();
   const steps = range(1, eventIndex + 1).map((index) => ({
     index,
@@ -31,7 +34,6 @@ export function observeRun({ session: { record }, state }, getUndisturbedAt) {
   const actions = steps.filter(
     ({ event }) => !['deliver', 'fire', 'call', 'wait', 'weather'].includes(event.type),
   );
-  const lastCrash = actions.findLast(({ event }) => event.type === 'crash');
   return {
     ...snapshot,
     snapshot,
@@ -41,118 +43,17 @@ export function observeRun({ session: { record }, state }, getUndisturbedAt) {
     messages,
     slots,
     actions,
-    lastCrash,
     last: actions.at(-1),
-    getUndisturbedAt,
   };
 }
 
-const isChosen = ({ facts }, value, slots) =>
-  slots.some(({ slot }) =>
-    getSlotFacts(facts, slot).chosen.some((one) => formatValue(one.value) === value),
-  );
-const hasDone = (run, type, server) =>
-  run.actions.some(({ event }) => event.type === type && event.node === server);
-const getDropped = (run) => run.messages.filter(({ fate }) => fate === 'dropped');
 const isUp = (run, server) => run.world.nodes[server - 1].status === 'up';
-const areSeparated = ({ world }, servers) =>
-  world.cuts.some(({ from, to }) => servers.includes(from) && servers.includes(to));
 const isMajority = (run, servers) => 2 * new Set(servers).size > run.world.nodes.length;
 const fired = (run, server, pattern) =>
   run.steps
     .filter(({ node }) => node === server)
     .flatMap(({ explanations }) => explanations.filter(({ rule }) => pattern.test(rule)));
-const sentBeforeCrash = (run, category) =>
-  run.messages.some(
-    (one) =>
-      one.category === category &&
-      one.from === run.lastCrash.event.node &&
-      one.sentEventIndex < run.lastCrash.index &&
-      one.endEventIndex > run.lastCrash.index,
-  );
-const wasServedOnce = (run, client, server) =>
-  run.facts.calls.some(
-    ({ clerk, tries, answeredBy }) => clerk === client && tries.length > 1 && answeredBy === server,
-  ) && isEachAppliedOnce(run, server);
-function isEachAppliedOnce(run, server) {
-  const since =
-    run.actions.findLast(({ event }) => event.type === 'restart' && event.node === server)?.index ??
-    0;
-  const applied = fired(
-    { steps: run.steps.slice(since) },
-    server,
-    /^(replica|service)\.apply$/,
-  ).map(({ because }) => because.operation);
-  const operations = applied.filter((one) => one !== 'no-op');
-  return new Set(operations).size === operations.length;
-}
-/** The proposer sent accepts for the value in the slot and ballot that a report was about. */
-const hasProposed = (run, proposer, value, wasReported) =>
-  run.messages.some(
-    (accept) =>
-      accept.category === 'accept' &&
-      accept.from === proposer &&
-      formatValue(accept.values[0].value) === value &&
-      wasReported(accept, accept.values[0].slot),
-  );
-const getApplied = (run, server) => getLogProgress(run.snapshot, server).applied ?? -1;
-const isLevel = (run, server) =>
-  run.world.nodes.every(({ address }) => getApplied(run, address) <= getApplied(run, server));
-const hasLearnedSince = (run, server, index) =>
-  run.trace.notables.some(
-    (notable) =>
-      notable.kind === 'decide' && notable.server === server && notable.eventIndex > index,
-  );
-
 const getLastCall = (run, client) => run.facts.calls.findLast(({ clerk }) => clerk === client);
-
-const SERVERS = '((?:S\\d(?:, | and )?)+)';
-const VERB_TYPES = {
-  held: 'hold',
-  delayed: 'hold',
-  released: 'release',
-  crashed: 'crash',
-  restarted: 'restart',
-  paused: 'pause',
-  resumed: 'resume',
-  dropped: 'drop',
-  cut: 'cut',
-  partitioned: 'partition',
-  healed: 'heal',
-};
-
-/** The type of event that heals a link is not that which heals the network. */
-const getType = (verb, clause) =>
-  verb === 'healed' && /link/.test(clause) ? 'mend' : VERB_TYPES[verb];
-
-/** The releases of the messages that were held before. */
-const listEndsOfDelays = ({ actions }) =>
-  actions.filter(
-    ({ event }) =>
-      event.type === 'release' &&
-      actions.some((one) => one.event.type === 'hold' && one.event.wire === event.wire),
-  );
-
-/** Whether the sentence's actions are the run's last ones, in their order and with their servers. */
-function keepsOrder(sentence, run) {
-  const told = sentence.split(/, and |, (?=[SC]\d[’ ]\S+ (?!and)|\d|the )/).flatMap((clause) => {
-    const verbs =
-      clause.match(new RegExp(`\\b(${Object.keys(VERB_TYPES).join('|')})\\b`, 'g')) ?? [];
-    return verbs.map((verb) => ({ type: getType(verb, clause), names: toAddresses(clause) }));
-  });
-  // A delay is told once, where it began.
-  const isReleaseImplied = /delayed/.test(sentence) && !/released/.test(sentence);
-  const implied = isReleaseImplied ? listEndsOfDelays(run) : [];
-  const actions = run.actions.filter((one) => !implied.includes(one));
-  let end = actions.length;
-  return told.toReversed().every(({ type, names }) => {
-    const before = end;
-    const matches = (event) =>
-      event?.type === type && (!('node' in event) || names.includes(event.node));
-    while (matches(actions[end - 1]?.event)) end--;
-    return end < before;
-  });
-}
 
 /** Whether a request that the first client sent now would be answered within 30 seconds. */
 function wouldAnswer({ record, snapshot, world, facts }) {
@@ -173,116 +74,11 @@ function wouldAnswer({ record, snapshot, world, facts }) {
   return false;
 }
 
-const hasCutAt = (run, server) =>
-  run.actions.some(
-    ({ event }) =>
-      event.type === 'partition' || [event.link?.from, event.link?.to].includes(server),
-  );
 const isAbsent = (run, server) =>
   !isUp(run, server) ||
   run.world.nodes[server - 1].deaf ||
   run.world.cuts.some(({ from, to }) => [from, to].includes(server));
 const areAbsent = (run, names) => toAddresses(names).every((one) => isAbsent(run, one));
-const hasHighestMin = (run, name, min) =>
-  [getMin(run), getLogProgress(run.snapshot, toAddress(name)).firstKept].every(
-    (one) => one === Number(min),
-  );
-
-const getMin = ({ snapshot }) =>
-  Math.max(
-    ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
-  );
-const isRepaired = (run, names) =>
-  ['restart', 'resume', 'heal', 'mend'].includes(run.last.event.type) &&
-  toAddresses(names).every(
-    (one) => isUp(run, one) && isAbsent(run.record.snapshotAt(run.last.index - 1), one),
-  );
-
-/** The clauses of the first sentence. */
-const ACTIONS = [
-  [
-    /^(The leader )?(S\d) crashed(?: (after|before) (.+) was chosen)?$/,
-    (run, role, name, when, value) => {
-      const before = run.record.snapshotAt(run.lastCrash.index - 1);
-      return (
-        run.lastCrash.event.node === toAddress(name) &&
-        Boolean(role) === getLeaders(before.world).includes(toAddress(name)) &&
-        (!when ||
-          (isChosen(run, value, run.slots) &&
-            isChosen(before, value, run.slots) === (when === 'after')))
-      );
-    },
-  ],
-  [
-    new RegExp(`${SERVERS} (?:is|are) (down|paused)`),
-    (run, names, word) =>
-      toAddresses(names).every(
-        (one) => run.world.nodes[one - 1].status === (word === 'down' ? 'crashed' : word),
-      ),
-  ],
-  [
-    new RegExp(`${SERVERS} (crashed|restarted)(?:(?:, | and )(crashed|restarted))?`),
-    (run, names, ...verbs) =>
-      toAddresses(names).every((one) =>
-        verbs.every((verb) => !verb || hasDone(run, VERB_TYPES[verb], one)),
-      ),
-  ],
-  [
-    /([SC]\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\d))? was dropped/,
-    (run, from, name, to) =>
-      getDropped(run).some(
-        (one) =>
-          one.from === toAddress(from) && one.name === name && (!to || one.to === toAddress(to)),
-      ),
-  ],
-  [/\b(\d+) [^,]*?s were dropped/, (run, count) => getDropped(run).length >= Number(count)],
-  [
-    /[Tt]he network is partitioned|links? (?:from .*|between .*)?(?:is|are) cut/,
-    (run) => run.world.cuts.length > 0,
-  ],
-  [
-    /[Tt]he network was (partition|heal)ed(?:(?:, | and )was (partition|heal)ed)?/,
-    (run, ...types) =>
-      types.every((type) => !type || run.actions.some(({ event }) => event.type === type)),
-  ],
-  [
-    /[Tt]he link from (S\d) to (S\d) was (cut|healed)/,
-    (run, from, to, verb) =>
-      run.actions.some(
-        ({ event }) =>
-          event.type === getType(verb, 'link') &&
-          event.link.from === toAddress(from) &&
-          event.link.to === toAddress(to),
-      ),
-  ],
-  [
-    /(\d+) links were (cut|healed)/,
-    (run, count, verb) =>
-      run.actions.filter(({ event }) => event.type === getType(verb, 'link')).length >=
-      Number(count),
-  ],
-  [
-    new RegExp(`${SERVERS} (?:(?:was|were) (paused)|(resumed))`),
-    (run, names, ...verbs) =>
-      toAddresses(names).every((one) => hasDone(run, VERB_TYPES[verbs.find(Boolean)], one)),
-  ],
-  [
-    /(?:was|were) (held|released)/,
-    (run, verb) => run.actions.some(({ event }) => event.type === VERB_TYPES[verb]),
-  ],
-  [
-    /(?:(\d+) [^,]*?s were|was) delayed/,
-    (run, count = 1) => listEndsOfDelays(run).length >= Number(count),
-  ],
-  [
-    /There were several faults( and repairs)?/,
-    (run, repairs) =>
-      run.actions.length > 3 &&
-      (!repairs ||
-        run.actions.some(({ event }) => /restart|resume|heal|mend|hear|release/.test(event.type))),
-  ],
-];
-
 const isIn = (message, slot) => slot === undefined || message.slots[0] === Number(slot);
 
 /** Checks what this node did when it received the message that was released last. */
@@ -302,418 +98,662 @@ function checkRelease(run, name, slot, check) {
 
 const REPLIES = { 'still promised': 'promise', 'still accepted': 'accepted', rejected: 'reject' };
 
-const CONSEQUENCES = [
-  [
-    /^(S\d) answered with the decision(?: in \w+ (\d+))?$/,
-    (run, name, slot) => checkRelease(run, name, slot, ({ sent }) => sent.includes('decided')),
-  ],
-  [
-    /^(S\d) (still promised|still accepted|rejected) (\S+)(?: in \w+ (\d+))?$/,
-    (run, name, verb, ballot, slot) =>
-      checkRelease(
-        run,
-        name,
-        slot,
-        (one) => formatBallot(one.ballot) === ballot && one.sent.includes(REPLIES[verb]),
-      ),
-  ],
-  [
-    /^(S\d) learned the decision(?: in \w+ (\d+))?$/,
-    (run, name, slot) => checkRelease(run, name, slot, ({ hasDecided }) => hasDecided),
-  ],
-  [
-    /^([SC]\d) no longer needed the late message(?: in \w+ (\d+))?$/,
-    (run, name, slot) =>
-      checkRelease(
-        run,
-        name,
-        slot,
-        ({ sent, hasDecided }) => !hasDecided && sent.every((one) => one === 'ack'),
-      ),
-  ],
-  [
-    /^(S\d) did not apply (.+) again$/,
-    (run, name, value) =>
-      isEachAppliedOnce(run, toAddress(name)) &&
-      fired(run, toAddress(name), /\.apply$/).some(
-        ({ because }) => formatValue(because.operation) === value,
-      ),
-  ],
-  [/^(C\d) retried$/, (run, name) => getLastCall(run, toAddress(name)).tries.length > 1],
-  [
-    /^(S\d)’s promise reported (.+), so (S\d) had to propose it(?: again)?$/,
-    (run, from, value, to) =>
-      hasProposed(run, toAddress(to), value, (accept, slot) =>
-        run.messages.some(
+const getMin = (run, server) => getLogProgress(run.snapshot, server).firstKept;
+const listServers = ({ world }) => world.nodes.map(({ address }) => address);
+const leads = (run, name) => getLeaders(run.world).includes(toAddress(name));
+const is = (entry, value) => entry !== undefined && formatValue(entry.value) === value;
+const holds = (run, slot, value) => is(run.slots[slot].learned[0], value);
+const forAll = (names, check) => toAddresses(names).every(check);
+const lacks = (run, server, slot) =>
+  run.slots[slot].learned.length > 0 &&
+  !['decided', 'forgotten'].includes(getLogCell(run.snapshot, server, slot).state);
+const lacksAny = (run, server) => run.slots.some(({ slot }) => lacks(run, server, slot));
+
+function reachesMajority(run, server) {
+  const { cuts, nodes } = run.world;
+  const isCut = (other) =>
+    cuts.some(({ from, to }) => String(sort([from, to])) === String(sort([server, other])));
+  const isReached = (other) =>
+    other === server || (isUp(run, other) && !isCut(other) && !nodes[other - 1].deaf);
+  return isUp(run, server) && isMajority(run, listServers(run).filter(isReached));
+}
+const hasMajority = (run) => listServers(run).some((server) => reachesMajority(run, server));
+
+// Each of the following lists the events at which something happened.
+
+/** Whether one event of each list can be picked so that none comes before the previous one. */
+function inOrder(...lists) {
+  let latest = 0;
+  for (const list of lists) latest = Math.min(...list.filter((at) => at >= latest));
+  return Number.isFinite(latest);
+}
+
+/** @param isReached stays true of a slot's history variables once it is */
+function reached(run, slot, isReached) {
+  if (!isReached(run.slots[slot])) return [];
+  const getFacts = (at) => getSlotFacts(run.record.snapshotAt(at).facts, Number(slot));
+  return [binarySearchFirst(run.steps.length, (at) => isReached(getFacts(at)))];
+}
+const listCandidates = (run, slot) => (slot === undefined ? run.slots : [run.slots[slot]]);
+const chosen = (run, value, slot, isMeant = () => true) =>
+  listCandidates(run, slot).flatMap((one) =>
+    reached(run, one.slot, (facts) =>
+      facts.chosen.some((choice) => is(choice, value) && isMeant(choice)),
+    ),
+  );
+const isInBallot =
+  (name) =>
+  ({ ballot }) =>
+    formatBallot(ballot) === name;
+const decided = (run, value, slot) =>
+  listCandidates(run, slot).flatMap((one) =>
+    reached(run, one.slot, ({ learned }) => is(learned[0], value)),
+  );
+const noted = (run, kind, name) =>
+  run.trace.notables
+    .filter(
+      (one) =>
+        one.kind === kind && one.server === toAddress(name) && one.eventIndex <= run.steps.length,
+    )
+    .map(({ eventIndex }) => eventIndex);
+const listSent = (run, name, category) =>
+  run.messages.filter((one) => one.from === toAddress(name) && one.category === category);
+const sent = (run, name, category, isMeant = () => true) =>
+  listSent(run, name, category)
+    .filter(isMeant)
+    .map(({ sentEventIndex }) => sentEventIndex);
+const arrived = (messages) =>
+  messages.filter(({ fate }) => fate === 'received').map(({ endEventIndex }) => endEventIndex);
+const isRetry = ({ routine }) => routine === 'retry';
+const listReleased = (run, category, ballot, slot) =>
+  run.messages.filter(
+    (one) =>
+      one.category === category &&
+      formatBallot(one.ballot) === ballot &&
+      isIn(one, slot) &&
+      run.actions.some(({ event }) => event.type === 'release' && event.wire === one.id),
+  );
+
+function answered(run, server, client) {
+  const { id, answeredBy } = getLastCall(run, toAddress(client));
+  const isAnswer = ({ to, message }) => to === toAddress(client) && message.id === id;
+  return answeredBy === toAddress(server) ? sent(run, server, 'reply', isAnswer) : [];
+}
+
+const retried = (run, client) =>
+  sent(
+    run,
+    client,
+    'request',
+    (one) => isRetry(one) && one.message.operation.id === getLastCall(run, one.from).id,
+  );
+
+/** The accepts for a value that the promise of `source`, or else the proposer's own vote, had reported. */
+function adopted(run, name, value, slot, source) {
+  const wasReported = (accept) =>
+    source
+      ? listSent(run, source, 'promise').some(
           (one) =>
-            one.from === toAddress(from) &&
-            one.fate === 'received' &&
-            one.endEventIndex <= accept.sentEventIndex &&
-            formatBallot(one.ballot) === formatBallot(accept.ballot) &&
-            one.reports.some((vote) => vote.slot === slot && formatValue(vote.value) === value),
-        ),
-      ),
-  ],
-  [
-    /^(S\d) had itself accepted (.+), so it had to propose it(?: again)?$/,
-    (run, name, value) =>
-      hasProposed(run, toAddress(name), value, (accept, slot) =>
-        run.slots[slot].ballots.some(
+            inOrder(arrived([one]), [accept.sentEventIndex]) &&
+            compareBallots(one.ballot, accept.ballot) === 0 &&
+            one.reports.some((vote) => vote.slot === accept.slots[0] && is(vote, value)),
+        )
+      : run.slots[accept.slots[0]].ballots.some(
           (vote) =>
             compareBallots(vote.ballot, accept.ballot) < 0 &&
             vote.acceptors.includes(accept.from) &&
-            formatValue(vote.value) === value,
+            is(vote, value),
+        );
+  return sent(
+    run,
+    name,
+    'accept',
+    (one) => is(one.values[0], value) && isIn(one, slot) && wasReported(one),
+  );
+}
+
+/** The first of these no-ops, if a later slot is decided above each. */
+function filled(run, names) {
+  const isFilled = (slot) =>
+    holds(run, slot, 'no-op') &&
+    run.slots.slice(slot + 1).some(({ learned }) => learned.length > 0);
+  const slots = listSlots(names);
+  return slots.every(isFilled)
+    ? [Math.min(...slots.flatMap((slot) => decided(run, 'no-op', slot)))]
+    : [];
+}
+
+/** Where the server had all these slots, if it was not the first to know any and the teller has sent it each. */
+function caughtUp(run, name, slots, teller) {
+  const server = toAddress(name);
+  const hasLostDisk = run.actions.some(({ event }) => event.storage === 'lost');
+  const learnings = slots.map((slot) => {
+    const [at] = reached(run, slot, ({ learned }) => learned.some((one) => one.server === server));
+    const isTold = () =>
+      (run.steps[at - 1].ended?.wire.from === toAddress(teller) &&
+        describeMessage(run.steps[at - 1].ended.wire.message).category !== 'accepted') ||
+      listSent(run, teller, 'promise').some(
+        ({ to, reports }) => to === server && reports.some((vote) => vote.slot === slot),
+      );
+    const isLate = () => run.slots[slot].learned[0].server !== server && (!teller || isTold());
+    return at !== undefined && !lacks(run, server, slot) && (hasLostDisk || isLate())
+      ? at
+      : Infinity;
+  });
+  return [Math.max(...learnings)];
+}
+
+/** No operation with this text was applied in two slots. A server that restarts applies the same slots again. */
+function wasAppliedOnce(run, value, servers = listServers(run)) {
+  const applied = servers
+    .flatMap((server) => fired(run, server, /\.apply$/))
+    .map(({ because }) => because)
+    .filter(({ operation }) => formatValue(operation) === value);
+  const count = (getKey) => new Set(applied.map(getKey)).size;
+  return (
+    applied.length > 0 &&
+    count(({ operation }) => operation) === count(({ seq, slot }) => seq ?? slot)
+  );
+}
+
+const wasProposed = (run, slot, value) =>
+  run.slots[slot].proposed.map(formatValue).includes(value) ||
+  run.messages.some(
+    ({ message }) =>
+      message.kind === 'propose' && message.slot === Number(slot) && is(message, value),
+  );
+
+const hasBeaten = (run, winner, slot, loser) =>
+  winner !== loser &&
+  listCandidates(run, slot).some(
+    (one) => is(one.chosen[0], winner) && wasProposed(run, one.slot, loser),
+  );
+
+const isVotedBy =
+  (names) =>
+  ({ acceptors }) =>
+    String(sort(acceptors)) === String(toAddresses(names));
+const isPromisedBy =
+  (run, names) =>
+  ({ ballot }) =>
+    isMajority(run, toAddresses(names)) &&
+    forAll(
+      names,
+      (one) =>
+        one === ballot.server ||
+        inOrder(
+          arrived(listSent(run, `S${one}`, 'promise').filter(isInBallot(formatBallot(ballot)))),
         ),
-      ),
-  ],
-  [
-    /^(S\d) (?:took over|won a new election)$/,
-    (run, name) =>
-      getLeaders(run.world).includes(toAddress(name)) &&
-      run.trace.notables.some(
-        ({ kind, server, eventIndex }) =>
-          kind === 'lead' && server === toAddress(name) && eventIndex > run.actions[0].index,
-      ),
-  ],
-  [
-    /^(C\d) retried and was served once, by (S\d)$/,
-    (run, client, server) => wasServedOnce(run, toAddress(client), toAddress(server)),
-  ],
-  [
-    /^(C\d) retried, and (S\d) answered without applying (.+) again$/,
-    (run, client, server, value) =>
-      wasServedOnce(run, toAddress(client), toAddress(server)) &&
-      fired(run, toAddress(server), /duplicate/).some(
-        ({ because }) => formatValue(because.operation) === value,
-      ),
-  ],
-  [
-    /^(S\d) sent its accept again$/,
-    (run, name) =>
-      run.messages.some(
-        ({ from, category, routine }) =>
-          from === toAddress(name) && category === 'accept' && routine === 'retry',
-      ),
-  ],
-  [
-    /^(S\d) tried again with ballot (\S+)$/,
-    (run, name, ballot) =>
-      fired(run, toAddress(name), /^proposer\.(retry|start)$/)
-        .slice(1)
-        .some(({ because }) => formatBallot(because.ballot) === ballot),
-  ],
-  [
-    /^(S\d) saw a higher ballot and stepped down$/,
-    (run, name) =>
-      !getLeaders(run.world).includes(toAddress(name)) &&
-      run.trace.notables.some(
-        ({ kind, server }) => kind === 'stepDown' && server === toAddress(name),
-      ),
-  ],
-  [
-    new RegExp(`^${SERVERS} learned the decision later(?:, from (S\\d))?$`),
-    (run, names, from) =>
-      toAddresses(names).every((server) =>
-        getDropped(run).some(
-          ({ to, endEventIndex }) =>
-            to === server &&
-            run.trace.notables.some(
-              (notable) =>
-                notable.kind === 'decide' &&
-                notable.server === server &&
-                notable.eventIndex > endEventIndex &&
-                (!from || run.steps[notable.eventIndex - 1].ended?.wire.from === toAddress(from)),
-            ),
-        ),
-      ),
-  ],
-  [
-    new RegExp(`^${SERVERS} (caught|began to catch) up on the missed decisions$`),
-    (run, names, verb) =>
-      toAddresses(names).every(
-        (one) =>
-          hasLearnedSince(run, one, run.actions[0].index) &&
-          (verb !== 'caught' || isLevel(run, one)),
-      ),
-  ],
-  [/^Its reply was already on its way$/, (run) => sentBeforeCrash(run, 'reply')],
-  [/^Its decision was already on its way$/, (run) => sentBeforeCrash(run, 'decided')],
-  [
-    /^Its vote still counted$/,
-    (run) =>
-      run.slots.some(({ chosen }) => chosen[0]?.acceptors.includes(run.lastCrash.event.node)),
-  ],
-  [
-    new RegExp(`^(?:(S\\d)’s vote|The votes of ${SERVERS}) still counted$`),
-    (run, name, names) =>
-      run.slots.some(({ chosen }) =>
-        toAddresses(name ?? names).every(
-          (one) => chosen[0]?.acceptors.includes(one) && !isUp(run, one),
-        ),
-      ),
-  ],
-  [
-    /^Another copy of (.+) reached the leader (S\d)$/,
-    (run, value, name) =>
-      run.messages.some(
-        ({ category, to, fate }) =>
-          category === 'request' && to === toAddress(name) && fate === 'received',
-      ) &&
-      run.slots.some(
-        ({ chosen: [one] }) =>
-          one?.ballot.server === toAddress(name) && formatValue(one.value) === value,
-      ),
-  ],
-  [
-    /^(S\d) replied too$/,
-    (run, name) => run.facts.calls.some(({ answeredBy }) => answeredBy === toAddress(name)),
-  ],
-  [
-    /^A majority had already accepted (.+)$/,
-    (run, value) => isChosen(run.record.snapshotAt(run.last.index), value, run.slots),
-  ],
-  [
-    new RegExp(`^${SERVERS} were (?:still )?a majority(?: in \\w+ (\\d+))?$`),
-    (run, names, slot) =>
-      !(run.last.event.type === 'partition' && areSeparated(run, toAddresses(names))) &&
-      ['promise', 'accepted'].some((kind) => hasMajorityReplied(run, names, kind, slot)),
-  ],
-  [
-    new RegExp(`^One majority \\(${SERVERS}\\) promised and another \\(${SERVERS}\\) accepted$`),
-    (run, promisers, voters) =>
-      promisers !== voters &&
-      hasMajorityReplied(run, promisers, 'promise') &&
-      hasMajorityReplied(run, voters, 'accepted'),
-  ],
-  [
-    new RegExp(`^${SERVERS} can still reach a majority(, which is enough to go on)?$`),
-    (run, names, promise) =>
-      (!promise || wouldAnswer(run)) &&
-      isMajority(run, toAddresses(names)) &&
-      toAddresses(names).every((one) => isUp(run, one)),
-  ],
-  [
-    /^Every server can reach a majority$/,
-    (run) => run.world.nodes.every(({ address }) => isUp(run, address)),
-  ],
-  [
-    /^There is no majority because [^,]+$/,
-    (run) =>
-      !isMajority(
+    );
+
+/** What the capitals in a claim's wording stand for. */
+const PLACEHOLDERS = {
+  NODES: '((?:[SC]\\d(?:, | and )?)+)',
+  NODE: '([SC]\\d)',
+  VALUE: '(?:(?:a|the) (?=no-op))?((?:get )?[^\\s,:’]+)',
+  SLOTS: '(?:instance|slot)s? (\\d+(?:(?:, | and | to )\\d+)*)',
+  ' WHERE': '(?: in (?:instance|slot) (\\d+))?',
+  BALLOT: '(\\d+(?:\\.S\\d)?)',
+  SOURCE: '(?:(S\\d)’s promise|its own vote)',
+  ELECTED: '(?:took over as leader|won a new election|was elected leader)',
+  FILLED: '(?:a no-op filled the hole|no-ops filled the holes) in',
+  HAS: '(?:has|have)',
+  IS: '(?:is|are)',
+};
+
+const SLOT_CLAIMS = {
+  'NODE (?:wanted VALUE, but )?had to adopt VALUE WHERE from SOURCE(?:: \\3 at BALLOT beats VALUE at BALLOT)?':
+    (run, name, wanted, value, slot, source, origin, loser, lower) =>
+      inOrder(adopted(run, name, value, slot, source)) &&
+      (!wanted ||
+        fired(run, toAddress(name), /^proposer\.start/).some(
+          ({ because }) => formatValue(because.own) === wanted,
+        )) &&
+      (!loser || beats(run, value, origin, loser, lower)),
+  'NODE ELECTED, and had to adopt VALUE WHERE from SOURCE': (run, name, ...vote) =>
+    inOrder(noted(run, 'lead', name), adopted(run, name, ...vote)),
+  '(the new leader )?NODE adopted VALUE in SLOTS from SOURCE, and FILLED SLOTS': (
+    run,
+    role,
+    name,
+    value,
+    slot,
+    source,
+    holes,
+  ) =>
+    inOrder(
+      role ? noted(run, 'lead', name) : [0],
+      adopted(run, name, value, slot, source),
+      filled(run, holes),
+    ),
+  'NODE ELECTED, and FILLED SLOTS': (run, name, holes) =>
+    inOrder(noted(run, 'lead', name), filled(run, holes)),
+  'FILLED SLOTS': (run, holes) => inOrder(filled(run, holes)),
+  'FILLED SLOTS, so VALUE could be applied'(run, holes, value) {
+    const last = listSlots(holes).at(-1);
+    const isApplied = listServers(run).some(
+      (one) => getLogProgress(run.snapshot, one).applied > last,
+    );
+    return (
+      isApplied &&
+      inOrder(filled(run, holes)) &&
+      inOrder(chosen(run, value, last + 1), chosen(run, 'no-op', last))
+    );
+  },
+  'VALUE lost SLOTS to VALUE, and was decided in SLOTS instead': (run, value, lost, winner, slot) =>
+    wasProposed(run, lost, value) && inOrder(decided(run, winner, lost), decided(run, value, slot)),
+  'VALUE is in SLOTS, but was applied only once': (run, value, slots) =>
+    listSlots(slots).length > 1 &&
+    listSlots(slots).every((slot) => is(run.slots[slot].chosen[0], value)) &&
+    wasAppliedOnce(run, value),
+  'VALUE is decided in SLOTS, but SLOTS IS still (?:a hole|holes)': (run, value, slot, holes) =>
+    holds(run, slot, value) &&
+    listSlots(holes).every((hole) => hole < slot && run.slots[hole].learned.length === 0),
+  'VALUE was chosen first, in SLOTS, but had to wait for VALUE in SLOTS': (
+    run,
+    early,
+    above,
+    late,
+    below,
+  ) =>
+    Number(below) < Number(above) && inOrder(chosen(run, early, above), chosen(run, late, below)),
+  'VALUE is chosen WHERE, but no server knows it': (run, value, slot) =>
+    inOrder(chosen(run, value, slot)) && !inOrder(decided(run, value, slot)),
+  'SLOTS hold (.+), in that order': (run, slots, values) =>
+    listSlots(slots).every((slot, i) => holds(run, slot, values.split(/, | and /)[i])),
+  'a majority accepted VALUE, but never in the same ballot, so VALUE could still be chosen': (
+    run,
+    loser,
+    winner,
+  ) =>
+    run.slots.some(({ slot, ballots }) => {
+      const voters = ballots.filter((one) => is(one, loser)).map(({ acceptors }) => acceptors);
+      return (
+        hasBeaten(run, winner, slot, loser) &&
+        isMajority(run, voters.flat()) &&
+        !voters.some((one) => isMajority(run, one))
+      );
+    }),
+  'VALUE was chosen WHERE instead of VALUE': hasBeaten,
+  'VALUE was chosen WHERE instead of (\\d+) other values': (run, value, slot, count) =>
+    listCandidates(run, slot).some(
+      ({ chosen: [choice], proposed }) =>
+        is(choice, value) &&
+        new Set(proposed.filter((one) => ![choice.value, 'no-op'].includes(one))).size ===
+          Number(count),
+    ),
+  'VALUE was chosen WHERE, because \\1 at BALLOT beats VALUE at BALLOT': (
+    run,
+    value,
+    slot,
+    origin,
+    loser,
+    lower,
+  ) => hasBeaten(run, value, slot, loser) && beats(run, value, origin, loser, lower),
+  'VALUE was chosen WHERE, because NODE’s majority reported no vote for VALUE': (
+    run,
+    value,
+    slot,
+    name,
+    loser,
+  ) => hasBeaten(run, value, slot, loser) && wasNotReported(run, loser, toAddress(name)),
+  'VALUE was chosen WHERE, because its ballot BALLOT is higher than VALUE’s BALLOT': (
+    run,
+    value,
+    slot,
+    higher,
+    loser,
+    lower,
+  ) =>
+    hasBeaten(run, value, slot, loser) &&
+    inOrder(
+      chosen(
         run,
-        range(1, run.world.nodes.length + 1).filter((one) => isUp(run, one)),
+        value,
+        slot,
+        (one) =>
+          isInBallot(higher)(one) &&
+          compareBallots(one.ballot, run.messages.find(isInBallot(lower)).ballot) > 0,
       ),
-  ],
-  [
-    /^No request would be answered(?:: (S\d) can send its prepares, but cannot hear a majority)?$/,
-    (run, name) =>
-      !wouldAnswer(run) && (!name || run.world.cuts.some(({ to }) => to === toAddress(name))),
-  ],
-  [
-    new RegExp(`^(S\\d)’s Min stays at (\\d+) without a new Done from ${SERVERS}$`),
-    (run, holder, min, names) => hasHighestMin(run, holder, min) && areAbsent(run, names),
-  ],
-  [new RegExp(`^${SERVERS} (?:is|are) holding up garbage collection$`), areAbsent],
-  [
-    new RegExp(
-      `^(?:(S\\d)’s Min has moved to (\\d+)|Garbage collection goes on), now that ${SERVERS} (?:is|are) back$`,
     ),
-    (run, holder, to, names) => {
-      const before = getMin({ snapshot: run.record.snapshotAt(run.last.index - 1) });
-      return (
-        isRepaired(run, names) && before < getMin(run) && (!to || hasHighestMin(run, holder, to))
-      );
-    },
-  ],
-  [
-    new RegExp(`^${SERVERS} (?:is|are) still trying$`),
-    (run, names) =>
-      toAddresses(names).every(
-        (server) =>
-          isUp(run, server) &&
-          !getLeaders(run.world).includes(server) &&
-          run.messages.some(({ from, category }) => from === server && category === 'prepare'),
-      ),
-  ],
-  [
-    /^No server can reach a majority: [^:]+ (?:down|partitioned|cut|blocked)$/,
-    (run) => run.world.cuts.length > 0,
-  ],
-  [/^(S\d) has no decision to catch up on$/, (run, name) => isLevel(run, toAddress(name))],
-  [
-    /^(S\d) is still behind the others$/,
-    (run, name) =>
-      !isLevel(run, toAddress(name)) ||
-      run.slots.some(
-        ({ learned }) =>
-          learned.length > 0 && learned.every(({ server }) => server !== toAddress(name)),
-      ),
-  ],
-  [
-    /^((?:C\d(?:, | and )?)+) (got (?:its answer|their answers)|(?:is|are) still waiting)$/,
-    (run, names, state) =>
-      toAddresses(names).every(
-        (client) => (getLastCall(run, client).returnedAt !== null) === state.startsWith('got'),
-      ),
-  ],
-  [
-    /^(C\d)’s Get (?:returned (.+)|found nothing)$/,
-    (run, name, value = null) => {
-      const { op, returnedAt, result } = getLastCall(run, toAddress(name));
-      return (
-        op === 'get' &&
-        returnedAt !== null &&
-        (result === null ? null : formatValue(result)) === value
-      );
-    },
-  ],
-  [
-    /^(S\d) ignored the late promises? for (\S+)(?: in \w+ (\d+))?$/,
-    (run, name, ballot, slot) => {
-      const ofBallot = run.messages.filter(
-        (one) => formatBallot(one.ballot) === ballot && isIn(one, slot),
-      );
-      return ofBallot.some(
-        ({ category, to, fate, endEventIndex }) =>
-          category === 'promise' &&
-          to === toAddress(name) &&
-          fate === 'received' &&
-          run.actions.some(
-            ({ event, index }) => event.type === 'release' && index < endEventIndex,
-          ) &&
-          run.steps[endEventIndex - 1].posted.length === 0,
-      );
-    },
-  ],
-  [
-    new RegExp(
-      `^${SERVERS} rejected the late accepts? for (\\S+)(?: in \\w+ (\\d+))?(, which was already garbage-collected)?$`,
+  'VALUE was chosen WHERE, because NODE could not reach a majority with VALUE': (
+    run,
+    value,
+    slot,
+    name,
+    loser,
+  ) =>
+    hasBeaten(run, value, slot, loser) &&
+    decided(run, value, slot).some(
+      (at) => !reachesMajority(run.record.snapshotAt(at), toAddress(name)),
     ),
-    (run, names, ballot, slot, isForgotten) =>
-      toAddresses(names).every((server) =>
-        run.messages.some(
-          (one) =>
-            one.category === 'accept' &&
-            one.to === server &&
-            (!isForgotten || getLogProgress(run.snapshot, server).firstKept > Number(slot)) &&
-            isIn(one, slot) &&
-            formatBallot(one.ballot) === ballot &&
-            run.actions.some(({ event }) => event.type === 'release' && event.wire === one.id) &&
-            run.messages.some(
-              ({ category, sentEventIndex }) =>
-                category === 'reject' && sentEventIndex === one.endEventIndex,
-            ),
+};
+
+const LATE_MESSAGE_CLAIMS = {
+  'NODES rejected the late accept of VALUE at BALLOT WHERE(?:, having promised BALLOT( before its crash)?|(, which was already garbage-collected))?':
+    (run, names, value, ballot, slot, higher, hasCrashed, isForgotten) =>
+      forAll(names, (server) =>
+        listReleased(run, 'accept', ballot, slot).some(
+          ({ to, values, slots: [seq], endEventIndex }) => {
+            if (
+              to !== server ||
+              !is(values[0], value) ||
+              !sent(run, `S${to}`, 'reject').includes(endEventIndex)
+            )
+              return false;
+            const hadPromised = (at) =>
+              at <= endEventIndex &&
+              formatBallot(getServerView(run.record.snapshotAt(at - 1), to, seq).promised) ===
+                higher;
+            if (higher)
+              return (hasCrashed ? noted(run, 'crash', `S${to}`) : [endEventIndex]).some(
+                hadPromised,
+              );
+            return !isForgotten || getMin(run, to) > seq;
+          },
         ),
       ),
-  ],
-  [
-    /^(S\d) was behind, so it first tried (.+) in instances? (.+) and learned (?:its value|their values)$/,
-    (run, name, value, slots) =>
-      listSlots(slots).every(
-        (slot) =>
-          run.slots[slot].learned.findIndex(({ server }) => server === toAddress(name)) > 0 &&
-          formatValue(run.slots[slot].learned[0].value) !== value &&
-          fired(run, toAddress(name), /^proposer\.start$/).some(
-            ({ because }) => because.seq === slot && formatValue(because.own) === value,
-          ),
+  'NODE had begun a higher ballot, so it ignored the late promises? for BALLOT WHERE': (
+    run,
+    name,
+    ballot,
+    slot,
+  ) =>
+    listReleased(run, 'promise', ballot, slot).some(
+      (late) =>
+        inOrder(
+          sent(run, name, 'prepare', (one) => compareBallots(one.ballot, late.ballot) > 0),
+          arrived([late]),
+        ) && run.steps[late.endEventIndex - 1].posted.length === 0,
+    ),
+  'NODE answered with the decision WHERE': (run, name, slot) =>
+    checkRelease(run, name, slot, (one) => one.sent.includes('decided')),
+  'NODE (still promised|still accepted|rejected) BALLOT WHERE': (run, name, verb, ballot, slot) =>
+    checkRelease(
+      run,
+      name,
+      slot,
+      (one) => isInBallot(ballot)(one) && one.sent.includes(REPLIES[verb]),
+    ),
+  'NODE learned the decision WHERE': (run, name, slot) =>
+    checkRelease(run, name, slot, ({ hasDecided }) => hasDecided),
+  'NODE no longer needed the late message WHERE': (run, name, slot) =>
+    checkRelease(
+      run,
+      name,
+      slot,
+      (one) => !one.hasDecided && one.sent.every((kind) => kind === 'ack'),
+    ),
+  'NODE recognized the late request as a duplicate, and did not apply VALUE again': (
+    run,
+    name,
+    value,
+  ) =>
+    checkRelease(run, name, undefined, ({ category }) => category === 'request') &&
+    wasAppliedOnce(run, value, toAddresses(name)),
+};
+
+const RECOVERY_CLAIMS = {
+  'NODE ELECTED': (run, name) => inOrder([run.actions[0].index], noted(run, 'lead', name)),
+  'NODE ELECTED, and got VALUE chosen': (run, name, value) =>
+    inOrder(
+      [run.actions[0].index],
+      noted(run, 'lead', name),
+      chosen(run, value, undefined, ({ ballot }) => ballot.server === toAddress(name)),
+    ),
+  'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
+  'NODE still believes that it leads': (run, name) =>
+    leads(run, name) && getLeaders(run.world).length > 1,
+  'NODE saw a higher ballot, and stepped down': (run, name) =>
+    !leads(run, name) && inOrder(noted(run, 'lead', name), noted(run, 'stepDown', name)),
+  'NODE saw a higher ballot, stepped down, and caught up on SLOTS': (run, name, slots) =>
+    !leads(run, name) &&
+    inOrder(
+      noted(run, 'lead', name),
+      noted(run, 'stepDown', name),
+      caughtUp(run, name, listSlots(slots)),
+    ),
+  'NODE caught up on SLOTS(?: from NODE)? before it answered NODE': (
+    run,
+    name,
+    slots,
+    teller,
+    client,
+  ) => inOrder(caughtUp(run, name, listSlots(slots), teller), answered(run, name, client)),
+  'NODES HAS caught up on SLOTS(, so all servers can forget (?:it|them))?': (
+    run,
+    names,
+    slots,
+    isFreed,
+  ) =>
+    forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))) &&
+    (!isFreed || listServers(run).some((one) => getMin(run, one) > listSlots(slots).at(-1))),
+  'NODE has caught up on SLOTS: it learned VALUE from NODE': (run, name, slots, value, teller) =>
+    inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
+    (value === 'them' || holds(run, slots, value)),
+  'NODES have caught up on the \\w+ that they missed': (run, names) =>
+    forAll(names, (one) =>
+      run.slots.every(
+        ({ slot, chosen: [choice] }) => !lacks(run, one, slot) || choice.at > run.last?.event.at,
       ),
-  ],
+    ),
+  'VALUE was chosen without NODES, which caught up afterwards': (run, value, names) =>
+    run.slots.some(
+      ({ slot, chosen: [choice] }) =>
+        is(choice, value) &&
+        forAll(
+          names,
+          (one) =>
+            !choice.acceptors.includes(one) &&
+            inOrder(chosen(run, value, slot), caughtUp(run, `S${one}`, [slot])),
+        ),
+    ),
+  'NODE has yet to learn SLOTS(?:, and NODE has yet to learn SLOTS)?': (
+    run,
+    name,
+    slots,
+    other,
+    otherSlots = '',
+  ) =>
+    listSlots(slots).every((slot) => lacks(run, toAddress(name), slot)) &&
+    listSlots(otherSlots).every((slot) => lacks(run, toAddress(other), slot)),
+  'NODES are still behind the others': (run, names) => forAll(names, (one) => lacksAny(run, one)),
+  'a majority still got VALUE chosen, but SLOTS cannot be forgotten without NODES': (
+    run,
+    value,
+    slots,
+    names,
+  ) =>
+    inOrder(chosen(run, value)) &&
+    areAbsent(run, names) &&
+    listServers(run).every(
+      (one) => !reachesMajority(run, one) || getMin(run, one) <= listSlots(slots)[0],
+    ),
+  'NODES HAS forgotten SLOTS, but NODE keeps it until it hears that all are done': (
+    run,
+    names,
+    slot,
+    name,
+  ) => forAll(names, (one) => getMin(run, one) > slot) && getMin(run, toAddress(name)) <= slot,
+  'NODES HAS garbage-collected up to SLOTS': (run, names, slot) =>
+    forAll(names, (one) => getMin(run, one) - 1 === Number(slot)),
+};
+
+const wasServedOnce = (run, client, server, value) =>
+  inOrder(retried(run, client), answered(run, server, client)) &&
+  wasAppliedOnce(run, value, toAddresses(server));
+
+const ANSWER_CLAIMS = {
+  'NODE retried, and NODE answered': (run, client, server) =>
+    inOrder(retried(run, client), answered(run, server, client)),
+  'NODE retried, and NODE applied VALUE once': wasServedOnce,
+  'followers do not propose, so NODE retried, and the leader NODE applied VALUE once': (
+    run,
+    client,
+    server,
+    value,
+  ) =>
+    wasServedOnce(run, client, server, value) &&
+    inOrder(
+      run.trace.notables
+        .filter(({ kind }) => kind === 'droppedRequest')
+        .map(({ eventIndex }) => eventIndex),
+      retried(run, client),
+    ),
+  'NODE retried, and NODE answered from its duplicate table, so VALUE was applied only once': (
+    run,
+    client,
+    server,
+    value,
+  ) =>
+    wasServedOnce(run, client, server, value) &&
+    fired(run, toAddress(server), /duplicate/).some(
+      ({ because }) => formatValue(because.operation) === value,
+    ),
+  'NODE’s Get (?:returned (.+)|found nothing)'(run, name, value = 'nothing') {
+    const { op, returnedAt, result } = getLastCall(run, toAddress(name));
+    return op === 'get' && returnedAt !== null && formatValue(result) === value;
+  },
+  'NODES IS still waiting': (run, names) =>
+    forAll(names, (client) => getLastCall(run, client).returnedAt === null),
+  'NODE answered NODE’s request VALUE': (run, server, client, value) =>
+    inOrder(answered(run, server, client)) &&
+    formatValue(encodeOperation(getLastCall(run, toAddress(client)))) === value,
+  'VALUE is not chosen(?:, and its proposer NODE is down)?': (run, value, name) =>
+    !inOrder(chosen(run, value)) && (!name || !isUp(run, toAddress(name))),
+  'VALUE is chosen in (?:ballot|both ballots,) BALLOT(?: and BALLOT)?': (
+    run,
+    value,
+    first,
+    second = first,
+  ) =>
+    inOrder(...[first, second].map((ballot) => chosen(run, value, undefined, isInBallot(ballot)))),
+};
+
+const FAULT_CLAIMS = {
+  'once a majority was back, ballot BALLOT got VALUE chosen': (run, ballot, value) =>
+    inOrder(
+      run.actions
+        .map(({ index }) => index)
+        .filter(
+          (at) =>
+            !hasMajority(run.record.snapshotAt(at - 1)) && hasMajority(run.record.snapshotAt(at)),
+        ),
+      chosen(run, value, undefined, isInBallot(ballot)),
+    ),
+  'NODE sent its accept again, and got VALUE decided': (run, name, value) =>
+    inOrder(
+      sent(run, name, 'accept', (one) => isRetry(one) && is(one.values[0], value)),
+      decided(run, value),
+    ),
+  'NODE tried again with ballot BALLOT, and got VALUE decided': (run, name, ballot, value) =>
+    inOrder(
+      sent(run, name, 'prepare', (one) => !isInBallot(ballot)(one)),
+      sent(run, name, 'prepare', isInBallot(ballot)),
+      decided(run, value),
+    ),
+  'a lost (.+) does no harm, because the next one repeats it'(run, name) {
+    const lost = run.messages[run.last.event.wire - 1];
+    return lost.name === name && lost.fate === 'dropped' && /heartbeat/.test(lost.category);
+  },
+  'NODE’s reply was already on its way, so NODE got its answer': (run, server, client) =>
+    inOrder(
+      answered(run, server, client),
+      noted(run, 'crash', server),
+      arrived(listSent(run, server, 'reply')),
+    ),
+  'NODE accepted VALUE before it crashed, so its vote still counts': (run, name, value) =>
+    run.slots.some(({ slot, chosen: [choice] }) => {
+      const isItsVote = (vote) => is(vote, value) && vote.acceptors.includes(toAddress(name));
+      return (
+        isItsVote(choice) &&
+        inOrder(
+          reached(run, slot, ({ ballots }) => ballots.some(isItsVote)),
+          noted(run, 'crash', name),
+        )
+      );
+    }),
+  'another copy of VALUE reached the leader NODE, which got it chosen': (run, value, name) =>
+    inOrder(
+      noted(run, 'lead', name),
+      arrived(
+        run.messages.filter(({ category, to }) => category === 'request' && to === toAddress(name)),
+      ),
+      chosen(run, value, undefined, ({ ballot }) => ballot.server === toAddress(name)),
+    ),
+  'NODE replied too, so NODE got its answer': (run, server, client) =>
+    inOrder(answered(run, server, client)) &&
+    run.messages.some(({ to, fate }) => to === toAddress(client) && fate === 'dropped'),
+  'a majority had already accepted VALUE, so it stays chosen': (run, value) =>
+    inOrder(chosen(run, value), [run.last.index]),
+  'the votes of NODES were still a majority, so VALUE was chosen WHERE': (
+    run,
+    names,
+    value,
+    slot,
+  ) => inOrder(chosen(run, value, slot, isVotedBy(names))),
+  'the promises of NODES were still a majority, so VALUE was chosen WHERE': (
+    run,
+    names,
+    value,
+    slot,
+  ) => inOrder(chosen(run, value, slot, isPromisedBy(run, names))),
+  'one majority \\(NODES\\) promised and another \\(NODES\\) accepted, so VALUE was chosen WHERE': (
+    run,
+    promisers,
+    voters,
+    value,
+    slot,
+  ) =>
+    promisers !== voters &&
+    inOrder(
+      chosen(
+        run,
+        value,
+        slot,
+        (one) => isPromisedBy(run, promisers)(one) && isVotedBy(voters)(one),
+      ),
+    ),
+  'nothing can be chosen: no server can reach a majority': (run) => !hasMajority(run),
+  'nothing can be chosen: (?:only NODES|no server) IS up': (run, names = '') =>
+    !hasMajority(run) &&
+    String(toAddresses(names)) === String(listServers(run).filter((one) => isUp(run, one))),
+  'no request would be answered(?:: NODE can send its prepares, but cannot hear a majority)?': (
+    run,
+    name,
+  ) => !wouldAnswer(run) && (!name || !reachesMajority(run, toAddress(name))),
+  'NODE is back, and has no decision to catch up on': (run, name) =>
+    isUp(run, toAddress(name)) && !lacksAny(run, toAddress(name)),
+  'every server can reach a majority': (run) =>
+    listServers(run).every((one) => reachesMajority(run, one)),
+  'NODES can still reach a majority': (run, names) =>
+    forAll(names, (one) => reachesMajority(run, one)),
+};
+
+const PLACEHOLDER = new RegExp(Object.keys(PLACEHOLDERS).join('|'), 'g');
+const toPattern = (wording) =>
+  new RegExp(`^${wording.replace(PLACEHOLDER, (name) => PLACEHOLDERS[name])}$`, 'i');
+
+const CLAIMS = [
+  ...[SLOT_CLAIMS, LATE_MESSAGE_CLAIMS, RECOVERY_CLAIMS, ANSWER_CLAIMS, FAULT_CLAIMS]
+    .flatMap(Object.entries)
+    .map(([wording, check]) => [toPattern(wording), check]),
+  ...CONTEST_CLAIMS,
+  LOST_SLOT_CLAIM,
 ];
 
-const CAUSE = new RegExp(`^${SERVERS} could not (?:reach a majority|be reached), so `);
-const NO_DELAY = ', so the answer was not delayed';
+/** Only a value may begin a sentence without a capital. */
+const LACKS_CAPITAL =
+  /^(one|once|the|a|another|no|no-ops|nothing|every|followers|instances?|slots?) /;
 
-const CLAIMS = [...CONSEQUENCES, ...CONTEST_CLAIMS, ...SLOT_CLAIMS, LOST_SLOT_CLAIM];
-
-/** The words with which a clause begins, unless it begins with a name or a value. */
-const OPENING =
-  /^(one majority|its|the|there|a|another|no|no-ops|every|garbage|instances?|slots?) /;
-const restoreCapital = (clause) => (OPENING.test(clause) ? capitalize(clause) : clause);
-
-/** What lies between two commas in a clause about actions: a server of a list, or something with a fault's verb. */
-const ACTION_PIECE = new RegExp(
-  `^S\\d$|\\b(${Object.keys(VERB_TYPES).join('|')}|down|several faults)\\b`,
-);
-
-const holds =
-  (sentence, run) =>
-  ([pattern, check]) =>
-    check(run, ...pattern.exec(sentence).slice(1));
-
-const listClaims = (clause) =>
-  CLAIMS.filter(([pattern]) => pattern.test(clause.replace(CAUSE, '').replace(NO_DELAY, '')));
-
-function isTrueConsequence(whole, run) {
-  const [cause, names = ''] = CAUSE.exec(whole) ?? [''];
-  // A server also fails to reach a majority if the others are down.
-  const hasOutage = run.actions.some(({ event }) => ['crash', 'pause'].includes(event.type));
-  if (!toAddresses(names).every((one) => hasOutage || hasCutAt(run, one))) return false;
-  const sentence = whole.slice(cause.length).replace(NO_DELAY, '');
-  if (!listClaims(whole).some(holds(sentence, run))) return false;
-  const answeredAt = Math.max(...run.facts.calls.map(({ returnedAt }) => returnedAt));
-  return !whole.endsWith(NO_DELAY) || answeredAt === run.getUndisturbedAt();
-}
-
-/**
- * Commas stand both between and within clauses, so this takes out the longest true consequences.
- * Returns the stretches that are left.
- */
-function removeTrueConsequences(text, run) {
-  const pieces = text.split(/(, (?:and |but )?)/);
-  const join = (start, end) => restoreCapital(pieces.slice(start, end + 1).join(''));
-  const left = [];
-  for (let start = 0; start < pieces.length; start += 2) {
-    const end = range(start, pieces.length, 2).findLast((last) =>
-      isTrueConsequence(join(start, last), run),
-    );
-    if (end !== undefined) start = end;
-    else if (left.at(-1)?.end === start - 2) left.at(-1).end = start;
-    else left.push({ start, end: start });
-  }
-  return left.map(({ start, end }) => join(start, end));
-}
-
-const isAboutActions = (text) =>
-  ACTIONS.some(([pattern]) => pattern.test(text)) &&
-  text
-    .split(/, (?:and |but )?/)
-    .every((piece) => ACTION_PIECE.test(piece) && listClaims(restoreCapital(piece)).length === 0);
-
-/** The clauses of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
+/** The sentences of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
 export function findFalseSentences(caption, run) {
-  const sentences = caption.split('. ');
-  const lacksCapital = sentences.some((one) => OPENING.test(one));
-  if (sentences.length > 2 || lacksCapital) return [caption];
-  const left = caption
-    .slice(0, -1)
-    .split(/[.;] /)
-    .flatMap((text) => removeTrueConsequences(text, run));
-  // Consequences may stand between the actions, which must still be complete and in order.
-  const actions = left.filter(isAboutActions).join(', and ');
-  const clauses = ACTIONS.filter(([pattern]) => pattern.test(actions));
-  const isInOrder = / (is|are) |several faults/.test(actions) || keepsOrder(actions, run);
-  return [
-    ...(clauses.every(holds(actions, run)) && isInOrder ? [] : [actions]),
-    ...left.filter((text) => !isAboutActions(text)),
-  ];
-}
-
-/** Whether these servers are a majority, and have all sent this reply in a ballot that was chosen. */
-function hasMajorityReplied(run, names, kind, slot = undefined) {
-  const servers = toAddresses(names);
-  const hasAnswered = (server, ballot, category) =>
-    server === ballot.server ||
-    run.messages.some(
-      (one) =>
-        one.from === server &&
-        one.category === category &&
-        one.fate === 'received' &&
-        (!slot || !one.slots || one.slots[0] === Number(slot)) &&
-        formatBallot(one.ballot) === formatBallot(ballot),
-    );
-  const ballots = run.slots.flatMap(({ chosen }) => chosen.map(({ ballot }) => ballot));
-  return (
-    isMajority(run, servers) &&
-    ballots.some((ballot) => servers.every((one) => hasAnswered(one, ballot, kind)))
-  );
+  const sentences = caption.slice(0, -1).split('. ');
+  if (sentences.length > 2 || sentences[0] === sentences[1]) return [caption];
+  const isTrue = (sentence) =>
+    CLAIMS.some(([pattern, check]) => {
+      const match = pattern.exec(sentence);
+      return match && check(run, ...match.slice(1));
+    });
+  return sentences.filter((sentence) => LACKS_CAPITAL.test(sentence) || !isTrue(sentence));
 }

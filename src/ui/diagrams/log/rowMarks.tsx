@@ -41,6 +41,7 @@ export function renderBoundary(context: RowContext, row: number): ReactNode {
           className="log-boundary"
           style={{ left: scale.toCss(scale.getEdge(column)) }}
           {...getReasonProps(model.rows[row]?.boundary?.reason)}
+          aria-hidden="true"
         />
       )}
     </>

@@ -1,0 +1,89 @@
+import { getQuorumSizeAt } from '../../../cluster/members';
+import { compareBallots, formatBallot, isSameBallot } from '../../../paxos/ballot';
+import { phrase } from '../../../paxos/phrase';
+import { formatValue } from '../../../paxos/ruleText';
+import type { Value } from '../../../paxos/value';
+import { type ChosenValue, getSlotFacts } from '../../../protocol-api/historyVariables';
+import { formatAddress } from '../../../sim/address';
+import { choosePicture } from '../../facts/choosePicture';
+import { type Contest, findContest, findLatestContest, listLosers } from '../../facts/contest';
+import type { OutcomeScope } from '../../facts/outcomeScope';
+import { isCountedPromise, listPhases } from '../../facts/phases';
+import { describeHigherVote } from '../factWords';
+import { nameNewValue } from '../nameValue';
+import { inSlotIfSeveral, type Sentence } from './names';
+
+/** The slot for which proposers have competed with different values. Leaders compete in elections instead. */
+function findRivalry(scope: OutcomeScope): Contest | null {
+  const { picture, contestedSlot } = choosePicture(scope);
+  if (picture === 'instances' || scope.takeover || !scope.request) return null;
+  const contest =
+    contestedSlot === null ? findLatestContest(scope) : findContest(scope, contestedSlot);
+  const isSettled = contest !== null && contest.choices.length > 0;
+  return isSettled && contest.lastEvent >= scope.since ? contest : null;
+}
+
+/** A value has lost although it looks chosen, because its votes in all ballots add up to a majority. */
+export function describeScatteredVotes(scope: OutcomeScope): Sentence {
+  const { facts, world } = scope.snapshot;
+  const contest = findRivalry(scope);
+  if (!contest) return null;
+  const { ballots } = getSlotFacts(facts, contest.slot);
+  const loser = listLosers(contest).find((one) => {
+    const voters = ballots.flatMap(({ value, acceptors }) => (value === one ? acceptors : []));
+    return new Set(voters).size >= getQuorumSizeAt(world, contest.slot);
+  });
+  if (loser === undefined) return null;
+  const { value } = contest.choices[0] as ChosenValue;
+  return phrase`a majority accepted ${formatValue(loser)}, but never in the same ballot, so ${nameNewValue(value)} could still be chosen`;
+}
+
+export function describeWinner(scope: OutcomeScope): Sentence {
+  const contest = findRivalry(scope);
+  const losers = contest ? listLosers(contest) : [];
+  const [loser] = losers;
+  if (!contest || loser === undefined) return null;
+  const choice = contest.choices[0] as ChosenValue;
+  const won = phrase`${nameNewValue(choice.value)} was chosen${inSlotIfSeveral(scope, contest.slot)}`;
+  if (losers.length > 1) return phrase`${won} instead of ${losers.length} other values`;
+  const reason = scope.hasBug ? null : explainLoss(scope, contest, choice, loser);
+  return reason
+    ? phrase`${won}, because ${reason}`
+    : phrase`${won} instead of ${formatValue(loser)}`;
+}
+
+function explainLoss(
+  scope: OutcomeScope,
+  contest: Contest,
+  choice: ChosenValue,
+  loser: Value,
+): string | null {
+  const name = formatValue(loser);
+  const phases = listPhases(scope, contest);
+  const own = phases.filter(({ ballot }) => (ballot.proposal?.value ?? ballot.ownValue) === loser);
+  const winning = phases.find(
+    ({ kind, ballot }) => kind === 'prepare' && isSameBallot(ballot.ballot, choice.ballot),
+  );
+  const highest = winning?.ballot.proposal?.highest;
+  const reported = winning?.responses.find(
+    (one) => isCountedPromise(one) && one.vote?.value === loser,
+  )?.vote;
+  if (reported && highest) return describeHigherVote(highest, reported);
+  // A vote would have been adopted if the winner had heard of it, whatever was rejected afterwards.
+  const hasVotes = own.some(({ responses }) =>
+    responses.some(({ result }) => result === 'accepted'),
+  );
+  if (hasVotes && winning)
+    return `${formatAddress(choice.ballot.server)}’s majority reported no vote for ${name}`;
+  const preempted = own.findLast(
+    ({ ballot, responses }) =>
+      compareBallots(choice.ballot, ballot.ballot) > 0 &&
+      responses.some(({ higherBallot = null }) => isSameBallot(higherBallot, choice.ballot)),
+  );
+  if (preempted)
+    return `its ballot ${formatBallot(choice.ballot)} is higher than ${name}’s ${formatBallot(preempted.ballot.ballot)}`;
+  const proposer = own[0]?.ballot.proposer ?? 0;
+  const decision = scope.decisions.find(({ slot }) => slot === contest.slot);
+  const wasCutOff = decision?.after.servers[proposer - 1]?.isCutOff;
+  return wasCutOff ? `${formatAddress(proposer)} could not reach a majority with ${name}` : null;
+}
