@@ -2,9 +2,9 @@ import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { listLackingSlots } from '../history/lagTrace';
 import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
-import { getStanding } from './busyRunQueries';
-import { countMissingSlots, listCatchUps } from './catchUps';
+import { listCatchUps, listOpenLags } from './catchUps';
 import { openRun } from './clicks.testkit';
 
 const SLOW = { tags: ['slow'] };
@@ -64,7 +64,7 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
         const lacking = listUnlearned(run, 3).length;
         if (lacking === 0) expected.until ??= eventIndex;
         expect(listCatchUps(run.state())).toMatchObject([expected]);
-        expect(countMissingSlots(getStanding(run.state(), eventIndex), 3)).toBe(lacking);
+        expect(listOpenLags(run.state()).flatMap(listLackingSlots)).toHaveLength(lacking);
       }
       run.act({ type: 'crash', node: 3 });
     }

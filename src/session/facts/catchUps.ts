@@ -4,7 +4,7 @@ import { bisectLeft, bisectRight, sort } from 'd3-array';
 import type { Address } from '../../sim/address';
 import { findLatestLag, type Lag, type LearnedSlot, listLagsBetween } from '../history/lagTrace';
 import type { RunTrace } from '../history/runTrace';
-import type { ClusterStanding, DecisionEvent, ServerStanding } from '../history/slotTrace';
+import type { DecisionEvent } from '../history/slotTrace';
 import { countSlotEvents } from '../history/slotTrace';
 import { listConnected } from '../snapshot/connectedServers';
 import { findLostSlot } from '../snapshot/missingSlots';
@@ -33,12 +33,6 @@ const MAX_SHORT_CATCH_UP = 3;
 
 /** A long catch-up is one column, one stop and one caption. */
 export const isLongCatchUp = (slotCount: number): boolean => slotCount > MAX_SHORT_CATCH_UP;
-
-/** How many of the decided slots a server lacks, holes included. */
-export const countMissingSlots = (
-  { servers, decidedCount }: ClusterStanding,
-  server: Address,
-): number => decidedCount - (servers[server - 1] as ServerStanding).decidedCount;
 
 /** The lag that a decision makes up for. Null if the server has learned it as usual, however much has happened meanwhile. */
 export function findLagOf(

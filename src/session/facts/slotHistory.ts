@@ -57,8 +57,6 @@ export interface CatchUpEntry {
   readonly decisions: DecisionEvent[];
   /** The value that the server has proposed in vain in each of these slots, which is how it learned them. */
   lostValue: Value | undefined;
-  /** The server's first proposal that lost in one of these slots. */
-  proposal: ProposalEvent | undefined;
 }
 
 /** A proposal that was overtaken by a fault or another decision, or that is still running. */
@@ -245,18 +243,16 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     const own = proposals.findLast((one) => one.slot === slot && one.server === server);
     const hasLost = own?.isRedundant && own.value !== value && own.value !== NO_OP;
     const lostValue = hasLost ? own.value : undefined;
-    const proposal = hasLost ? own : undefined;
     // Servers that catch up at the same time take turns, and each keeps one entry.
     for (let at = entries.length - 1; at >= 0; at--) {
       const latest = entries[at];
       if (latest?.kind !== 'catchUp') break;
       if (latest.server !== server) continue;
       latest.decisions.push(decision);
-      latest.proposal ??= proposal;
       if (latest.lostValue !== lostValue) latest.lostValue = undefined;
       return at;
     }
-    return push({ kind: 'catchUp', server, decisions: [decision], lostValue, proposal });
+    return push({ kind: 'catchUp', server, decisions: [decision], lostValue });
   }
 
   function addStatus(event: StatusEvent | NetworkEvent): number {

@@ -21,7 +21,6 @@ import type { Address } from '../../sim/address';
 import { getCutOffByPartition } from '../snapshot/cutOff';
 import { getHighestMin } from '../snapshot/logMarkers';
 import { findMinStanding } from '../snapshot/minStanding';
-import { listMissingSlots } from '../snapshot/missingSlots';
 
 /**
  * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds
@@ -97,8 +96,7 @@ export interface ServerStanding {
   readonly isLeader: boolean;
   /** It is on a minority side of a partition. */
   readonly isCutOff: boolean;
-  /** Both include the slots that it has forgotten since. */
-  readonly decidedCount: number;
+  /** It may have forgotten that slot since. */
   readonly lastDecided: number;
   /** Its lowest hole, together with the holes that follow it directly. */
   readonly holes: readonly [first: number, last: number] | null;
@@ -132,7 +130,7 @@ export const countSlotEvents = (events: readonly SlotEvent[], eventIndex: number
 /** A trace begins with this event, so that there is always a standing. */
 export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
   const { first } = getProtocol(initial.protocol);
-  const servers = getServerStandings(initial, [], null, () => 0);
+  const servers = getServerStandings(initial, [], null);
   const after = { servers, decidedCount: 0, min: first, minHeldBy: [] };
   return { kind: 'quiet', eventIndex: 0, after };
 }
@@ -151,12 +149,7 @@ export function findSlotEvents(
   const decisions = notables.includes('decide') ? findDecisions(step) : [];
   const restarted = event.type === 'restart' ? event.node : null;
   const decidedCount = previous.decidedCount + decisions.filter(({ isFirst }) => isFirst).length;
-  function countDecided(server: Address): number {
-    if (server === restarted) return decidedCount - listMissingSlots(after, server).length;
-    const earlier = previous.servers[server - 1]?.decidedCount ?? 0;
-    return server === outcome.node ? earlier + decisions.length : earlier;
-  }
-  const servers = getServerStandings(after, previous.servers, restarted, countDecided);
+  const servers = getServerStandings(after, previous.servers, restarted);
   const min = notables.includes('forget') || restarted ? getHighestMin(after) : previous.min;
   const standing: ClusterStanding = {
     servers,
@@ -251,7 +244,6 @@ function getServerStandings(
   snapshot: Snapshot,
   previous: readonly ServerStanding[],
   restarted: Address | null,
-  countDecided: (server: Address) => number,
 ): readonly ServerStanding[] {
   const { world } = snapshot;
   const cutOff = getCutOffByPartition(snapshot);
@@ -261,7 +253,6 @@ function getServerStandings(
       status,
       isLeader: state !== null && isLeading(state),
       isCutOff: cutOff.includes(address),
-      decidedCount: countDecided(address),
       ...findHoles(snapshot, address, known),
     };
     // Sharing what has not changed keeps the trace of a long run small.
