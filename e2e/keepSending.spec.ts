@@ -143,11 +143,12 @@ test('in Present it goes on through faults, offers a remedy, and can be paused',
   await scope.lane('S3').press('Enter');
   await scope.playUntil(scope.button('Restart S2'));
   await scope.button('Restart S2').click();
-  await scope.playUntil(scope.cell(/^S2, instance 2, decided/));
+  // At this speed, a decided cell may be folded away between two frames.
+  await scope.playUntil(scope.cell(/^S2, Done [2-9]/));
   await scope.button('Pause').click();
   await scope.playUntil(scope.button('Play'));
   await scope.button('Play').click();
-  await scope.playUntil(scope.cell(/^S2, instance 4, decided/));
+  await scope.playUntil(scope.cell(/^S2, Done [5-9]/));
 });
 
 test('Next phase and Previous go through the stops that it plays', async ({ page }) => {
