@@ -130,7 +130,7 @@ describe.each(PROTOCOL_NAMES)('a run with faults in %s', (protocol) => {
         checkLayouts(buildPicture(run.source(), 'instances'), run.state());
         const messages = buildPicture(run.source(), 'messages');
         expect(findBandProblems(run.source(), layOut(messages, run.state()))).toEqual([]);
-        if (!run.caption().includes('not delayed')) checkCaption(run, false);
+        checkCaption(run, false);
 
         const request = run.state().trace.requests.length;
         const shown = pictures.get(request) ?? [];

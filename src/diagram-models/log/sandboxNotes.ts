@@ -1,4 +1,4 @@
-import { range } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { getFirstChosenSlot, getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
@@ -135,8 +135,12 @@ function listRepliers({ facts, world }: Snapshot, call: ClerkCall): readonly Add
 export function getDuplicateNotes({ snapshot, labels, rows }: NoteContext): readonly LogNote[] {
   if ((snapshot.world.broken ?? []).length > 0) return [];
   const retried = listLatestCalls(snapshot).filter(({ tries }) => tries.length > 1);
-  const catches = [listSkippers, listRepliers].flatMap((listServers) =>
-    retried.flatMap((call) => listServers(snapshot, call).map((server) => ({ server, call }))),
+  const catches = sort(retried, (call) => listSkippers(snapshot, call).length === 0).flatMap(
+    (call) =>
+      [...listRepliers(snapshot, call), ...listSkippers(snapshot, call)].map((server) => ({
+        server,
+        call,
+      })),
   );
   for (const { server, call } of catches) {
     const entry = rows[server - 1]?.store?.sessions.find(

@@ -53,23 +53,18 @@ describe('a what-if ends with its outcome', () => {
   });
 
   test.each([
-    ['introduction', 1, [3], 'S1 and S2 were still a majority. apple is chosen.'],
-    ['introduction', 1, [2], 'S1 and S3 were still a majority. apple is chosen.'],
-    ['introduction', 1, [1], 'No request was hit. S2 and S3 can still reach a majority.'],
-    [
-      'introduction',
-      4,
-      [1],
-      'apple is chosen. No server knows that, because the proposer S1 is down.',
-    ],
+    ['introduction', 1, [3], 'The votes of S1 and S2 were still a majority, so apple was chosen.'],
+    ['introduction', 1, [2], 'The votes of S1 and S3 were still a majority, so apple was chosen.'],
+    ['introduction', 1, [1], 'S2 and S3 can still reach a majority.'],
+    ['introduction', 4, [1], 'apple is chosen, but no server knows it.'],
     ['introduction', 1, [2, 3], 'No majority: only 1 of 3 servers is up.'],
     ['introduction', 1, [1, 2, 3], 'No majority: all servers are down.'],
-    ['life-of-an-append', 1, [1], 'C1 retried and was served once, by S2.'],
+    ['life-of-an-append', 1, [1], 'C1 retried, and S2 applied k+=x once.'],
     ['who-may-forget', 1, [1], 'C1 only calls S1, which is down.'],
-    ['multi/stable-leader', 1, [1], 'S3 took over. C1 retried and was served once, by S3.'],
-    ['multi/hole-takeover', 1, [1], 'S2 and S3 were still a majority. A is chosen.'],
-    ['pmmc/decided-twice', 1, [1], 'S3 and S4 were still a majority in slot 2. C2 got its answer.'],
-    ['pmmc/duel-pings', 1, [3], 'S2 took over. a is chosen.'],
+    ['multi/stable-leader', 1, [1], 'S3 was elected leader, and got a=1 chosen.'],
+    ['multi/hole-takeover', 1, [1], 'S2 was elected leader, and got A chosen.'],
+    ['pmmc/decided-twice', 1, [1], 'k+=y lost slot 1 to k+=x, and was decided in slot 2 instead.'],
+    ['pmmc/duel-pings', 1, [3], 'S2 was elected leader, and got a chosen.'],
     ['pmmc/roles', 1, [1], 'Every replica is down.'],
     ['pmmc/same-slot', 1, [1], 'Every server that can lead is down.'],
     ['pmmc/reconfiguration', 1, [3, 4], 'No majority: only 1 of 3 acceptors is up.'],
@@ -87,7 +82,9 @@ describe('a what-if ends with its outcome', () => {
     const page = await lesson('introduction', 3);
     const { snapshot } = page.state();
     SLIDE_CLICKS.atMessage(snapshot, snapshot.world.wires[0].id).perform(page.session);
-    expect(page.finish()).toBe('S1 and S3 were still a majority. apple is chosen.');
+    expect(page.finish()).toBe(
+      'The votes of S1 and S3 were still a majority, so apple was chosen.',
+    );
     expect(page.state().snapshot.world.nodes.map(({ status }) => status)).toEqual([
       'up',
       'up',
@@ -96,10 +93,10 @@ describe('a what-if ends with its outcome', () => {
   });
 
   test.each([
-    [[], 'x is not chosen. The proposer S1 is down.'],
+    [[], 'x is not chosen, and its proposer S1 is down.'],
     [
       [{ deliver: { kind: 'prepare', to: 'S2' } }, { deliver: { kind: 'promise' } }],
-      'x is chosen. No server knows that, because the proposer S1 is down.',
+      'x is chosen, but no server knows it.',
     ],
   ])('the only proposer crashes after %j', (steps, reached) => {
     const script = [start('S1', 'x'), ...steps, { say: 'A' }];
@@ -125,7 +122,7 @@ describe('a what-if ends with its outcome', () => {
     const script = [{ say: 'A' }, { propose: { peer: 'S1', value: 'x' } }];
     const page = whatIfIn(createLessonFixture(script, { protocol: 'multi', delivery: 'manual' }));
     page.click(1);
-    expect(page.finish()).toBe('S2 and S3 were still a majority. x is chosen.');
+    expect(page.finish()).toBe('S2 was elected leader, and got x chosen.');
   });
 });
 
@@ -133,9 +130,9 @@ describe('the calls of the lesson', () => {
   test('wait for a crashed server to come back', async () => {
     const page = await lesson('lost-decision');
     page.click(1);
-    expect(page.finish()).toBe('No request was hit. S2 and S3 can still reach a majority.');
+    expect(page.finish()).toBe('S2 and S3 can still reach a majority.');
     page.click(1);
-    expect(page.finish()).toMatch(/apple is chosen\.$/);
+    expect(page.finish()).toMatch(/apple (is|was) chosen/);
   });
 
   test('do not repeat a call whose answer the lesson is waiting for, nor make its later ones', () => {
@@ -153,7 +150,7 @@ describe('the calls of the lesson', () => {
       createLessonFixture(script, { protocol: 'multi', clerks: 1, delivery: 'manual' }),
     );
     page.click(2);
-    expect(page.finish()).toBe('S1 took over. C1 retried and was served once, by S1.');
+    expect(page.finish()).toBe('S1 was elected leader, and got k=x chosen.');
   });
 
   test('resume when a majority is back', async () => {
@@ -165,7 +162,7 @@ describe('the calls of the lesson', () => {
     );
     page.click(2);
     expect(describeProgressObstacle(page.state().snapshot)).toBeNull();
-    expect(page.finish()).toMatch(/C1 (got its answer|retried)/);
+    expect(page.finish()).toMatch(/got a=1 chosen/);
   });
 
   test.each(['introduction', 'life-of-an-append', 'multi/stable-leader', 'pmmc/reconfiguration'])(
