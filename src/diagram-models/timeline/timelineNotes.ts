@@ -128,7 +128,7 @@ export function describeNotable({
   const lines: Partial<Record<NotableEvent['kind'], NoteLine>> = {
     crash: { ...action(createLabel(['crashed'], 'fault')), kind: 'crash' },
     restart: action(createLabel(['restarted'], 'strong')),
-    pause: action(createLabel(['paused'], 'fault')),
+    pause: action(createLabel(['suspended'], 'fault')),
     resume: action(createLabel(['resumed'], 'strong')),
     lead: status(createLabel(['leader', formatBallot(ballot ?? null)], 'strong')),
     stepDown: { kind: 'decision', label: createLabel(['preempted'], 'fault') },

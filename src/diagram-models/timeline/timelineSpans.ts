@@ -4,6 +4,7 @@ import { getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { NotableEvent } from '../../session/history/runTrace';
 import { getCutOffByPartition } from '../../session/snapshot/cutOff';
+import { formatStatus } from '../../session/snapshot/statusLabel';
 import { type Address, formatAddress } from '../../sim/address';
 import type { CutLink } from '../../sim/world';
 import type { Moment, TimelineSpan } from '../../ui/diagrams/timeline/model';
@@ -38,7 +39,7 @@ export function getSpans(
   }
 
   for (const { address, status, state } of start.snapshot.world.nodes) {
-    if (status !== 'up') begin(address, status, start.at);
+    if (status !== 'up') begin(address, status, start.at, formatStatus(status));
     const campaign = state && getProtocolOf(state).getCampaign(state);
     if (campaign?.leads)
       begin(address, 'leading', start.at, `leader ${formatBallot(campaign.ballot)}`);
@@ -49,7 +50,7 @@ export function getSpans(
     if (kind === 'crash' || kind === 'resume') end(server, 'paused', at);
     if (kind === 'restart') end(server, 'crashed', at);
     if (kind === 'crash') begin(server, 'crashed', at);
-    if (kind === 'pause') begin(server, 'paused', at);
+    if (kind === 'pause') begin(server, 'paused', at, formatStatus('paused'));
     if (kind === 'lead') begin(server, 'leading', at, `leader ${formatBallot(ballot)}`);
   }
   for (const { at, snapshot } of [start, ...changes]) {
