@@ -61,6 +61,8 @@ export async function openPlaybackDriver(
   const controls = page.getByRole('button', { name: 'Controls', exact: true, expanded: false });
   if (await controls.isVisible()) await controls.click();
   await toolbar.getByRole('combobox', { name: 'Speed' }).selectOption(DEFAULT_SPEED);
+  // The controls close again after a choice.
+  if (await controls.isVisible()) await controls.click();
   const { memory } = await createPageMeter(page);
   const bytesAtStart = await memory();
   await toolbar.getByRole('button', { name: 'Step', exact: true }).press('End');

@@ -227,6 +227,17 @@ test('a cut link keeps its mark while it lasts, since no lane shows it', () => {
   expect(listLabels(draw(run.sourceAt()))).toContain('S2 → S3 cut');
 });
 
+test('a stream of overlapping requests without a fault has no closed bands', () => {
+  const run = openBareRun({ protocol: 'multi', clerks: 2 });
+  const call = { op: 'put', key: 'a', value: 'x', servers: run.servers };
+  for (const node of [101, 102]) {
+    for (const _ of range(8)) run.act({ type: 'call', node, request: { type: 'call', call } });
+    run.wait(20);
+  }
+  run.wait(2000, () => run.branch.trace.requests.length < 12);
+  expect(divideIntoBands(run.branch).bands).toHaveLength(1);
+});
+
 test('a picked slot is open even inside a block', () => {
   const run = openBareRun({ protocol: 'basic' });
   run.act({ type: 'crash', node: 3 });

@@ -130,7 +130,18 @@ function divide(position: Position, currentSlot: number | null): Story {
     firstStep: firstSteps[index] as number,
     lastStep: (firstSteps[index + 1] ?? eventIndex + 1) - 1,
   }));
-  return { bands, isCut: start.isCut || since > start.at };
+  return {
+    bands: start.isStream ? keepCurrent(bands, currentSlot) : bands,
+    isCut: start.isCut || since > start.at,
+  };
+}
+
+/** In a stream of requests, the story begins with the band of the current slot. */
+function keepCurrent(bands: readonly Band[], currentSlot: number | null): readonly Band[] {
+  const index = bands.findLastIndex(
+    (band) => currentSlot !== null && getBandSlot(band) === currentSlot,
+  );
+  return bands.slice(index);
 }
 
 /** Of overlapping activities, the one that meets the earliest of these conditions is the subject. */

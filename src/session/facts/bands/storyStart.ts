@@ -28,29 +28,45 @@ const MAX_MESSAGES_PER_REQUEST = 200;
 /** So many slots beside their leader's election show that one phase 1 serves them all. */
 const SLOTS_WITH_ELECTION = 3;
 
-/** The story's first event. A story that is too long to follow `isCut` there. */
-export function findStoryStart(position: Position): {
+/** After so many overlapping requests without a fault, the first of them is over. */
+const STREAM_LENGTH = 5;
+
+interface StoryStart {
   readonly at: number;
+  /** The story began even earlier, but is too long to follow. */
   readonly isCut: boolean;
-} {
+  /** Requests overlap without end and without a fault, so nothing has led to the latest round. */
+  readonly isStream: boolean;
+}
+
+export function findStoryStart(position: Position): StoryStart {
   const { trace, eventIndex } = position;
   const requests = listBetween(trace.requests, 0, eventIndex, MAX_REQUESTS);
   const linkFailedAt = findLastingLinkFault(position);
-  const first = requests.findLast(
-    (request) => request.eventIndex < linkFailedAt && startsAfresh(trace, request),
-  );
-  if (first) return { at: showsFirstElection(trace, first) ? 0 : first.eventIndex, isCut: false };
+  const isUndisturbed = (first: number, last: number): boolean =>
+    listActionsBetween(trace, first, last).length === 0;
+  for (let index = requests.length - 1; index >= 0; index--) {
+    const request = requests[index] as TracedRequest;
+    const at = request.eventIndex;
+    if (at > linkFailedAt || !request.call || !isHealthy(trace, at - 1)) continue;
+    if (startsAfresh(trace, request))
+      return { at: showsFirstElection(trace, request) ? 0 : at, isCut: false, isStream: false };
+    const streamEnd = requests[index + STREAM_LENGTH];
+    if (streamEnd && isUndisturbed(at, streamEnd.eventIndex))
+      return { at, isCut: false, isStream: isUndisturbed(at, eventIndex) };
+  }
   const isCut = requests.length === MAX_REQUESTS;
-  return { at: isCut ? (requests[0] as TracedRequest).eventIndex : 0, isCut };
+  return { at: isCut ? (requests[0] as TracedRequest).eventIndex : 0, isCut, isStream: false };
 }
 
+const isHealthy = (trace: RunTrace, at: number): boolean =>
+  getStanding({ trace }, at).servers.every((server) => isPresent(server) && !server.holes) &&
+  listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
+
+/** Whether the previous request has left nothing to finish or to show. */
 function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
   const before = request.eventIndex - 1;
   const { servers } = getStanding({ trace }, before);
-  const isHealthy = servers.every((server) => isPresent(server) && !server.holes);
-  if (!request.call || !isHealthy) return false;
-  const hasLag = listLagsBetween(trace, before, before).some(({ closedAt }) => closedAt === null);
-  if (hasLag) return false;
   const [latest] = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, 0, before, 1);
   const slot = latest?.slot ?? null;
   if (slot !== null && servers.every(({ lastDecided }) => lastDecided < slot)) return false;
