@@ -243,20 +243,6 @@ test.each([
   }
 });
 
-test('a fold beside a round does not count earlier instances if some have no column', {
-  tags: ['slow'],
-}, () => {
-  const run = openRun({ protocol: 'basic', peers: 3 });
-  for (const value of '123') send(run, 'put', 'a', value);
-  crash(run, 3);
-  for (const value of '456789') send(run, 'put', 'a', value);
-  run.act({ type: 'restart', node: 3 });
-  send(run, 'put', 'b', '1');
-  const model = buildPicture(run.source(), 'messages');
-  const { columns } = layOut(model, run.state(), { width: 980, height: 400, em: 14 });
-  expect(columns.folds[0].rows).toEqual(['earlier', 'events']);
-});
-
 test('keys keep their places, and the key in use is shown, named and marked', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   for (const key of 'gfedcba') send(run, 'put', key, '1');

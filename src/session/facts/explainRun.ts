@@ -2,12 +2,12 @@ import { getMessageCategory, getMessageSlots, isMessageAboutSlot } from '../../c
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Snapshot } from '../../scenario/run';
 import type { Action } from '../history/externalEvents';
+import { findLatestLag } from '../history/lagTrace';
 import type { NotableEvent, TracedMessage } from '../history/runTrace';
 import { explainRequest, findLatestRequests, type RequestRoute } from './explainRequest';
 import {
   getCause,
   getRecentEvents,
-  isMissed,
   isRepair,
   type RecentEvents,
   type RunSource,
@@ -227,15 +227,14 @@ function selectElection(recent: Messages, after: number): Messages {
 }
 
 function findCatchUp(
-  { notables, snapshot }: RecentEvents,
+  { notables, trace }: RecentEvents,
   actions: readonly Action[],
 ): readonly NotableEvent[] {
+  const actedAt = actions[0]?.eventIndex ?? Infinity;
+  const makesUpForLag = ({ server, eventIndex }: NotableEvent): boolean =>
+    findLatestLag(trace, server, eventIndex)?.learned.at(-1)?.eventIndex === eventIndex;
   return notables.filter(
-    ({ kind, server, seq, eventIndex }) =>
-      kind === 'decide' &&
-      actions.some(
-        (one) => eventIndex >= one.eventIndex && isMissed(snapshot, server, seq ?? -1, one),
-      ),
+    (one) => one.kind === 'decide' && one.eventIndex >= actedAt && makesUpForLag(one),
   );
 }
 

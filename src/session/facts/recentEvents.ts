@@ -2,10 +2,7 @@ import { bisectRight } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Snapshot } from '../../scenario/run';
-import type { Address } from '../../sim/address';
-import { isLinkCut } from '../../sim/links';
 import type { BranchRecords } from '../history/branchRecords';
 import type { Action } from '../history/externalEvents';
 import {
@@ -92,9 +89,7 @@ export function getRecentEvents(source: RunSource, slot: number | null): RecentE
   const actions = trace.actions.slice(Math.max(0, end - MAX_ACTIONS), end).flatMap((index) => {
     const event = records.eventAt(index);
     const message = event && 'wire' in event ? trace.messages[event.wire - 1] : undefined;
-    const mendsLinks = event?.type === 'heal' || event?.type === 'mend';
-    const cuts = mendsLinks ? records.snapshotAt(index - 1)?.world.cuts : undefined;
-    return event ? { eventIndex: index, event, message, cuts } : [];
+    return event ? { eventIndex: index, event, message } : [];
   });
   return { trace, records, eventIndex, snapshot, messages, notables, actions };
 }
@@ -105,31 +100,5 @@ export const getCause = (
   eventIndex: number,
 ): TracedMessage | undefined => getMessageEndedAt(trace, records.eventAt, eventIndex);
 
-/** An action, with as much of its message as a step shows. */
-export interface PastAction extends Pick<Action, 'event' | 'cuts'> {
-  readonly message: Pick<TracedMessage, 'to' | 'message'> | undefined;
-}
-
-export const isRepair = ({ event }: PastAction): boolean =>
+export const isRepair = ({ event }: Pick<Action, 'event'>): boolean =>
   ['restart', 'resume', 'heal', 'mend', 'hear', 'release'].includes(event.type);
-
-/** Whether the action repaired or caused a server's ignorance of a slot that was already chosen. */
-export function isMissed(
-  { facts }: Snapshot,
-  server: Address,
-  slot: number,
-  action: PastAction,
-): boolean {
-  const { event, message } = action;
-  const [chosen] = getSlotFacts(facts, slot).chosen;
-  if (!chosen || chosen.at > event.at) return false;
-  // A server on the proposer's side has missed nothing, although the decision may still be on its way.
-  if (event.type === 'heal' || event.type === 'mend')
-    return isLinkCut(action.cuts ?? [], chosen.ballot.server, server);
-  if (event.type === 'hear') return event.nodes.includes(server);
-  if (!message) return isRepair(action) && (!('node' in event) || event.node === server);
-  const category = getMessageCategory(message.message);
-  return (
-    event.type === 'drop' && message.to === server && ['decided', 'heartbeat'].includes(category)
-  );
-}

@@ -3,7 +3,7 @@ import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { getManualEventTime } from '../../sim/manualEventTime';
-import type { CutLink, PendingTimer } from '../../sim/world';
+import type { PendingTimer } from '../../sim/world';
 import { findEnvelope, getNode, isHeld } from '../../sim/world';
 import { getHighestSlot } from '../snapshot/logCells';
 import { getLogProgress } from '../snapshot/logMarkers';
@@ -91,6 +91,4 @@ export interface Action {
   readonly event: ClusterEvent;
   /** The message that was dropped, held, released or duplicated. */
   readonly message: TracedMessage | undefined;
-  /** For a repair of the network, the links that were cut until then. */
-  readonly cuts?: readonly CutLink[] | undefined;
 }

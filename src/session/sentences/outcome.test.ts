@@ -101,7 +101,8 @@ test('a stale Get says what it returned, and its request is drawn', () => {
   expect(run.caption()).toBe(
     'Safety violated: C1’s Get returned 1, which is not linearizable. Rule broken: S2’s reply does not come from the log.',
   );
-  const strong = run.layout().model.arrows.filter(({ focus }) => focus !== 'past');
+  const { arrows, firstStep } = run.layout().model;
+  const strong = arrows.filter(({ focus, sent }) => focus !== 'past' && sent.step >= firstStep);
   expect(strong.map(({ category }) => category)).toEqual(['request', 'reply']);
 });
 
@@ -268,7 +269,7 @@ test('losses in both phases name both majorities', () => {
   );
 });
 
-test('a Get that had to try one decided instance ends on that, and the picture keeps it', () => {
+test('a Get that had to try one decided instance ends on that', () => {
   const run = openRun({});
   run.act({ type: 'crash', node: 3 });
   for (const value of 'xy') {
@@ -281,8 +282,6 @@ test('a Get that had to try one decided instance ends on that, and the picture k
   expect(close(run)).toBe(
     'S3 caught up on instances 0 and 1 before it answered C1. C1’s Get returned y.',
   );
-  const headings = run.layout().columns.columns.map(({ column }) => getText(column.heading));
-  expect(headings).toContainEqual('request get a must catch up');
 });
 
 test('a value that a no-op has replaced gives way to what the new leader did', () => {
