@@ -1,8 +1,8 @@
 import { easeCubicInOut } from 'd3-ease';
-import { interpolateNumber } from 'd3-interpolate';
 import { useContext, useMemo, useState } from 'react';
 import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
 import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
+import { interpolateNumber } from '../lib/linearScale';
 import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useClusterReasons } from '../page/clicks/useClusterReasons';
