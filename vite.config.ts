@@ -45,7 +45,7 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|ValueText|copyText|messageModels|courseLength|bugLesson|formatMs|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|ValueText|copyText|courseLength|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
             // Only zooming uses d3's colours, but `diagrams` would take them along with d3-scale.
@@ -55,10 +55,20 @@ export default defineConfig(({ mode }) => ({
               name: 'diagrams',
               test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource)\.tsx?$/,
             },
+            // The diagrams' models of a simulated run, which an imported trace does not need.
+            {
+              name: 'models',
+              test: /[\\/](buildTimelineModel|roundPhases|buildLogModel|forecast)\.ts$/,
+            },
+            // Home and the sandbox follow a live run, and a lesson starts without one.
+            {
+              name: 'liveRun',
+              test: /[\\/](useTimelineModel|runningLog|clerkCalls|RunCaption)\.tsx?$/,
+            },
             // A lesson and the sandbox both need all of these, which would otherwise be a request each.
             {
               name: 'commands',
-              test: /[\\/](LinkAndEmbed|RichText|presentationCommands|ClusterDiagram|useHighlightedCall|keyValue|FullPageLink|DownloadedRolesView|logPanel|imageExport)\.(tsx?|css)$/,
+              test: /[\\/](LinkAndEmbed|RichText|networkCommands|messageModels|bugLesson|formatMs|ClusterDiagram|useHighlightedCall|keyValue|FullPageLink|DownloadedRolesView|logPanel|imageExport)\.(tsx?|css)$/,
             },
           ],
         },
