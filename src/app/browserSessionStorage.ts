@@ -60,14 +60,17 @@ function getLifetime(): SessionLifetime | null {
   return lacking.has(getDeviceStorage) ? 'tab' : 'device';
 }
 
+/** The first picture's script imports only this, and so leaves out the code that saves. */
+export function loadSession(isAsked: boolean): string | null {
+  const tabSession = read(() => sessionStorage, SESSION);
+  const isSame = read(() => sessionStorage, TAB_HASH_KEY) === location.hash;
+  if (tabSession !== null && isSame && isReload()) return tabSession;
+  return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
+}
+
 /** Saves sessions as link text. If storage is missing, full or blocked, nothing is saved. */
 export const browserSessionStorage: SavedSessionStorage = {
-  load(isAsked) {
-    const tabSession = read(() => sessionStorage, SESSION);
-    const isSame = read(() => sessionStorage, TAB_HASH_KEY) === location.hash;
-    if (tabSession !== null && isSame && isReload()) return tabSession;
-    return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
-  },
+  load: loadSession,
   save(text, details) {
     lacking = new Set(text === null ? STORAGES : []);
     for (const storage of STORAGES)

@@ -3,7 +3,7 @@ import { browserPreferenceStorage } from '../../page/browser';
 import { readProgressText } from '../../page/course/courseProgress';
 import { hasPlaylistToContinue } from '../../page/course/playlistProgress';
 import { getFileUrl } from '../../page/scenarios/bundledFiles';
-import { browserSessionStorage } from '../browserSessionStorage';
+import { loadSession } from '../browserSessionStorage';
 import {
   getPictureLink,
   getStartTheme,
@@ -23,7 +23,7 @@ const DEFAULT_TITLE = document.title;
 const stored: StoredState = {
   preferences: browserPreferenceStorage.load(),
   hasProgress: readProgressText() !== '' || hasPlaylistToContinue(),
-  restoresSession: (urlHasContent) => browserSessionStorage.load(urlHasContent) !== null,
+  restoresSession: (urlHasContent) => loadSession(urlHasContent) !== null,
 };
 
 function applyTheme(): void {
