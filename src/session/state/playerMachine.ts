@@ -1,4 +1,4 @@
-import { type EventFrom, type StateValueFrom, setup } from 'xstate';
+import { createMachine, type EventFrom } from 'xstate';
 
 /** How a screen wants its run to be played. */
 export interface PlaybackPolicy {
@@ -41,19 +41,14 @@ type Event =
   /** Another screen is shown, or Keep sending has ended. The policy is in the context already. */
   | { type: 'NEW_POLICY' };
 
+type Guard = { type: 'actionsPlay' | 'actionsWait' | 'playDrivesClock' | 'playDrivesNext' };
+
 /**
  * The mode of playback, on every screen. The machine only decides what may happen. The work of
  * each frame is done by loops that run for as long as the machine stays in their state.
  */
-export const playerMachine = setup({
-  types: {} as { context: { policy: PlaybackPolicy }; events: Event },
-  guards: {
-    actionsPlay: ({ context }) => context.policy.afterAction === 'plays',
-    actionsWait: ({ context }) => context.policy.afterAction === 'waits',
-    playDrivesClock: ({ context }) => context.policy.playDrives === 'clock',
-    playDrivesNext: ({ context }) => context.policy.playDrives === 'next',
-  },
-}).createMachine({
+export const playerMachine = createMachine({
+  types: {} as { context: { policy: PlaybackPolicy }; events: Event; guards: Guard },
   id: 'player',
   context: { policy: DEFAULT_POLICY },
   initial: 'ready',
@@ -109,9 +104,25 @@ export const playerMachine = setup({
     /** Run until: the run advances at full speed until a condition holds. */
     runningToGoal: { on: { NEW_POLICY: { guard: 'playDrivesNext', target: 'paused' } } },
   },
+}).provide({
+  guards: {
+    actionsPlay: ({ context }) => context.policy.afterAction === 'plays',
+    actionsWait: ({ context }) => context.policy.afterAction === 'waits',
+    playDrivesClock: ({ context }) => context.policy.playDrives === 'clock',
+    playDrivesNext: ({ context }) => context.policy.playDrives === 'next',
+  },
 });
 
-export type PlayerState = StateValueFrom<typeof playerMachine>;
+export type PlayerState =
+  | 'loading'
+  | 'ready'
+  | 'paused'
+  | 'goingToStop'
+  | 'playing'
+  | 'autoplaying'
+  | 'resting'
+  | 'slideshow'
+  | 'runningToGoal';
 export type PlayerEvent = EventFrom<typeof playerMachine>;
 
 export const isClockRunning = (state: PlayerState): boolean =>
