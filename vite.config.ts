@@ -38,6 +38,8 @@ export default defineConfig(({ mode }) => ({
     rolldownOptions: {
       // Radix names each of its functions with this call, which would keep the unused ones.
       treeshake: { manualPureFunctions: ['__name'] },
+      // An inlined constant needs no export and no import between chunks.
+      optimization: { inlineConst: { mode: 'all', pass: 2 } },
       output: {
         codeSplitting: {
           groups: [
@@ -53,12 +55,7 @@ export default defineConfig(({ mode }) => ({
             // Every screen with a run draws these.
             {
               name: 'diagrams',
-              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource)\.tsx?$/,
-            },
-            // The diagrams' models of a simulated run, which an imported trace does not need.
-            {
-              name: 'models',
-              test: /[\\/](buildTimelineModel|roundPhases|buildLogModel|forecast)\.ts$/,
+              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource|buildTimelineModel|roundPhases|buildLogModel|forecast)\.tsx?$/,
             },
             // Home and the sandbox follow a live run, and a lesson starts without one.
             {
