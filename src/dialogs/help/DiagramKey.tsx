@@ -17,7 +17,7 @@ const LABELS = {
   Timeline:
     'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A band is a round, an election or a catch-up.',
   Log: 'A row for each server. Done is the last instance that it has finished with. Min is the lowest Done that it has heard, plus one. It forgets everything before Min.',
-  Cluster: 'A card is a server, here in instance 2. Ballot 1.S1 is S1’s first round.',
+  Cluster: 'A card is a server, here in instance 2. S1’s first ballot is 1.S1.',
   Votes:
     'One instance, with a row for each ballot. The outline marks a majority that voted in one ballot.',
 } as const;
