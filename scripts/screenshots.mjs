@@ -100,7 +100,6 @@ async function sandbox() {
   const page = await open('view=sandbox');
   await page.getByRole('button', { name: 'Make a hole' }).click();
   await page.clock.runFor(40_000);
-  await page.getByRole('radio', { name: 'Instances' }).click();
   await page.mouse.move(0, 0);
   await page.clock.runFor(3000);
   await page.screenshot({ path: join(docs, 'sandbox.png'), animations: 'disabled' });
