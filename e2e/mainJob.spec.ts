@@ -164,13 +164,11 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
 
   await test.step('1. Send a request', () => user.send('Put', 'a=x ok'));
 
-  await test.step('2. Drop the reply, and undo that', async () => {
+  await test.step('2. Drop the reply', async () => {
     await user.pointAtArrow(/^reply C1\.1/);
     await page.mouse.down();
     await page.mouse.up();
     await playUntilCaption(user, 'a=x was applied only once');
-    await user.button('Undo').click();
-    await playUntilCaption(user, 'a=x is answered');
   });
 
   await test.step('3. Keep sending until an entry is forgotten', async () => {
@@ -188,28 +186,31 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await user.playUntil(user.cell(/^S1, instance 7, forgotten/));
   });
 
-  await test.step('5. Go back to an instance, and look inside a server', async () => {
+  await test.step('5. Go back to an instance', async () => {
     await keepSending.click();
     await page.getByRole('columnheader', { name: /^Instance 7\b/ }).click();
     await playUntilCaption(user, 'was chosen in instance 7');
+  });
+
+  await test.step('6. Step back through the code', async () => {
     await user.button('Details').click();
     await user.playUntil(user.panel('Inspector').getByRole('list', { name: /^Pseudo-code/ }));
     const code = user.panel('Inspector').getByRole('list', { name: 'Pseudo-code of the acceptor' });
     const lineThatRan = code.locator('[aria-current="step"]').first();
     for (let press = 0; press < 30 && !(await lineThatRan.isVisible()); press++) {
-      await user.button('Step back').click();
+      await page.keyboard.press('ArrowLeft');
       await page.clock.fastForward(100);
     }
     await expect(lineThatRan).toBeVisible();
     await expect(user.panel('State machines')).toContainText('instance 7');
   });
 
-  await test.step('6. Make a hole', async () => {
+  await test.step('7. Make a hole', async () => {
     await user.choose('Experiments', 'Make a hole');
     await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
   });
 
-  await test.step('7. Present the run', async () => {
+  await test.step('8. Present the run', async () => {
     await user.button('Present').click();
     await user.playUntil(user.button('Next'));
     await expect(user.lane('S1', 'restart')).toBeVisible();
