@@ -185,10 +185,11 @@ export function createSession(
       if (isOtherSlot) lookAt({ round: null });
       // Going from server to server compares the same role.
       const keepsRole = selection !== null && 'server' in selection;
+      const hasChanged = selection !== store.getState().selection;
       store.setState({
         ...(!keepsRole && { pickedRole: null }),
         selection,
-        getCurrentSlot: core.deferCurrentSlot(selection),
+        ...(hasChanged && { getCurrentSlot: core.deferCurrentSlot(selection) }),
       });
     },
     pickRole: (pickedRole) => store.setState({ pickedRole }),
