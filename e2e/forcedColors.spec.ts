@@ -64,7 +64,7 @@ for (const colorScheme of ['light', 'dark'] as const)
     await expectSelectionToShow(tab, () => tab.click());
     await scope.button('Details').click();
 
-    await scope.button('Race two proposers').click();
+    await scope.button('Put').click();
     await expect(scope.button('Pause')).toBeVisible();
     await scope.toEnd();
     for (const parent of [scope.narration, scope.panel('Log')]) {
@@ -72,7 +72,7 @@ for (const colorScheme of ['light', 'dark'] as const)
       expect.soft(await getColoredShare(chip), `the fill of ${chip}`).toBeGreaterThan(0.5);
     }
     await expectLegible(scope.narration.locator('.value-chip').first());
-    await expectLegible(scope.cell(/^S2, instance 1, decided/).locator('.log-value'));
+    await expectLegible(scope.cell(/^S2, instance 0, decided/).locator('.log-value'));
 
     await scope.button('Search').click();
     const entry = page.getByRole('dialog').getByRole('option').nth(1);
