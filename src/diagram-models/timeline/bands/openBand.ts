@@ -219,9 +219,10 @@ function relabel(
   const lostDone = arrow.briefDropLabel ? findLostDone(source, traced) : null;
   if (lostDone !== null)
     return { ...arrow, dropLabel: `${arrow.dropLabel}, with Done ${lostDone}` };
-  // Only the label of its loss names such a message, and a rejection is worth knowing of.
-  if (arrow.category === 'reject' && arrow.dropLabel && !arrow.briefDropLabel)
-    return { ...arrow, dropLabel: `reject: ${arrow.dropLabel}` };
+  // A rejection that the caption cites keeps its own reason, which that of its loss would seem to replace.
+  const isLostRejection = arrow.category === 'reject' && arrow.dropLabel && !arrow.briefDropLabel;
+  if (isLostRejection && arrow.focus === 'evidence')
+    return { ...arrow, focus: 'pointed', dropLabel: '' };
   // Beside closed bands, all of a heartbeat's fields would take the room of the round's labels.
   const isCrowding =
     arrow.category === 'heartbeat' && closedArrows.length > 0 && arrow.focus !== 'pointed';

@@ -238,6 +238,20 @@ test('a stream of overlapping requests without a fault has no closed bands', () 
   expect(divideIntoBands(run.branch).bands).toHaveLength(1);
 });
 
+test('a late accept is rejected for its ballot, although its sender is down', () => {
+  const run = openBareRun({ protocol: 'multi' });
+  run.call();
+  const { id } = stepUntilSent(run, /p2a/);
+  run.act({ type: 'hold', wire: id });
+  run.act({ type: 'crash', node: 2 });
+  run.put();
+  run.act({ type: 'release', wire: id });
+  run.wait(30);
+  const labels = listLabels(draw(run.sourceAt())).join();
+  expect(labels).toMatch(/reject[^,]*1\.S3/);
+  expect(labels).not.toContain('S2 is down');
+});
+
 test('a picked slot is open even inside a block', () => {
   const run = openBareRun({ protocol: 'basic' });
   run.act({ type: 'crash', node: 3 });
