@@ -1,12 +1,13 @@
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
-import type { TracedRequest } from '../history/runTrace';
+import { getMessageFateAt, type TracedRequest } from '../history/runTrace';
 import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../history/slotTrace';
 import { getStanding } from './busyRunQueries';
 import { countRequests, findIgnoredProposal, getRequestedAt } from './openRound';
 import type { TimelinePicture } from './pictures';
 import type { RunSource } from './recentEvents';
 import { completesRecovery, listCatchUpProposals } from './recovery';
+import { listMessagesSentAt } from './traceSelections';
 
 /** The picture that suits a run at its cursor. */
 export interface PictureChoice {
@@ -93,8 +94,8 @@ function scanSlotEvents(position: Position): PictureChoice {
   /** After a fault, a new leader takes over from the old one, and does not compete with it. */
   function judge(proposal: ProposalEvent): Verdict {
     const isTakeover = hasHadFault && getProtocol(position.snapshot.protocol).hasLeader;
-    const counts = ({ server }: ProposalEvent): boolean =>
-      !isTakeover || server === proposal.server;
+    const counts = (other: ProposalEvent): boolean =>
+      !isTakeover || other.server === proposal.server || stillCompetes(position, other, proposal);
     return judgeProposal(
       proposal,
       undecided.filter(counts),
@@ -159,6 +160,17 @@ function scanSlotEvents(position: Position): PictureChoice {
     (!hasChanged && completesRecovery(position, events)) ||
     (running.length === 0 && findIgnoredProposal(position) !== undefined);
   return { ...(choice === MESSAGES && isSummedUp ? INSTANCES : choice), since };
+}
+
+/** An old leader competes for a slot while it asks for another value there, or if its accept has outlasted it. */
+function stillCompetes({ trace }: Position, old: ProposalEvent, proposal: ProposalEvent): boolean {
+  if (old.slot !== proposal.slot || proposal.value === NO_OP) return false;
+  const standing = proposal.after.servers[old.server - 1];
+  if (standing?.status !== 'crashed')
+    return standing?.isLeader === true && old.value !== proposal.value;
+  return listMessagesSentAt(trace, old.eventIndex).some(
+    (one) => getMessageFateAt(one, proposal.eventIndex) === 'underWay',
+  );
 }
 
 const isInMinority = ({ server, after }: ProposalEvent): boolean =>

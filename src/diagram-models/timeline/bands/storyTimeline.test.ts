@@ -250,6 +250,7 @@ test('a late accept is rejected for its ballot, although its sender is down', ()
   const labels = listLabels(draw(run.sourceAt())).join();
   expect(labels).toMatch(/reject[^,]*1\.S3/);
   expect(labels).not.toContain('S2 is down');
+  expect(choosePicture(run.branch).picture).toBe('ballots');
 });
 
 test('a picked slot is open even inside a block', () => {
