@@ -42,7 +42,9 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   const axisY = px(lanes.bottom + 0.6 + BASELINE);
   const hasTicks = ticks.length > 0;
   const axisName = hasTicks || model.hasOnlyColumns ? '' : 'time →';
-  const isAxisCovered = bands.some(({ ground }) => ground.height > lanes.bottom + 0.1);
+  const isAxisCovered =
+    bands.some(({ ground }) => ground.height > lanes.bottom + 0.1) ||
+    layout.phases.some(({ tally }) => tally.y + tally.height > lanes.bottom);
   const caption = isAxisCovered ? '' : [axisName, model.footnote].filter(Boolean).join(' · ');
   const shownEdge = Number.isFinite(shownStep) ? layout.getEdgeAfter(shownStep) : width;
   const spans = [

@@ -124,7 +124,8 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const { requests, reserved } = omitRepeatedLabels(fit, phases, lanes);
   // A label between the phases' headings would be read as one of them.
   const headingRows = phases.map(({ heading }) => ({ ...heading, x: left, width: options.width }));
-  const openArea = { ...area, blocked: [...texts, ...headingRows, getBoxLeftOf(left, lanes)] };
+  const outsideBand = bands.length > 0 ? [...headingRows, getBoxLeftOf(left, lanes)] : [];
+  const openArea = { ...area, blocked: [...texts, ...outsideBand] };
   const openLabels = placeLabels(requests, reserved, drawnXOf, openArea);
   const closedLabels = placeClosedLabels(closed, model, lanes, drawnXOf, {
     ...area,

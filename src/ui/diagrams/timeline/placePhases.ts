@@ -130,13 +130,13 @@ type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 /**
  * The phases that have begun, or none if the round has no room for all its headings. A round with
  * a plan is judged by that, so its headings neither come and go nor move while it plays.
- * @param headingRow where the headings may begin, beside or below the band's title
+ * @param headingRow where the headings may begin, beside or below a band's title
  */
 export function placePhases(
   fit: ArrowsFit,
   lanes: LaneLayout,
   room: Extent,
-  headingRow: { readonly x1: number; readonly y: number; readonly isBelowTitle: boolean },
+  headingRow?: { readonly x1: number; readonly y: number; readonly isBelowTitle: boolean },
 ): readonly PlacedPhase[] {
   const { model, plannedArrows } = fit;
   const planned = (plannedArrows ? model.plan : model)?.phases ?? [];
@@ -146,11 +146,11 @@ export function placePhases(
 
   // A title above the headings says what the proposer wants.
   const headings = placeBoxes(
-    HEADING_FORMS.slice(headingRow.isBelowTitle ? 1 : 0),
+    HEADING_FORMS.slice(headingRow?.isBelowTitle ? 1 : 0),
     (form) => planned.map((phase) => getLabelWidth(phase[form])),
     extents,
-    { ...room, x1: headingRow.x1 },
-    headingRow.y,
+    { ...room, x1: headingRow?.x1 ?? room.x1 },
+    headingRow?.y ?? rows.headingY,
   );
   const tallies = placeBoxes(
     ['full', 'brief'],

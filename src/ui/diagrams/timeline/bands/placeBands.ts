@@ -41,8 +41,8 @@ export function placeBands(
   lanes: LaneLayout,
 ): { readonly bands: readonly PlacedBand[]; readonly phases: readonly PlacedPhase[] } {
   const { story, plan } = fit.model;
-  if (!story) return { bands: [], phases: [] };
   const extent = { x1: left, x2: right };
+  if (!story) return { bands: [], phases: placePhases(fit, lanes, extent) };
   const room = { x1: left + TEXT_MARGIN, x2: right - TEXT_MARGIN };
   const open = placeBand(story.open, extent, lanes, true);
   const hasTwoRows = (lanes.ys[0] ?? 0) >= TWO_ROW_HEADER;
