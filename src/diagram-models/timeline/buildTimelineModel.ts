@@ -60,6 +60,8 @@ export interface TimelineOptions extends EventWindow {
   /** By default every message is strong. */
   getEmphasis?(message: TracedMessage): Emphasis;
   readonly showsWait?: WaitFilter;
+  /** Draws a timer that fires at the first event, as a band may begin with one. */
+  readonly showsOpeningTimeout?: boolean;
   showsNote?(note: TimelineNote): boolean;
 }
 
@@ -256,7 +258,8 @@ function buildWaits(timeline: Timeline, arrows: readonly TimelineArrow[]): Timel
   const { firstStep, focusStep, style, options } = timeline;
   const { lastStep, filter, notedSlot = filter.slot, showsWait } = options;
   const isBrief = style.timers === 'brief';
-  const window = { firstStep, lastStep, slot: notedSlot, arrows, showsWait, isBrief };
+  const waitsFrom = options.showsOpeningTimeout ? firstStep - 1 : firstStep;
+  const window = { firstStep: waitsFrom, lastStep, slot: notedSlot, arrows, showsWait, isBrief };
   return getWaits(timeline, window).map((wait) => ({
     ...wait,
     isPast: wait.to.step < focusStep && style.timers !== 'all strong',

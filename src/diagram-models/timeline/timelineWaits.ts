@@ -84,11 +84,9 @@ export function getWaits(
     return getKind(wait) === 'backoff' || previous?.ending === 'missed' || hasEffect(previous);
   }
 
-  // A band may begin with a timeout.
-  const firstEnd = isBrief ? firstStep : firstStep + 1;
   const drawn = recent.filter(
     (wait) =>
-      (wait.ending ? (wait.endEventIndex ?? 0) >= firstEnd : lastStep === eventIndex) &&
+      (wait.ending ? (wait.endEventIndex ?? 0) > firstStep : lastStep === eventIndex) &&
       // A round that ends in time is worth drawing only beside the one that did not.
       (wait.ending !== 'restarted' || (wait.kind === 'round' && hasEffect(getPrevious(wait)))) &&
       wait.ending !== 'stopped' &&

@@ -1,7 +1,5 @@
 /* Which messages a band draws. Open and closed bands share this, so a band keeps its arrows when it narrows. */
 
-import { pluralize } from '../../../paxos/ruleText';
-import { getProtocol } from '../../../protocols/registry';
 import { groups, max } from 'd3-array';
 import {
   getMessageCategory,
@@ -9,6 +7,8 @@ import {
   isMessageAboutSlot,
   isRejection,
 } from '../../../cluster/messages';
+import { pluralize } from '../../../paxos/ruleText';
+import { getProtocol } from '../../../protocols/registry';
 import {
   type CatchUpActivity,
   hasSucceeded,

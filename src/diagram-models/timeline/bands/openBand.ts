@@ -77,6 +77,7 @@ export function buildOpenBand(
     ],
     notedSlot: slot ?? NO_SLOT,
     getEmphasis: createEmphasis(seen, options, open, messages),
+    showsOpeningTimeout: true,
     showsWait: (wait, kind, matters) =>
       (matters && wait.endEventIndex === subject.start) ||
       (options.showsWait?.(wait, kind, matters) ?? matters),
