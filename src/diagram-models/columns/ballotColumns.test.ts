@@ -176,7 +176,13 @@ describe.each([
       );
       const hasRivals =
         new Set(proposers.filter((one) => one.slot === slot).map(({ server }) => server)).size > 1;
-      expect(wasChosen).toBe(hasRivals);
+      // A takeover stays on Messages, unless an accept of the old leader arrives after the new one's proposal.
+      const [first, second] = proposers;
+      const hasLateAccept = state().trace.messages.some(
+        ({ sentEventIndex, endEventIndex }) =>
+          sentEventIndex === first.eventIndex && endEventIndex > second?.eventIndex,
+      );
+      expect(wasChosen).toBe(hasRivals && (protocol === 'basic' || hasLateAccept));
     });
 });
 
