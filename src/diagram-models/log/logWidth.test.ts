@@ -20,3 +20,24 @@ test('the log makes room for a request when it is sent, and keeps its width duri
   }
   expect(widths.size).toBeGreaterThan(1);
 });
+
+test.each(['basic', 'multi', 'pmmc'])(
+  '%s: the edge stays while the requests of three clients overlap',
+  (protocol) => {
+    const run = openRun({ protocol, peers: 3, clerks: 3 });
+    for (let i = 0; i < 60; i++) run.call(i % 3, 'put', 'x');
+    const widths = new Set();
+    for (let i = 0; i < 200; i++) {
+      run.step();
+      const { snapshot, scenario } = run.state();
+      const log = {
+        snapshot,
+        scenario,
+        labels: getProtocolLabels(protocol),
+        ...RUNNING_LOG_OPTIONS,
+      };
+      widths.add(measureRunningLog(log, run.state()).timelineWidth);
+    }
+    expect(widths.size).toBe(1);
+  },
+);

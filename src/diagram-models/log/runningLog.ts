@@ -78,10 +78,12 @@ export function measureRunningLog(
   };
 }
 
-/** Whether a second server or slot has had a round since the latest request. In a workload that is so all the time. */
-function hasRivalRounds({ trace, eventIndex }: HistorySource): boolean {
+/** Whether the latest request overlaps another, or the round of another server or slot. In a workload that is so all the time. */
+function hasRivalRounds({ trace, eventIndex, snapshot }: HistorySource): boolean {
   const [request] = listBetween(trace.requests, 0, eventIndex, 1);
   if (!request || request.isInWorkload) return false;
+  const waiting = snapshot.world.clerks.filter(({ state }) => state?.context.operation);
+  if (waiting.length > 1) return true;
   const rounds = sliceBetween(
     trace.attempts,
     ({ startedAt }) => startedAt,
