@@ -53,9 +53,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
 
   function describeStatus(call: ClerkCall): string {
     if (call.returnedAt !== null) return describeResult(call);
-    if (!isBrief) return describeWait(call, nodes.length);
-    // The form beside it may be set to another client.
-    return clerks.length > 1 ? `${formatAddress(call.clerk)} waiting` : 'waiting';
+    return isBrief ? 'waiting' : describeWait(call, nodes.length);
   }
 
   return (
