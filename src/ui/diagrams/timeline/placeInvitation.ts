@@ -56,7 +56,9 @@ export function placeInvitation(
     if (!isInPlot || isOnLane) return false;
     if (taken.some((other) => boxesOverlap(box, other, CLEARANCE))) return false;
     const distance = Math.max(CLEARANCE, getBoxDistance(own, box));
-    return arrows.every((other) => getBoxDistance(other, box) >= distance);
+    const isFarAside = ({ x1, x2 }: PlacedArrow): boolean =>
+      Math.max(x1, x2) < box.x - distance || Math.min(x1, x2) > box.x + box.width + distance;
+    return arrows.every((other) => isFarAside(other) || getBoxDistance(other, box) >= distance);
   }
   for (const placed of arrows) {
     const isToItself = placed.y1 === placed.y2;

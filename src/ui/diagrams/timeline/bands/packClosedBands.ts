@@ -58,15 +58,10 @@ export function packClosedBands(story: TimelineStory, plotWidth: number): readon
   const preludeCount = closed.filter(({ lastStep }) => lastStep < faultStep).length;
 
   function choose(): readonly PackedBand[] {
-    for (let hidden = 0; hidden <= preludeCount; hidden++) {
-      const full = packFrom(story, hidden, 'full');
-      if (getWidth(full) <= room - OPEN_COMFORT) return full;
-    }
-    for (let hidden = preludeCount; hidden < closed.length; hidden++) {
-      const brief = packFrom(story, hidden, 'brief');
-      if (getWidth(brief) <= room) return brief;
-    }
-    return packFrom(story, closed.length, 'brief');
+    const full = packLatest(story, 'full', closed.length, room - OPEN_COMFORT);
+    const storyCount = closed.length - preludeCount;
+    const hasWholeStory = full.count >= storyCount && getWidth(full.packed) <= room - OPEN_COMFORT;
+    return hasWholeStory ? full.packed : packLatest(story, 'brief', storyCount, room).packed;
   }
   const packed = choose();
   const needed = getWidth(packed);
@@ -80,12 +75,25 @@ export function packClosedBands(story: TimelineStory, plotWidth: number): readon
 export const getWidth = (packed: readonly PackedBand[]): number =>
   sum(packed, ({ width }) => width);
 
-function packFrom(story: TimelineStory, hiddenCount: number, form: Form): readonly PackedBand[] {
-  const shown = story.closed.slice(hiddenCount);
-  const { firstStep } = shown[0] ?? story.open;
-  const hasEarlier = story.isCut || story.faultStep < firstStep;
-  const bands = hasEarlier ? [createEarlier(story.firstStep, firstStep - 1), ...shown] : shown;
-  return bands.map((band) => packBand(story, band, form));
+/** As many of the latest bands as fit, after "earlier" if that hides a part of the story. */
+function packLatest(
+  story: TimelineStory,
+  form: Form,
+  maxCount: number,
+  room: number,
+): { readonly packed: readonly PackedBand[]; readonly count: number } {
+  const shown: PackedBand[] = [];
+  for (const band of story.closed.toReversed().slice(0, maxCount))
+    if (getWidth(shown) < room) shown.unshift(packBand(story, band, form));
+
+  function addEarlier(): readonly PackedBand[] {
+    const { firstStep } = shown[0]?.band ?? story.open;
+    const hasEarlier = story.isCut || story.faultStep < firstStep;
+    if (!hasEarlier) return shown;
+    return [packBand(story, createEarlier(story.firstStep, firstStep - 1), form), ...shown];
+  }
+  while (shown.length > 0 && getWidth(addEarlier()) > room) shown.shift();
+  return { packed: addEarlier(), count: shown.length };
 }
 
 const createEarlier = (firstStep: number, lastStep: number): ClosedBand => ({
