@@ -197,7 +197,9 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 0.9 });
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
-      expect(await readTexts(page, '.machine-strip')).toContain('S1: a majority promised');
+      expect(await readTexts(page, '.machine-strip')).toContain(
+        'S1 sends accepts: a majority promised',
+      );
 
       await accept.click();
       await expect(scope.panel('Live cluster')).toContainText(/still a majority/);

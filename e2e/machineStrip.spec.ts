@@ -126,7 +126,7 @@ test('each slide shows what its server did, and the diagrams stay in place', asy
   const diagrams = await page.locator('.slide-diagrams').boundingBox();
   for (const [server, ...reasons] of [
     ['S2', 'the highest ballot so far'],
-    ['S1', 'a majority promised', 'it promised nothing higher'],
+    ['S1', 'a majority promised', 'it has no higher promise'],
     ['S1', 'a majority accepted', 'told of the decision'],
     ['S1', 'a majority accepted', 'told of the decision'],
   ]) {

@@ -2,10 +2,16 @@ import type { RoleSummary } from './roleStatecharts';
 
 /** The acceptors of Multi-Paxos and PMMC make one promise for the whole log, by the same rules. */
 export const LOG_ACCEPTOR_SUMMARY: RoleSummary = {
+  verbs: {
+    adopt: 'promises',
+    accept: 'accepts',
+    'reject the P1A': 'rejects',
+    'reject the P2A': 'rejects',
+  },
   reasons: {
     adopt: 'the highest ballot so far',
     accept: 'it promised this ballot',
-    'reject the P1A': 'it promised a higher ballot',
+    'reject the P1A': 'it has a higher promise',
     'reject the P2A': 'not the ballot it promised',
   },
   routineReasons: {

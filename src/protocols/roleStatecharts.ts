@@ -31,6 +31,8 @@ type TransitionReasons = Readonly<Record<string, string>>;
 export interface RoleSummary {
   /** The number of states on the usual path, if there are others, which are drawn as a detour. */
   readonly usualStateCount?: number;
+  /** What the server does, by the name of the action. An acceptor's verb is followed by the ballot. */
+  readonly verbs?: Readonly<Record<string, string>>;
   readonly reasons: TransitionReasons;
   /** These transitions only keep the books, so they must not hide the others. */
   readonly routineReasons: TransitionReasons;

@@ -33,6 +33,7 @@ type Assignment = (args: { context: unknown; event: EventObject }) => object;
 export interface ObservedTransition {
   readonly machineId: string;
   readonly transition: Transition;
+  readonly event: EventObject;
   readonly before: RoleState<unknown>;
   readonly after: RoleState<unknown>;
   readonly hasEffects: boolean;
@@ -110,6 +111,7 @@ export function createRoleStepper<C, M, E extends EventObject>(
       observed?.push({
         machineId: machine.id,
         transition,
+        event,
         before: state,
         after: step.state,
         hasEffects: step.effects.length > 0,

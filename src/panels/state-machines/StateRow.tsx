@@ -1,4 +1,4 @@
-import { type CSSProperties, Fragment, type ReactElement } from 'react';
+import type { CSSProperties, ReactElement } from 'react';
 import type { Point } from '../../lib/geometry';
 import type { StripRole } from '../../session/views/stripRoles';
 import { describeMark } from '../inspector/roles/discMarks';
@@ -14,22 +14,19 @@ interface StateRowProps extends DiscOptions {
   readonly options: RowOptions;
 }
 
-/** How far the centre of a state's first disc can lie before the state, in em. */
-const OVERHANG = 0.1;
-
-/** @param rank orders the line that has only the occupied states, each followed by its discs */
-const getPlace = ({ x, y }: Point, rank: number): CSSProperties =>
-  ({ '--x': x, '--y': y, order: Math.round(100 * rank) }) as CSSProperties;
+/** The order is for the line that has only the occupied states, each followed by its discs */
+const getPlace = ({ x, y }: Point): CSSProperties =>
+  ({ '--x': x, '--y': y, order: Math.round(100 * x) }) as CSSProperties;
 
 /** A role's machine in one row, with the servers on its states and the transition just taken. */
 export function StateRow({ view, options, ...discOptions }: StateRowProps): ReactElement {
   const text = useChartText();
-  const { discs, machinesKey, getStateProps, getMarkProps } = useDiscs(view, discOptions);
+  const { discs, isSliding, getStateProps, getMarkProps } = useDiscs(view, discOptions);
   const { width, states, marks } = layoutRow(view, discs, discOptions.subject.server, options);
   return (
     <div className="state-row-machine" style={{ '--machine-width': width } as CSSProperties}>
-      {/* The last state's loop reaches one em further. */}
-      <svg viewBox={`0 -0.2 ${width + 1} ${ROW_HEIGHT}`} aria-hidden="true">
+      {/* A loop reaches one em beyond either end. */}
+      <svg viewBox={`-1 -0.2 ${width + 2} ${ROW_HEIGHT}`} aria-hidden="true">
         {getRowArrows(view, states).map(({ id, isTaken, path, tip }) => (
           <g key={id} className="state-row-arrow" data-taken={isTaken}>
             <path d={path} />
@@ -47,27 +44,25 @@ export function StateRow({ view, options, ...discOptions }: StateRowProps): Reac
             className="state-row-state"
             aria-current={name === view.state || undefined}
             data-detour={isDetour}
-            style={
-              { ...getPlace(box, box.x - OVERHANG), '--state-width': box.width } as CSSProperties
-            }
+            style={{ ...getPlace(box), '--state-width': box.width } as CSSProperties}
             {...getStateProps(name)}
           >
             <span>{text(formatState(name))}</span>
           </li>
         ))}
       </ol>
-      <Fragment key={machinesKey}>
+      <div data-sliding={isSliding}>
         {marks.map((mark) => (
           <span
             key={mark.key}
             title={text(describeMark(mark))}
-            style={getPlace(mark, mark.x)}
+            style={getPlace(mark)}
             {...getMarkProps(mark)}
           >
             <span>{mark.text}</span>
           </span>
         ))}
-      </Fragment>
+      </div>
     </div>
   );
 }

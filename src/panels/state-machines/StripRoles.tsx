@@ -8,7 +8,7 @@ import { useChartText } from '../inspector/roles/useChartText';
 import { type DiscOptions, useSubjectSnapshot } from '../inspector/roles/useDiscs';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { layoutRow } from './layoutRow';
-import { describeAbsentees } from './machineWords';
+import { describeAbsentees, describeAction } from './machineWords';
 import { StateRow } from './StateRow';
 import { fillStripPlaces } from './stripPlaces';
 import { useStripRoles } from './useStripRoles';
@@ -58,7 +58,13 @@ export function StripRoles(props: StripRolesProps): ReactElement {
         const note = getNote(view, index === 0);
         const size = { '--width': Math.max(...candidates.map(getWidth)) } as CSSProperties;
         return (
-          <div key={role} className="state-row" data-role={role} style={size}>
+          <div
+            key={role}
+            className="state-row"
+            data-role={role}
+            data-rejects={reason?.verb === 'rejects'}
+            style={size}
+          >
             <p className="state-row-head">
               <button
                 type="button"
@@ -75,7 +81,11 @@ export function StripRoles(props: StripRolesProps): ReactElement {
                     className="state-row-transition"
                     title={text(`${formatMove(main)}: ${formatTransition(main, machine.used)}`)}
                   >
-                    {text(isSingle ? reason.text : `${name}: ${reason.text}`)}
+                    {text(
+                      isSingle
+                        ? reason.text
+                        : `${describeAction(view, subject.server)}: ${reason.text}`,
+                    )}
                   </span>
                 )}
                 {note && <span className="state-row-note">{note}</span>}

@@ -18,7 +18,7 @@ import { layoutRow } from './layoutRow';
 import { getRowArrows } from './rowArrows';
 
 const INITIAL = { proposer: 'idle', acceptor: 'untouched', learner: 'unaware' };
-const DISC_SIZE = 1.42;
+const DISC_SIZE = 1.3;
 
 /** Reads a machine's state straight from the server's memory or disk. */
 function readState(protocol, { state, disk }, role, slot) {
@@ -66,7 +66,7 @@ function checkRole(snapshot, view, subject, places) {
 
   const misplaced = marks.filter((mark) => {
     const { x, width } = states.find(({ name }) => name === mark.state);
-    const isOnState = Math.abs(mark.x - x - width / 2) < width / 2 + 0.01;
+    const isOnState = Math.abs(mark.x - x - width / 2) < (width - DISC_SIZE) / 2;
     return (
       !isOnState || marks.some((other) => other !== mark && Math.abs(other.x - mark.x) < DISC_SIZE)
     );

@@ -28,25 +28,24 @@ export interface RowOptions {
 }
 
 export const ROW_HEIGHT = 3.35;
-const STATE = { y: 0.3, height: 1.5 };
-const STATE_PADDING = 1.05;
-const ARROW_LENGTH = 1.4;
-const DETOUR = { y: 1.73, height: 1.5 };
+const STATE = { y: 0.25, height: 3 };
+const STATE_PADDING = 0.9;
+const ARROW_LENGTH = 1.3;
+const DETOUR = { y: 1.45, height: 1.8 };
 const DETOUR_TEXT_SCALE = 0.9;
 /** Between a detour and the states beside it. */
-const DETOUR_GAP = 0.4;
-const DISC_Y = 2.48;
-const DISC_PITCH = 1.6;
+const DETOUR_GAP = 1;
+/** A state has its name on the upper line, and its discs on the lower one. */
+export const LINES = { upper: 0.95, lower: 2.35 };
+const DISC_PITCH = { usual: 1.65, close: 1.4 };
+const DISC_PADDING = 0.4;
 const USUAL_CAPACITY = 3;
-/** Up to this many discs may overhang their state, since its neighbours then have few. */
 const MAX_CAPACITY = 5;
-/** Three discs, and beside them the arrows of a detour. */
-const JUNCTION_WIDTH = 6.4;
 
 const getLabelWidth = (state: string): number => getTextWidth(formatState(state)) + STATE_PADDING;
 
 /**
- * The usual path runs from left to right, with the discs below it. The states off that path share one
+ * The usual path runs from left to right, with the discs inside its states. The states off that path share one
  * place, after the first state that leads to them: no run has two of them occupied at once.
  */
 export function layoutRow(
@@ -68,37 +67,39 @@ export function layoutRow(
   const marks: (DiscMark & Point)[] = [];
   let x = 0;
 
-  function addMarks(added: readonly DiscMark[], middle: number): void {
-    for (const mark of added)
-      marks.push({ ...mark, x: middle + mark.offset * DISC_PITCH, y: DISC_Y });
+  const hasRoomForAll = discCount <= MAX_CAPACITY;
+  const capacity = hasRoomForAll ? discCount : USUAL_CAPACITY;
+  const pitch = capacity > USUAL_CAPACITY ? DISC_PITCH.close : DISC_PITCH.usual;
+
+  /** Each server has the same place in every state, so its disc stays still while the others come and go. */
+  function getOffset({ servers: [server = 1], offset }: DiscMark): number {
+    return hasRoomForAll && discCount > 1 ? server - (discCount + 1) / 2 : offset;
   }
 
-  function addUsualState(name: string, isJunction: boolean): void {
-    const mayOverhang = !isJunction && discCount <= MAX_CAPACITY;
-    const capacity = mayOverhang ? discCount : USUAL_CAPACITY;
-    const discsWidth = Math.max(Math.min(capacity, USUAL_CAPACITY), capacity - 1) * DISC_PITCH;
-    const width = Math.max(getLabelWidth(name), isJunction ? JUNCTION_WIDTH : discsWidth);
+  function addUsualState(name: string): void {
+    const width = Math.max(getLabelWidth(name), capacity * pitch + DISC_PADDING);
     states.push({ name, isDetour: false, x, width, ...STATE });
-    addMarks(getDiscMarks(discs, name, subject, capacity), x + width / 2);
+    for (const mark of getDiscMarks(discs, name, subject, capacity))
+      marks.push({ ...mark, x: x + width / 2 + getOffset(mark) * pitch, y: LINES.lower });
     x += width;
   }
 
-  /** A detour has no room below it, so it grows to hold its discs. */
+  /** The usual path passes above a detour, which therefore has its discs beside its name. */
   function addDetour(name: string, isLast: boolean): void {
-    const capacity = Math.min(discCount, isLast ? USUAL_CAPACITY : 2);
-    const added = getDiscMarks(discs, name, subject, capacity);
+    const places = Math.min(discCount, isLast ? USUAL_CAPACITY : 2);
     const labelWidth = Math.max(...others.map(getLabelWidth)) * DETOUR_TEXT_SCALE;
-    const discsWidth = added.length * DISC_PITCH;
-    x += isLast ? ARROW_LENGTH : DETOUR_GAP;
-    states.push({ name, isDetour: true, x, width: labelWidth + discsWidth, ...DETOUR });
-    addMarks(added, x + labelWidth + discsWidth / 2);
-    x += labelWidth + capacity * DISC_PITCH + DETOUR_GAP;
+    const width = labelWidth + places * pitch;
+    x += DETOUR_GAP;
+    states.push({ name, isDetour: true, x, width, ...DETOUR });
+    const middle = x + (labelWidth + width - DISC_PADDING) / 2;
+    for (const mark of getDiscMarks(discs, name, subject, places))
+      marks.push({ ...mark, x: middle + mark.offset * pitch, y: LINES.lower });
+    x += width + DETOUR_GAP;
   }
 
   for (const name of usual) {
-    const followsDetour = states.at(-1)?.isDetour === true;
     const isLast = name === usual.at(-1);
-    addUsualState(name, name === fork || followsDetour);
+    addUsualState(name);
     if (detour && name === fork) addDetour(detour, isLast);
     else if (!isLast) x += ARROW_LENGTH;
   }

@@ -1,3 +1,4 @@
+import { formatBallot } from '../../paxos/ballot';
 import { formatList } from '../../paxos/ruleText';
 import type { Snapshot } from '../../scenario/run';
 import type { RoleDisc } from '../../session/views/roleDiscs';
@@ -19,6 +20,18 @@ export function describeAbsentees(discs: readonly RoleDisc[], { world }: Snapsho
     bystanders.length > 0 && `${nameServers(bystanders)} only learned`,
   ];
   return notes.filter(Boolean).join(', ');
+}
+
+/** For example, "S2 rejects 1.S1". Without a verb, it is only the server's name. */
+export function describeAction(
+  { machine, main, reason, ballots }: StripRole,
+  server: Address,
+): string {
+  const namesBallot = reason?.verb !== undefined && machine.chart.role === 'acceptor';
+  const ballot = namesBallot && main && ballots.get(main);
+  return [formatAddress(server), reason?.verb, ballot && formatBallot(ballot)]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** For example, "S1 moved to “accepting”: a majority promised." */

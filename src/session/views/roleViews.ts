@@ -1,5 +1,6 @@
 import { getPresenter } from '../../cluster/presenters';
 import { getRoleStatecharts } from '../../cluster/statecharts';
+import type { Ballot } from '../../paxos/ballot';
 import { getServerState, type ServerState } from '../../protocol-api/world';
 import type { Run } from '../../scenario/run';
 import type { Address } from '../../sim/address';
@@ -33,6 +34,8 @@ export interface RoleView {
   readonly taken: readonly StatechartTransition[];
   /** The last of them that changed the state, or else the first that had an effect. */
   readonly main: StatechartTransition | null;
+  /** The ballot of the event that caused each of them, if it had one. */
+  readonly ballots: ReadonlyMap<StatechartTransition, Ballot | undefined>;
 }
 
 export interface RoleCursor {
@@ -46,7 +49,9 @@ export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): r
   const statecharts = getRoleStatecharts(cursor.run.initial.protocol);
   const { state, transitions } = repeatEvent(server, cursor);
   return getRoleCharts(cursor.run).map((machine) => {
-    if (!state) return { machine, state: null, note: 'crashed', taken: [], main: null };
+    const taken: StatechartTransition[] = [];
+    const ballots = new Map<StatechartTransition, Ballot | undefined>();
+    if (!state) return { machine, state: null, note: 'crashed', taken, ballots, main: null };
     const { chart } = machine;
     const own = transitions.filter(({ machineId }) => machineId === chart.machineId);
     const status = statecharts.getRoleStatus(chart.role, state, seq, own);
@@ -54,11 +59,18 @@ export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): r
       status.taken.findLast(({ before, after }) => before.value !== after.value) ??
       status.taken.find(({ hasEffects }) => hasEffects) ??
       status.taken.at(-1);
+    for (const { transition, event } of status.taken) {
+      const drawn = findChartTransition(chart, transition);
+      if (!drawn) continue;
+      taken.push(drawn);
+      ballots.set(drawn, (event as { readonly ballot?: Ballot }).ballot);
+    }
     return {
       machine,
       state: status.state,
       note: status.note ?? null,
-      taken: status.taken.flatMap(({ transition }) => findChartTransition(chart, transition) ?? []),
+      taken,
+      ballots,
       main: (main && findChartTransition(chart, main.transition)) ?? null,
     };
   });

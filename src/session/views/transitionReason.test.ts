@@ -19,7 +19,7 @@ describe.each(roles)('the $role of $protocol', ({ transitions, summary }) => {
 
   test('lists reasons only under names that its machine has', () => {
     const names = transitions.flatMap(({ guard, actions, event }) => [guard, ...actions, event]);
-    const listed = Object.keys({ ...summary.reasons, ...summary.routineReasons });
+    const listed = Object.keys({ ...summary.verbs, ...summary.reasons, ...summary.routineReasons });
     expect(listed.filter((name) => !names.includes(name))).toEqual([]);
   });
 });

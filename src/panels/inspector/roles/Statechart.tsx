@@ -47,7 +47,7 @@ export function Statechart({
   const text = useChartText();
   const layout = useMemo(() => layoutStatechart(machine, shape), [machine, shape]);
   const labels = useMemo(() => placeEdgeLabels(layout), [layout]);
-  const { discs, machinesKey, getStateProps, getMarkProps } = useDiscs(view, discOptions);
+  const { discs, isSliding, getStateProps, getMarkProps } = useDiscs(view, discOptions);
   const marks = layout.nodes.flatMap((node) =>
     getDiscMarks(discs, node.state, discOptions.subject.server, DISC.capacity).map((mark) => ({
       ...mark,
@@ -130,7 +130,7 @@ export function Statechart({
           </text>
         </g>
       ))}
-      <g key={machinesKey}>
+      <g data-sliding={isSliding}>
         {marks.sort(compareMarks).map((mark) => (
           <g
             key={mark.key}

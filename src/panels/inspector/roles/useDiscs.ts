@@ -1,4 +1,6 @@
+import { useLayoutEffect, useRef } from 'react';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useTransitionFrame } from '../../../page/hooks/useTransition';
 import { useProtocolTraits } from '../../../page/hooks/useVocabulary';
 import type { Snapshot } from '../../../scenario/run';
 import { getValueBadge } from '../../../session/facts/valueBadges';
@@ -20,8 +22,8 @@ export interface DiscOptions {
 
 interface Discs {
   readonly discs: readonly RoleDisc[];
-  /** Changes with the machines, since a disc that slid to another slot's state would suggest a transition. */
-  readonly machinesKey: string;
+  /** Whether the discs slide to their places. */
+  readonly isSliding: boolean;
   getStateProps(state: string): object;
   getMarkProps(mark: DiscMark): object;
 }
@@ -33,6 +35,24 @@ export function useSubjectSnapshot({ lastEvent }: StripSubject): Snapshot {
   return snapshot ?? latest;
 }
 
+/** A step also passes the events that change nothing. */
+const MAX_EVENTS_IN_STEP = 5;
+
+/** A disc that slid to another slot's state, or across a jump in the run, would suggest a transition. */
+function useIsSliding(machines: number | string, eventIndex: number): boolean {
+  const isInTransition = Boolean(useTransitionFrame().phase);
+  const committed = useRef({ machines, eventIndex, isSliding: false });
+  const previous = committed.current;
+  const distance = Math.abs(eventIndex - previous.eventIndex);
+  const isStep = isInTransition || distance <= MAX_EVENTS_IN_STEP;
+  const isSliding =
+    machines === previous.machines && (distance === 0 ? previous.isSliding : isStep);
+  useLayoutEffect(() => {
+    committed.current = { machines, eventIndex, isSliding };
+  });
+  return isSliding;
+}
+
 /** What the strip and the full charts share: the servers on a machine, and how they and its states look. */
 export function useDiscs(view: RoleView, { subject, isSingle, onPick }: DiscOptions): Discs {
   const scenario = useSession((state) => state.scenario);
@@ -40,9 +60,11 @@ export function useDiscs(view: RoleView, { subject, isSingle, onPick }: DiscOpti
   const text = useChartText();
   const all = getRoleDiscs(useSubjectSnapshot(subject), view, subject);
   const discs = isSingle ? all.filter(({ server }) => server === subject.server) : all;
+  const machines = hasLeader ? view.machine.chart.protocol : subject.seq;
+  const isSliding = useIsSliding(machines, subject.lastEvent);
   return {
     discs,
-    machinesKey: hasLeader ? view.machine.chart.protocol : String(subject.seq),
+    isSliding,
     getStateProps(state) {
       const values = new Set(discs.filter((one) => one.state === state).map(({ value }) => value));
       const [value = null] = values.size === 1 ? values : [];

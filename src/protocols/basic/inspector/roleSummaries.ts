@@ -3,6 +3,13 @@ import type { RoleSummary } from '../../roleStatecharts';
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   proposer: {
     usualStateCount: 4,
+    verbs: {
+      'begin a round': 'sends prepares',
+      'send accepts': 'sends accepts',
+      'announce the decision': 'decides',
+      'lose the round': 'loses its round',
+      'stop proposing': 'stops proposing',
+    },
     reasons: {
       PROPOSE: 'it has a value to propose',
       RETRY: 'no decision came in time',
@@ -22,11 +29,17 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     },
   },
   acceptor: {
+    verbs: {
+      promise: 'promises',
+      accept: 'accepts',
+      'reject prepare': 'rejects',
+      'reject accept': 'rejects',
+    },
     reasons: {
       promise: 'the highest ballot so far',
-      accept: 'it promised nothing higher',
+      accept: 'it has no higher promise',
       'reject prepare': 'the ballot is too low',
-      'reject accept': 'it promised a higher ballot',
+      'reject accept': 'it has a higher promise',
     },
     routineReasons: {},
   },

@@ -4,6 +4,13 @@ import type { RoleSummary } from '../../roleStatecharts';
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   leader: {
     usualStateCount: 3,
+    verbs: {
+      'run phase 1': 'campaigns',
+      lead: 'leads',
+      decide: 'decides',
+      'step down': 'steps down',
+      'step down for a while': 'steps down',
+    },
     reasons: {
       'is alone': 'it is the only server',
       'second miss in a row': 'it hears from no leader',
