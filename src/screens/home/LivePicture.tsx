@@ -105,7 +105,13 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const openSlot = round?.slot;
   const lastStep = round?.lastStep;
   const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
-  const options = useMemo(() => ({ ...ROUND_OPTIONS, openSlot, lastStep }), [openSlot, lastStep]);
+  const milestone = useSession(({ captionTopic }) =>
+    typeof captionTopic === 'object' && !round ? captionTopic : undefined,
+  );
+  const options = useMemo(
+    () => ({ ...ROUND_OPTIONS, openSlot, lastStep, milestone }),
+    [openSlot, lastStep, milestone],
+  );
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
   const clicks = useTimelineClicks();
   const motion = useTimelineMotion();
