@@ -37,6 +37,7 @@ import {
   placeLabels,
 } from './placement';
 import { omitRepeatedLabels, type PlacedPhase } from './placePhases';
+import { placeStub } from './placeStubs';
 import { cutBefore, getAllMoments, getMoments } from './window';
 
 /** `even` gives each event the room that its labels need; `time` is to scale. */
@@ -125,7 +126,12 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   // A label between the phases' headings would be read as one of them.
   const headingRows = phases.map(({ heading }) => ({ ...heading, x: left, width: options.width }));
   const outsideBand = bands.length > 0 ? [...headingRows, getBoxLeftOf(left, lanes)] : [];
-  const openArea = { ...area, blocked: [...texts, ...outsideBand] };
+  const stubs = (bands.length > 0 && model.stubs) || [];
+  const openArea = {
+    ...area,
+    stubs: stubs.map((stub) => placeStub({ lanes, xOf }, stub)),
+    blocked: [...texts, ...outsideBand],
+  };
   const openLabels = placeLabels(requests, reserved, drawnXOf, openArea);
   const closedLabels = placeClosedLabels(closed, model, lanes, drawnXOf, {
     ...area,

@@ -11,7 +11,7 @@ const STUB_WIDTH = 0.15;
 const LABEL = { gap: 0.4, height: 1 };
 
 export function placeStub(
-  { lanes, xOf }: TimelineLayout,
+  { lanes, xOf }: Pick<TimelineLayout, 'lanes' | 'xOf'>,
   { from, to, sent }: TimelineStub,
 ): Segment {
   const x1 = xOf(sent.step);

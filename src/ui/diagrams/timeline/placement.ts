@@ -5,7 +5,7 @@
  *   candidate for "accept"         cost
  *   nearest to another message     10
  *   on another strong arrow        1
- *   on a pale arrow                0.3
+ *   on a pale arrow or a stub      0.3
  *   near another strong arrow      up to 0.1
  *   clear of everything            0
  *
@@ -44,6 +44,7 @@ export interface Obstacles {
   readonly arrows: readonly PlacedArrow[];
   /** Further places that no label may cover. */
   readonly blocked?: readonly Box[];
+  readonly stubs?: readonly Segment[];
   /** Where the vertical lines of markers are. */
   readonly markerXs?: readonly number[];
   /** Also keeps a label away from what it could be taken to belong to. Worth it only for final positions. */
@@ -103,6 +104,7 @@ export function findPosition(
     if (strongCost >= toBeat) continue;
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
+    if (obstacles.stubs?.some((stub) => segmentCrossesBox(stub, box))) cost += PAST_ARROW_COST;
     for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
     if (isNearerToAnother(box, own, rivals)) cost += MISLEADING_COST;
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))

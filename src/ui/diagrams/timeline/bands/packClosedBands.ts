@@ -27,6 +27,7 @@ export interface PackedBand {
 
 export const BAND_GAP = 0.45;
 const BAND_PADDING = 0.55;
+const CROSS_WIDTH = 0.6;
 
 /** What the open band needs for its labels, by what it holds. */
 const OPEN_WIDTH = { twoPhases: 28, onePhase: 20, catchUp: 19 };
@@ -138,7 +139,11 @@ function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBan
     for (const { sent, end } of arrows)
       if (end.step === step) x = Math.max(x, (xs.get(sent.step) ?? -arrowWidth) + arrowWidth);
     xs.set(step, x);
-    x += isMark ? arrowWidth : stepGap;
+    const hasCross = band.arrows.some(
+      ({ end, status }) => end.step === step && status === 'dropped',
+    );
+    const gap = hasCross ? CROSS_WIDTH : stepGap;
+    x += isMark ? arrowWidth : gap;
   }
 
   // An arrow that ends in the next band has most of its way in this one.
