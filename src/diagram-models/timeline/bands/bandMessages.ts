@@ -27,7 +27,11 @@ import { getCause } from '../../../session/facts/recentEvents';
 import { isRoutine } from '../../../session/facts/traceSelections';
 import type { Attempt } from '../../../session/history/attemptTrace';
 import { listLackingSlots, listLagsBetween } from '../../../session/history/lagTrace';
-import { getMessageFateAt, type TracedMessage } from '../../../session/history/runTrace';
+import {
+  getMessageFateAt,
+  type NotableEvent,
+  type TracedMessage,
+} from '../../../session/history/runTrace';
 import type { TimelineSource } from '../buildTimelineModel';
 
 /**
@@ -152,21 +156,25 @@ function isAnswer(
   return call?.returnedAt === endedAt;
 }
 
-/** The messages from which leaders have learned of a higher ballot. A rejection comes with what it rejects. */
-function listDepositions(
+/** Where servers that led have stepped down. A candidate that gives up is not among them. */
+export function listStepDowns(
   source: TimelineSource,
   { firstStep, lastStep }: Band,
-): readonly TracedMessage[] {
-  return listBetween(source.trace.notables, firstStep, lastStep, SEARCHED_EVENTS).flatMap(
-    ({ kind, server, eventIndex }) => {
-      const isDeposed =
-        kind === 'stepDown' && getStanding(source, eventIndex - 1).servers[server - 1]?.isLeader;
-      const cause = isDeposed ? getCause(source, eventIndex) : undefined;
-      const rejected =
-        cause && isRejection(cause.message) ? getCause(source, cause.sentEventIndex) : undefined;
-      return [rejected ?? [], cause ?? []].flat();
-    },
+): readonly NotableEvent[] {
+  return listBetween(source.trace.notables, firstStep, lastStep, SEARCHED_EVENTS).filter(
+    ({ kind, server, eventIndex }) =>
+      kind === 'stepDown' && getStanding(source, eventIndex - 1).servers[server - 1]?.isLeader,
   );
+}
+
+/** The messages from which leaders have learned of a higher ballot. A rejection comes with what it rejects. */
+function listDepositions(source: TimelineSource, band: Band): readonly TracedMessage[] {
+  return listStepDowns(source, band).flatMap(({ eventIndex }) => {
+    const cause = getCause(source, eventIndex);
+    const rejected =
+      cause && isRejection(cause.message) ? getCause(source, cause.sentEventIndex) : undefined;
+    return [rejected ?? [], cause ?? []].flat();
+  });
 }
 
 const isVote = ({ message }: TracedMessage): boolean => getMessageCategory(message) === 'accepted';

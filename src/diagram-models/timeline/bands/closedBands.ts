@@ -20,7 +20,7 @@ import type { ColumnSource } from '../../columns/columnParts';
 import { getLaneOf } from '../buildTimelineModel';
 import { createArrow } from '../timelineArrows';
 import { DEFAULT_STYLE } from '../timelineStyle';
-import { isSentToAbsentServer, selectBandMessages } from './bandMessages';
+import { isSentToAbsentServer, listStepDowns, selectBandMessages } from './bandMessages';
 import { describeBand, describeBlock } from './bandTexts';
 import { getMoment } from './laneMarks';
 
@@ -171,7 +171,7 @@ function closeBand(
   return {
     ...describeBand(source, band),
     arrows: messages.map(toArrow),
-    notes: noteTimeout(source, band),
+    notes: [...noteTimeout(source, band), ...noteStepDowns(source, band)],
   };
 }
 
@@ -185,13 +185,22 @@ function noteTimeout(source: ColumnSource, { subject }: Band): readonly Timeline
   // The first election of a run follows no failure.
   const followsFault = (source.trace.actions[0] ?? Infinity) < subject.start;
   if (subject.kind !== 'attempt' || !subject.attempt.followsTimeout || !followsFault) return [];
-  const lines = [[{ text: 'timed out', tone: 'strong' } as const]];
-  return [
-    {
-      lane: subject.attempt.server,
-      at: getMoment(source, subject.start),
-      lines,
-      kinds: ['decision'],
-    },
-  ];
+  return [createNote(source, subject.attempt.server, subject.start, 'timed out')];
 }
+
+const noteStepDowns = (source: ColumnSource, band: Band): readonly TimelineNote[] =>
+  listStepDowns(source, band).map(({ server, eventIndex }) =>
+    createNote(source, server, eventIndex, 'preempted'),
+  );
+
+const createNote = (
+  source: ColumnSource,
+  lane: number,
+  step: number,
+  text: string,
+): TimelineNote => ({
+  lane,
+  at: getMoment(source, step),
+  lines: [[{ text, tone: 'strong' }]],
+  kinds: ['decision'],
+});

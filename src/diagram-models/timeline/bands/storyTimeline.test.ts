@@ -275,3 +275,18 @@ test('a story of any length has a bounded number of bands', { tags: ['slow'] }, 
   expect(divideIntoBands(run.branch).bands).toHaveLength(bands.length);
   expect(listBandNames(draw(run.sourceAt()))[0]).toBe('‹ earlier');
 });
+
+test('a closed band says where a leader was preempted', () => {
+  const run = openBareRun({ protocol: 'multi' });
+  const [partition, heal] = OUTAGES.partition(2, [1, 3]);
+  run.act(partition);
+  run.put();
+  run.act(heal);
+  run.wait(500);
+  run.act({ type: 'crash', node: 1 });
+  run.put();
+  const { labels, left } = draw(run.sourceAt());
+  const { request, box } = labels.find((one) => getText(one.request.rows) === 'preempted');
+  expect(request.note.lane).toBe(2);
+  expect(box.x).toBeLessThan(left);
+});
