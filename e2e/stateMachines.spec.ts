@@ -195,7 +195,7 @@ test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
   expect([...acted]).toEqual(expect.arrayContaining(['Leader', 'Commander', 'Acceptor']));
 });
 
-/** For each role, the state that is drawn above or around the discs of S1, S2 and S3. */
+/** For each role, the state that is drawn around the discs of S1, S2 and S3. */
 const readDiscs = (strip: Locator): Promise<string[]> =>
   strip.locator('.state-row').evaluateAll(async (rows) => {
     await Promise.allSettled(
@@ -233,7 +233,10 @@ test('the discs follow a race, and a click on one pins its server', async ({ pag
   expect(seen.map(([, acceptor]) => acceptor)).toContain('promised promised promised');
   expect(seen.at(-1)[1]).toBe('accepted accepted accepted');
 
+  await expect(strip.locator('[data-sliding="true"]')).toHaveCount(3);
+
   await strip.getByRole('img', { name: 'S2: decided, did not propose' }).click();
   await scope.button('Go to start').click();
+  await expect(strip.locator('[data-sliding="true"]')).toHaveCount(0);
   await expect(strip.locator('[data-subject="true"]')).toHaveText(['S2', 'S2', 'S2']);
 });
