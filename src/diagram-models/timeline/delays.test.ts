@@ -2,7 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { start } from '../../scenario/cluster.testkit';
-import { buildPicture, listClicks, openRun } from '../../session/facts/clicks.testkit';
+import {
+  buildPicture,
+  listClicks,
+  openClickedRun,
+  openRun,
+} from '../../session/facts/clicks.testkit';
 import { findFalseSentences, observeRun } from '../../session/sentences/claims/outcome.testkit';
 import { placeTokens } from '../../ui/diagrams/timeline/placeTokens';
 
@@ -10,14 +15,10 @@ describe.each(PROTOCOL_NAMES)('any message of a Put in %s', (protocol) => {
   test('looks held two requests later, and is drawn and told after its release', {
     tags: ['slow'],
   }, () => {
-    for (const { steps, event } of sampleCases(listClicks(protocol, 3)).filter(
-      (one) => one.event.type === 'drop',
-    )) {
-      const { wire } = event;
-      const run = openRun({ protocol });
-      run.call();
-      run.step(steps);
-      run.act({ type: 'hold', wire });
+    const drops = listClicks(protocol, 3).filter(({ event }) => event.type === 'drop');
+    for (const click of sampleCases(drops)) {
+      const { wire } = click.event;
+      const run = openClickedRun({ ...click, event: { type: 'hold', wire } });
       run.rest();
       for (const value of ['y', 'z']) {
         run.call(0, 'put', value);

@@ -1,140 +1,23 @@
 import { describe, expect, test } from 'vitest';
-import { boxesOverlap } from '../../lib/geometry';
-import { sampleCases } from '../../lib/scale.testkit';
-import { formatBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { buildPicture, layOut, listClicks, openRun } from '../../session/facts/clicks.testkit';
-import { getHighestSlot } from '../../session/snapshot/logCells';
+import { buildPicture, layOut, openRun, visitStops } from '../../session/facts/clicks.testkit';
 import { getServerView } from '../../session/snapshot/serverView';
 import { getText } from '../../ui/diagrams/timeline/model';
-import { getTokenBox, placeTokens } from '../../ui/diagrams/timeline/placeTokens';
-
-/** The picture in windows of 1366×650 and 1024×768. */
-const PICTURES = [
-  { width: 1318, height: 360, em: 15 },
-  { width: 976, height: 420, em: 14 },
-];
+import { placeTokens } from '../../ui/diagrams/timeline/placeTokens';
+import { checkPhases, findFalseTallies, PICTURES } from './roundPhases.testkit';
 
 const CLUSTERS = PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ protocol, peers })));
 
-/** Calls `visit` at each stop of a Put, which a click may disturb. */
-function visitStops({ protocol, peers, steps = 0, event = null }, visit) {
-  const run = openRun({ protocol, peers });
-  run.call();
-  run.step(steps);
-  if (event) run.act(event);
-  let count = 0;
-  do visit(run);
-  while (count++ < 14 && run.goByPhase(1).length > 0);
-}
-
-/** How many promises the proposer itself is counting in this ballot, if it still is. */
-function readCountedPromises(snapshot, slot, ballotName) {
-  const server = Number(ballotName.split('.S')[1]);
-  const { round, leadership, scouts } = getServerView(snapshot, server, slot);
-  const isElecting = leadership?.leaderStatus === 'electing' && scouts.length === 0;
-  const tallies = [
-    round?.phase === 'preparing' && round,
-    isElecting && { ballot: leadership.own, replies: leadership.promises },
-    ...scouts,
-  ];
-  return tallies.find((one) => one && formatBallot(one.ballot) === ballotName)?.replies.length;
-}
-
-function findFalseTallies({ snapshot }, slot, tallies) {
-  return tallies.flatMap(({ key, tally }) => {
-    const [kind, ballotName] = key.split(' ');
-    const { steps, majority, isInProgress } = tally;
-    const votes = getSlotFacts(snapshot.facts, slot).ballots.find(
-      ({ ballot }) => formatBallot(ballot) === ballotName,
-    );
-    const counted = readCountedPromises(snapshot, slot, ballotName);
-    const expected = kind === 'accept' ? (votes?.acceptors.length ?? 0) : counted;
-    const proposer = snapshot.world.nodes[Number(ballotName.split('.S')[1]) - 1];
-    const faults = {
-      [`has ${steps.length} dots instead of ${expected}`]:
-        expected !== undefined && steps.length !== expected,
-      'fills the dot of a server that has not voted':
-        kind === 'accept' && tally.dots.some(({ place }) => !votes.acceptors.includes(place + 1)),
-      'goes on after its majority': isInProgress && steps.length >= majority,
-      'goes on although its proposer is down': isInProgress && proposer.status === 'crashed',
-      'goes on although nobody counts': isInProgress && kind === 'prepare' && counted === undefined,
-    };
-    return Object.keys(faults).flatMap((fault) => (faults[fault] ? `${key} ${fault}` : []));
-  });
-}
-
-function findOverlaps(layout) {
-  const { tokens, labels } = placeTokens(layout, null);
-  const texts = [
-    ...labels.map(({ request, box }) => ({ name: getText(request.rows), box })),
-    ...tokens.flatMap((token) =>
-      token.chip ? { name: `token ${token.chip.text}`, box: getTokenBox(token, token.rest) } : [],
-    ),
-    ...layout.phases.flatMap(({ phase, heading, tally }) => [
-      { name: `heading ${phase.key}`, box: heading },
-      { name: `tally ${phase.key}`, box: tally },
-    ]),
-    ...layout.bands
-      .flatMap(({ title, result }) => [title, result ?? []].flat())
-      .map(({ rows, box }) => ({ name: `band ${getText(rows)}`, box })),
-    ...(layout.columns?.columns ?? [])
-      .flatMap((column) => [...column.texts, ...column.marks])
-      .map(({ box }) => ({ name: 'a column', box })),
-  ];
-  return texts.flatMap((one, i) =>
-    texts
-      .slice(0, i)
-      .filter((other) => boxesOverlap(one.box, other.box, -0.02))
-      .map((other) => `${one.name} overlaps ${other.name}`),
-  );
-}
-
-function findFaults(click) {
-  const faults = [];
-  let tallyCount = 0;
-  visitStops(click, (run) => {
-    const state = run.state();
-    const messages = buildPicture(run.source(), 'messages');
-    const ballots = buildPicture(run.source(), 'ballots');
-    // A phase that goes on in a later column is counted in full only there.
-    const columnTallies = new Map(
-      (ballots.columns?.columns ?? [])
-        .filter(({ key }) => /^(prepare|accept) /.test(key))
-        .map(({ key, tally }) => [key.split(' ', 2).join(' '), tally]),
-    );
-    const lastTallies = [...columnTallies].flatMap(([key, tally]) => (tally ? { key, tally } : []));
-    const isOnlySlot =
-      getHighestSlot(state.snapshot) === messages.openSlot &&
-      state.snapshot.facts.instances.size === 1;
-    const checked = [...messages.phases, ...(isOnlySlot ? lastTallies : [])];
-    tallyCount += checked.length;
-    const layouts = [messages, ballots].flatMap((model) =>
-      PICTURES.map((picture) => layOut(model, state, picture)),
-    );
-    const found = [
-      ...findFalseTallies(state, messages.openSlot, checked),
-      ...layouts.flatMap(findOverlaps),
-    ];
-    const place = `${JSON.stringify(click.event)} after ${click.steps}, at ${state.eventIndex}`;
-    faults.push(...found.map((fault) => `${place}: ${fault}`));
-  });
-  return { faults, tallyCount };
-}
-
 describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
   test('has true tallies and no overlapping text at any stop', () => {
-    const { faults, tallyCount } = findFaults(cluster);
-    expect(faults).toEqual([]);
+    const run = openRun(cluster);
+    run.call();
+    let tallyCount = 0;
+    visitStops(run, () => {
+      tallyCount += checkPhases(run, 'without a fault');
+    });
     expect(tallyCount).toBeGreaterThan(2);
-  });
-
-  test('has them after any one click too', { tags: ['slow'] }, () => {
-    const clicks = listClicks(cluster.protocol, cluster.peers);
-    // A server that takes no part at a moment behaves like the last one, so two of them are crashed.
-    const distinct = clicks.filter(({ event }) => event.type === 'drop' || event.node <= 2);
-    expect(sampleCases(distinct).flatMap((click) => findFaults(click).faults)).toEqual([]);
   });
 
   test('has a heading for each phase when it is finished, in place of that broadcast’s label', {

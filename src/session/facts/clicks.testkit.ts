@@ -111,6 +111,22 @@ export function openRun(options) {
   };
 }
 
+/** Calls `visit` now and after each press of Next phase, with the number of presses so far. */
+export function visitStops(run, visit) {
+  let presses = 0;
+  do visit(presses);
+  while (presses++ < 100 && run.goByPhase(1).length > 0);
+}
+
+/** A Put that is paused just after one of the clicks of `listClicks`. */
+export function openClickedRun({ protocol, peers, steps, event }) {
+  const run = openRun({ protocol, peers });
+  run.call();
+  run.step(steps);
+  run.act(event);
+  return run;
+}
+
 /** During a Put, each server is crashed at each event. A message is dropped once, just after it is sent. */
 export function listClicks(protocol, peers) {
   const run = openRun({ protocol, peers });

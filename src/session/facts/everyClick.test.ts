@@ -1,27 +1,40 @@
+import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
+import { checkPhases } from '../../diagram-models/timeline/roundPhases.testkit';
+import { checkRoundLabels } from '../../diagram-models/timeline/singleRound.testkit';
 import { keyedHash, randomIntBetween } from '../../lib/random';
-import { sampleCases, scaleCount } from '../../lib/scale.testkit';
+import { sampleCases, scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { findNextChange } from '../history/visibleChanges';
 import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
 import { describeMilestone } from '../sentences/describeMilestone';
-import { listBandNames, listClicks, openRun } from './clicks.testkit';
+import { listBandNames, listClicks, openClickedRun, openRun, visitStops } from './clicks.testkit';
 
-/** The fast tier checks every so-manyth click. */
-const SAMPLE = 71;
+/** The pictures are laid out after at most so many presses of Next phase. */
+const MAX_DRAWN_PRESSES = 14;
 
-function checkClick({ protocol, peers, steps, event }) {
-  function click() {
-    const run = openRun({ protocol, peers });
-    run.call();
-    run.step(steps);
-    run.act(event);
-    return run;
-  }
-  const run = click();
+/** Returns the caption at the last stop. */
+function checkStops(click, about) {
+  const { type, node } = click.event;
+  // A server that takes no part at a moment is drawn like the last one, so two servers are enough.
+  const isDistinct = type === 'drop' || node <= 2;
+  const run = openClickedRun(click);
+  visitStops(run, (presses) => {
+    const topic = run.state().captionTopic;
+    if (typeof topic === 'object')
+      expect(describeMilestone(topic, 'papers').split(' ').length, about).toBeLessThanOrEqual(16);
+    if (isDistinct && presses <= MAX_DRAWN_PRESSES) checkPhases(run, about);
+  });
+  return run.caption();
+}
+
+/** Returns the number of losses that are labelled in Messages after a drop. */
+function checkClick(click) {
+  const { steps, event } = click;
+  const run = openClickedRun(click);
   const clickedAt = run.state().eventIndex;
   expect(run.rest()).toBe(true);
   const caption = run.caption();
@@ -35,12 +48,10 @@ function checkClick({ protocol, peers, steps, event }) {
   expect(findFalseSentences(caption, observed), about).toEqual([]);
   expect(caption.split(' ').length, about).toBeLessThanOrEqual(28);
 
-  const byPhase = click();
-  for (const { topic } of byPhase.goByPhase())
-    if (typeof topic === 'object')
-      expect(describeMilestone(topic, 'papers').split(' ').length, about).toBeLessThanOrEqual(16);
-  expect(byPhase.caption(), `by phase, ${about}`).toBe(caption);
-  const stepped = click();
+  const lossCount = event.type === 'drop' ? checkRoundLabels(run, about) : 0;
+
+  expect(checkStops(click, about), `by phase, ${about}`).toBe(caption);
+  const stepped = openClickedRun(click);
   while (findNextChange({ ...stepped.session.record, ...stepped.state() }, true))
     stepped.session.playback.stepToChange();
   expect(stepped.caption(), `by step, ${about}`).toBe(caption);
@@ -98,20 +109,28 @@ function checkClick({ protocol, peers, steps, event }) {
   if (hasAdopted && model.hasOnlyColumns)
     expect(inView.map(({ name }) => name).join('|'), about).toContain('adopts a=x');
   else if (hasAdopted) expect(texts.join('|'), about).toMatch(/(promise [^|]*|own vote )a=x/);
+  return lossCount;
 }
 
 describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protocol, peers])))(
   'during a Put in %s with %i servers, the caption and the timeline explain',
   (protocol, peers) => {
-    test('a sample of the drops and crashes', { tags: peers === 3 ? [] : ['slow'] }, () => {
-      const clicks = listClicks(protocol, peers).filter((_, i) => i % SAMPLE === peers);
-      expect(clicks).not.toEqual([]);
-      clicks.forEach(checkClick);
+    const list = (type) => listClicks(protocol, peers).filter(({ event }) => event.type === type);
+
+    if (peers === 3)
+      test('a dropped request', () => {
+        checkClick(list('drop')[0]);
+      });
+
+    test('every drop', { tags: ['slow'] }, () => {
+      expect(sum(sampleCases(list('drop')), checkClick)).toBeGreaterThan(scaleMinimum(peers));
     });
 
-    test('every drop and crash', { tags: ['slow'] }, () =>
-      sampleCases(listClicks(protocol, peers)).forEach(checkClick),
-    );
+    test('every crash', { tags: ['slow'] }, () => {
+      const crashes = sampleCases(list('crash'));
+      expect(crashes).not.toEqual([]);
+      crashes.forEach(checkClick);
+    });
   },
 );
 
