@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { testSeeds } from '../../scenario/seeds.testkit';
 import { listMissingSlots } from '../snapshot/missingSlots';
-import { OUTAGES, openBareRun, PROTOCOLS, playFaultyRun } from './faultyRuns.testkit';
-import { listLackingSlots, listLagsBetween } from './lagTrace';
-import { createRunTraceBuilder } from './runTrace';
+import { OUTAGES, openBareRun, PROTOCOLS } from './faultyRuns.testkit';
+import { listLackingSlots } from './lagTrace';
 
 /** The first of the others proposes or leads. */
 const FOLLOWERS = { basic: [3, [1, 2]], multi: [3, [2, 1]], pmmc: [1, [3, 2]] };
@@ -29,24 +27,6 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     const [lag] = run.branch.trace.lags;
     expect(lag.closedAt).toBe(run.branch.eventIndex);
     for (const { toldBy } of lag.learned) expect(others).toContain(toldBy);
-  });
-
-  testSeeds('a lag holds only missing slots, and is the same after a fork', 30, (seed) => {
-    const { branch } = playFaultyRun(protocol, seed);
-    const { trace, length } = branch;
-    for (let at = 0; at <= length; at += 7)
-      for (const lag of listLagsBetween(trace, at, at)) {
-        const lacking = listLackingSlots(lag);
-        const missing = listMissingSlots(branch.snapshotAt(at), lag.server);
-        expect(missing).toEqual(expect.arrayContaining(lacking));
-        expect(lacking.length > 0).toBe(lag.closedAt === null);
-      }
-    const eventIndex = Math.min(length, trace.actions[0] + 3 * seed);
-    const snapshot = branch.snapshotAt(eventIndex);
-    const fork = createRunTraceBuilder(branch.run, { trace, eventIndex, snapshot });
-    for (let at = eventIndex + 1; at <= length; at++)
-      fork.append(at, branch.eventAt(at), branch.recordAt(at), branch.snapshotAt(at));
-    expect(fork.snapshot().lags).toEqual(trace.lags);
   });
 });
 

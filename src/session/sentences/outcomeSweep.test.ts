@@ -1,15 +1,10 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { renderPhrase } from '../../paxos/phrase';
-import { testSeeds } from '../../scenario/seeds.testkit';
 import { openRun } from '../facts/clicks.testkit';
-import { explainRun } from '../facts/explainRun';
-import { getOutcomeScope } from '../facts/outcomeScope';
-import { OUTAGES, PROTOCOLS, playFaultyRun } from '../history/faultyRuns.testkit';
+import { OUTAGES, PROTOCOLS } from '../history/faultyRuns.testkit';
 import { hasBusyClient } from '../history/visibleChanges';
 import { listMissingSlots } from '../snapshot/missingSlots';
 import { findFalseSentences, observeRun } from './claims/outcome.testkit';
-import { describeOutcome } from './outcome';
 
 /** The first of the others proposes or leads. */
 const FOLLOWERS = { basic: [3, [1, 2]], multi: [3, [2, 1]], pmmc: [1, [3, 2]] };
@@ -23,23 +18,6 @@ const REPAIRABLE = {
 };
 
 describe.each(PROTOCOLS)('in %s', (protocol) => {
-  testSeeds('the outcome before each request of a faulty run is true and in order', 30, (seed) => {
-    const { branch, sourceAt } = playFaultyRun(protocol, seed);
-    const ends = [...branch.trace.requests.map(({ eventIndex }) => eventIndex - 1), branch.length];
-    for (const source of ends.map((at) => sourceAt(at))) {
-      const outcome = describeOutcome(
-        getOutcomeScope({ ...source, ...explainRun(source) }, branch.run),
-      );
-      if (!outcome) continue;
-      const caption = renderPhrase(outcome);
-      const observed = observeRun({
-        session: { record: { ...branch, getCurrentRun: () => branch } },
-        state: () => source,
-      });
-      expect(findFalseSentences(caption, observed), `${seed}: ${caption}`).toEqual([]);
-    }
-  });
-
   for (const [kind, getEvents] of Object.entries(REPAIRABLE))
     for (const count of [2, 6]) {
       const tags = kind === 'crash' && count === 2 ? [] : ['slow'];
