@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { naiveSearch } from '../../check/explorer/naive.testkit';
 import { withPurityChecked } from '../../check/explorer/purity.testkit';
 import { runSystemSearch } from '../../check/explorer/searches.testkit';
+import { sampleCases } from '../../lib/scale.testkit';
 import { type ClusterSystem, createClusterSystem } from './clusterSystem';
 import { createExploreRequest, SMALL_PMMC, START_SCRIPTS } from './requests.testkit';
 
@@ -60,22 +61,28 @@ const CASES = {
 };
 
 describe.each(Object.entries(CASES))('%s', (_name, { request, limits, states }) => {
-  const system = unwatched(createClusterSystem(request));
+  const createSystem = () => unwatched(createClusterSystem(request));
 
-  test('breadth first, depth first and the naive reference give the same counts', {
-    tags: ['slow'],
-  }, () => {
-    const breadth = runSystemSearch(system, { limits });
-    const depth = runSystemSearch(system, { limits, order: 'depth' });
-    const naive = naiveSearch(system, limits);
+  test('breadth first and depth first give the same counts', { tags: ['slow'] }, () => {
+    const system = createSystem();
+    const { generated, ...breadth } = runSystemSearch(system, { limits });
     expect(breadth.states).toBe(states);
-    expect([depth.states, naive.states]).toEqual([states, states]);
-    expect([depth.generated, naive.generated]).toEqual([breadth.generated, breadth.generated]);
-    expect(naive.depth).toBe(breadth.depth);
+    expect(runSystemSearch(system, { limits, order: 'depth' })).toMatchObject({
+      states,
+      generated,
+    });
+  });
+
+  test('the naive reference gives them too', { tags: ['slow', 'soak'] }, () => {
+    const system = createSystem();
+    const { generated, depth } = runSystemSearch(system, { limits });
+    expect(naiveSearch(system, limits)).toMatchObject({ states, generated, depth });
   });
 });
 
-test('a small PMMC is exhausted from its very beginning, and is safe', { tags: ['slow'] }, () => {
+test('a small PMMC is exhausted from its very beginning, and is safe', {
+  tags: ['slow', 'soak'],
+}, () => {
   const request = createExploreRequest(START_SCRIPTS.pmmc, SMALL_PMMC, { bounds: { rounds: 0 } });
   const searched = runSystemSearch(createClusterSystem(request), {
     limits: { timeouts: 0, calls: 0 },
@@ -86,18 +93,20 @@ test('a small PMMC is exhausted from its very beginning, and is safe', { tags: [
 describe('with ghost facts, and every property checked', {
   tags: ['slow'],
 }, () => {
-  test.each([
-    [
-      'basic, one proposer',
-      createExploreRequest(START_SCRIPTS.basic.slice(0, 1)),
-      { timeouts: 0, calls: 0 },
-    ],
-    [
-      'multi',
-      createExploreRequest(START_SCRIPTS.multi, { protocol: 'multi' }),
-      { timeouts: 0, calls: 0 },
-    ],
-  ])('%s: the same count, and all of it safe', (_name, request, limits) => {
+  test.each(
+    sampleCases([
+      [
+        'basic, one proposer',
+        createExploreRequest(START_SCRIPTS.basic.slice(0, 1)),
+        { timeouts: 0, calls: 0 },
+      ],
+      [
+        'multi',
+        createExploreRequest(START_SCRIPTS.multi, { protocol: 'multi' }),
+        { timeouts: 0, calls: 0 },
+      ],
+    ]),
+  )('%s: the same count, and all of it safe', (_name, request, limits) => {
     const system = createClusterSystem(request);
     const breadth = runSystemSearch(withPurityChecked(system), { limits });
     const naive = naiveSearch(system, limits);
