@@ -1,6 +1,8 @@
 // @vitest-environment happy-dom
+import { pairs, range } from 'd3-array';
 import type { ReactElement } from 'react';
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../lib/scale.testkit';
 import { getAllPageText, renderWithSession, stepTimes } from '../page/renderPage.testkit';
 import { ClusterPanel } from '../panels/cluster/ClusterPanel';
 import { ClusterTable } from '../panels/cluster/ClusterTable';
@@ -81,8 +83,8 @@ describe.each(OTHERS)('%s', (_, panel) => {
       const cluster = { protocol, delivery: 'auto' };
       const { session, page, act } = await renderWithSession(panel, cluster, RUNS[protocol]);
       const missed: string[] = [];
-      for (let i = 0; i < 30; i++) {
-        await act(() => stepTimes(session, 1));
+      for (const [from, to] of pairs([0, ...sampleCases(range(1, 31))])) {
+        await act(() => stepTimes(session, to - from));
         await act(() => session.updatePreferences({ words: 'dslabs' }));
         missed.push(
           ...found(

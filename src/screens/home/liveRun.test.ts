@@ -1,9 +1,11 @@
+import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory } from '../../cluster/messages';
 import { buildLogModel } from '../../diagram-models/log/buildLogModel';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { keyedHash } from '../../lib/random';
+import { sampleCases } from '../../lib/scale.testkit';
 import { createReader, getReadingMs } from '../../session/playback/readingTime';
 import { getLogCell } from '../../session/snapshot/logCells';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
@@ -251,7 +253,7 @@ test.each([true, false])(
         getMessageCategory(message) !== 'ack' && sentEventIndex >= requests.at(-1).eventIndex,
     );
     expect(drawn).toHaveLength(12);
-    for (const { id, endEventIndex } of drawn) {
+    for (const { id, endEventIndex } of sampleCases(drawn)) {
       const { run, sentences, answered, play, playFirstRound } = start();
       playFirstRound();
       run.setRunning(isRunning);
@@ -276,18 +278,18 @@ test.each([true, false])(
     const first = start();
     first.playFirstRound();
     const { trace, eventIndex } = first.state();
-    for (let at = trace.requests.at(-1).eventIndex; at <= eventIndex; at++)
-      for (const node of [1, 2, 3]) {
-        const { run, sentences, answered, play, playFirstRound } = start();
-        playFirstRound();
-        run.setRunning(isRunning);
-        run.perform({ type: 'crash', node }, '', at);
-        play(70);
-        expect(sentences.map(({ text }) => text).join()).toMatch(
-          /C1 retried|had to adopt|filled the hole|still a majority|vote still counts|stays chosen|on its way|can still reach/,
-        );
-        expect(answered() > 1, `S${node} after event ${at}`).toBe(isRunning);
-      }
+    const moments = range(trace.requests.at(-1).eventIndex, eventIndex + 1);
+    for (const [at, node] of sampleCases(cross(moments, [1, 2, 3]))) {
+      const { run, sentences, answered, play, playFirstRound } = start();
+      playFirstRound();
+      run.setRunning(isRunning);
+      run.perform({ type: 'crash', node }, '', at);
+      play(70);
+      expect(sentences.map(({ text }) => text).join()).toMatch(
+        /C1 retried|had to adopt|filled the hole|still a majority|vote still counts|stays chosen|on its way|can still reach/,
+      );
+      expect(answered() > 1, `S${node} after event ${at}`).toBe(isRunning);
+    }
   },
 );
 

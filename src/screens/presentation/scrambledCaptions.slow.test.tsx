@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
+
 import { greatest, groups } from 'd3-array';
 import { act as actAsync } from 'react';
 import { expect, test, vi } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { renderWithSession } from '../../page/renderPage.testkit';
 import { COURSE_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import type { Scenario, Step } from '../../scenario/format';
@@ -67,8 +69,11 @@ const SAMPLE = groups(COURSE_IDS, (id) => {
   return `${getSlides(scenario)[0].show} ${Boolean(scenario.cluster.broken?.length)}`;
 }).map(([, ids]) => greatest(ids, (id) => getQuestions(loadBundled(id)).length));
 
-test.each(SAMPLE)('scrambling the texts of %s changes no diagram or badge', async (id) => {
-  const scenario = loadBundled(id);
-  const original = await present(scenario);
-  expect(await present({ ...scenario, script: scenario.script.map(scramble) })).toEqual(original);
-});
+test.each(sampleCases(SAMPLE))(
+  'scrambling the texts of %s changes no diagram or badge',
+  async (id) => {
+    const scenario = loadBundled(id);
+    const original = await present(scenario);
+    expect(await present({ ...scenario, script: scenario.script.map(scramble) })).toEqual(original);
+  },
+);

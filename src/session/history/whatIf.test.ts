@@ -1,8 +1,9 @@
+import { cross, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { describeMessage } from '../../cluster/presenters';
 import { keyedHash, randomIntBetween } from '../../lib/random';
-import { scaleCount } from '../../lib/scale.testkit';
+import { sampleCases, scaleCount } from '../../lib/scale.testkit';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { digestSnapshot } from '../../scenario/sharing/digests';
@@ -64,14 +65,10 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
     );
     return true;
   }
-  const checkSeeds = (count) => {
-    const compared = Array.from({ length: count }, (_, seed) => checkOrder(seed)).filter(Boolean);
-    expect(compared.length).toBeGreaterThan(count / 3);
-  };
-  test('two drops give the same run in either order', { tags: ['slow'] }, () => checkSeeds(5));
-  test('two drops give the same run in either order, for many pairs', { tags: ['slow'] }, () =>
-    checkSeeds(scaleCount(80)),
-  );
+  test('two drops give the same run in either order', { tags: ['slow'] }, () => {
+    const count = scaleCount(80);
+    expect(range(count).filter(checkOrder).length).toBeGreaterThan(count / 3);
+  });
 
   /** The click must give the run that the same fault gives live, and one Undo must take it back. */
   function checkClick(run, click, fault) {
@@ -92,15 +89,14 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
       ({ fate, sentEventIndex }) => fate === 'received' && sentEventIndex >= requests[0].eventIndex,
     );
     expect(arrived.length).toBeGreaterThan(5);
-    for (const message of arrived)
+    for (const message of sampleCases(arrived))
       checkClick(run, () => run.clickArrow(message), { type: 'drop', wire: message.id });
   });
 
   test('a click on any lane crashes that server', { tags: ['slow'] }, () => {
     const run = finishPut({ protocol });
-    for (const { endEventIndex } of run.getArrived())
-      for (const node of [1, 2, 3])
-        checkClick(run, () => run.clickLane(node, endEventIndex), { type: 'crash', node });
+    for (const [{ endEventIndex }, node] of sampleCases(cross(run.getArrived(), [1, 2, 3])))
+      checkClick(run, () => run.clickLane(node, endEventIndex), { type: 'crash', node });
   });
 
   test('a shared link replays several clicks', { tags: ['slow'] }, async () => {
