@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { sampleCases } from '../../lib/scale.testkit';
 import { getManualEventTime } from '../../sim/manualEventTime';
 import { startExploration } from '../explore/exploration';
@@ -195,15 +195,17 @@ function playRandomly(exercise, seed: number) {
 describe.each(
   sampleCases(getBundledExercises().filter(([, { challenge }]) => challenge?.solution)),
 )('random play of %s', (_, scenario) => {
-  const getPlays = () => {
-    const exercise = createExercise(createRun(scenario));
+  let exercise = null;
+  let won = [];
+  let others = [];
+  beforeAll(() => {
+    exercise = createExercise(createRun(scenario));
     const plays = Array.from({ length: 150 }, (_, seed) => playRandomly(exercise, seed + 1));
-    const isWon = (play) => exercise.run.isGoalReached(play.at(-1));
-    return { exercise, won: plays.filter(isWon), others: plays.filter((play) => !isWon(play)) };
-  };
+    won = plays.filter((play) => exercise.run.isGoalReached(play.at(-1)));
+    others = plays.filter((play) => !won.includes(play));
+  });
 
   test('never wins after a dead end', () => {
-    const { exercise, won } = getPlays();
     expect(won.length).toBeGreaterThan(0);
     for (const play of won.toSorted((a, b) => b.length - a.length).slice(0, 10))
       for (let length = 1; length <= play.length; length++)
@@ -212,7 +214,6 @@ describe.each(
 
   if (scenario.challenge.allow.join() === 'deliver,drop')
     test('is lost exactly where Explore stops finding the goal', () => {
-      const { exercise, others } = getPlays();
       const explore = (start) => {
         const search = startExploration(createExploreRequest({ ...exercise, start }), () => 0);
         search.run({ ms: Number.POSITIVE_INFINITY });
