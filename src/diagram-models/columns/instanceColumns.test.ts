@@ -180,7 +180,7 @@ test('a hole stays on Messages, with its cause in two bands before the no-op’s
   expect(layout.model.stubs.map(({ to }) => to)).toEqual([1, 1, 1]);
   expect(captions).toContainEqual(expect.stringContaining('Instance 0 is a hole'));
   expect(captions).toContainEqual(expect.stringContaining('fills a hole'));
-  expect(captions.at(-1)).toBe('A no-op filled the hole in instance 0, so a=x could be applied.');
+  expect(captions.at(-1)).toMatch(/no-op .*hole in instance 0.* a=x/);
 });
 
 test('no proposal is in progress once several servers have filled the same holes', {

@@ -53,9 +53,19 @@ describe('a what-if ends with its outcome', () => {
   });
 
   test.each([
-    ['introduction', 1, [3], 'The votes of S1 and S2 were still a majority, so apple was chosen.'],
-    ['introduction', 1, [2], 'The votes of S1 and S3 were still a majority, so apple was chosen.'],
-    ['introduction', 1, [1], 'S2 and S3 can still reach a majority.'],
+    [
+      'introduction',
+      1,
+      [3],
+      expect.stringMatching(/votes of S1 and S2 .*majority.* apple was chosen\.$/),
+    ],
+    [
+      'introduction',
+      1,
+      [2],
+      expect.stringMatching(/votes of S1 and S3 .*majority.* apple was chosen\.$/),
+    ],
+    ['introduction', 1, [1], expect.stringMatching(/^S2 and S3 can .*majority\.$/)],
     ['introduction', 4, [1], 'apple is chosen, but no server knows it.'],
     ['introduction', 1, [2, 3], 'No majority: only 1 of 3 servers is up.'],
     ['introduction', 1, [1, 2, 3], 'No majority: all servers are down.'],
@@ -63,7 +73,7 @@ describe('a what-if ends with its outcome', () => {
     ['who-may-forget', 1, [1], 'C1 only calls S1, which is down.'],
     ['multi/stable-leader', 1, [1], 'S3 was elected leader, and got a=1 chosen.'],
     ['multi/hole-takeover', 1, [1], 'S2 was elected leader, and got A chosen.'],
-    ['pmmc/decided-twice', 1, [1], 'k+=y lost slot 1 to k+=x, and was decided in slot 2 instead.'],
+    ['pmmc/decided-twice', 1, [1], expect.stringMatching(/^k\+=y lost slot 1 to k\+=x.* slot 2/)],
     ['pmmc/duel-pings', 1, [3], 'S2 was elected leader, and got a chosen.'],
     ['pmmc/roles', 1, [1], 'Every replica is down.'],
     ['pmmc/same-slot', 1, [1], 'Every server that can lead is down.'],
@@ -71,7 +81,7 @@ describe('a what-if ends with its outcome', () => {
   ])('%s, slide %i, crash %j', async (id, slide, servers, outcome) => {
     const page = await lesson(id, slide);
     page.click(...servers);
-    expect(page.finish()).toBe(outcome);
+    expect(page.finish()).toEqual(outcome);
     expect(page.session.lessonPlayer.describeActions()).toEqual(
       servers.map((one) => `S${one} crashes`),
     );
@@ -82,9 +92,7 @@ describe('a what-if ends with its outcome', () => {
     const page = await lesson('introduction', 3);
     const { snapshot } = page.state();
     SLIDE_CLICKS.atMessage(snapshot, snapshot.world.wires[0].id).perform(page.session);
-    expect(page.finish()).toBe(
-      'The votes of S1 and S3 were still a majority, so apple was chosen.',
-    );
+    expect(page.finish()).toMatch(/votes of S1 and S3 .*majority.* apple was chosen\.$/);
     expect(page.state().snapshot.world.nodes.map(({ status }) => status)).toEqual([
       'up',
       'up',
@@ -130,7 +138,7 @@ describe('the calls of the lesson', () => {
   test('wait for a crashed server to come back', async () => {
     const page = await lesson('lost-decision');
     page.click(1);
-    expect(page.finish()).toBe('S2 and S3 can still reach a majority.');
+    expect(page.finish()).toMatch(/^S2 and S3 can .*majority\.$/);
     page.click(1);
     expect(page.finish()).toMatch(/apple (is|was) chosen/);
   });

@@ -43,9 +43,7 @@ describe('the subject', () => {
       run.call(0, 'put', value);
       run.rest();
     }
-    expect(run.caption()).toBe(
-      'A majority still got a=2 chosen, but instances 0 and 1 cannot be forgotten without S3.',
-    );
+    expect(run.caption()).toMatch(/a=2 chosen.* instances 0 and 1 .*forgotten .*S3/);
     run.act({ type: 'restart', node: 3 });
     run.rest();
     expect(run.caption()).toBe('S3 has caught up on instances 0 and 1: it learned them from S1.');
@@ -83,9 +81,7 @@ describe('the subject', () => {
       [1],
       [2],
     ]);
-    expect(run.caption()).toBe(
-      'a=x lost instance 0 to a=y, and was decided in instance 1 instead.',
-    );
+    expect(run.caption()).toMatch(/^a=x lost instance 0 to a=y.* instance 1/);
   });
 
   test('includes the proposer’s own vote, if that forced the value', () => {
@@ -200,15 +196,12 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
 
 describe('a new run', () => {
   test.each([
-    [{ type: 'crash', node: 2 }, 'S3 took over as leader.'],
-    [
-      { type: 'partition', groups: [[2], [1, 3]] },
-      'S3 took over as leader. S2 still believes that it leads.',
-    ],
+    [{ type: 'crash', node: 2 }, /^S3 [^.]*leader\.$/],
+    [{ type: 'partition', groups: [[2], [1, 3]] }, /^S3 [^.]*leader\. S2 .*leads\.$/],
   ])('plays the election after %j', (event, caption) => {
     const run = openRun({ protocol: 'multi' });
     run.session.actions.perform(event, '');
-    expect(run.playOut().at(-1).text).toBe(caption);
+    expect(run.playOut().at(-1).text).toMatch(caption);
   });
 
   test('that has been stepped stays paused after a crash', () => {

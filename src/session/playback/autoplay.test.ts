@@ -144,7 +144,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
       put();
       if (goesToEnd) session.playback.finish();
       playOut();
-      expect(caption()).toBe('Nothing can be chosen: only S1 is up. C1 is still waiting.');
+      expect(caption()).toMatch(/only S1 is up.* C1 .*waiting/);
       const { eventIndex } = state();
       expect(session.playback.nextPhase()).toBe(false);
       return eventIndex;

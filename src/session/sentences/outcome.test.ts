@@ -29,6 +29,45 @@ function waitForMessages(run, kind) {
   return list();
 }
 
+test('a crash in the minority is said to leave a majority, before a request and after it', () => {
+  const run = openRun({});
+  run.act({ type: 'crash', node: 3 });
+  run.rest();
+  expect(close(run)).toBe('S1 and S2 can still reach a majority.');
+  run.call();
+  expect(close(run)).toBe(
+    'A majority still got a=x chosen, but instance 0 cannot be forgotten without S3.',
+  );
+});
+
+test('a dropped accept is answered with the votes that were left', () => {
+  const run = openRun({});
+  run.call();
+  run.act({ type: 'drop', wire: waitForMessages(run, 'accept').at(-1).id });
+  expect(close(run)).toBe('The votes of S1 and S2 were still a majority, so a=x was chosen.');
+});
+
+test('a race is won by the higher ballot', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  start(run, 3, 'Y');
+  expect(close(run)).toBe('Y was chosen, because its ballot 1.S3 is higher than X’s 1.S1.');
+});
+
+test('a filled hole names the request that waited for it', () => {
+  const run = openRun({});
+  run.call();
+  waitForMessages(run, 'promise');
+  run.act({ type: 'crash', node: 1 });
+  expect(close(run)).toBe('A no-op filled the hole in instance 0, so a=x could be applied.');
+});
+
+test('a takeover names the old leader that has not heard of it', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.act({ type: 'partition', groups: [[2], [1, 3]] });
+  expect(close(run)).toBe('S3 took over as leader. S2 still believes that it leads.');
+});
+
 test('a Get that was cut off says what it returned, and where it went', { tags: ['slow'] }, () => {
   const run = openRun({ clerks: 2 });
   run.call();

@@ -217,7 +217,7 @@ describe('the outcome', () => {
       ],
     });
     run.rest();
-    expect(run.caption()).toMatch('S3, S4 and S5 can still reach a majority');
+    expect(run.caption()).toMatch(/S3, S4 and S5 can .*majority/);
     run.call(1);
     run.rest();
     expect(run.caption()).toMatch('C2 retried, and S3');

@@ -59,9 +59,7 @@ test('a race ends by saying who won and why', () => {
   const { start, playUntilIdle } = openSandbox();
   start(1, 0, 'pear');
   start(3, 0, 'plum');
-  expect(playUntilIdle().at(-1)).toBe(
-    'plum was chosen, because its ballot 1.S3 is higher than pear’s 1.S1.',
-  );
+  expect(playUntilIdle().at(-1)).toMatch(/^plum was chosen.* 1\.S3 .*higher.* pear.* 1\.S1/);
 });
 
 test('after a hole is filled, the caption and the cluster are about the same instance', () => {
@@ -84,8 +82,8 @@ describe.each(['multi', 'pmmc'] as const)('%s', (protocol) => {
     expect(state().narration.headline).toBe(
       `S${node} crashes; what it promised and accepted stays on its disk.`,
     );
-    expect(playUntilIdle().at(-1)).toBe(
-      `S${getActiveLeaders(state().snapshot).at(-1)} took over as leader.`,
+    expect(playUntilIdle().at(-1)).toMatch(
+      new RegExp(`^S${getActiveLeaders(state().snapshot).at(-1)} [^.]*leader\\.$`),
     );
   });
 
