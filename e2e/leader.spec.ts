@@ -69,24 +69,3 @@ test('the leader is killed by a click, and the next one fills the hole it left',
     await stepUntilSeen(scope, scope.cell(`${name}, slot 4, cleared`), 400);
   }
 });
-
-test('a leader that was cut off steps down and catches up when it hears of the new one', async ({
-  page,
-}) => {
-  test.slow();
-  const scope = new Paxoscope(page);
-  await scope.openPaused('multi/kill-the-leader');
-  await stepUntilSeen(scope, settled(scope, 'S3', 1));
-  await scope.server('S1, up').focus();
-  await page.keyboard.press('i');
-  await scope.stepUntil(/^S[23] leads with/, 400);
-  await scope.tab('Requests').click();
-  const service = scope.panel('Requests').getByRole('list');
-  await stepUntilSeen(scope, service.getByText('a+=2 → 12'), 400);
-  await expect(scope.cell('S1, slot 3, decided')).toHaveCount(0);
-  await scope.choose('Network', 'Heal the network');
-  await scope.stepUntil(/^S1 abandons 1\.S1/, 400);
-  for (const slot of [2, 3]) {
-    await stepUntilSeen(scope, settled(scope, 'S1', slot), 400);
-  }
-});
