@@ -34,6 +34,21 @@ async function playOut(scope: Paxoscope): Promise<void> {
   await expect(waiting).toHaveCount(0);
 }
 
+/** Checks the page after a reload, and again after opening its shared link. */
+async function checkReloadAndLink(scope: Paxoscope, check: () => Promise<void>): Promise<void> {
+  const { page } = scope;
+  await scope.sessionKept();
+  await page.reload();
+  await check();
+  await scope.button('Share').click();
+  const field = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(field).toHaveValue(/run=/);
+  const link = await field.inputValue();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await check();
+}
+
 test('a race is played by hand, and the code and the table say why', { tag: '@ci' }, async ({
   page,
 }) => {
@@ -116,16 +131,7 @@ test('a reload and a link restore the panel and the drawer, and Escape closes th
     await expect(scope.position).toHaveValue('10');
     await expect(scope.panel('Timeline')).toContainText('majority');
   }
-  await scope.sessionKept();
-  await page.reload();
-  await expectRestored();
-  await scope.button('Share').click();
-  const field = page.getByRole('dialog').getByRole('textbox').first();
-  await expect(field).toHaveValue(/run=/);
-  const link = await field.inputValue();
-  await page.goto('about:blank');
-  await page.goto(link);
-  await expectRestored();
+  await checkReloadAndLink(scope, expectRestored);
   await page.keyboard.press('Escape');
   await expect(scope.button('Details')).toHaveAttribute('aria-expanded', 'false');
 });
@@ -257,16 +263,7 @@ test('a reload and a link keep a visit, the pinned role and playing by hand', as
     await expect(scope.panel('Cluster')).toContainText('by hand');
     await expect(scope.button('Back to the latest')).toBeVisible();
   }
-  await scope.sessionKept();
-  await page.reload();
-  await expectResumed();
-  await scope.button('Share').click();
-  const field = page.getByRole('dialog').getByRole('textbox').first();
-  await expect(field).toHaveValue(/run=/);
-  const link = await field.inputValue();
-  await page.goto('about:blank');
-  await page.goto(link);
-  await expectResumed();
+  await checkReloadAndLink(scope, expectResumed);
   await scope.button('Back to the latest').click();
   await expect(scope.position).toHaveValue(latest);
 });
