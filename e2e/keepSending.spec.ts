@@ -39,29 +39,6 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   const scope = await openSandbox(page);
   const readMins = async () => (await readField(scope, 'Min ')).map(Number);
   const countStores = async () => new Set(await readField(scope, 'key/value store')).size;
-  await scope.stopClock();
-  await getSwitch(page).click();
-  await scope.playUntil(scope.cell(/^S1, instance 1, decided/));
-  await scope.lane('S3').press('Enter');
-  await scope.playUntil(scope.cell(/^S1, instance 6, decided/));
-  const heldMin = Math.max(...(await readMins()));
-  expect(heldMin).toBeLessThan(4);
-  await expect(scope.narration).toHaveText(/S3 is down.*S3 is holding up garbage collection/);
-  expect(await countStores()).toBeGreaterThan(1);
-
-  await restartAndCatchUp(scope);
-  const hasRecovered = async () =>
-    Math.min(...(await readMins())) > 6 && (await countStores()) === 1;
-  for (let frame = 0; frame < 100 && !(await hasRecovered()); frame++)
-    await page.clock.fastForward(100);
-  expect(await hasRecovered()).toBe(true);
-  await expect(scope.pictureChoice('Messages')).toBeChecked();
-});
-
-test('the log’s edge stays in place through a crash, and returns after the catch-up', async ({
-  page,
-}) => {
-  const scope = await openSandbox(page);
   const getEdge = async () => (await scope.panel('Log').boundingBox()).x;
   await scope.stopClock();
   await getSwitch(page).click();
@@ -69,13 +46,24 @@ test('the log’s edge stays in place through a crash, and returns after the cat
   const edge = await getEdge();
   await scope.lane('S3').press('Enter');
   await scope.playUntil(scope.narration.getByText('S3 is down'));
-  expect(await getEdge()).toBe(edge);
+  expect(await getEdge(), 'the log’s edge after the crash').toBe(edge);
   await scope.playUntil(scope.cell(/^S1, instance 8, decided/));
+  const heldMin = Math.max(...(await readMins()));
+  expect(heldMin).toBeLessThan(6);
+  await expect(scope.narration).toHaveText(/S3 is down.*S3 is holding up garbage collection/);
+  expect(await countStores()).toBeGreaterThan(1);
+
   await restartAndCatchUp(scope);
   await scope.playUntil(scope.narration.getByText('All servers are up'));
   await scope.playUntil(scope.panel('Timeline').filter({ hasNotText: 'restarted' }));
   await expect(page.locator('.timeline-band')).toHaveCount(1);
-  expect(await getEdge()).toBe(edge);
+  expect(await getEdge(), 'the log’s edge after the catch-up').toBe(edge);
+  const hasRecovered = async () =>
+    Math.min(...(await readMins())) > 8 && (await countStores()) === 1;
+  for (let frame = 0; frame < 100 && !(await hasRecovered()); frame++)
+    await page.clock.fastForward(100);
+  expect(await hasRecovered()).toBe(true);
+  await expect(scope.pictureChoice('Messages')).toBeChecked();
 });
 
 test('its captions are announced, and the focus stays in the timeline', async ({ page }) => {

@@ -43,21 +43,6 @@ test('the arrow keys work after the log’s form has closed', async ({ page }) =
   await expect(scope.cell(/^S2, instance 0/)).toBeFocused();
 });
 
-test('the note on Min appears once a server holds it up', async ({ page }) => {
-  const scope = new Paxoscope(page);
-  const footer = page.locator('.log-footer');
-  await page.goto('./#view=sandbox');
-  await scope.button('Put').click();
-  await scope.toEnd();
-  await expect(footer).toHaveText('');
-  await expect(page.locator('[data-holds-up]')).toHaveCount(0);
-  await scope.lane('S3').click();
-  await scope.button('Put').click();
-  await scope.toEnd();
-  await expect(footer).toContainText('waits for S3');
-  await expect(page.locator('[data-holds-up] .log-bar')).toHaveCount(1);
-});
-
 test('in PMMC, a crashed replica’s cell offers no proposal', async ({ page }) => {
   const scope = new Paxoscope(page);
   const label = page.locator('.log-cell > .click-label');

@@ -64,6 +64,7 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   for (const server of [1, 2, 3])
     await expectRow(server, { ...afterSix, forgotten: SIX_REQUESTS.slice(0, 5) });
   await expect(footer).toBeEmpty();
+  await expect(page.locator('[data-holds-up]')).toHaveCount(0);
   await expect(user.cell('S2, Min 5')).toHaveAttribute('aria-description', /^S2’s Min is 4 \+ 1/);
 
   await user.lane('S3').click();
@@ -71,6 +72,8 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   await expectRow(1, { applied: ['b=7', 'c=8'], done: 6, min: 5, store: ['1x', '7', '8'] });
   await expectRow(3, afterSix);
   await expect(page.locator('[data-holds-up]')).toContainText('but last heard as 4');
+  await expect(page.locator('[data-holds-up] .log-bar')).toHaveCount(1);
+  await expect(footer).toContainText('waits for S3');
 
   await user.cell(/^S1, instance 7/).click();
   await page.getByRole('dialog').getByRole('textbox', { name: 'Instance' }).fill('8');
