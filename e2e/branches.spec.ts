@@ -55,12 +55,12 @@ class Branches {
   }
 }
 
-test('dropping in the past makes a branch, and both are listed, named and shown', async ({
+test('dropping in the past makes a branch, and both are listed, compared, named and shown', async ({
   page,
 }) => {
   const branches = new Branches(page);
   await branches.forkByDropping();
-  const { scope, list } = branches;
+  const { scope, list, comparison } = branches;
   await expect(scope.cell('S1, instance 0, accepted')).toBeVisible();
 
   await branches.open();
@@ -70,32 +70,7 @@ test('dropping in the past makes a branch, and both are listed, named and shown'
   await expect(list.getByRole('button', { name: 'Delete what if 1' })).toBeDisabled();
   expect(await branches.violations()).toEqual([]);
 
-  await list.getByRole('button', { name: 'Rename what if 1' }).click();
-  await list.getByRole('textbox').fill('S1 is not told');
-  await page.keyboard.press('Enter');
-  await expect(branches.opener).toHaveAccessibleName('Branches 2, shown: S1 is not told');
-  await expect(list.getByRole('button', { name: 'Rename S1 is not told' })).toBeFocused();
-
-  // The first Escape cancels renaming; the second closes the list.
-  await page.keyboard.press('Enter');
-  await list.getByRole('textbox').fill('something else');
-  await page.keyboard.press('Escape');
-  await expect(list.getByText('S1 is not told', { exact: true })).toBeVisible();
-
-  await list.getByRole('button', { name: 'Show main' }).click();
-  await expect(scope.cell('S1, instance 0, decided')).toBeVisible();
-  await expect(branches.opener).toHaveAccessibleName('Branches 2, shown: main');
-
-  await list.getByRole('button', { name: 'Delete S1 is not told' }).click();
-  await expect(branches.opener).toHaveCount(0);
-});
-
-test('comparing branches marks the slot that differs', async ({ page }) => {
-  const branches = new Branches(page);
-  await branches.forkByDropping();
-  await branches.open();
-  await branches.list.getByRole('button', { name: 'Compare main with the shown branch' }).click();
-  const { comparison } = branches;
+  await list.getByRole('button', { name: 'Compare main with the shown branch' }).click();
   await expect(comparison).toContainText('1 of 1 instance differs');
   await expect(comparison).toContainText(/In what if 1: Dropped decided/);
   const rowOf = (side: string, server: string) =>
@@ -114,6 +89,26 @@ test('comparing branches marks the slot that differs', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(comparison).toHaveCount(0);
   await expect(branches.opener).toBeFocused();
+
+  await branches.open();
+  await list.getByRole('button', { name: 'Rename what if 1' }).click();
+  await list.getByRole('textbox').fill('S1 is not told');
+  await page.keyboard.press('Enter');
+  await expect(branches.opener).toHaveAccessibleName('Branches 2, shown: S1 is not told');
+  await expect(list.getByRole('button', { name: 'Rename S1 is not told' })).toBeFocused();
+
+  // The first Escape cancels renaming; the second closes the list.
+  await page.keyboard.press('Enter');
+  await list.getByRole('textbox').fill('something else');
+  await page.keyboard.press('Escape');
+  await expect(list.getByText('S1 is not told', { exact: true })).toBeVisible();
+
+  await list.getByRole('button', { name: 'Show main' }).click();
+  await expect(scope.cell('S1, instance 0, decided')).toBeVisible();
+  await expect(branches.opener).toHaveAccessibleName('Branches 2, shown: main');
+
+  await list.getByRole('button', { name: 'Delete S1 is not told' }).click();
+  await expect(branches.opener).toHaveCount(0);
 });
 
 test('what if: an earlier message is dropped instead, and an event finds its server crashed', async ({

@@ -15,14 +15,18 @@ test('the page opens on a running cluster, and an instance is decided without in
   await expect(scope.narration).not.toBeEmpty();
 });
 
-test('a prepare dropped with one click leaves a stub, and the proposer tries again until it is decided', async ({
+test('one click drops a prepare, one key undoes that, and a proposer without replies tries again', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('mit-paxos/t-p01-basic');
   await scope.stepUntil(/S1 .*1\.S1/);
-  await scope.message('prepare 1.S1, S1 to S2, instance 0').click();
-  await expect(scope.message('prepare 1.S1, S1 to S2, instance 0')).toHaveCount(0);
+  const message = scope.message('prepare 1.S1, S1 to S2, instance 0');
+  await message.click();
+  await expect(message).toHaveCount(0);
+  await page.keyboard.press('u');
+  await expect(message).toHaveCount(1);
+  await message.click();
   await expect(scope.onTimeline('prepare 1.S1, S1 to S2, instance 0, dropped')).toBeVisible();
   await scope.onTimeline('prepare 1.S1, S1 to S3, instance 0').click();
   await expect(scope.onTimeline('prepare 1.S1, S1 to S3, instance 0, dropped')).toBeVisible();
@@ -48,17 +52,6 @@ test('a broadcast has one label, and a click on any of its moving dots drops tha
   await expect(cluster.locator(`[data-label="${id}"]`).getByRole('img')).toHaveAccessibleName(
     /dropped$/,
   );
-});
-
-test('one key undoes an action, and the message is in flight again', async ({ page }) => {
-  const scope = new Paxoscope(page);
-  await scope.openPaused();
-  await scope.step();
-  const message = scope.message('prepare 1.S1, S1 to S3, instance 0');
-  await message.click();
-  await expect(message).toHaveCount(0);
-  await page.keyboard.press('u');
-  await expect(message).toHaveCount(1);
 });
 
 test('nothing is decided with a majority crashed, until one server restarts', async ({ page }) => {
@@ -93,7 +86,9 @@ test('Start(seq, value) can be called on a server', async ({ page }) => {
   await expect(scope.message('prepare 1.S2, S2 to S1, instance 20')).toHaveCount(1);
 });
 
-test('a partition is created from the menu, drawn and healed', async ({ page }) => {
+test('a partition is created from the menu and healed, and a server’s actions cut it off', async ({
+  page,
+}) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.choose('Network', /^Partition/);
@@ -104,6 +99,11 @@ test('a partition is created from the menu, drawn and healed', async ({ page }) 
   await expect(page.getByText('Partition: S1 S2 S3 | S4 S5.')).toBeVisible();
   await scope.choose('Network', 'Heal the network');
   await expect(scope.narration).toContainText('The network is healed');
+
+  await scope.button('Actions for S2').click();
+  await page.getByRole('menuitem', { name: /^Cut off from the others/ }).click();
+  await scope.pictureChoice('Cluster').click();
+  await expect(scope.panel('Cluster').locator('[data-cut="true"]')).toHaveCount(4);
 });
 
 test('an invalid scenario is rejected with its location and reason, and the current run is kept', async ({
@@ -139,13 +139,4 @@ test('dragging a peer away from the ring partitions it from the others', async (
   await page.mouse.up();
   await expect(page.getByText(/^Partition: /)).toBeVisible();
   await expect(scope.server('S5, up')).toBeVisible();
-});
-
-test('a labelled button on each card opens the server’s actions', async ({ page }) => {
-  const scope = new Paxoscope(page);
-  await scope.openPaused();
-  await scope.button('Actions for S2').click();
-  await page.getByRole('menuitem', { name: /^Cut off from the others/ }).click();
-  await scope.pictureChoice('Cluster').click();
-  await expect(scope.panel('Cluster').locator('[data-cut="true"]')).toHaveCount(4);
 });

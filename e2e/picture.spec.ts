@@ -97,10 +97,10 @@ for (const protocol of PROTOCOLS) {
   // The mouse must reach every target. `whatIf.test.ts` checks what each click does in every protocol.
   const clicksEverything = protocol === 'basic';
 
-  for (const isSample of [true, false])
+  for (const isSample of clicksEverything ? [false] : [true, false])
     test(`${isSample ? 'the reply' : 'every arrow'} of a finished Put can be dropped: ${protocol}`, {
       // `mainJob.spec.ts` drops the reply of basic Paxos in the fast tier.
-      tag: isSample && protocol !== 'basic' ? '@ci' : [],
+      tag: isSample ? '@ci' : [],
     }, async ({ page }) => {
       test.slow();
       const scope = await finishPut(page, protocol);
