@@ -39,31 +39,13 @@ class Safety extends Paxoscope {
   }
 }
 
-test('properties show their status and link to the event that last exercised them', async ({
+test('“Safe so far” opens the properties, and the keys go through the history of an append', async ({
   page,
 }) => {
   const scope = new Safety(page);
-  await scope.openPaused();
+  await scope.openPaused('life-of-an-append');
   await scope.safety.getByRole('button', { name: 'Safe so far' }).click();
   await expect(scope.safety.getByRole('status')).toHaveText(/^\d+ properties are monitored$/);
-  await scope.toEnd();
-  await expect(scope.safety.getByRole('status')).toHaveText(/^All \d+ properties hold$/);
-  const rows = scope.safety.getByRole('region', { name: 'Exercised by this run' });
-  const agreement = rows.getByRole('listitem').filter({ hasText: 'SD-agreement' });
-  await expect(agreement).toContainText('holds');
-  const link = agreement.getByRole('button', { name: /^last at event \d+/ });
-  const event = /event (\d+)/.exec((await link.textContent()) ?? '')?.[1] ?? '';
-  await link.click();
-  await expect(scope.position).toHaveValue(event);
-  const sometimes = scope.safety.getByRole('region', { name: /^Coverage of this run/ });
-  await expect(
-    sometimes.getByRole('listitem').filter({ hasText: 'Something was chosen.' }),
-  ).toContainText(/reached at event \d+/);
-});
-
-test('the history of an append shows bars with their linearization points', async ({ page }) => {
-  const scope = new Safety(page);
-  await scope.openPaused('life-of-an-append');
 
   await scope.tab('Requests').click();
   await expect(scope.requests).toContainText('No client has called yet');

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { ProblemAlert } from '../../app/notices/ProblemAlert';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { showDetailsTab } from '../../page/layout';
-import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
+import { getByAccessibleName, renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import { SMALL_QUORUM_CLUSTER, TWO_DECISIONS_SCRIPT } from '../../session/views/safety.testkit';
 import { SafetyTab } from './SafetyTab';
 
@@ -50,6 +50,17 @@ describe('the properties', () => {
     await act(() => stepTimes(session, 1));
     await act(() => button(promises, 'last at event 2').click());
     expect(session.store.getState().eventIndex).toBe(2);
+  });
+
+  test('include agreement and a choice once a round has finished', async () => {
+    const { session, page, act } = await renderWithSession(<OpenTab />, { delivery: 'auto' }, [
+      start,
+      { run: 200 },
+    ]);
+    await act(() => session.playback.goToEnd());
+    const exercised = getByAccessibleName(page, 'Exercised by this run');
+    expect(row(exercised, 'SD-agreement')?.textContent).toMatch(/holds.*last at event \d/);
+    expect(page.textContent).toMatch(/Something was chosen\.reached at event \d/);
   });
 
   test('are followed by the conditions that a run should reach', async () => {
