@@ -84,6 +84,8 @@ export default defineConfig(({ mode }) => ({
     // Modules hold no state that could leak between tests, and reloading them for every file takes
     // longer than most tests.
     isolate: false,
+    // CI starts Vitest three times, and `npm ci` has just emptied this cache of transformed modules.
+    experimental: { fsModuleCache: Boolean(process.env.CI) },
     sequence: { sequencer: EnvironmentSequencer },
     restoreMocks: true,
     unstubGlobals: true,
