@@ -52,7 +52,12 @@ function expectAt({ state }, { about: _about, scenarioDigest, ...recorded }) {
   if (scenarioId === null) expect(digestScenario(scenario)).toBe(scenarioDigest);
 }
 
-test.each(LINKS)('a link: $about', async ({ link, ...kept }) => {
+test('the oldest and the newest link open where they were made', async () => {
+  for (const { link, ...kept } of [LINKS[0], LINKS.at(-1)])
+    expectAt(await openTestPage(link), kept);
+});
+
+test.each(LINKS)('a link: $about', { tags: ['slow'] }, async ({ link, ...kept }) => {
   expectAt(await openTestPage(link), kept);
 });
 
@@ -148,6 +153,10 @@ test('the first tour keeps its slides', async () => {
   expect(slides).toEqual(firstTour.slides);
 });
 
-test.each(LINKS)('a link that is presented: $about', async ({ link, ...kept }) => {
-  expectAt(await openTestPage(`view=stage&${link.replace(/view=\w+&?/, '')}`), kept);
-});
+test.each(LINKS)(
+  'a link that is presented: $about',
+  { tags: ['slow'] },
+  async ({ link, ...kept }) => {
+    expectAt(await openTestPage(`view=stage&${link.replace(/view=\w+&?/, '')}`), kept);
+  },
+);

@@ -14,7 +14,7 @@ const FOLDER = 'fixtures/releases';
 /** Its record has the digest of each scenario's last or 1500th snapshot, and no run hash. */
 const FIRST_RELEASE = '50cb5f1';
 /** Longer replays are in the slow tier. */
-const MAX_FAST_EVENTS = 30;
+const MAX_FAST_EVENTS = 10;
 
 const listReleases = (file: string): string[] =>
   readdirSync(FOLDER).filter((release) => existsSync(`${FOLDER}/${release}/${file}`));
@@ -50,7 +50,9 @@ test('every released digest loads the run that it named', { tags: ['slow'] }, as
   expect(stranded, 'see "Changing a released scenario" in CONTRIBUTING.md').toEqual([]);
 });
 
-test('the archive has only changed runs, each under its released digest', async () => {
+test('the archive has only changed runs, each under its released digest', {
+  tags: ['slow'],
+}, async () => {
   for (const file of readdirSync('public/released')) {
     const { scenario } = loadScenarioFromText(await fetchText(`released/${file}`));
     const digest = shortenDigest(digestScenario(scenario));
