@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { type AnyStateMachine, StateMachine } from 'xstate';
 import { getPresenter } from '../../cluster/presenters';
 import { getPseudocode } from '../../cluster/pseudocode';
@@ -157,31 +157,43 @@ describe.each([
   ['pmmc', { preemption: 'backoff', improvements: ['lease'] }, ['leader', 'scout', 'lease']],
 ] as const)('the roles of %s with a client and %j', (protocol, settings, roles) => {
   const cluster = { protocol, peers: 3, clerks: 1, seed: 7, network: LOSSY, ...settings };
-  const { branch, selected } = play(cluster, REQUESTS);
-  const events = getServerEvents(branch).map(({ eventIndex, server }) => ({
-    eventIndex,
-    views: viewsAt(branch, eventIndex, server, 1),
-  }));
-
-  test.each(roles)('the %s shows the state, transitions and guards of its machine', (role) => {
-    let count = 0;
-    for (const { eventIndex, views } of events) {
-      const view = views.find(({ machine }) => machine.chart.role === role) as RoleView;
-      const real = (selected[eventIndex] ?? []).filter(
-        ({ machineId }) => machineId === view.machine.chart.machineId,
-      );
-      const own = real.filter(({ slot }) => role !== 'commander' || view.note === `slot ${slot}`);
-      const where = `event ${eventIndex}`;
-      expect(formatTaken(view), where).toEqual(own.map(({ text }) => text));
-      if (view.main) expect(view.state, where).toBe(view.taken.at(-1)?.to);
-      if (view.state) expect(view.machine.states, where).toContain(view.state);
-      for (const transition of view.taken) expect(view.machine.used.has(transition)).toBe(true);
-      count += view.taken.length;
-    }
-    expect(count).toBeGreaterThan(0);
+  const tags = protocol === 'basic' || settings.preemption === 'wait' ? [] : ['slow'];
+  let branch: Branch;
+  let selected: Selected[][];
+  let events = [];
+  beforeAll(() => {
+    ({ branch, selected } = play(cluster, REQUESTS));
+    events = getServerEvents(branch).map(({ eventIndex, server }) => ({
+      eventIndex,
+      views: viewsAt(branch, eventIndex, server, 1),
+    }));
   });
 
-  test('every rule that a server applies marks a line of pseudo-code in a tab that is shown', () => {
+  test.each(roles)(
+    'the %s shows the state, transitions and guards of its machine',
+    { tags },
+    (role) => {
+      let count = 0;
+      for (const { eventIndex, views } of events) {
+        const view = views.find(({ machine }) => machine.chart.role === role) as RoleView;
+        const real = (selected[eventIndex] ?? []).filter(
+          ({ machineId }) => machineId === view.machine.chart.machineId,
+        );
+        const own = real.filter(({ slot }) => role !== 'commander' || view.note === `slot ${slot}`);
+        const where = `event ${eventIndex}`;
+        expect(formatTaken(view), where).toEqual(own.map(({ text }) => text));
+        if (view.main) expect(view.state, where).toBe(view.taken.at(-1)?.to);
+        if (view.state) expect(view.machine.states, where).toContain(view.state);
+        for (const transition of view.taken) expect(view.machine.used.has(transition)).toBe(true);
+        count += view.taken.length;
+      }
+      expect(count).toBeGreaterThan(0);
+    },
+  );
+
+  test('every rule that a server applies marks a line of pseudo-code in a tab that is shown', {
+    tags,
+  }, () => {
     const pseudocode = getPseudocode(protocol);
     const { hasRole } = getPresenter(protocol);
     const rules = new Set(
