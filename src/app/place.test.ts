@@ -383,11 +383,10 @@ describe('whatever the user does, a reload shows the same place and no edit is l
     }
   }
 
-  const check = (numRuns) =>
+  test('in random walks', { tags: ['slow'] }, () =>
     fc.assert(fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 16 }), walk), {
-      numRuns,
+      numRuns: scaleCount(25),
       endOnFailure: true,
-    });
-  test('in a few walks', () => check(1));
-  test('in many walks', { tags: ['slow'] }, () => check(scaleCount(25)));
+    }),
+  );
 });

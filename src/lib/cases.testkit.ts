@@ -10,10 +10,9 @@ export function testCases(
   title: string,
   count: number,
   check: (count: number) => void | Promise<void>,
-  slowTags: string[] = ['slow'],
 ): void {
   const few = Math.round(count / 30);
   if (few > 0) test(`${title} (${few} of ${count} cases)`, () => check(few));
   const many = scaleCount(count);
-  test(`${title} (${many} of ${count} cases)`, { tags: slowTags }, () => check(many));
+  test(`${title} (${many} of ${count} cases)`, { tags: ['slow'] }, () => check(many));
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { testCases } from './cases.testkit';
 import {
   changedKeys,
   createCachedSearch,
@@ -44,7 +45,7 @@ function expectSame(map: IntMap<unknown>, model: ReadonlyMap<number, unknown>) {
   }
 }
 
-test('behaves like an immutable Map', () => {
+testCases('behaves like an immutable Map', 300, (numRuns) => {
   fc.assert(
     fc.property(
       fc.array(change, { maxLength: 60, size: 'max' }),
@@ -69,6 +70,7 @@ test('behaves like an immutable Map', () => {
         for (const [version, its] of versions) expectSame(version, its);
       },
     ),
+    { numRuns },
   );
 });
 

@@ -42,8 +42,7 @@ describe.each(files)('%s', (name) => {
   const { cluster, script } = load(name);
   const seeds = SEEDS[name] ?? MAX_SEEDS;
 
-  // The fast tier plays the long runs once already, to compare their hashes with the release.
-  const fast = seeds < MAX_SEEDS ? 0 : 1;
+  const fast = name === 'd02-single-client.json' ? 1 : 0;
 
   testSeeds(
     'passes',

@@ -32,8 +32,7 @@ const SEEDS: Readonly<Record<string, number>> = {
 
 describe.each(Object.entries(SEEDS))('%s under PMMC', (name, seeds) => {
   const { cluster, ...lesson } = load(name);
-  // The long runs are slow even with one seed.
-  const fast = seeds <= 4 ? 0 : 1;
+  const fast = name === 'd02-single-client.json' ? 1 : 0;
   testSeeds(
     'passes',
     seeds,

@@ -54,14 +54,19 @@ test('all twelve exist', () => {
 describe.each(files)('%s', (name) => {
   const scenario = load(name);
 
-  testSeeds('passes, and nobody ever disagrees', SEEDS, (i) => {
-    const seed = scenario.cluster.seed + i;
-    const watch = createWatch(1000);
-    const verdict = runToVerdict(
-      { ...scenario, cluster: { ...scenario.cluster, seed } },
-      watch.see,
-    );
-    expect({ seed, ...verdict }).toMatchObject({ verdict: 'pass' });
-    expect(watch.decisions()).toBeGreaterThan(0);
-  });
+  testSeeds(
+    'passes, and nobody ever disagrees',
+    SEEDS,
+    (i) => {
+      const seed = scenario.cluster.seed + i;
+      const watch = createWatch(1000);
+      const verdict = runToVerdict(
+        { ...scenario, cluster: { ...scenario.cluster, seed } },
+        watch.see,
+      );
+      expect({ seed, ...verdict }).toMatchObject({ verdict: 'pass' });
+      expect(watch.decisions()).toBeGreaterThan(0);
+    },
+    name === files[0] ? 1 : 0,
+  );
 });

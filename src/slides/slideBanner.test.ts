@@ -41,7 +41,9 @@ test('in a log, two values are reported with their slot', () => {
   expect(listBanners(load('bugs/no-window')).at(-1)?.reason).toBe('Two values in slot 2: x and y.');
 });
 
-test('a run of the course that keeps no room for a banner never needs one', () => {
+test('a run of the course that keeps no room for a banner never needs one', {
+  tags: ['slow'],
+}, () => {
   const safe = COURSE_LESSONS.flatMap(({ scenarios }) => scenarios.map(load)).filter(
     (scenario) => !canViolate(scenario),
   );

@@ -61,6 +61,7 @@ const NETWORKS = { reliable: {}, lossy: { loss: 0.3, duplicate: 0.3 } };
 describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
   test.each(Object.entries(NETWORKS))(
     'the arrows in flight are exactly the messages on a %s network',
+    { tags: protocol === 'basic' ? [] : ['slow'] },
     (_, network) => {
       for (const seed of [1, 2]) {
         const cluster = { protocol, peers: 3, clerks: 1, seed, network };

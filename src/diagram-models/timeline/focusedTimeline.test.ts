@@ -246,30 +246,34 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
   const cases = getExperiments(protocol).flatMap(({ title }) =>
     [3, 5].map((peers) => [title, peers]),
   );
-  test.each(cases)('%s with %i servers rests on what its caption names', (title, peers) => {
-    const run = open(protocol, peers);
-    const options = run.experiment(title);
-    const { lesson, getCurrentSlot, snapshot, trace } = run.state();
-    for (const target of lesson.point.filter((one) => 'sent' in one))
-      expect(
-        resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
-      ).toBeGreaterThan(0);
-    expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
-    const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: 'b=2' }[title[0]];
-    expect(lesson.text).toContain(`**${value}**`);
-    const { picture, contestedSlot } = choosePicture(run.state());
-    if (picture !== 'messages') {
-      const isBallots = picture === 'ballots';
-      const drawn = isBallots
-        ? buildBallotsTimeline(run.source(), contestedSlot)
-        : buildInstancesTimeline(run.source());
-      expect(contestedSlot).toBe(isBallots ? getCurrentSlot() : null);
-      expect(JSON.stringify(drawn.columns)).toContain(`"${value}"`);
-      return;
-    }
-    expect(run.labels(options)).toMatch(new RegExp(`(accept|accepted|A) [^|]*${value}`));
-    expect(run.labels(options)).toContain('★');
-  });
+  test.each(cases)(
+    '%s with %i servers rests on what its caption names',
+    { tags: ['slow'] },
+    (title, peers) => {
+      const run = open(protocol, peers);
+      const options = run.experiment(title);
+      const { lesson, getCurrentSlot, snapshot, trace } = run.state();
+      for (const target of lesson.point.filter((one) => 'sent' in one))
+        expect(
+          resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
+        ).toBeGreaterThan(0);
+      expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
+      const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: 'b=2' }[title[0]];
+      expect(lesson.text).toContain(`**${value}**`);
+      const { picture, contestedSlot } = choosePicture(run.state());
+      if (picture !== 'messages') {
+        const isBallots = picture === 'ballots';
+        const drawn = isBallots
+          ? buildBallotsTimeline(run.source(), contestedSlot)
+          : buildInstancesTimeline(run.source());
+        expect(contestedSlot).toBe(isBallots ? getCurrentSlot() : null);
+        expect(JSON.stringify(drawn.columns)).toContain(`"${value}"`);
+        return;
+      }
+      expect(run.labels(options)).toMatch(new RegExp(`(accept|accepted|A) [^|]*${value}`));
+      expect(run.labels(options)).toContain('★');
+    },
+  );
 });
 
 test('the round that fills an experiment’s hole is open, although another follows it', () => {

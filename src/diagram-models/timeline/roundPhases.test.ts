@@ -10,7 +10,9 @@ import { checkPhases, findFalseTallies, PICTURES } from './roundPhases.testkit';
 const CLUSTERS = PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ protocol, peers })));
 
 describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
-  test('has true tallies and no overlapping text at any stop', () => {
+  test('has true tallies and no overlapping text at any stop', {
+    tags: cluster.peers === 3 ? [] : ['slow'],
+  }, () => {
     const run = openRun(cluster);
     run.call();
     let tallyCount = 0;

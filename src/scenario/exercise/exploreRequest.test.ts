@@ -28,7 +28,7 @@ describe.each([
   { violated: 'SD-agreement' },
   { safe: false },
 ])('%j', (goal) => {
-  test('is unreachable in correct Paxos', { tags: 'all' in goal ? [] : ['slow'] }, () => {
+  test('is unreachable in correct Paxos', { tags: ['slow'] }, () => {
     expect(explore(goal, []).verdict).toBe('exhausted');
   });
 

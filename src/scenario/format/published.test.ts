@@ -44,6 +44,7 @@ describe('generated files are up to date (otherwise run npm run schema)', () => 
 
   test.each(entries.filter(({ events = SHORT }) => events < SHORT))(
     '$id has about $events events',
+    { tags: ['slow'] },
     ({ id, events }) => {
       const decoded = decodeScenario(files.get(id) ?? '');
       expect(decoded.ok && estimateEventCount(decoded.scenario)).toBe(events);
@@ -52,13 +53,9 @@ describe('generated files are up to date (otherwise run npm run schema)', () => 
 });
 
 describe('every published scenario', () => {
-  test.each(ids)('%s is valid', (id) => {
+  test.each(ids)('%s is valid and has a summary', (id) => {
     const decoded = decodeScenario(files.get(id) ?? '');
     expect(decoded.ok || `${decoded.pointer}: ${decoded.reason}`).toBe(true);
-  });
-
-  test.each(ids)('%s has a summary', (id) => {
-    const decoded = decodeScenario(files.get(id) ?? '');
     expect(decoded.ok && decoded.scenario.summary).toMatch(/\w{3}/);
   });
 

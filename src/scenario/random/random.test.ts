@@ -10,6 +10,6 @@ import { Effort } from './randomRun.testkit';
 const effort = new Effort(0.025, 0);
 
 describe('the library', () => testLibrary(effort));
-describe('the key/value service on the library', () => testKeyValue(effort));
+describe('the key/value service on the library', { tags: ['slow'] }, () => testKeyValue(effort));
 describe('Multi-Paxos', () => testMultiPaxos(effort));
-describe('PMMC', () => testPmmc(effort));
+describe('PMMC', { tags: ['slow'] }, () => testPmmc(effort));

@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { cross } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getFirstRetainedVote, getNodeKvState } from '../../cluster/serverQueries';
 import { buildLogModel } from '../../diagram-models/log/buildLogModel';
 import { RUNNING_LOG_OPTIONS } from '../../diagram-models/log/runningLog';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
+import { sampleCases } from '../../lib/scale.testkit';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getBugLessonId } from '../../scenario/bugLesson';
@@ -148,7 +150,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     return createExperimentScenario(experiment, { protocol, peers });
   };
 
-  describe.each(experiments.map(({ title }) => title))('%s', (title) => {
+  const titles = experiments.map(({ title }) => title);
+
+  describe.each(titles)('%s', (title) => {
     function expectTrueCaptions(peers: number): void {
       const scenario = create(title, peers);
       expect(scenario.cluster).toMatchObject({ protocol, peers: Math.max(3, peers) });
@@ -157,10 +161,10 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(scenario.script.at(-1)).toMatchObject({ verb: 'say', arg: { expect: {} } });
     }
 
-    test.each([1, 4])('its captions are true with %i servers', expectTrueCaptions);
+    test('its captions are true with the fewest servers', () => expectTrueCaptions(1));
 
     test('its captions are true with more servers', { tags: ['slow'] }, () => {
-      for (const peers of [5, 6, 7, 8, 9]) expectTrueCaptions(peers);
+      for (const peers of sampleCases([5, 4, 6, 7, 8, 9])) expectTrueCaptions(peers);
     });
 
     test('every request of its own is answered, and a store has every key', {
@@ -181,28 +185,6 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(facts.calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
       expect(stores).toContainEqual(keys);
     });
-
-    test.each([1, 2, 3])(
-      'after a crash or restart of S%i it is an ordinary run',
-      { tags: ['slow'] },
-      (node) => {
-        for (const frame of [2, 100]) {
-          const { session, state, frames, playOn } = start(create(title));
-          frames(frame);
-          const getStatus = () => state().snapshot.world.nodes[node - 1].status;
-          const type = getStatus() === 'crashed' ? 'restart' : 'crash';
-          session.actions.perform({ type, node }, '');
-          expect(getStatus()).toBe(type === 'crash' ? 'crashed' : 'up');
-          const notices: string[] = [];
-          const captions = playOn(() => notices.push(state().toast?.text ?? ''));
-          const talk = [...captions, ...notices].filter((text) =>
-            /script|Time advances/.test(text),
-          );
-          expect(talk, `at frame ${frame}`).toEqual([]);
-          expect(state().playing, `at frame ${frame}`).toBe(false);
-        }
-      },
-    );
 
     test('Play and Next phase show the same captions, in one picture', { tags: ['slow'] }, () => {
       expectSameCaptionsInOnePicture(create(title));
@@ -230,6 +212,24 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(state().snapshot.violations).toEqual([]);
     });
   });
+
+  test.each(sampleCases(cross(titles, [1, 2, 3], [2, 100])))(
+    '%s is an ordinary run after a crash or restart of S%i at frame %i',
+    { tags: ['slow'] },
+    (title, node, frame) => {
+      const { session, state, frames, playOn } = start(create(title));
+      frames(frame);
+      const getStatus = () => state().snapshot.world.nodes[node - 1].status;
+      const type = getStatus() === 'crashed' ? 'restart' : 'crash';
+      session.actions.perform({ type, node }, '');
+      expect(getStatus()).toBe(type === 'crash' ? 'crashed' : 'up');
+      const notices: string[] = [];
+      const captions = playOn(() => notices.push(state().toast?.text ?? ''));
+      const talk = [...captions, ...notices].filter((text) => /script|Time advances/.test(text));
+      expect(talk).toEqual([]);
+      expect(state().playing).toBe(false);
+    },
+  );
 
   test.each(['Race two proposers', 'Make a hole'])(
     '%s does not speak of Min',

@@ -59,9 +59,11 @@ const SHIPPED: readonly (readonly [folder: string, file: string])[] = [
 ];
 
 const LONG = ['t-k05-hole.json', 'd10-message-count.json'];
+const FAST = ['life-of-an-append.json', 'd02-single-client.json'];
 
 describe.each(SHIPPED)('%s/%s', (folder, file) => {
-  const tags = LONG.includes(file) ? ['slow'] : [];
+  const tags = FAST.includes(file) ? [] : ['slow'];
+  if (LONG.includes(file)) tags.push('soak');
   const source = getBundledScenarios(folder).load(file);
   let counters: ReturnType<typeof countersOf>;
   beforeAll(() => {

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array';
+import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { checkPhases } from '../../diagram-models/timeline/roundPhases.testkit';
@@ -191,10 +191,8 @@ function improvise(protocol, seed) {
 }
 
 describe.each(PROTOCOL_NAMES)('with several requests, clients and faults in %s', (protocol) => {
-  function check(seeds) {
-    const captions = Array.from({ length: seeds }, (_, seed) => improvise(protocol, seed)).flat();
-    expect(captions.length).toBeGreaterThan(seeds);
-  }
-  test('the captions of a few runs are true', () => check(1));
-  test('the captions of many runs are true', { tags: ['slow'] }, () => check(scaleCount(60)));
+  test('the captions at rest are true', { tags: ['slow'] }, () => {
+    const seeds = range(scaleCount(60));
+    expect(seeds.flatMap((seed) => improvise(protocol, seed)).length).toBeGreaterThan(seeds.length);
+  });
 });

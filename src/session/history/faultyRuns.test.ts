@@ -46,9 +46,14 @@ function checkOutcomes({ branch, sourceAt }, seed) {
 }
 
 describe.each(PROTOCOLS)('in %s', (protocol) => {
-  testSeeds('the lags and outcomes of a faulty run are true', 30, (seed) => {
-    const run = playFaultyRun(protocol, seed);
-    checkLags(run, seed);
-    checkOutcomes(run, seed);
-  });
+  testSeeds(
+    'the lags and outcomes of a faulty run are true',
+    30,
+    (seed) => {
+      const run = playFaultyRun(protocol, seed);
+      checkLags(run, seed);
+      checkOutcomes(run, seed);
+    },
+    0,
+  );
 });

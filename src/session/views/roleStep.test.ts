@@ -1,7 +1,6 @@
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
-import { testCases } from '../../lib/cases.testkit';
 import { getAt } from '../../lib/intMap';
 import { formatBallot } from '../../paxos/ballot';
 import { getProtocol } from '../../protocols/registry';
@@ -237,52 +236,56 @@ const TURNS = fc.array(arbitraryTurn([...repeatVerb(8, 'put'), ...COMMON_USER_VE
   maxLength: 14,
 });
 
-for (const protocol of ['basic', 'multi', 'pmmc'])
-  testCases(
-    `${protocol}: the code's values, the table and the subject agree with the run`,
-    30,
-    (numRuns) => {
-      const checked = new Set();
-      fc.assert(
-        fc.property(TURNS, fc.boolean(), fc.nat(), (turns, hasBug, pick) => {
-          const sandbox = openTestSandbox({ protocol, clerks: 2 });
-          const { session, state, put } = sandbox;
-          const votes = new Set();
-          if (hasBug)
-            session.actions.perform(
-              {
-                type: 'rules',
-                broken: [
-                  pickItem(
-                    getProtocol(protocol).bugs.flatMap(({ rules }) => rules),
-                    pick,
-                  ).id,
-                ],
-              },
-              '',
-            );
-          put(0);
-          put(1, [3, 2, 1]);
-          for (const turn of turns) {
-            for (let i = 0; i < turn.rest; i++) session.playback.step();
-            const action = turn.verb !== 'put' && getUserAction(state().snapshot.world, turn);
-            if (action) session.actions.perform(action, '');
-            else put(turn.pick % 2);
-          }
-          for (let at = 1; at <= state().length; at++) {
-            session.playback.seek(at);
-            const subject = getSubject(state(), session.record);
-            checkValues(sandbox, subject, votes, checked);
-            checkTable(sandbox, subject);
-            checkSubject(sandbox, subject);
-          }
-        }),
-        { numRuns, endOnFailure: true },
-      );
-      expect([...checked]).toEqual(
-        expect.arrayContaining(numRuns > 1 ? ['vote', 'majority', 'adopted vote'] : ['vote']),
-      );
-    },
-    // Each case is long, and a few of them need not reach an adopted vote.
-    ['slow', 'soak'],
+function checkRuns(protocol, numRuns) {
+  const checked = new Set();
+  fc.assert(
+    fc.property(TURNS, fc.boolean(), fc.nat(), (turns, hasBug, pick) => {
+      const sandbox = openTestSandbox({ protocol, clerks: 2 });
+      const { session, state, put } = sandbox;
+      const votes = new Set();
+      if (hasBug)
+        session.actions.perform(
+          {
+            type: 'rules',
+            broken: [
+              pickItem(
+                getProtocol(protocol).bugs.flatMap(({ rules }) => rules),
+                pick,
+              ).id,
+            ],
+          },
+          '',
+        );
+      put(0);
+      put(1, [3, 2, 1]);
+      for (const turn of turns) {
+        for (let i = 0; i < turn.rest; i++) session.playback.step();
+        const action = turn.verb !== 'put' && getUserAction(state().snapshot.world, turn);
+        if (action) session.actions.perform(action, '');
+        else put(turn.pick % 2);
+      }
+      for (let at = 1; at <= state().length; at++) {
+        session.playback.seek(at);
+        const subject = getSubject(state(), session.record);
+        checkValues(sandbox, subject, votes, checked);
+        checkTable(sandbox, subject);
+        checkSubject(sandbox, subject);
+      }
+    }),
+    { numRuns, endOnFailure: true },
   );
+  expect([...checked]).toEqual(
+    expect.arrayContaining(numRuns > 1 ? ['vote', 'majority', 'adopted vote'] : ['vote']),
+  );
+}
+
+describe.each(['basic', 'multi', 'pmmc'])(
+  'in %s, the code’s values, the table and the subject agree',
+  (protocol) => {
+    test('with one run', { tags: protocol === 'basic' ? [] : ['slow'] }, () =>
+      checkRuns(protocol, 1),
+    );
+    // Each run is long, and a few of them need not reach an adopted vote.
+    test('with many runs', { tags: ['slow', 'soak'] }, () => checkRuns(protocol, 30));
+  },
+);

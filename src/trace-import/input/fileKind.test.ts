@@ -21,7 +21,7 @@ test.each([
   expect(detectFileKind(text)).toBe(kind);
 });
 
-test('every bundled scenario is a scenario', () => {
+test('every bundled scenario is a scenario', { tags: ['slow'] }, () => {
   const paths = readdirSync('public/scenarios', { recursive: true }).filter(
     (path) => path.endsWith('.json') && path !== 'index.json',
   );

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { scaleCount } from '../../../lib/scale.testkit';
 import { getBundledScenarios } from '../../bundledScenarios.testkit';
 import type { Scenario } from '../../format';
 import { createRun } from '../../run';
@@ -302,7 +303,7 @@ function partAt(node: unknown, path: Path): unknown {
 
 describe.each([
   { links: 200, tags: [] },
-  { links: 5_000, tags: ['slow'] },
+  { links: 5 * scaleCount(1000), tags: ['slow'] },
 ])('$links corrupted links are rejected or opened without throwing:', ({ links, tags }) => {
   beforeAll(() => void Object.assign(answers, { refused: 0, opened: 0, played: 0 }));
 
