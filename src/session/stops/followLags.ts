@@ -48,11 +48,13 @@ export function followLags(trace: RunTrace): (step: BranchStep) => StepLags {
   }
 
   function pass(step: BranchStep): void {
-    const notables = step.outcome.explanations.flatMap(({ rule }) => getNotableKind(rule) ?? []);
-    const marked = { ...step, notables, changesNetwork: false };
+    // This runs for every simulated event, and spreading the step is many times slower.
+    const { eventIndex, event, outcome, before, after } = step;
+    const notables = outcome.explanations.flatMap(({ rule }) => getNotableKind(rule) ?? []);
+    const marked = { eventIndex, event, outcome, before, after, notables, changesNetwork: false };
     const decisions = notables.includes('decide') ? findDecisions(marked) : [];
     for (const one of [...findProposals(marked), ...decisions])
-      slotEvents.push({ ...one, eventIndex: step.eventIndex });
+      slotEvents.push({ ...one, eventIndex });
     tracer?.append(marked, decisions, { messages: [], slotEvents });
   }
 
