@@ -227,7 +227,10 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       const scope = await openSandbox(page);
       await checkRequest(scope, scope.button('Next phase'), scope.narration);
       await scope.panel('State machines').scrollIntoViewIfNeeded();
-      expect(await readTexts(page, '.machine-strip')).toContain('S1 promised 1.S1, accepted a=x');
+      // Above a full chart, this is a sentence.
+      expect(await readTexts(page, '.machine-strip')).toContainEqual(
+        expect.stringMatching(/^S1 promised 1\.S1, accepted a=x\.?$/),
+      );
     });
 
     test('five servers and two clients fit', async ({ page }) => {

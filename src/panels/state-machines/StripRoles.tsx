@@ -43,6 +43,8 @@ export function StripRoles(props: StripRolesProps): ReactElement {
   function getNote(view: StripRole, isFirst: boolean): string | null {
     // A lesson may ask what the acceptor holds.
     if (isSingle) return isFirst || view.state !== null ? view.note : null;
+    // The line has room for a reason or for a longer note.
+    if (view.reason) return view.note;
     if (isFirst) return describeAbsentees(getRoleDiscs(snapshot, view, subject), snapshot);
     if (view.state === null) return null;
     const variables = view.machine.chart.role === 'acceptor' && getVariables('acceptor');
