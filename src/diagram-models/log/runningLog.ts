@@ -1,5 +1,6 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
+import { min } from 'd3-array';
 import { divideIntoBands, isRecovering } from '../../session/facts/bands/divideIntoBands';
 import { listBetween, sliceBetween } from '../../session/facts/bands/traceRanges';
 import { getRequestedAt } from '../../session/facts/openRound';
@@ -35,7 +36,9 @@ export const RUNNING_LOG_OPTIONS = {
 /** The caption's slots, the newest, the first hole and the lowest Min, in the order of their importance. */
 export function listKeptColumns(model: LogGridModel, named: readonly number[]): readonly number[] {
   const { columnCount, firstHole, forgottenCount = 0 } = model;
-  const columns = [...named, columnCount - 1, firstHole ?? -1, forgottenCount];
+  // A replica of PMMC keeps its decisions behind the line, so the line may be ahead of what is forgotten.
+  const lowestMin = min(model.rows, ({ boundary }) => boundary?.column) ?? forgottenCount;
+  const columns = [...named, columnCount - 1, firstHole ?? -1, lowestMin];
   return columns.filter((column) => column >= 0 && column < columnCount);
 }
 
