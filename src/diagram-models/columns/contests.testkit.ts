@@ -1,6 +1,5 @@
-import { describeMessage } from '../../cluster/presenters';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { openRun } from '../../session/facts/clicks.testkit';
+import { createFaults, createPicker } from '../../session/history/randomFaults.testkit';
 import { getLeaders } from '../../session/snapshot/requestOutlook';
 
 /**
@@ -8,33 +7,24 @@ import { getLeaders } from '../../session/snapshot/requestOutlook';
  * in the middle of a request, with drops, held messages and crashes.
  */
 export function playContest(protocol, seed, onStop = (_run) => {}) {
-  let draws = 0;
-  const pick = (list) =>
-    list[randomIntBetween(keyedHash(protocol, seed, draws++), 0, list.length - 1)];
+  const pick = createPicker(protocol, seed);
   const peers = seed % 2 === 0 ? 3 : 5;
   const run = openRun({ protocol, peers });
   const getWorld = () => run.state().snapshot.world;
-  const getUp = () =>
-    getWorld()
-      .nodes.filter(({ status }) => status === 'up')
-      .map(({ address }) => address);
+  const faults = createFaults(getWorld, run.act, pick);
 
   function advance(count) {
     for (let i = 0; i < count && run.goByPhase(1).length > 0; i++) onStop(run);
   }
   function disturb() {
-    for (const { id, message, from, to } of getWorld().wires) {
-      const isRequest =
-        from !== to && ['prepare', 'accept'].includes(describeMessage(message).category);
-      const type = pick(['drop', 'drop', 'hold', null, null, null]);
-      if (isRequest && type) run.act({ type, wire: id });
-    }
+    const isRequest = ({ category }) => ['prepare', 'accept'].includes(category);
+    faults.disturbMessages(['drop', 'drop', 'hold', null, null, null], isRequest);
   }
 
   if (protocol === 'basic') {
     const proposers = [];
     for (const value of pick(['XY', 'XY', 'XYZ'])) {
-      const node = pick(getUp().filter((one) => !proposers.includes(one)));
+      const node = pick(faults.listUp().filter((one) => !proposers.includes(one)));
       proposers.push(node);
       run.act({ type: 'call', node, request: { type: 'start', seq: 0, value } });
       if (pick([true, false, false])) disturb();
@@ -42,17 +32,17 @@ export function playContest(protocol, seed, onStop = (_run) => {}) {
       disturb();
       if (value !== 'X') continue;
       advance(pick([0, 1]));
-      if (pick([true, false, false])) run.act({ type: 'crash', node });
+      if (pick([true, false, false])) faults.crash(node);
     }
   } else {
     run.call();
     advance(1);
     disturb();
     run.step(pick([0, 2, 4]));
-    run.act({ type: 'crash', node: getLeaders(getWorld())[0] });
+    faults.crash(getLeaders(getWorld())[0]);
   }
   advance(pick([0, 1, 2]));
-  for (const { id } of getWorld().held) run.act({ type: 'release', wire: id });
+  faults.releaseMessages();
   advance(40);
   return run;
 }

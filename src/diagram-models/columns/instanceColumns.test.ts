@@ -1,7 +1,5 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { describeMessage } from '../../cluster/presenters';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { scaleCount } from '../../lib/scale.testkit';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
@@ -14,6 +12,7 @@ import {
   openRun,
 } from '../../session/facts/clicks.testkit';
 import { getValueBadge } from '../../session/facts/valueBadges';
+import { createFaults, createPicker } from '../../session/history/randomFaults.testkit';
 import { getHighestSlot, getLogCell } from '../../session/snapshot/logCells';
 import { getHighestMin } from '../../session/snapshot/logMarkers';
 import { getLeaders } from '../../session/snapshot/requestOutlook';
@@ -29,30 +28,22 @@ import { buildInstanceColumns } from './instanceColumns';
 
 /** Makes requests from two clients, with drops, crashes and partitions that always leave a majority. */
 function improvise(protocol, seed, onStop) {
-  let draws = 0;
-  const pick = (count) => randomIntBetween(keyedHash(protocol, seed, draws++), 0, count - 1);
+  const pick = createPicker(protocol, seed);
   const peers = seed % 2 === 0 ? 3 : 5;
   const requestCount = seed % 10 === 9 ? 30 : 2 + pick(7);
   const run = openRun({ protocol, peers, clerks: 2 });
   const getWorld = () => run.state().snapshot.world;
-  const findDown = () => getWorld().nodes.find(({ status }) => status !== 'up');
+  const faults = createFaults(getWorld, run.act, pick);
   function advance(count) {
     for (let i = 0; i < count && run.goByPhase(1).length > 0; i++) onStop(run);
   }
   function disturb() {
-    const { wires, cuts, nodes } = getWorld();
     const node = pick(2) === 0 ? (getLeaders(getWorld())[0] ?? 1) : 1 + pick(peers);
-    const others = nodes.map(({ address }) => address).filter((one) => one !== node);
     const kind = pick(6);
-    if (kind < 2) {
-      const paxos = wires.filter(({ message }) => describeMessage(message).slots);
-      for (const { id } of paxos) if (pick(3) > 0) run.act({ type: 'drop', wire: id });
-    } else if (findDown()) run.act({ type: 'restart', node: findDown().address });
-    else if (cuts.length > 0) run.act({ type: 'heal' });
-    else
-      run.act(
-        kind === 2 ? { type: 'partition', groups: [[node], others] } : { type: 'crash', node },
-      );
+    if (kind < 2) faults.disturbMessages([null, 'drop', 'drop'], ({ slots }) => slots);
+    else if (faults.isBroken()) faults.repair();
+    else if (kind === 2) faults.cutOff(node);
+    else faults.crash(node);
   }
   for (const request of range(requestCount)) {
     const idle = [0, 1].filter((client) => !getWorld().clerks[client].state.context.operation);

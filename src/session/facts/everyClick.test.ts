@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { checkPhases } from '../../diagram-models/timeline/roundPhases.testkit';
 import { checkRoundLabels } from '../../diagram-models/timeline/singleRound.testkit';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { sampleCases, scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { getText } from '../../ui/diagrams/timeline/model';
+import { createFaults, createPicker } from '../history/randomFaults.testkit';
 import { findNextChange } from '../history/visibleChanges';
 import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
 import { describeMilestone } from '../sentences/describeMilestone';
@@ -136,36 +136,18 @@ describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protoc
 
 /** Sends requests from two clients, with faults and repairs at random moments. Returns the captions at rest. */
 function improvise(protocol, seed) {
-  let draws = 0;
-  const pick = (count) => randomIntBetween(keyedHash(seed, draws++), 0, count - 1);
+  const pick = createPicker(seed);
   const peers = pick(3) === 0 ? 5 : 3;
   const run = openRun({ protocol, peers, clerks: 2 });
   const captions = [];
-  function click() {
-    const { nodes, wires, cuts } = run.state().snapshot.world;
-    const { address: node, status } = nodes[pick(peers)];
-    const others = nodes.map(({ address }) => address).filter((one) => one !== node);
-    const kind = pick(12);
-    const link = { from: others[pick(peers - 1)], to: node };
-    const isCut = cuts.some(({ from, to }) => from === link.from && to === link.to);
-    if (kind < 3 && wires.length > 0) run.act({ type: 'drop', wire: wires[pick(wires.length)].id });
-    else if (status === 'paused') run.act({ type: 'resume', node });
-    else if (kind < 7) run.act({ type: status === 'up' ? 'crash' : 'restart', node });
-    else if (kind === 7)
-      run.act(cuts.length > 0 ? { type: 'heal' } : { type: 'partition', groups: [[node], others] });
-    else if (kind === 8 && status === 'up') run.act({ type: 'pause', node });
-    else if (kind < 11) run.act({ type: isCut ? 'mend' : 'cut', link });
-    // Several actions on one server.
-    else
-      for (const type of status === 'up' ? ['crash', 'restart'] : ['restart', 'crash'])
-        run.act({ type, node });
-  }
+  const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
+  const { drop, toggleServer, toggleLink } = faults;
+  const common = [drop, drop, drop, toggleServer, toggleServer, toggleServer, toggleServer];
+  const rare = [faults.togglePartition, faults.suspend, faults.toggleServerTwice];
+  const click = () => pick([...common, toggleLink, toggleLink, ...rare])();
   if (pick(4) === 0) {
     const delay = 20 + pick(60);
-    run.act({
-      type: 'weather',
-      weather: { ...run.state().snapshot.world.weather, delay: [delay, delay] },
-    });
+    faults.setConditions({ delay: [delay, delay] });
   }
   for (let round = 0; round < 4; round++) {
     const isWaiting = run

@@ -1,6 +1,10 @@
+import { range } from 'd3-array';
 import { describe, expect } from 'vitest';
+import { findBandProblems } from '../../diagram-models/timeline/bands/bandTruth.testkit';
+import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
 import { renderPhrase } from '../../paxos/phrase';
 import { testSeeds } from '../../scenario/seeds.testkit';
+import { layOut, listBandNames } from '../facts/clicks.testkit';
 import { explainRun } from '../facts/explainRun';
 import { getOutcomeScope } from '../facts/outcomeScope';
 import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
@@ -45,14 +49,27 @@ function checkOutcomes({ branch, sourceAt }, seed) {
   }
 }
 
+/** At a dozen moments from the first fault on, the bands are true, complete and in order. */
+function checkBands({ branch: { length, trace }, sourceAt }, seed) {
+  const laptop = { width: 1318, height: 380, em: 14 };
+  const [first] = trace.actions;
+  for (const at of [...range(first, length, Math.ceil((length - first + 1) / 12)), length]) {
+    const source = sourceAt(at);
+    const layout = layOut(buildFocusedTimeline(source, ROUND_OPTIONS), source, laptop);
+    const about = `seed ${seed}, event ${at}: ${listBandNames(layout).join(' | ')}`;
+    expect(findBandProblems(source, layout), about).toEqual([]);
+  }
+}
+
 describe.each(PROTOCOLS)('in %s', (protocol) => {
   testSeeds(
-    'the lags and outcomes of a faulty run are true',
-    30,
+    'the lags, outcomes and bands of a faulty run are true',
+    40,
     (seed) => {
       const run = playFaultyRun(protocol, seed);
       checkLags(run, seed);
       checkOutcomes(run, seed);
+      checkBands(run, seed);
     },
     0,
   );

@@ -1,8 +1,8 @@
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { createRun } from '../../scenario/run';
 import { simulateFirstElection } from '../playback/firstElection';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { createBranch } from './branch';
+import { createPicker } from './randomFaults.testkit';
 
 export const PROTOCOLS = ['basic', 'multi', 'pmmc'] as const;
 
@@ -64,8 +64,7 @@ export function openBareRun(options) {
 
 /** One or two faults at any moment of a request, some more requests, the repairs and a last request. */
 export function playFaultyRun(protocol, seed) {
-  let draws = 0;
-  const pick = (count) => randomIntBetween(keyedHash(protocol, seed, draws++), 0, count - 1);
+  const pick = createPicker(protocol, seed);
   const run = openBareRun({ protocol, peers: pick(4) === 0 ? 5 : 3 });
   const unharmed = [...run.servers];
   const repairs = [];

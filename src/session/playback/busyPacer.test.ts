@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
+import { createFaults, createPicker } from '../history/randomFaults.testkit';
 import { findFalseLastingClauses } from '../sentences/claims/busy.testkit';
 import { findFalseMilestoneSentences } from '../sentences/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
@@ -54,35 +54,23 @@ function watch(sandbox) {
   };
 }
 
-function pickFault({ nodes, wires, weather }, pick) {
-  const servers = nodes.map(({ address }) => address);
-  const node = pick(nodes.filter(({ status }) => status === 'up')).address;
-  const crash = { type: 'crash', node };
-  const drop = wires.length > 0 ? { type: 'drop', wire: pick(wires).id } : crash;
-  const partition = { type: 'partition', groups: [[node], servers.filter((one) => one !== node)] };
-  const loss = { type: 'weather', weather: { ...weather, loss: 0.1 } };
-  return pick([crash, crash, crash, drop, drop, partition, partition, loss]);
-}
-
 describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   testSeeds('every caption is true and can be read, with one or two faults', 14, (seed) => {
-    let draws = 0;
-    const draw = (max) => randomIntBetween(keyedHash(seed, draws++), 0, max);
-    const pick = (list) => list[draw(list.length - 1)];
+    const pick = createPicker(seed);
     const sandbox = openBusySandbox(
       { protocol, peers: pick([3, 3, 5]), clerks: pick([1, 1, 2]) },
       0.01,
     );
     const getWorld = () => sandbox.state().snapshot.world;
     const { play, act, complaints } = watch(sandbox);
+    const { crash, drop, cutOff, setConditions, repair } = createFaults(getWorld, act, pick);
+    const loseSome = () => setConditions({ loss: 0.1 });
     for (let fault = 0; fault <= seed % 2; fault++) {
-      play(draw(1), 1 + draw(80));
-      act(pickFault(getWorld(), pick));
+      play(pick(2), 1 + pick(81));
+      pick([crash, crash, crash, drop, drop, cutOff, cutOff, loseSome])();
     }
-    play(pick([1, 5]), draw(80));
-    if (getWorld().cuts.length > 0) act({ type: 'heal' });
-    for (const { address, status } of getWorld().nodes)
-      if (status !== 'up') act({ type: 'restart', node: address });
+    play(pick([1, 5]), pick(81));
+    repair();
     play(3);
     expect([...complaints]).toEqual([]);
     expect(sandbox.state().playing).toBe(true);

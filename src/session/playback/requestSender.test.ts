@@ -1,11 +1,11 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { sampleCases } from '../../lib/scale.testkit';
 import { addClient } from '../../panels/key-value/addClient';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { testSeeds } from '../../scenario/seeds.testkit';
 import { getSlotHistory } from '../facts/slotHistory';
+import { createFaults, createPicker } from '../history/randomFaults.testkit';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { getReplicaViews } from '../snapshot/keyValue';
 import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
@@ -70,29 +70,21 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   });
 
   testSeeds('the stores agree once random faults are mended', 12, (seed) => {
-    let draws = 0;
-    const draw = (max: number): number => randomIntBetween(keyedHash(seed, draws++), 1, max);
-    const sandbox = openBusySandbox({ protocol, peers: 2 + draw(3), clerks: draw(3) });
+    const pick = createPicker(seed);
+    const sandbox = openBusySandbox({ protocol, peers: pick([3, 4, 5]), clerks: pick([1, 2, 3]) });
     const { state, frames, act } = sandbox;
+    const faults = createFaults(() => state().snapshot.world, act, pick);
     for (let fault = 0; fault < 10; fault++) {
-      frames(draw(20));
+      frames(1 + pick(20));
       expect(getShownPicture(state(), false)).toBe('messages');
-      const { nodes, clerks, wires } = state().snapshot.world;
+      const { nodes, clerks } = state().snapshot.world;
       const saysAllAreUp = sandbox.caption().includes('All servers are up');
       expect(saysAllAreUp && nodes.some(({ status }) => status !== 'up')).toBe(false);
-      const { address: node, status } = nodes[draw(nodes.length) - 1];
-      const others = [...nodes, ...clerks].flatMap(({ address }) =>
-        address === node ? [] : address,
-      );
-      const kind = draw(4);
-      if (kind === 1) act({ type: 'partition', groups: [[node], others] });
-      else if (kind === 2 && wires.length > 0)
-        act({ type: 'drop', wire: wires[draw(wires.length) - 1].id });
-      else act({ type: status === 'up' ? 'crash' : 'restart', node });
+      const clients = clerks.map(({ address }) => address);
+      const isolate = () => faults.cutOff(pick(nodes).address, clients);
+      pick([isolate, faults.drop, faults.toggleServer, faults.toggleServer])();
     }
-    act({ type: 'heal' });
-    for (const { address, status } of state().snapshot.world.nodes)
-      if (status !== 'up') act({ type: 'restart', node: address });
+    faults.repair();
     sandbox.expectRecovery();
   });
 

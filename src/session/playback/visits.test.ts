@@ -1,31 +1,28 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { sampleCases } from '../../lib/scale.testkit';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import { findLogOffer } from '../../panels/log/logOffers';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { openRun } from '../facts/clicks.testkit';
+import { createFaults, createPicker } from '../history/randomFaults.testkit';
 import { getShownPicture } from '../state/lookBack';
 import { getSubject } from '../views/subject';
 
 /** Requests of two clients, some of which overlap, with drops and an outage. */
 function generateRun(protocol, seed) {
-  let draws = 0;
-  const pick = (list) =>
-    list[randomIntBetween(keyedHash(protocol, seed, draws++), 0, list.length - 1)];
+  const pick = createPicker(protocol, seed);
   const run = openRun({ protocol, peers: 3, clerks: 2 });
-  const node = pick([1, 2, 3]);
+  const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
   for (const round of range(7)) {
     run.call(0, 'put', `x${round}`);
     if (pick([true, false, false])) run.call(1, 'put', `y${round}`);
     run.step(pick([1, 3, 6]));
-    const [wire] = run.state().snapshot.world.wires;
-    if (wire && pick([true, false, false])) run.act({ type: 'drop', wire: wire.id });
-    if (round === 2) run.act({ type: 'crash', node, storage: 'kept' });
-    if (round === 5) run.act({ type: 'restart', node });
+    if (pick([true, false, false])) faults.drop();
+    if (round === 2) faults.crash();
+    if (round === 5) faults.repair();
     run.goByPhase();
   }
   return run;

@@ -1,9 +1,9 @@
 import { mean, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { keyedHash, randomIntBetween } from '../../lib/random';
 import { scaleCount } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { openRun } from '../facts/clicks.testkit';
+import { createFaults, createPicker } from '../history/randomFaults.testkit';
 import { findFalseMilestoneSentences } from '../sentences/claims/milestones.testkit';
 import { observeRun } from '../sentences/claims/outcome.testkit';
 import { describeMilestone } from '../sentences/describeMilestone';
@@ -13,15 +13,14 @@ const countWords = (text) => text.split(' ').length;
 
 /** Sends a request from one of two clients, drops a message, or crashes or restarts a server. */
 function actRandomly(run, pick, value) {
-  const { nodes, clerks, wires } = run.state().snapshot.world;
-  const down = nodes.find(({ status }) => status !== 'up');
+  const { clerks, wires } = run.state().snapshot.world;
+  const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
   const client = pick([0, 1]);
   if (pick([true, true, false]) && clerks[client].state.value === 'idle')
     run.call(client, pick(['put', 'put', 'append', 'get']), value);
-  else if (wires.length > 0 && pick([true, false, false]))
-    run.act({ type: 'drop', wire: wires[0].id });
-  else if (down) run.act({ type: 'restart', node: down.address });
-  else run.act({ type: 'crash', node: pick(nodes).address });
+  else if (wires.length > 0 && pick([true, false, false])) faults.drop();
+  else if (faults.isBroken()) faults.repair();
+  else faults.crash();
   run.session.playback.showPhaseCaption();
 }
 
@@ -40,8 +39,7 @@ function checkMilestone(run, place) {
 
 /** Goes through a run by phase, with actions between the phases. Returns the captions of its milestones. */
 function checkRun(protocol, seed) {
-  let draws = 0;
-  const pick = (list) => list[randomIntBetween(keyedHash(seed, draws++), 0, list.length - 1)];
+  const pick = createPicker(seed);
   const run = openRun({ protocol, clerks: 2 });
   const captions = [];
   for (const action of range(14)) {

@@ -1,15 +1,9 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { testSeeds } from '../../../scenario/seeds.testkit';
 import { divideIntoBands } from '../../../session/facts/bands/divideIntoBands';
 import { choosePicture } from '../../../session/facts/choosePicture';
 import { layOut, listBandNames } from '../../../session/facts/clicks.testkit';
-import {
-  OUTAGES,
-  openBareRun,
-  PROTOCOLS,
-  playFaultyRun,
-} from '../../../session/history/faultyRuns.testkit';
+import { OUTAGES, openBareRun, PROTOCOLS } from '../../../session/history/faultyRuns.testkit';
 import { findTarget } from '../../../ui/diagrams/timeline/findTarget';
 import { layoutTimeline } from '../../../ui/diagrams/timeline/layout';
 import { getText } from '../../../ui/diagrams/timeline/model';
@@ -41,25 +35,6 @@ function crashProposerAfter(kind) {
 }
 
 describe.each(PROTOCOLS)('%s', (protocol) => {
-  testSeeds(
-    'the bands of a run with faults are true, complete and in order',
-    40,
-    (seed) => {
-      const run = playFaultyRun(protocol, seed);
-      const { length, trace } = run.branch;
-      const [first] = trace.actions;
-      for (const at of [...range(first, length, Math.ceil((length - first + 1) / 12)), length]) {
-        const source = run.sourceAt(at);
-        const layout = draw(source);
-        expect(
-          findBandProblems(source, layout),
-          `seed ${seed}, event ${at}: ${listBandNames(layout).join(' | ')}`,
-        ).toEqual([]);
-      }
-    },
-    1,
-  );
-
   test('a long outage is one block, and its catch-up has thick arrows', () => {
     const run = openBareRun({ protocol });
     const node = FOLLOWERS[protocol];
