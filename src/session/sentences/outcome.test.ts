@@ -455,3 +455,12 @@ test('a no-op that is decided before the next instance fills no hole', () => {
   expect(run.caption()).toBe('Instances 0 and 1 hold no-op and X, in that order.');
   expect(findFalseSentences(run.caption(), observeRun(run))).toEqual([]);
 });
+
+test('a server whose return completes the majority is not said to catch up', () => {
+  const run = openRun({ protocol: 'multi' });
+  for (const node of [1, 3]) run.act({ type: 'crash', node });
+  run.call();
+  run.goByPhase();
+  run.act({ type: 'restart', node: 1 });
+  expect(close(run)).toBe('Once a majority was back, ballot 1.S2 got a=x chosen.');
+});
