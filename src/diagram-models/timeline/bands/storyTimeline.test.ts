@@ -5,6 +5,7 @@ import { choosePicture } from '../../../session/facts/choosePicture';
 import { layOut, listBandNames } from '../../../session/facts/clicks.testkit';
 import { OUTAGES, openBareRun, PROTOCOLS } from '../../../session/history/faultyRuns.testkit';
 import { findTarget } from '../../../ui/diagrams/timeline/findTarget';
+import { segmentCrossesBox } from '../../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../../ui/diagrams/timeline/layout';
 import { getText } from '../../../ui/diagrams/timeline/model';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../focusedTimeline';
@@ -264,4 +265,16 @@ test('a closed band says where a leader was preempted', () => {
   const { request, box } = labels.find((one) => getText(one.request.rows) === 'preempted');
   expect(request.note.lane).toBe(2);
   expect(box.x).toBeLessThan(left);
+});
+
+test('in a closed election, the label of the promise lies on no arrow', () => {
+  const run = openBareRun({ protocol: 'multi' });
+  run.call();
+  run.wait(100, () => run.branch.snapshot.facts.calls[0].returnedAt === null);
+  run.act({ type: 'crash', node: 2 });
+  run.call();
+  stepUntilSent(run, /p2a/);
+  const { labels, arrows } = draw(run.sourceAt());
+  const { box } = labels.find(({ request }) => request.arrow?.category === 'promise');
+  expect(arrows.filter((arrow) => segmentCrossesBox(arrow, box))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { BAND_GAP } from './packClosedBands';
 /* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
 
 import type { Box } from '../../../../lib/geometry';
@@ -120,7 +121,7 @@ export function placeClosedLabels(
       const anywhere = { ...area, labels, avoidsNeighbours: false };
       const inside = { ...anywhere, blocked, width: x2 };
       return (
-        findPosition(request, xOf, inside, STRONG_ARROW_COST) ??
+        findPosition(endBefore(x2, request), xOf, inside, STRONG_ARROW_COST) ??
         findPosition(request, xOf, anywhere)
       );
     }
@@ -130,6 +131,19 @@ export function placeClosedLabels(
     }
   }
   return labels.slice(area.labels.length);
+}
+
+/** A label beyond an end of its arrow can move along the lane, and so stay in its band. */
+function endBefore(edge: number, request: LabelRequest): LabelRequest {
+  return {
+    ...request,
+    getCandidates: (xOf) =>
+      request
+        .getCandidates(xOf)
+        .map((box) =>
+          box.isAtEnd ? { ...box, x: Math.min(box.x, edge - box.width - BAND_GAP) } : box,
+        ),
+  };
 }
 
 export const getBoxLeftOf = (x: number, { bottom }: LaneLayout): Box => ({
