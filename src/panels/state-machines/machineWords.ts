@@ -17,7 +17,7 @@ export function describeAbsentees(discs: readonly RoleDisc[], { world }: Snapsho
   const bystanders = discs.filter(({ kind }) => kind === 'bystander').map(({ server }) => server);
   const notes = [
     down.length > 0 && `${nameServers(down)} crashed`,
-    bystanders.length > 0 && `${nameServers(bystanders)} only learned`,
+    bystanders.length > 0 && `${nameServers(bystanders)} did not propose`,
   ];
   return notes.filter(Boolean).join(', ');
 }
