@@ -38,9 +38,12 @@ export async function capturePanel(
   };
   // Whatever covers a line with the ground's colour would otherwise show as a patch.
   panelElement.style.setProperty('--ground', 'var(--image-ground)');
+  // The image has no toast, so it keeps the text that has made room for one.
+  panelElement.style.setProperty('--under-toast', 'visible');
   const body =
     panel === 'Timeline' ? captureTimeline(panelElement) : captureLog(panelElement, part);
   panelElement.style.removeProperty('--ground');
+  panelElement.style.removeProperty('--under-toast');
   if (!body) return null;
   const theme = readImageTheme(getComputedStyle(document.documentElement));
   return toSvgImage(
