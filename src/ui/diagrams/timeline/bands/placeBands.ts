@@ -1,4 +1,3 @@
-import { BAND_GAP } from './packClosedBands';
 /* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
 
 import type { Box } from '../../../../lib/geometry';
@@ -10,6 +9,7 @@ import { findPosition, type Obstacles, type PlacedLabel, STRONG_ARROW_COST } fro
 import { getPhaseRows, type PlacedPhase, placePhases } from '../placePhases';
 import type { FittedBand, StoryFit } from './fitStory';
 import { joinRows, type TimelineBand } from './model';
+import { BAND_GAP } from './packClosedBands';
 
 export interface PlacedText {
   readonly rows: readonly Label[];
