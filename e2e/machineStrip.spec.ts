@@ -125,7 +125,7 @@ test('each slide shows what its server did, and the diagrams stay in place', asy
   await expect(strip).toBeHidden();
   const diagrams = await page.locator('.slide-diagrams').boundingBox();
   for (const [server, ...reasons] of [
-    ['S2', 'the highest ballot so far'],
+    ['S2', 'the highest ballot yet'],
     ['S1', 'a majority promised', 'it has no higher promise'],
     ['S1', 'a majority accepted', 'told of the decision'],
     ['S1', 'a majority accepted', 'told of the decision'],

@@ -9,7 +9,7 @@ export const LOG_ACCEPTOR_SUMMARY: RoleSummary = {
     'reject the P2A': 'rejects',
   },
   reasons: {
-    adopt: 'the highest ballot so far',
+    adopt: 'the highest ballot yet',
     accept: 'it promised this ballot',
     'reject the P1A': 'it has a higher promise',
     'reject the P2A': 'not the ballot it promised',

@@ -5,7 +5,7 @@ import { getSubject } from '../../session/views/subject';
 import { describeAction } from './machineWords';
 
 test.each([
-  ['basic', ['S1 sends prepares', 'S2 promises 1.S3', 'S3 rejects 1.S1', 'S2 accepts 1.S3']],
+  ['basic', ['S1 prepares', 'S2 promises 1.S3', 'S3 rejects 1.S1', 'S2 accepts 1.S3']],
   ['multi', ['S2 accepts 1.S2', 'S2 decides']],
   ['pmmc', ['S1 accepts 0.S3']],
 ])('%s: the row says what a server does, with the ballot of the message', (protocol, expected) => {

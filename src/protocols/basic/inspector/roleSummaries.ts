@@ -4,7 +4,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   proposer: {
     usualStateCount: 4,
     verbs: {
-      'begin a round': 'sends prepares',
+      'begin a round': 'prepares',
       'send accepts': 'sends accepts',
       'announce the decision': 'decides',
       'lose the round': 'loses its round',
@@ -36,7 +36,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
       'reject accept': 'rejects',
     },
     reasons: {
-      promise: 'the highest ballot so far',
+      promise: 'the highest ballot yet',
       accept: 'it has no higher promise',
       'reject prepare': 'the ballot is too low',
       'reject accept': 'it has a higher promise',
