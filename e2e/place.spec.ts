@@ -98,8 +98,8 @@ test('an arrow is described by its label, in the cluster and the timeline', asyn
   const arrows = (panel: string) => scope.panel(panel).locator('[aria-label^="p1a "]');
   for (let steps = 0; steps < 20 && (await arrows('Cluster').count()) === 0; steps++)
     await scope.step();
-  for (const panel of ['Cluster', 'Timeline'])
-    await expect(arrows(panel).first()).toHaveAccessibleDescription(/^prepare 1\.S\d/);
+  await expect(arrows('Cluster').first()).toHaveAccessibleDescription(/^Drop prepare 1\.S\d/);
+  await expect(arrows('Timeline').first()).toHaveAccessibleDescription(/^prepare 1\.S\d/);
 });
 
 test('Help starts with the four diagrams, and lists papers and talks', async ({ page }) => {

@@ -67,7 +67,7 @@ test('a damaged link is rejected with a reason, and the page still works', async
   const scope = await interfere(page);
   const link = await linkOf(page, scope);
   await page.goto('about:blank');
-  await page.goto(`${link.slice(0, -12)}AAAAAAAAAAAA`);
+  await page.goto(link.replace(/(run=[^&]*)[^&]{12}/, '$1AAAAAAAAAAAA'));
   await expect(page.getByText('This link cannot be opened')).toBeVisible();
   await expect(scope.panel('Cluster')).toBeVisible();
 });
