@@ -81,7 +81,7 @@ function placeBand(
     const width = Math.max(...rows.map(getLabelWidth));
     return { rows, box: { x: (x1 + x2 - width) / 2, y, width, height: rows.length * LINE_HEIGHT } };
   }
-  const resultY = getPhaseRows(lanes)?.tallyY ?? lanes.bottom - 0.1;
+  const resultY = getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
   const joined = joinRows(band.result);
   const result = fits(joined) ? [joined] : band.result;
   const height = Math.min(
