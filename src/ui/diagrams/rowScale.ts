@@ -34,7 +34,7 @@ const SLIDE_ROOM: TimelineRoom = {
   headingMargin: LANE_MARGIN,
 };
 /** The sandbox's text already grows with the window, and further width goes to the log's slots. */
-export const SANDBOX_ROOM: TimelineRoom = { enlargingWidth: Infinity, headingMargin: 3.7 };
+export const SANDBOX_ROOM: TimelineRoom = { enlargingWidth: Infinity, headingMargin: 3.6 };
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const SPARE_ROW_HEIGHT = 3.8;
