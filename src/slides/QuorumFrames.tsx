@@ -1,4 +1,5 @@
 import type { ReactElement, ReactNode } from 'react';
+import { boxesOverlap } from '../lib/geometry';
 import { formatServers } from '../paxos/ruleText';
 import type { Address } from '../sim/address';
 import { createToPixels } from '../ui/diagrams/timeline/LabelText';
@@ -21,6 +22,13 @@ export function QuorumFrames({ quorums, drawing }: QuorumFramesProps): ReactElem
   const { layout, labels, fontSize, nameWidth } = drawing;
   const px = createToPixels(fontSize);
 
+  /** The middle of a frame's word, which moves to the left of a label that has taken its place. */
+  function placeWord(x: number, y: number): number {
+    const word = { x: x - nameWidth - WORD_WIDTH / 2, y: y - 0.5, width: WORD_WIDTH, height: 1 };
+    const taken = labels.find(({ box }) => boxesOverlap(box, word))?.box;
+    return taken ? nameWidth + taken.x - PADDING - WORD_WIDTH / 2 : x;
+  }
+
   function renderFrame(servers: readonly Address[]): ReactNode {
     const within = layout.arrows.filter(
       ({ arrow }) => servers.includes(arrow.from) && servers.includes(arrow.to),
@@ -37,6 +45,8 @@ export function QuorumFrames({ quorums, drawing }: QuorumFramesProps): ReactElem
     const top = Math.min(...ys) - PADDING;
     const bottom = Math.max(...ys) + PADDING;
     const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);
+    const wordY = hasLastLane ? bottom + WORD_OFFSET : top - WORD_OFFSET;
+    const wordX = placeWord(left + Math.max(right - left, WORD_WIDTH) / 2, wordY);
     const name = `Majority of ${formatServers(servers)}`;
     return (
       <g key={name} data-look={getArrowLook(first.arrow)} {...{ role: 'img', 'aria-label': name }}>
@@ -47,10 +57,7 @@ export function QuorumFrames({ quorums, drawing }: QuorumFramesProps): ReactElem
           height={px(bottom - top)}
           rx={px(0.5)}
         />
-        <text
-          x={px(left + Math.max(right - left, WORD_WIDTH) / 2)}
-          y={px(hasLastLane ? bottom + WORD_OFFSET : top - WORD_OFFSET)}
-        >
+        <text x={px(wordX)} y={px(wordY)}>
           majority
         </text>
       </g>
