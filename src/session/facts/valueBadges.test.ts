@@ -25,18 +25,18 @@ test('a value’s badge is determined by its text, however long', () => {
 test('a reconfiguration looks the same in every run, and unlike a client’s command', () => {
   const lesson = getBundledScenarios('course').load('13-pmmc-window.json');
   const badge = getValueBadge(lesson, 'reconfigure(S3 S4 S6, leaders S1)');
-  expect(badge).toEqual({ text: 'use S3,S4,S6 led by S1', styleIndex: null });
+  expect(badge).toEqual({ text: 'use S3,S4,S6 led by S1', styleIndex: 4 });
   expect(getValueBadge(lesson, 'reconfigure(S4 S5 S6)')).toEqual({
     text: 'use S4–S6',
-    styleIndex: null,
+    styleIndex: 4,
   });
 });
 
 test('a caption names the scenario’s own reconfiguration, and other values may look like one', () => {
   const lesson = getBundledScenarios('course').load('13-reconfiguration.json');
-  expect(findBadgeForWord(lesson, 'use S4–S6')).toEqual({ text: 'use S4–S6', styleIndex: null });
+  expect(findBadgeForWord(lesson, 'use S4–S6')).toEqual({ text: 'use S4–S6', styleIndex: 4 });
   expect(findBadgeForWord(lesson, 'use S1,S2')).toBeNull();
-  expect(getValueBadge(lesson, 'use S1,S2').styleIndex).not.toBeNull();
+  expect(getValueBadge(lesson, 'use S1,S2').styleIndex).not.toBe(4);
 });
 
 const propose = (run, node, seq, value) =>

@@ -13,7 +13,7 @@ export const BADGE_STYLE_COUNT = 6;
 /** A value's appearance, which is the same on messages, on servers, in the log and in captions. */
 export interface ValueBadge {
   readonly text: string;
-  /** 0-based; null for the protocol's own commands, the no-op and a reconfiguration. */
+  /** 0-based; null for the no-op. */
   readonly styleIndex: number | null;
 }
 
@@ -30,6 +30,12 @@ const badgesByScenario = new WeakMap<Scenario, ReadonlyMap<string, ValueBadge>>(
 const isProtocolCommand = (value: Value): boolean =>
   value === NO_OP || decodeReconfiguration(value) !== null;
 
+/** In the no-op's grey, its accepts would look like prepares. Few runs have enough values to reach this style. */
+const RECONFIGURATION_STYLE = 4;
+
+const getCommandStyle = (value: Value): number | null =>
+  value === NO_OP ? null : RECONFIGURATION_STYLE;
+
 /** The scenario's own values by label. They get distinct styles, in order of appearance. */
 function getOwnBadges(scenario: Scenario): ReadonlyMap<string, ValueBadge> {
   const cached = badgesByScenario.get(scenario);
@@ -39,7 +45,9 @@ function getOwnBadges(scenario: Scenario): ReadonlyMap<string, ValueBadge> {
   for (const value of scenario.script.flatMap(getProposedValues)) {
     const text = formatValueLabel(value);
     if (badges.has(text)) continue;
-    const styleIndex = isProtocolCommand(value) ? null : styled++ % BADGE_STYLE_COUNT;
+    const styleIndex = isProtocolCommand(value)
+      ? getCommandStyle(value)
+      : styled++ % BADGE_STYLE_COUNT;
     badges.set(text, { text, styleIndex });
   }
   badgesByScenario.set(scenario, badges);
@@ -110,7 +118,7 @@ function getFirstFreeStyle(scenario: Scenario): number {
 /** A value that has not been requested yet gets the style that the next request will. */
 export function getValueBadge(scenario: Scenario, value: Value): ValueBadge {
   const text = formatValueLabel(value);
-  if (isProtocolCommand(value)) return { text, styleIndex: null };
+  if (isProtocolCommand(value)) return { text, styleIndex: getCommandStyle(value) };
   const own = getOwnBadges(scenario).get(text);
   if (own) return own;
   const assigned = stylesByScenario.get(scenario);
