@@ -38,6 +38,9 @@ export const SANDBOX_ROOM: TimelineRoom = { enlargingWidth: Infinity, headingMar
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const SPARE_ROW_HEIGHT = 3.8;
+/** Above more lanes than this, a band's title shares one row with the headings unless the rows are high. */
+const MAX_ROOMY_LANES = 5;
+const ONE_ROW_MARGIN = 2.6;
 const MAX_ROW_HEIGHT = 7.5;
 const TEXT_SCALES = [1.25, 1.12];
 /** Keeps a note below the last lane off the axis. */
@@ -93,8 +96,11 @@ export function layoutSharedRows(
         box.width / size >= log.width + enlargingWidth && getRowHeight(size) >= GOOD_ROW_HEIGHT,
     ) ?? minFontSize;
 
+  const isCrowded =
+    lanes.length > MAX_ROOMY_LANES && getRowHeight(fontSize, headingMargin) < GOOD_ROW_HEIGHT;
+  const topMargin = isCrowded ? Math.min(headingMargin, ONE_ROW_MARGIN) : headingMargin;
   // High rows can spare the room that keeps a band's title and headings clear of the client's lane.
-  const belowHeadings = Math.max(getRowHeight(fontSize, headingMargin), SPARE_ROW_HEIGHT);
+  const belowHeadings = Math.max(getRowHeight(fontSize, topMargin), SPARE_ROW_HEIGHT);
   const fitting = Math.max(1, Math.min(getRowHeight(fontSize), belowHeadings));
   const rowHeight = Math.min(fitting, MAX_ROW_HEIGHT);
   const bottom = getBottom(fontSize) - ((fitting - rowHeight) * serverCount) / 2;
