@@ -266,8 +266,6 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
   await board.nextUntil(/elected/);
   await board.onArrow('p2a .*S2 to S1', /^Release/);
   await page.keyboard.press('End');
-  await board.expectLabels(/reject.*1\.S3/);
-  await board.pictureChoice('Ballots').check();
   await board.expectColumns('accept 1.S2, late a=x, 1.S3 is higher');
 });
 

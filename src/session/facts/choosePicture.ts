@@ -162,14 +162,18 @@ function scanSlotEvents(position: Position): PictureChoice {
   return { ...(choice === MESSAGES && isSummedUp ? INSTANCES : choice), since };
 }
 
-/** An old leader competes for a slot while it asks for another value there, or if its accept has outlasted it. */
+/** An old leader competes for a slot while it asks for another value there, or if its accept is still in flight at the election. */
 function stillCompetes({ trace }: Position, old: ProposalEvent, proposal: ProposalEvent): boolean {
   if (old.slot !== proposal.slot || proposal.value === NO_OP) return false;
   const standing = proposal.after.servers[old.server - 1];
   if (standing?.status !== 'crashed')
     return standing?.isLeader === true && old.value !== proposal.value;
+  const election = trace.attempts.findLast(
+    ({ slot, startedAt }) => slot === null && startedAt <= proposal.eventIndex,
+  );
+  const takeoverAt = Math.max(old.eventIndex, election?.startedAt ?? 0);
   return listMessagesSentAt(trace, old.eventIndex).some(
-    (one) => getMessageFateAt(one, proposal.eventIndex) === 'underWay',
+    (one) => getMessageFateAt(one, takeoverAt) === 'underWay',
   );
 }
 
