@@ -43,6 +43,9 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
     return null;
   const { round, messages, choice } = request;
   const { ballot, phase1, phase2 } = round;
+  // The request may have waited for a round in which another value needed the second try.
+  const isOwnRound = phase2.requests.some(({ view }) => view.values[0]?.value === choice.value);
+  if (!isOwnRound) return null;
   const proposer = formatAddress(ballot.server);
   const value = nameValue(choice.value);
   if (getCounted(phase2).some(({ view }) => view.routine === 'retry'))
