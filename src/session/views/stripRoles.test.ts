@@ -27,7 +27,7 @@ const MOVES = {
   pmmc: {
     // A server's own acceptor can preempt it within the event in which it starts or wins an election.
     prepare:
-      /scout, waiting to (waiting: its leader needs promises|preempted.*acceptor.*a higher ballot)/,
+      /scout, waiting to (waiting: its leader needs promises|preempted.*acceptor.*a higher promise)/,
     elected:
       /leader, (scouting to active|active to waiting).*scout, waiting to adopted: a majority promised/,
     accept: /commander, waiting to waiting: its leader needs votes/,
