@@ -55,7 +55,7 @@ function describeSubject(servers: readonly Address[], leader: Address | null): s
   return isOwnCatchUp ? `${election} and` : `${election}, and ${formatServers(servers)}`;
 }
 
-/** A server has not missed a slot that was decided after its return, although it may not know that one yet. */
+/** A server has not missed a slot that was proposed after its return, although it may not know that one yet. */
 function countMissed({ server, missing }: Backlog, catchUps: readonly CatchUp[]): number {
   const own = catchUps.find(
     (one) => one.server === server && one.missed.includes(missing[0] ?? -1),

@@ -34,12 +34,31 @@ function holdsUpCollection(run, server) {
   return !reachesMajority(run, server) && isKept;
 }
 
+/** Multi-Paxos sends no decision, so a lost accept is also missed if its slot is decided after the repair. */
+function countLateMisses(run, server, repairedAt) {
+  if (run.snapshot.protocol !== 'multi') return 0;
+  const lostSlots = run.trace.messages
+    .filter(({ to, message }) => to === server && message.kind === 'p2a')
+    .filter(
+      ({ fate, endEventIndex }) => fate !== 'received' && (endEventIndex ?? Infinity) <= repairedAt,
+    )
+    .map(({ message }) => message.slot);
+  return run.trace.slotEvents.filter(
+    ({ kind, isFirst, slot, eventIndex }) =>
+      kind === 'decision' && isFirst && eventIndex > repairedAt && lostSlots.includes(slot),
+  ).length;
+}
+
 /** It lacked that many slots at a repair or, if lost messages have left it behind, a moment ago. */
 const hasMissed = (run, server, count) =>
   run.actions
     .filter(({ event }) => ['restart', 'heal', 'partition'].includes(event.type))
     .concat(isLossy(run) ? run.steps.findLast(({ event }) => event.at < run.world.now) : [])
-    .map(({ index }) => listUnlearned(run.record.snapshotAt(index), server).length)
+    .map(
+      ({ index }) =>
+        listUnlearned(run.record.snapshotAt(index), server).length +
+        countLateMisses(run, server, index),
+    )
     .some((missed) => (count ? missed === Number(count) : missed > 0));
 
 const wasElected = (run, server) =>
