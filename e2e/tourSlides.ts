@@ -26,8 +26,8 @@ const all = (row: RegExp): RegExp[] => [row, row, row];
 const ANY = /./;
 const VOTED_X = /a=x accepted/;
 const VOTED_Y = /a=y accepted/;
-/** A phone leaves out the answer's own ballot. */
-const REPORT = /answer (2.S3 )?accepted 2.S1 a=x/;
+/** A phone has the value in place of the answer's own ballot. */
+const REPORT = /answer (2.S3 accepted 2.S1 a=x|a=x accepted 2.S1)/;
 const NO_VOTE = /promise (1.S3 )?nothing accepted/;
 const STARS = [/★ a=x/, /★ a=y/];
 
@@ -47,7 +47,11 @@ const DRAWN: readonly Drawn[] = [
   { chapter: 2, rows: [VOTED_X, /a=z accepted/, VOTED_Y] },
   { chapter: 2, labels: [/accept 2.S1/], rows: [/a=x accepted 2.S1/] },
   { chapter: 2, labels: [/accept 2.S1 a=x/], rows: [VOTED_X, /a=x accepted 2.S1/, VOTED_Y] },
-  { chapter: 2, labels: [/accept 2.S3 a=y/], rows: [VOTED_X, VOTED_X, /a=y accepted 2.S3/] },
+  {
+    chapter: 2,
+    labels: [/dropped/, /accept 2.S3 a=y/],
+    rows: [VOTED_X, VOTED_X, /a=y accepted 2.S3/],
+  },
   {
     chapter: 2,
     labels: [/accept 2.S1/, /accept 2.S3/, ...STARS],

@@ -1,5 +1,10 @@
 import { omitParts } from '../ui/diagrams/timeline/labelRequests';
-import type { TimelineArrow, TimelineModel, TimelineNote } from '../ui/diagrams/timeline/model';
+import type {
+  Label,
+  TimelineArrow,
+  TimelineModel,
+  TimelineNote,
+} from '../ui/diagrams/timeline/model';
 
 /**
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its
@@ -16,10 +21,21 @@ export function shortenForPhone(model: TimelineModel, comparesChoices: boolean):
     const request = model.arrows.find((one) => one.end.step === sent.step);
     const followsRequest = arrow.status === 'pending' && request?.focus === 'pointed';
     const omitsBallot = category === 'promise' && (reportsVotes || followsRequest);
-    return omitsBallot ? { ...arrow, lines: omitParts(lines, 'tag') } : arrow;
+    return omitsBallot ? { ...arrow, lines: raiseValue(omitParts(lines, 'tag')) } : arrow;
   }
 
   const rank = (note: TimelineNote): TimelineNote =>
     stars.includes(note) ? { ...note, importance: 'evidence' } : note;
-  return { ...model, arrows: model.arrows.map(shorten), notes: model.notes.map(rank) };
+  return {
+    ...model,
+    arrows: model.arrows.map(shorten),
+    notes: model.notes.map(rank),
+    keepsRoomForLastLabel: true,
+  };
+}
+
+/** A reported vote reads like the log's cell, with its value above its ballot, so that it does not reach the next arrow. */
+function raiseValue(lines: readonly Label[]): readonly Label[] {
+  const [name = [], ballot = [], value, ...rest] = lines;
+  return value ? [[...name, ...value], ballot, ...rest] : lines;
 }

@@ -140,7 +140,8 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     fit = packFrom(model.firstStep < start ? Math.min(next, start) : next);
   }
 
-  const { model, requests, xs, labels, end, overhang } = fit;
+  const { model, requests, xs, labels, end } = fit;
+  const overhang = whole.keepsRoomForLastLabel ? getFullOverhang(fit) : fit.overhang;
   const factor = Math.min(
     Math.max(1, options.width - overhang) / end,
     options.maxStretch * options.zoom,
@@ -159,6 +160,15 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     detail,
     reserved: factor >= 1 ? labels : [],
   };
+}
+
+/** A squeezed arrow is steeper, so the label on the right of the last one no longer fits under its slope. */
+function getFullOverhang({ labels, xs, end, overhang }: Packing): number {
+  const trailing = labels.filter(({ request, box }) => {
+    const isRightOfArrow = request.kind === 'arrow' && box.align === 0 && !box.isAtEnd;
+    return isRightOfArrow && xs.get(request.step) === end;
+  });
+  return Math.max(overhang, ...trailing.map(({ box }) => box.width));
 }
 
 /** The most detail with which the focus fits. */

@@ -19,6 +19,8 @@ export interface TimelineModel {
   readonly currentStep: number;
   /** This step and all after it are never cut off either. */
   readonly keptStep?: number | undefined;
+  /** However much the arrows are squeezed, a label on the right of the last one keeps its whole width. */
+  readonly keepsRoomForLastLabel?: boolean;
   /**
    * The steps from this one on are in focus: they give up labels rather than be cut off. Earlier
    * ones are shown as far as there is room. Without it, everything in view has its label.
