@@ -1,5 +1,7 @@
+import { binarySearchFirst } from '../../lib/binarySearch';
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
+import type { Attempt } from '../history/attemptTrace';
 import { getMessageFateAt, type TracedRequest } from '../history/runTrace';
 import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../history/slotTrace';
 import { getStanding } from './busyRunQueries';
@@ -168,10 +170,13 @@ function stillCompetes({ trace }: Position, old: ProposalEvent, proposal: Propos
   const standing = proposal.after.servers[old.server - 1];
   if (standing?.status !== 'crashed')
     return standing?.isLeader === true && old.value !== proposal.value;
-  const election = trace.attempts.findLast(
-    ({ slot, startedAt }) => slot === null && startedAt <= proposal.eventIndex,
-  );
-  const takeoverAt = Math.max(old.eventIndex, election?.startedAt ?? 0);
+  const { attempts } = trace;
+  const countUpTo = ({ eventIndex }: ProposalEvent): number =>
+    binarySearchFirst(attempts.length, (i) => (attempts[i] as Attempt).startedAt > eventIndex);
+  const election = attempts
+    .slice(countUpTo(old), countUpTo(proposal))
+    .findLast(({ slot }) => slot === null);
+  const takeoverAt = election?.startedAt ?? old.eventIndex;
   return listMessagesSentAt(trace, old.eventIndex).some(
     (one) => getMessageFateAt(one, takeoverAt) === 'underWay',
   );
