@@ -79,12 +79,13 @@ export default defineConfig(({ mode }) => ({
       { name: 'slow', description: 'Runs in .ci/run and npm run test:slow, not in npm test.' },
       { name: 'soak', description: 'A slow test that .ci/run leaves out.' },
     ],
+    runner: 'scripts/test/slowFileRunner.mjs',
     environment: 'node',
     setupFiles: ['scripts/test/fixedSeed.ts', 'scripts/test/emptyStorage.ts'],
     // Modules hold no state that could leak between tests, and reloading them for every file takes
     // longer than most tests.
     isolate: false,
-    // CI starts Vitest three times, and `npm ci` has just emptied this cache of transformed modules.
+    // CI starts Vitest twice, and `npm ci` has just emptied this cache of transformed modules.
     experimental: { fsModuleCache: Boolean(process.env.CI) },
     sequence: { sequencer: EnvironmentSequencer },
     restoreMocks: true,

@@ -45,7 +45,7 @@ const results = [];
 for (const tier of tiers) {
   process.env.TEST_SCALE = String(tier.scale);
   const checks = staticChecks(parts.includes('checks') ? tier.checks : []);
-  if (parts.includes('unit')) for (const run of tier.vitest) results.push(await unitTests(run));
+  if (parts.includes('unit')) results.push(await unitTests(tier.vitest));
   for (const { result, report } of await checks) {
     console.log(report);
     results.push(result);

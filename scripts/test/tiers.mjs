@@ -17,7 +17,7 @@ import { FOR_SHORT_TESTS } from './v8Flags.mjs';
  * @typedef {object} Tier
  * @property {number} scale the share of each sweep, and of each file of browser tests
  * @property {StaticCheck[]} checks
- * @property {UnitRun[]} vitest
+ * @property {UnitRun} vitest
  * @property {string[]} playwright
  */
 
@@ -35,48 +35,38 @@ const DEAD_CODE = [
   ['Code that only tests use', [toolScript('knip', 'knip'), '--production']],
 ];
 
+/** @type {UnitRun} */
+const SLOW_UNIT_TESTS = {
+  title: 'Slow unit tests',
+  report: 'vitest-slow',
+  args: [],
+  tags: { slow: true },
+};
+
 /** @type {Record<string, Tier>} */
 export const TIERS = {
   fast: {
     scale: 1,
     checks: TYPES_AND_LINT,
-    vitest: [
-      {
-        title: 'Unit tests',
-        report: 'vitest',
-        args: [...NO_SLOW_FILES, ...FOR_SHORT_TESTS.map((flag) => `--execArgv=${flag}`)],
-        tags: { slow: false },
-      },
-    ],
+    vitest: {
+      title: 'Unit tests',
+      report: 'vitest',
+      args: [...NO_SLOW_FILES, ...FOR_SHORT_TESTS.map((flag) => `--execArgv=${flag}`)],
+      tags: { slow: false },
+    },
     // Without the file's name, Playwright would load every spec to look for the tag.
     playwright: ['mainJob.spec.ts', '--grep', '@fast'],
   },
   sample: {
     scale: 1 / 6,
     checks: DEAD_CODE,
-    vitest: listSlowRuns({ soak: false }),
+    vitest: { ...SLOW_UNIT_TESTS, tags: { slow: true, soak: false } },
     playwright: ['--grep-invert', 'mainJob.spec.ts.*@fast|@soak'],
   },
   slow: {
     scale: 1,
     checks: DEAD_CODE,
-    vitest: listSlowRuns({}),
+    vitest: SLOW_UNIT_TESTS,
     playwright: ['--grep-invert', 'mainJob.spec.ts.*@fast'],
   },
 };
-
-/**
- * @param {UnitRun['tags']} tags
- * @returns {UnitRun[]}
- */
-function listSlowRuns(tags) {
-  return [
-    { title: 'Slow unit test files', report: 'vitest-slow-files', args: ['.slow.test.'], tags },
-    {
-      title: 'Unit tests tagged slow',
-      report: 'vitest-slow-tags',
-      args: NO_SLOW_FILES,
-      tags: { ...tags, slow: true },
-    },
-  ];
-}
