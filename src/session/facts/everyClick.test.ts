@@ -178,3 +178,18 @@ describe.each(PROTOCOL_NAMES)('with several requests, clients and faults in %s',
     expect(seeds.flatMap((seed) => improvise(protocol, seed)).length).toBeGreaterThan(seeds.length);
   });
 });
+
+test('a lost request in Basic Paxos is not said to have reached a leader', () => {
+  expect(improvise('basic', 21).join()).not.toContain('leader');
+});
+
+test.each(['multi', 'pmmc'])('in %s, another copy makes up for a lost request', (protocol) => {
+  const run = openRun({ protocol });
+  run.call();
+  run.act({
+    type: 'drop',
+    wire: run.state().snapshot.world.wires.findLast(({ to }) => to === 1).id,
+  });
+  run.rest();
+  expect(run.caption()).toMatch(/Another copy of \S+ reached the leader/);
+});

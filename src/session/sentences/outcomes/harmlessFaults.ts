@@ -7,6 +7,7 @@ import { describeMessage } from '../../../cluster/presenters';
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { phrase } from '../../../paxos/phrase';
 import { formatServers } from '../../../paxos/ruleText';
+import { getProtocol } from '../../../protocols/registry';
 import { type Address, formatAddress } from '../../../sim/address';
 import type { RequestRoute } from '../../facts/explainRequest';
 import type { OutcomeScope } from '../../facts/outcomeScope';
@@ -73,7 +74,7 @@ export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
 }
 
 /** A single fault that took no vote away. */
-export function describeMissedFault({ actions, request }: OutcomeScope): Sentence {
+export function describeMissedFault({ actions, request, snapshot }: OutcomeScope): Sentence {
   if (!request?.choice || !Number.isFinite(request.endedAt)) return null;
   const { answer, choice } = request;
   const [fault, other] = actions.filter(({ eventIndex }) => eventIndex <= request.endedAt);
@@ -87,10 +88,13 @@ export function describeMissedFault({ actions, request }: OutcomeScope): Sentenc
     if (choice.acceptors.includes(event.node))
       return phrase`${name} accepted ${value} before it crashed, so its vote still counts`;
   }
-  const category = event.type === 'drop' && message ? getMessageCategory(message.message) : null;
-  if (category === 'request')
+  const lost = event.type === 'drop' && message ? describeMessage(message.message) : null;
+  const isClientsCopy = request.attempts.some(({ id }) => id === message?.id);
+  const isReplicasCopy = lost?.values[0]?.value === request.value;
+  const isLostCopy = lost?.category === 'request' && (isClientsCopy || isReplicasCopy);
+  if (isLostCopy && getProtocol(snapshot.protocol).hasLeader)
     return phrase`another copy of ${value} reached the leader ${formatAddress(choice.ballot.server)}, which got it chosen`;
-  if (category === 'reply' && answer)
+  if (lost?.category === 'reply' && answer && message?.to === answer.to)
     return `${formatAddress(answer.from)} replied too, so ${formatAddress(answer.to)} got its answer`;
   const cameTooLate = choice.eventIndex < eventIndex && !isRepair(fault);
   return cameTooLate ? phrase`a majority had already accepted ${value}, so it stays chosen` : null;
