@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { getCountersAt } from '../facts/counters';
 import { playToEnd } from './branch.testkit';
+import { openBareRun } from './faultyRuns.testkit';
 
 const ROLES = { protocol: 'pmmc', delivery: 'auto', network: { delay: [5, 5] }, seed: 3 };
 
@@ -25,4 +26,15 @@ test('an idle leader keeps leading', () => {
   const { takeovers } = getCountersAt(trace, snapshot.facts, eventIndex);
   expect(takeovers.length).toBeGreaterThan(0);
   expect(Math.max(...takeovers)).toBeLessThan(1_000_000);
+});
+
+test('a lone leader that loses its disk is noted as leading again, with the same ballot', () => {
+  const { act, branch } = openBareRun({ protocol: 'pmmc', peers: 1 });
+  act({ type: 'crash', node: 1 });
+  act({ type: 'restart', node: 1, storage: 'lost' });
+  expect(branch.trace.notables.slice(-3).map(({ kind }) => kind)).toEqual([
+    'restart',
+    'elect',
+    'lead',
+  ]);
 });

@@ -164,7 +164,8 @@ export function createRunTraceBuilder(
     const old = ended && messages[ended.wire.id - 1];
     if (old) messages[old.id - 1] = endedAs(old, ended.how, event.at, eventIndex);
     const newNotables = notablesOf(eventIndex, event, outcome);
-    notables.push(...newNotables.filter(isNewNotable));
+    // An election may begin and end in one step, so each notable is judged after those before it.
+    for (const notable of newNotables) if (isNewNotable(notable)) notables.push(notable);
     if (event.type === 'rules') rules.push({ eventIndex, at: event.at, broken: event.broken });
     const changesNetwork = NETWORK_EVENTS.has(event.type);
     if (changesNetwork) networkChanges.push(eventIndex);
