@@ -176,11 +176,14 @@ describe.each([
       );
       const hasRivals =
         new Set(proposers.filter((one) => one.slot === slot).map(({ server }) => server)).size > 1;
-      // A takeover stays on Messages, unless an accept of the old leader arrives after the new one's proposal.
+      // A takeover stays on Messages, unless an accept of the old leader is still in flight at the election.
       const [first, second] = proposers;
+      const election = state().trace.notables.findLast(
+        ({ kind, eventIndex }) => kind === 'elect' && eventIndex <= second?.eventIndex,
+      );
       const hasLateAccept = state().trace.messages.some(
         ({ sentEventIndex, endEventIndex }) =>
-          sentEventIndex === first.eventIndex && endEventIndex > second?.eventIndex,
+          sentEventIndex === first.eventIndex && endEventIndex > election?.eventIndex,
       );
       expect(wasChosen).toBe(hasRivals && (protocol === 'basic' || hasLateAccept));
     });

@@ -79,6 +79,7 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     expect(playRecovery(sandbox).at(-1)).not.toMatch(/(instance|slot) 0\b/);
     sandbox.playRequests(missed * clerks);
     const leader = getLeader(sandbox);
+    const [{ server }] = state().trace.lags.filter(({ closedAt }) => closedAt === null);
     sandbox.act(repair);
     const undrawn = new Set();
     const captions = playRecovery(sandbox, () => {
@@ -87,7 +88,7 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
       if (isTold && !/catch|caught|already chosen/.test(readPicture(sandbox)))
         undrawn.add(caption());
     });
-    const [{ server, missed: slots }] = listCatchUps(state());
+    const slots = listCatchUps(state()).find((one) => one.server === server).missed;
     const told = captions.join('\n');
     expect(told).toMatch(new RegExp(`catches up on the ${slots.length} \\w+ that it missed`));
     expect(captions.at(-1), told).toMatch(new RegExp(`^S${server} .*caught up`));
