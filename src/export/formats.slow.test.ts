@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../lib/scale.testkit';
 import { toLinearizabilityHistory } from '../protocol-api/clerkCalls';
 import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { parseHistory } from '../trace-import/histories/parseHistory';
@@ -19,7 +20,7 @@ test('no two formats share an id, a title or an extension', () => {
 });
 
 // The library's bug lessons would repeat what the course's bugs cover.
-describe.each(LESSON_IDS.filter((id) => !id.startsWith('bugs/')))('%s', (id) => {
+describe.each(sampleCases(LESSON_IDS.filter((id) => !id.startsWith('bugs/'))))('%s', (id) => {
   test('is written in every format', () => {
     const run = recordRun(loadBundled(id));
     expect(run.steps.length).toBeGreaterThan(0);

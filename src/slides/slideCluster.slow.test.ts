@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
 import { explainServer } from '../diagram-models/cluster/serverReason';
+import { sampleCases } from '../lib/scale.testkit';
 import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
 import { decodeScenario, type Scenario } from '../scenario/format';
@@ -356,7 +357,7 @@ test('a crowded slide leaves out the messages that it is not about, and counts t
 
 test('every highlighted message of a lesson has its label, or shares that of its broadcast', () => {
   const collapsed: string[] = [];
-  for (const id of LESSON_IDS) {
+  for (const id of sampleCases(LESSON_IDS)) {
     const scenario = loadBundled(id);
     for (const i of getSlides(scenario).keys()) {
       if (!resolveSlideOptions(scenario, { slide: i }).diagrams.includes('cluster')) continue;

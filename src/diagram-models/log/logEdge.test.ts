@@ -77,7 +77,7 @@ function actInPlace(run, event): void {
 describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
   for (const [node, steps] of sampleCases(cross([1, 2, 3], [0, 2, 5, 8])))
     test(`gives way at most once to faults at S${node} after ${steps} events, and returns`, {
-      tags: protocol === 'basic' && node === 1 && steps === 2 ? [] : ['slow'],
+      tags: ['slow'],
     }, () => {
       const run = openRun({ protocol, peers: 3 });
       put(run, 4);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { layOut, listBandNames } from '../../session/facts/clicks.testkit';
 import { openBusySandbox } from '../../session/playback/busySandbox.testkit';
@@ -61,25 +62,28 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
         sandbox.frames(frameCount);
         return sandbox;
       }
-      const seen = new Set();
+      const drops = new Map();
+      const undisturbed = playTo(0);
+      for (let frameCount = 0; frameCount < 10; frameCount++) {
+        for (const wire of undisturbed.state().snapshot.world.wires)
+          if (!drops.has(wire.id)) drops.set(wire.id, { ...wire, frameCount });
+        undisturbed.frames(1);
+      }
       const vanished = new Set();
-      for (let frameCount = 0; frameCount < 10; frameCount++)
-        for (const { id, message, from, to } of playTo(frameCount).state().snapshot.world.wires) {
-          if (seen.has(id)) continue;
-          seen.add(id);
-          const sandbox = playTo(frameCount);
-          const { state, act, playUntil } = sandbox;
-          act({ type: 'drop', wire: id });
-          playUntil(
-            () => state().captionTopic === 'outcome',
-            () => {
-              const drawn = layOut(build(sandbox), state()).model.arrows;
-              if (drawn.every((one) => one.id !== id))
-                vanished.add(`${message.kind} from ${from} to ${to}, after ${frameCount} frames`);
-            },
-          );
-        }
-      expect(seen.size).toBeGreaterThan(8);
+      for (const { id, message, from, to, frameCount } of sampleCases([...drops.values()])) {
+        const sandbox = playTo(frameCount);
+        const { state, act, playUntil } = sandbox;
+        act({ type: 'drop', wire: id });
+        playUntil(
+          () => state().captionTopic === 'outcome',
+          () => {
+            const drawn = layOut(build(sandbox), state()).model.arrows;
+            if (drawn.every((one) => one.id !== id))
+              vanished.add(`${message.kind} from ${from} to ${to}, after ${frameCount} frames`);
+          },
+        );
+      }
+      expect(drops.size).toBeGreaterThan(8);
       expect([...vanished].join('; ')).toBe('');
     });
 

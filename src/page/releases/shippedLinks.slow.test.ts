@@ -11,8 +11,7 @@ const { scenarios } = JSON.parse(readFileSync('public/scenarios/index.json', 'ut
 const lessons = scenarios.map(({ id }) => id).filter((id) => !/^(mit-|dslabs)/.test(id));
 
 for (const id of lessons) {
-  const tags = id.startsWith('course/') ? [] : ['slow'];
-  test(`a link to ${id} presents its first slide, and can be shared`, { tags }, async () => {
+  test(`a link to ${id} presents its first slide, and can be shared`, async () => {
     const link = parseUrlOptions(`#view=stage&scenario=${id}`);
     const { session, state, frames } = await openTestPage('', { link });
     frames(40);

@@ -187,7 +187,7 @@ test.each([1, 2, 3])(
   'the others go on after S%i crashes, whenever it does',
   { tags: ['slow'] },
   (server) => {
-    for (const seconds of [0, 2, 5, 7]) {
+    for (const seconds of sampleCases([0, 2, 5, 7])) {
       const { run, sentence, state, answered, play } = start();
       play(seconds);
       if (state().snapshot.world.nodes[server - 1].status === 'crashed') continue;

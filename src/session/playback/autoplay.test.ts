@@ -196,7 +196,7 @@ test('messages travel throughout a Put, apart from one short wait', () => {
   expect(idleFrames).toBeLessThan(10);
 });
 
-test('a catch-up on 100 instances takes under 5 s as well', { tags: ['slow'] }, () => {
+test('a catch-up on 100 instances takes under 5 s as well', { tags: ['slow', 'soak'] }, () => {
   const { session, put, playOut } = openTestSandbox({});
   session.actions.perform({ type: 'crash', node: 1 }, '');
   for (let i = 0; i < 100; i++) {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampleCases } from '../../lib/scale.testkit';
 import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import { createRun } from '../../scenario/run';
 import { summarizeEvent } from './eventSummary';
@@ -32,7 +33,7 @@ const OF_THE_PAPERS = /\b(?:un)?decid|\bdecision|\bappl(?:y|ied|ies|ying)\b/gi;
 const KNOWN_TO_ONE = /\bdecided\b|\bdecides so\b|accepted to chosen|one knows to be chosen/gi;
 const CHOSEN = /(?<!-)\bchosen\b/gi;
 
-test.each(LESSON_IDS)('%s is narrated in one vocabulary', (id) => {
+test.each(sampleCases(LESSON_IDS))('%s is narrated in one vocabulary', (id) => {
   const lesson = collectTexts(id, 250);
   expect(lesson).not.toEqual([]);
   for (const { papers, dslabs } of lesson) {

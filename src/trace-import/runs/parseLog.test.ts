@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HOSTILE_TEXTS } from '../../export/runs.testkit';
 import { testCases } from '../../lib/cases.testkit';
+import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { renderPhrase as written } from '../../paxos/phrase';
 import { LINE_KINDS } from '../lineKinds';
 import { expectSingleTrace, parseLogText } from '../logLines.testkit';
@@ -187,7 +188,7 @@ const samples = ['right', 'wrong'].map((name) =>
 );
 
 describe('any text is parsed or rejected without throwing:', () => {
-  test('300 samples with a corrupted line', { tags: ['slow'] }, () => {
+  test('samples with a corrupted line', { tags: ['slow'] }, () => {
     let [good, bad] = [0, 0];
     const mutation = fc.tuple(fc.nat(), fc.nat(), fc.nat({ max: 9 }), fc.string({ maxLength: 6 }));
     fc.assert(
@@ -202,13 +203,13 @@ describe('any text is parsed or rejected without throwing:', () => {
         if (answer.ok && answer.lineStats.unread.length === 0) good++;
         else bad++;
       }),
-      { numRuns: 300 },
+      { numRuns: scaleCount(300) },
     );
-    expect(good).toBeGreaterThan(4);
-    expect(bad).toBeGreaterThan(90);
+    expect(good).toBeGreaterThan(scaleMinimum(4));
+    expect(bad).toBeGreaterThan(scaleMinimum(90));
   });
 
-  test('400 samples with shuffled, dropped and duplicated lines are checked as they are', {
+  test('samples with shuffled, dropped and duplicated lines are checked as they are', {
     tags: ['slow'],
   }, () => {
     let broken = 0;
@@ -238,9 +239,9 @@ describe('any text is parsed or rejected without throwing:', () => {
           if (runs.some(({ trace }) => checkImportedTrace(trace).violations.length > 0)) broken++;
         },
       ),
-      { numRuns: 400 },
+      { numRuns: scaleCount(400) },
     );
-    expect(broken).toBeGreaterThan(200);
+    expect(broken).toBeGreaterThan(scaleMinimum(200));
   });
 
   testCases('objects with valid keys and arbitrary values', 2_000, (numRuns) => {
