@@ -324,9 +324,9 @@ for (const [width, height] of [
   [820, 1100],
   [PHONE_WIDTH, 664],
 ])
-  test(`the second tour draws what it says, is whole, and holds still at ${width} px`, async ({
-    page,
-  }) => {
+  test(`the second tour draws what it says, is whole, and holds still at ${width} px`, {
+    tag: '@soak',
+  }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto(`./#view=stage&scenario=${FORMER.id}&slide=1`);
     await checkEverySlide(page, FORMER);
