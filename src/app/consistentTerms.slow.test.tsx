@@ -78,7 +78,6 @@ const RUNS = {
 describe.each(OTHERS)('%s', (_, panel) => {
   test.each(['basic', 'multi'] as const)(
     'switches vocabulary immediately: %s',
-    { tags: ['slow'] },
     async (protocol) => {
       const cluster = { protocol, delivery: 'auto' };
       const { session, page, act } = await renderWithSession(panel, cluster, RUNS[protocol]);

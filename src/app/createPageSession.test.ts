@@ -159,7 +159,7 @@ describe('running under another protocol', () => {
 });
 
 describe('comparing', () => {
-  test('reports every variant frame by frame', async () => {
+  test('reports every variant frame by frame', { tags: ['slow'] }, async () => {
     const { session, state, frames } = await openTestPage('scenario=multi/duel-retry');
     session.playback.goToEnd();
     const results: ComparisonResult[] = [];

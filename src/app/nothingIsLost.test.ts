@@ -283,7 +283,9 @@ describe('during the replay of a saved run', () => {
     expect(getPageCommand('undo').isEnabled(tab.state())).toBe(false);
   });
 
-  test('the tour opens from Home at its first slide, and the run is kept', async () => {
+  test('the tour opens from Home at its first slide, and the run is kept', {
+    tags: ['slow'],
+  }, async () => {
     let tab = await openUsedSandbox();
     const shown = tab.shown();
     tab.session.screens.showHome('top');
@@ -306,7 +308,9 @@ describe('during the replay of a saved run', () => {
     expect(tab.shown()).toEqual(shown);
   });
 
-  test('a run that the Sandbox tab opens keeps its event when it is left and returned to', async () => {
+  test('a run that the Sandbox tab opens keeps its event when it is left and returned to', {
+    tags: ['slow'],
+  }, async () => {
     let tab = await openUsedSandbox();
     const shown = tab.shown();
     await tab.rest();

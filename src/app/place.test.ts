@@ -164,7 +164,7 @@ describe.each([
 });
 
 describe('an edited playlist', () => {
-  test('is one draft, which a new tab opens and Continue resumes', async () => {
+  test('is one draft, which a new tab opens and Continue resumes', { tags: ['slow'] }, async () => {
     const tab = await openTab(`#playlist=${PLAYLISTS[0]}`);
     rename(tab, 'Week');
     rename(tab, 'Week 5');
@@ -180,7 +180,7 @@ describe('an edited playlist', () => {
     expect(other.shown()).toMatchObject({ view: 'stage', slide: ['Week 5', 0, 0] });
   });
 
-  test('is written to the history once, and by its id', async () => {
+  test('is written to the history once, and by its id', { tags: ['slow'] }, async () => {
     const tab = await lessonAt(5);
     rename(tab, 'W');
     const entry = tab.history.entry();
@@ -195,7 +195,9 @@ describe('an edited playlist', () => {
     expect(again.shown()).toEqual(slide);
   });
 
-  test('of a release that kept it only in its tab becomes a draft, once', async () => {
+  test('of a release that kept it only in its tab becomes a draft, once', {
+    tags: ['slow'],
+  }, async () => {
     const tab = await lessonAt(5);
     rename(tab, 'Week 5');
     const [{ id, slides }] = getDrafts(tab);

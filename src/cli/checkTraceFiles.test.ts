@@ -191,7 +191,7 @@ test('every test is listed with its own result, and counted', async () => {
   expect(errors).toMatch(/\n2 runs: 1 inconclusive, 1 OK\. Read 24 lines/);
 });
 
-test('a trace with megabyte values is checked to its last line', async () => {
+test('a trace with megabyte values is checked to its last line', { tags: ['slow'] }, async () => {
   const large = 'x'.repeat(1e6);
   const agreed = [0, 1, 2].flatMap((seq) => [decide(0, seq, large), decide(1, seq, large)]);
   const text = jsonl(...agreed, decide(0, 3, `${large}a`), decide(1, 3, `${large}b`));

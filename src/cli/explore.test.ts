@@ -72,7 +72,7 @@ describe('npm run explore', () => {
     expect(JSON.parse(from.lines[0] ?? '')).toMatchObject({ states: 19_231, from: 2 });
   });
 
-  test('reports when a bug made no difference', async () => {
+  test('reports when a bug made no difference', { tags: ['slow'] }, async () => {
     const result = await explore(file('alone'), '--timeouts', '0', '--json');
     expect(JSON.parse(result.lines[0] ?? '')).toMatchObject({
       verdict: 'exhausted',

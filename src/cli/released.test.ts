@@ -64,7 +64,7 @@ function getTemporaryPath(name: string): string {
 test.each([
   earlier('timers-exercise.json'),
   'public/scenarios/course/04-dueling-proposers-exercise.json',
-])('grade --json gives the same verdicts against %s', async (exercise) => {
+])('grade --json gives the same verdicts against %s', { tags: ['slow'] }, async (exercise) => {
   expect(await runCliJson('grade', exercise, earlier('class.csv'))).toMatchObject({
     status: 2,
     lines: toExpected(readJsonLines(earlier('class.expected.jsonl'))),
@@ -81,13 +81,13 @@ test('grade --csv keeps its byte-order mark, columns and escapes', async () => {
 const gradeExport = (path: string, out: string) =>
   runCli('grade', later('homework-link.txt'), path, '--out', out);
 
-test('grade writes the same rows for a Gradescope export', async () => {
+test('grade writes the same rows for a Gradescope export', { tags: ['slow'] }, async () => {
   const out = getTemporaryPath('grades.csv');
   expect((await gradeExport(later('gradescope.zip'), out)).status).toBe(1);
   expectCsv(read(out), read(later('gradescope.expected.csv')));
 });
 
-test('grade writes the same ids for a Gradescope export', async () => {
+test('grade writes the same ids for a Gradescope export', { tags: ['slow'] }, async () => {
   const [out, zip] = [getTemporaryPath('grades.csv'), from1e9776b0('gradescope-ids.zip')];
   expect((await gradeExport(zip, out)).status).toBe(1);
   expectCsv(read(out), read(from1e9776b0('gradescope-ids.expected.csv')));
@@ -97,7 +97,7 @@ test('grade writes the same ids for a Gradescope export', async () => {
   });
 });
 
-test('grade writes the same rows for a Canvas export', async () => {
+test('grade writes the same rows for a Canvas export', { tags: ['slow'] }, async () => {
   const out = getTemporaryPath('grades.jsonl');
   expect((await gradeExport(later('canvas.zip'), out)).status).toBe(1);
   expect(readJsonLines(out)).toMatchObject(

@@ -89,7 +89,9 @@ describe('any text is handled:', () => {
   });
 });
 
-test('stays within Mermaid’s limit: overflow is dropped from the end and counted', () => {
+test('stays within Mermaid’s limit: overflow is dropped from the end and counted', {
+  tags: ['slow'],
+}, () => {
   const workload = Array.from({ length: 200 }, (_, i) => ({
     start: { peer: 'S1', seq: i, value: `value ${i}` },
   }));

@@ -11,7 +11,7 @@ function reasonOf(text: string): string {
   }
 }
 
-test('reads what JSON.parse reads', () => {
+test('reads what JSON.parse reads', { tags: ['slow'] }, () => {
   fc.assert(
     fc.property(fc.json({ maxDepth: 5 }), fc.boolean(), (json, isSpaced) => {
       const value = JSON.parse(json);

@@ -124,6 +124,7 @@ describe('Play on an idle run', () => {
 
 test.each(['basic', 'multi', 'pmmc'])(
   'under %s, a second client joins the run as it is',
+  { tags: ['slow'] },
   async (protocol) => {
     const { session, state, frames, send, playOut, act } = await openSandbox(
       `protocol=${protocol}`,

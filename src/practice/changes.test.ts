@@ -195,7 +195,7 @@ describe('a bounded search', () => {
     },
   );
 
-  test('finds one in the unsafe neighbours of the safe changes', () => {
+  test('finds one in the unsafe neighbours of the safe changes', { tags: ['slow'] }, () => {
     expect(canDisagree(3, 2, 'small-vote-quorum')).toBe(true);
     expect(canDisagree(3, 2, 'no-promise-check')).toBe(true);
     expect(canDisagree(3, 2, undefined, { acceptor: { mayPromise: () => true } })).toBe(true);

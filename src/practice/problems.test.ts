@@ -75,7 +75,7 @@ test('the list of changes ends after showing each once', () => {
   expect(problem).toMatchObject({ id: 'change-end', change: null, nextId: null });
 });
 
-test('every problem leads to another, and lessons lead to problems', () => {
+test('every problem leads to another, and lessons lead to problems', { tags: ['slow'] }, () => {
   for (const id of ['table3-999999-30', 'next-1-1', 'change-report-promise'])
     expect(findProblem(findProblem(id)?.nextId ?? '')).not.toBeNull();
   for (const id of ['table6-1-1', 'table3-1-0', 'next-1-31', 'change-', ''])

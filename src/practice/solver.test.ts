@@ -102,13 +102,15 @@ function checkAgainstEnumeration(maxBallot: number, numRuns: number): void {
 }
 
 describe('every history agrees with an enumeration of all histories', () => {
-  test('up to ballot 5', () => checkAgainstEnumeration(5, 150));
+  test('up to ballot 5', { tags: ['slow'] }, () => checkAgainstEnumeration(5, 150));
   test('up to ballot 7', { tags: ['slow'], timeout: 300_000 }, () =>
     checkAgainstEnumeration(7, scaleCount(400)),
   );
 });
 
-test('with ballots up to 999, histories replay, and wider gaps never rule a table out', () => {
+test('with ballots up to 999, histories replay, and wider gaps never rule a table out', {
+  tags: ['slow'],
+}, () => {
   fc.assert(
     fc.property(tables(9), (table) => {
       const wide = table.map((vote) => vote && { ...vote, ballot: vote.ballot * 111 });

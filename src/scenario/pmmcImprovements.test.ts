@@ -58,7 +58,9 @@ function heldBy({ acceptor }: PmmcServerState): number {
   return held;
 }
 
-test('one value per slot: an acceptor holds one pvalue for each slot, however many leaders there were', () => {
+test('one value per slot: an acceptor holds one pvalue for each slot, however many leaders there were', {
+  tags: ['slow'],
+}, () => {
   expect(play([]).pvalues).toBeGreaterThan(2 * (WRITES + READS));
   expect(play(['one-value'])).toEqual({ slots: WRITES + READS, pvalues: WRITES + READS });
 });

@@ -176,7 +176,7 @@ describe('a long history', () => {
     for (let snapshot = 777; snapshot > 750; snapshot--) expect(cost(snapshot)).toBe(0);
   });
 
-  test('has fewer keyframes for its length the longer it is', () => {
+  test('has fewer keyframes for its length the longer it is', { tags: ['slow'] }, () => {
     const { cost } = counted(300_000);
     expect(cost(200_000)).toBe(0);
     expect(cost(100_200)).toBe(200);

@@ -588,7 +588,7 @@ function worldsOf(start: ToyWorld, plan: readonly (readonly [number, number])[])
 }
 
 describe('for any sequence of events,', () => {
-  test('a world that went through JSON has the same future', () => {
+  test('a world that went through JSON has the same future', { tags: ['slow'] }, () => {
     fc.assert(
       fc.property(fc.nat(), networkConditions, turns, turns, (seed, conditions, past, future) => {
         const { world } = worldsOf(createToyWorld({ seed, weather: conditions }), past);

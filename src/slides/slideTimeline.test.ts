@@ -146,7 +146,9 @@ test('a message names the Done that rides on it only on request', () => {
   expect(draw([...script, say({ draw: ['piggyback'] })]).arrows.join()).toContain('with Done 0');
 });
 
-test('heartbeats that change nothing are drawn on request, or if nothing else happens', () => {
+test('heartbeats that change nothing are drawn on request, or if nothing else happens', {
+  tags: ['slow'],
+}, () => {
   const cluster = { protocol: 'multi', delivery: 'auto', clerks: 1 };
   const countHeartbeats = (...steps) =>
     draw([{ run: 1000 }, say(), ...steps], cluster).model.arrows.filter(

@@ -87,14 +87,18 @@ test.each([
     12,
     'S1 sent the decision for instance 0 again, so S3 has learned it.',
   ],
-])('every drop in %s on slide %i draws what happens', (id, slide, message, answer) => {
-  const whatIfs = checkEveryDrop(id, slide - 1);
-  expect(listProblems(whatIfs)).toEqual([]);
-  const whatIf = whatIfs.find(({ dropped }) => dropped.id === message);
-  const end = whatIf.frames.at(-1);
-  expect(end.caption).toContain(answer);
-  expect(getHighestSlot(end.snapshot)).toBe(getHighestSlot(whatIf.slide.snapshot));
-});
+])(
+  'every drop in %s on slide %i draws what happens',
+  { tags: ['slow'] },
+  (id, slide, message, answer) => {
+    const whatIfs = checkEveryDrop(id, slide - 1);
+    expect(listProblems(whatIfs)).toEqual([]);
+    const whatIf = whatIfs.find(({ dropped }) => dropped.id === message);
+    const end = whatIf.frames.at(-1);
+    expect(end.caption).toContain(answer);
+    expect(getHighestSlot(end.snapshot)).toBe(getHighestSlot(whatIf.slide.snapshot));
+  },
+);
 
 for (const id of sampleCases([...TOUR.scenarios, ...COURSE_IDS]))
   test(`every drop in ${id} draws what happens`, { tags: ['slow'] }, () => {

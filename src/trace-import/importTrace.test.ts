@@ -62,7 +62,7 @@ const checkedLines = (text: string) => {
   return [steps.length, violations.map(({ property, line }) => [property, line])];
 };
 
-test('TLC’s traces and Quint’s field names import like Apalache’s', () => {
+test('TLC’s traces and Quint’s field names import like Apalache’s', { tags: ['slow'] }, () => {
   for (const mutant of [null, 'votes below its promise'] as const) {
     const text = toItf(randomWalk(3, mutant));
     const states = (JSON.parse(text).states as object[]).map((state) => {

@@ -78,7 +78,6 @@ test.for<readonly [file: string, version: Call, calls: readonly Call[]]>([
   ],
 ])(
   '%s keeps tests apart, even with a late line, and shortens long values',
-  { tags: ['slow'] },
   async ([file, [program, ...asked], calls], { skip }) => {
     await run(program, asked).catch(() => skip(`there is no ${program} here`));
     const PAXOS_TRACE = join(folder, `${file}.clusters.jsonl`);

@@ -91,7 +91,7 @@ function endOf<N, M, G>(
   return { world, broken };
 }
 
-describe('random systems', { tags: ['slow'] }, () => {
+describe('random systems', () => {
   test('have the same states and shortest violation in every search', () => {
     const seen = { violated: 0, exhausted: 0, bounded: 0 };
     fc.assert(

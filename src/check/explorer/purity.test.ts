@@ -57,7 +57,7 @@ describe('the purity check', () => {
 describe('restrictions on ignored messages', () => {
   const counting = counter(({ count }) => ({ count: count + 1 }));
 
-  test('does not happen in model E', () => {
+  test('does not happen in model E', { tags: ['slow'] }, () => {
     const checked = runSystemSearch(withIgnoresChecked(paxosRegisterWithIgnores(3, 2)));
     expect(checked).toMatchObject({ verdict: 'exhausted', states: 16_668 });
   });

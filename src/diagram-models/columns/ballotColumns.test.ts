@@ -263,7 +263,9 @@ test('a rejection that stands before the promise which caused it names that ball
   ]);
 });
 
-test('a message to a crashed server is drawn while a restart could still let it arrive', () => {
+test('a message to a crashed server is drawn while a restart could still let it arrive', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   start(run, 1, 'X');
   run.act({ type: 'crash', node: 3 });
@@ -274,7 +276,9 @@ test('a message to a crashed server is drawn while a restart could still let it 
   expect(findMark()).toBeUndefined();
 });
 
-test('a brief prepare says what it wants only if no accept shows that value', () => {
+test('a brief prepare says what it wants only if no accept shows that value', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   start(run, 1, 'X');
   run.goByPhase(2);
@@ -337,7 +341,9 @@ test('one proposer’s retry stays as arrows', () => {
   ]);
 });
 
-test('ballots that do not fit are folded, but not the one that chose or the one whose vote it adopted', () => {
+test('ballots that do not fit are folded, but not the one that chose or the one whose vote it adopted', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   start(run, 1, 'X');
   run.goByPhase(1);
@@ -378,7 +384,9 @@ test('a crowded picture folds an old ballot’s prepare before its votes', () =>
   expect(kept[next.first].name).toMatch(/^accept 1\.S1/);
 });
 
-test('messages that arrive after the choice do not fold the column that chose', () => {
+test('messages that arrive after the choice do not fold the column that chose', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'pmmc' });
   run.call();
   run.goByPhase(1);
@@ -566,7 +574,9 @@ test('one rejection does not defeat a phase that goes on to get its majority', (
   expect(deliver(2, 1)).toBe('majority');
 });
 
-test('a partition and its new leader are named, and a request to both leaders is no retry', () => {
+test('a partition and its new leader are named, and a request to both leaders is no retry', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'multi', peers: 3 });
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
   run.rest();

@@ -28,7 +28,9 @@ test('a value that a new leader proposes again is no catch-up', () => {
   expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3', 'learns from S3']);
 });
 
-test('a request that had to wait for a catch-up is labelled in its band', () => {
+test('a request that had to wait for a catch-up is labelled in its band', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ peers: 3, clerks: 1 });
   run.act({ type: 'crash', node: 3 });
   for (const value of ['1', '2']) {

@@ -155,7 +155,9 @@ function makeHole() {
   return run;
 }
 
-test('a hole stays on Messages, with its cause in two bands before the no-op’s round', () => {
+test('a hole stays on Messages, with its cause in two bands before the no-op’s round', {
+  tags: ['slow'],
+}, () => {
   const run = makeHole();
   const captions = [];
   while (run.goByPhase(1).length > 0) {
@@ -220,6 +222,7 @@ test('a server that returns catches up in a column of its own, and Min is held u
 
 test.each(PROTOCOL_NAMES.filter((name) => getProtocol(name).hasLeader))(
   'in %s, each leader’s column names the ballot of its phase 1',
+  { tags: ['slow'] },
   (protocol) => {
     const run = openRun({ protocol });
     run.call();

@@ -24,6 +24,7 @@ function put(run, value) {
 
 test.each(['basic', 'multi'])(
   'in %s, only the Put that completes a recovery rests on Instances',
+  { tags: ['slow'] },
   (protocol) => {
     const run = openRun({ protocol });
     const node = [3, 2].find((one) => !getLeaders(run.state().snapshot.world).includes(one));
@@ -99,7 +100,7 @@ test('a proposal that is decided out of order ends on Instances, and its caption
   );
 });
 
-test('Ballots follows a loser to its next instance in one column', () => {
+test('Ballots follows a loser to its next instance in one column', { tags: ['slow'] }, () => {
   const run = openRun({ clerks: 2 });
   run.call(0);
   run.call(1, 'put', 'y');
@@ -116,7 +117,7 @@ test('Ballots follows a loser to its next instance in one column', () => {
   );
 });
 
-test('a proposal that had no majority keeps its first ballot in view', () => {
+test('a proposal that had no majority keeps its first ballot in view', { tags: ['slow'] }, () => {
   const run = openRun({ peers: 5 });
   for (const node of [3, 4, 5]) run.act({ type: 'crash', node });
   start(run, 1, 'X');
@@ -140,13 +141,17 @@ const layOutPresented = (run, height = 370) =>
 const layOutAt = (model, width) =>
   layoutTimeline(model, { width, height: 18, zoom: 1, maxStretch: 4, spacing: 'even' });
 
-test.each([53.5, 66])('in a plot of %d em, an adoption stays in view', (width) => {
-  const run = makeTwoHoles();
-  run.goByPhase();
-  const layout = layOutAt(buildPicture(run.source(), choosePicture(run.state()).picture), width);
-  expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
-  expect(listFooters(layout)).toContain('adopted');
-});
+test.each([53.5, 66])(
+  'in a plot of %d em, an adoption stays in view',
+  { tags: ['slow'] },
+  (width) => {
+    const run = makeTwoHoles();
+    run.goByPhase();
+    const layout = layOutAt(buildPicture(run.source(), choosePicture(run.state()).picture), width);
+    expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
+    expect(listFooters(layout)).toContain('adopted');
+  },
+);
 
 test('a value that its client sent again is not called adopted', () => {
   const run = openRun({ protocol: 'multi' });
@@ -182,7 +187,9 @@ test('a retry that took no instance is still told beside the next request', () =
   expect(run.layout().bands).toHaveLength(1);
 });
 
-test('beside a leader’s third round stands its election, and the heartbeat keeps its name', () => {
+test('beside a leader’s third round stands its election, and the heartbeat keeps its name', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutPresented(run);
@@ -196,7 +203,9 @@ test('beside a leader’s third round stands its election, and the heartbeat kee
   }
 });
 
-test('in Present at 1280×720, a leader’s round gives up spare width for its election', () => {
+test('in Present at 1280×720, a leader’s round gives up spare width for its election', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
   const layout = layOutAt(buildPicture(run.source(), 'messages'), 38.1);
@@ -250,7 +259,9 @@ const listProposers = (run, { arrows }) => [
   ),
 ];
 
-test('of the servers that race to fill a hole, only the winner has strong arrows', () => {
+test('of the servers that race to fill a hole, only the winner has strong arrows', {
+  tags: ['slow'],
+}, () => {
   const run = makeTwoHoles();
   run.goByPhase();
   const model = buildPicture(run.source(), 'messages');
@@ -258,7 +269,9 @@ test('of the servers that race to fill a hole, only the winner has strong arrows
   expect(listProposers(run, model)).toEqual([choice.ballot.server]);
 });
 
-test('of the servers that race to lead, the losers share the winner’s band', () => {
+test('of the servers that race to lead, the losers share the winner’s band', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'pmmc', peers: 5 });
   put(run, 'x');
   run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });

@@ -97,7 +97,9 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
     });
 });
 
-test('beside columns, a full log’s edge does not follow the width of its values', () => {
+test('beside columns, a full log’s edge does not follow the width of its values', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'multi', peers: 3 });
   put(run, 5);
   const shares = ['1', '100000', '111', '88888'].map((value) => {

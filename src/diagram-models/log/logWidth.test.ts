@@ -23,6 +23,7 @@ test('the log makes room for a request when it is sent, and keeps its width duri
 
 test.each(['basic', 'multi', 'pmmc'])(
   '%s: the edge stays while the requests of three clients overlap',
+  { tags: ['slow'] },
   (protocol) => {
     const run = openRun({ protocol, peers: 3, clerks: 3 });
     for (let i = 0; i < 60; i++) run.call(i % 3, 'put', 'x');

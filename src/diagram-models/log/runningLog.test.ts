@@ -157,7 +157,9 @@ function send(run, op, key, value = '') {
 
 const crash = (run, node) => run.act({ type: 'crash', node, storage: 'kept' });
 
-test('the log, the timeline and the caption name the same server as holding Min', () => {
+test('the log, the timeline and the caption name the same server as holding Min', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'basic', peers: 5 });
   send(run, 'put', 'a', '1');
   crash(run, 3);
@@ -179,7 +181,9 @@ test('a server that is cut off holds Min in the view of the majority', { tags: [
   expect(getNotes(run).join()).toMatch(/Min waits for S1/);
 });
 
-test('the first forgetting gets a caption, and a later one a label and a sum for pointing', () => {
+test('the first forgetting gets a caption, and a later one a label and a sum for pointing', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   send(run, 'put', 'a', '1');
   expect(getNotes(run)).toEqual([]);
@@ -200,7 +204,9 @@ test('the first forgetting gets a caption, and a later one a label and a sum for
   expect(story.closed).toEqual([]);
 });
 
-test('the message that moved Min is emphasized only at the stop whose caption names it', () => {
+test('the message that moved Min is emphasized only at the stop whose caption names it', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   const emphasized = [];
   for (const value of '1234') {
@@ -243,7 +249,9 @@ test.each([
   }
 });
 
-test('keys keep their places, and the key in use is shown, named and marked', () => {
+test('keys keep their places, and the key in use is shown, named and marked', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   for (const key of 'gfedcba') send(run, 'put', key, '1');
   const read = () =>
@@ -347,7 +355,9 @@ test('a plain value that looks like a Put keeps its note after a Get', () => {
   expect(getNotes(run)).toEqual(['a=1 is a plain value: only requests fill the store.']);
 });
 
-test('with two clients, the note is about the request that the log marks as a duplicate', () => {
+test('with two clients, the note is about the request that the log marks as a duplicate', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ clerks: 2 });
   run.call();
   run.goByPhase(3);

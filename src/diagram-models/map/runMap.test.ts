@@ -76,7 +76,7 @@ test('a shared segment takes the colour of its latest request, and then of the o
   ]);
 });
 
-test('the whole run has a label for each of them', () => {
+test('the whole run has a label for each of them', { tags: ['slow'] }, () => {
   const filter = { slot: null, showsRoutine: false, showsPolls: false };
   const model = buildFocusedTimeline(playDemo().source(), { filter, zoom: 0 });
   const { labels } = layoutTimeline(model, {
@@ -109,7 +109,9 @@ function createSource(requestedAt, actions, length) {
   return { trace: { requests, actions }, records: { eventAt }, length };
 }
 
-test('labels are in order, never overlap or leave the slider, and read few events', () => {
+test('labels are in order, never overlap or leave the slider, and read few events', {
+  tags: ['slow'],
+}, () => {
   const gap = fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 300 }));
   const step = fc.record({ gap, isFault: fc.boolean() });
   const runs = fc.oneof(fc.array(step), fc.array(step, { maxLength: 2000, size: 'max' }));

@@ -21,7 +21,9 @@ describe.each([
     return run;
   }
 
-  test('the caption and the tally say that the minority lacks a majority', () => {
+  test('the caption and the tally say that the minority lacks a majority', {
+    tags: ['slow'],
+  }, () => {
     const run = putInPartition();
     for (let stop = 0; stop < 2 && !run.caption().includes('cannot'); stop++) run.goByPhase(1);
     expect(run.caption()).toMatch(/but cannot reach a majority/);
@@ -55,6 +57,7 @@ describe.each([
 
 test.each([[[1]], [[2]], [[3]], [[1, 3]], [[1, 2, 3]]])(
   'a request to %j is labelled as ignored unless the leader gets it',
+  { tags: ['slow'] },
   (servers) => {
     const run = openRun({ protocol: 'multi' });
     run.put(0, servers);

@@ -83,7 +83,7 @@ function open(protocol, peers = 3) {
 }
 
 describe('a Put', () => {
-  test('has one label for each phase, with three servers and with five', () => {
+  test('has one label for each phase, with three servers and with five', { tags: ['slow'] }, () => {
     const labels = PROTOCOL_NAMES.flatMap((protocol) =>
       [3, 5].map((peers) => {
         const run = open(protocol, peers);
@@ -114,7 +114,7 @@ describe('a Put', () => {
     );
   });
 
-  test('keeps the loss and the timeout that made it try again', () => {
+  test('keeps the loss and the timeout that made it try again', { tags: ['slow'] }, () => {
     const cases = [
       ['basic', 'request'],
       ['basic', 'accept'],
@@ -199,7 +199,7 @@ describe('a Put', () => {
     expect(run.strong()).toMatch(/accepted S2>S1, .*request C1>S2, reply S2>C1$/);
   });
 
-  test('without a majority, its latest round has the focus', () => {
+  test('without a majority, its latest round has the focus', { tags: ['slow'] }, () => {
     const run = open('basic', 5);
     for (const node of [3, 4, 5]) run.act({ type: 'crash', node });
     run.put();
@@ -303,7 +303,9 @@ test.each(['multi', 'pmmc'])(
   },
 );
 
-test('finding the focus reads about as many messages in a long run as in a short one', () => {
+test('finding the focus reads about as many messages in a long run as in a short one', {
+  tags: ['slow'],
+}, () => {
   const run = open('basic');
   function countReadsAfter(calls) {
     for (let i = 0; i < calls; i++) run.put();

@@ -49,6 +49,7 @@ describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
 
 test.each(CLUSTERS.filter(({ protocol }) => protocol !== 'basic'))(
   'an election in $protocol with $peers servers counts its promises, although nothing is proposed',
+  { tags: ['slow'] },
   (cluster) => {
     const run = openRun(cluster);
     run.call();
@@ -103,7 +104,9 @@ test('in both phases, the reply that follows the majority has a pale dot', () =>
   ]);
 });
 
-test('a token is its value’s chip only if the message carries that value', () => {
+test('a token is its value’s chip only if the message carries that value', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   run.call();
   const categories = new Set();

@@ -39,7 +39,7 @@ const statesOf = ({ initial, steps }: RecordedRun) =>
   [initial, ...steps.map(({ after }) => after)].map(snapshotToItfState);
 
 describe('a run written as ITF', () => {
-  test('reads back as the same states, runs of both protocols', { tags: ['slow'] }, () => {
+  test('reads back as the same states, runs of both protocols', () => {
     let states = 0;
     fc.assert(
       fc.property(anyRun, (run) => {
@@ -125,9 +125,7 @@ describe('any text is handled:', () => {
     expect(Object.keys(Object.prototype)).toEqual([]);
   });
 
-  test('a megabyte value is truncated with its length, and different values stay different', {
-    tags: ['slow'],
-  }, () => {
+  test('a megabyte value is truncated with its length, and different values stay different', () => {
     const [one, other] = ['a', 'b'].map((last) => createStartRun('x'.repeat(999_999) + last));
     const written = writeItf(one as RecordedRun);
     expect(getByteSize(written)).toBeLessThan(100_000);
@@ -255,7 +253,7 @@ describe('any file is read or rejected without throwing:', () => {
     if (!read.ok && pointer !== '/vars/0') expect(read.pointer).toBe(pointer);
   });
 
-  test('corrupted files', { tags: ['slow'] }, () => {
+  test('corrupted files', () => {
     const { text } = writeItf(createStartRun('apple'));
     const mutation = fc.tuple(
       fc.nat({ max: text.length }),

@@ -176,7 +176,9 @@ describe('any text is handled:', () => {
       expect(line.replace(/"(?:[^"\\]|\\.)*"/g, '""')).toMatch(/^\{[:\w ,[\]"-]+\}$/);
   });
 
-  test('a megabyte value is kept in full, and overflow is dropped from the end', () => {
+  test('a megabyte value is kept in full, and overflow is dropped from the end', {
+    tags: ['slow'],
+  }, () => {
     const value = 'x'.repeat(1_000_000);
     const run = createKvRun(value, 'multi', 'k');
     const written = writeJepsenJson(run);

@@ -52,7 +52,9 @@ const keeping = (text: string) => ({
 });
 
 describe('a draft', () => {
-  test('survives opening another lesson at once, and the original stays as it was', async () => {
+  test('survives opening another lesson at once, and the original stays as it was', {
+    tags: ['slow'],
+  }, async () => {
     const tab = await introductionWith('My words');
     const slides = tab.slides();
     await tab.session.scenarios.openById('multi/hole-takeover');

@@ -70,7 +70,9 @@ test.each(pictureLinks)('a link keeps its picture: $about', async ({ hash, pictu
   expect(state().lookBack.round).toBeNull();
 });
 
-test('the links of 09795bbe without Details keep the facts of their captions', async () => {
+test('the links of 09795bbe without Details keep the facts of their captions', {
+  tags: ['slow'],
+}, async () => {
   const captions = [];
   for (const { link } of from09795bbe.filter((one) => one.link?.startsWith('view=sandbox'))) {
     const { session, state } = await openTestPage(link);
@@ -87,7 +89,9 @@ test('the links of 09795bbe without Details keep the facts of their captions', a
   expect(captions).toEqual(facts.map((pattern) => expect.stringMatching(pattern)));
 });
 
-test('the links of 0d532ec0 without Details keep their subjects and speeds', async () => {
+test('the links of 0d532ec0 without Details keep their subjects and speeds', {
+  tags: ['slow'],
+}, async () => {
   const opened = [];
   for (const { link } of from0d532ec0.filter((one) => one.link?.startsWith('view=sandbox'))) {
     const { session, state } = await openTestPage(link);

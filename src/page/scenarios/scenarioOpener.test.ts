@@ -42,7 +42,7 @@ test('any other oversized file is rejected', { tags: ['slow'] }, async () => {
   }
 });
 
-test('a trace opens on the run with a violation', async () => {
+test('a trace opens on the run with a violation', { tags: ['slow'] }, async () => {
   expect(getShownRunIndex((await open([right + wrong + right])).shown, false)).toBe(1);
 });
 

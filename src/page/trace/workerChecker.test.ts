@@ -20,7 +20,9 @@ beforeEach(async () => {
 const read = (blobs) =>
   createWorkerChecker(() => worker).run('read', blobs, { signal: new AbortController().signal });
 
-test('the worker gets every file from the page, in as many chunks as it takes', async () => {
+test('the worker gets every file from the page, in as many chunks as it takes', {
+  tags: ['slow'],
+}, async () => {
   const long = Array.from({ length: 30_000 }, (_, i) => `line ${i} ${'é'.repeat(30)}\n`).join('');
   const texts = [long, '', 'short\n'];
   const { files } = await read(texts.map((text, i) => ({ name: `${i}`, blob: new Blob([text]) })));

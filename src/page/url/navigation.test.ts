@@ -30,7 +30,7 @@ describe('the address', () => {
     ]);
   });
 
-  test('opens the same cluster after a change of protocol', async () => {
+  test('opens the same cluster after a change of protocol', { tags: ['slow'] }, async () => {
     const { session, history, state } = await tabAt('#scenario=dslabs/d08-synchronous&seed=77');
     await session.scenarios.switchProtocol('multi', 'retry');
     expect((await tabAt(history.hash())).state().scenario).toEqual(state().scenario);
@@ -126,7 +126,7 @@ describe('Back and Forward', () => {
     expect(history.hashes()).toHaveLength(3);
   });
 
-  test('treat a playlist as one entry', async () => {
+  test('treat a playlist as one entry', { tags: ['slow'] }, async () => {
     const { session, history, state, shows } = await tabAt(INTRO);
     const slides = ['lost-decision', 'who-may-forget'].map((scenario) => ({ scenario, beat: 2 }));
     await session.scenarios.openText(

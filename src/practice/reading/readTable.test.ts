@@ -269,7 +269,7 @@ test.each([
   expect(reason && describeReason(reason, formatBallot)).toBe(expected);
 });
 
-test('any table reads the same in every mix of notation and layout', () => {
+test('any table reads the same in every mix of notation and layout', { tags: ['slow'] }, () => {
   type Vote = { ballot: string; value: string };
   const notations: ((vote: Vote) => string)[] = [
     ({ ballot, value }) => `${ballot}:${value}`,

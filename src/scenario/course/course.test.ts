@@ -65,7 +65,9 @@ describe.each(COURSE_LESSONS)(
   },
 );
 
-test('unlisted scenarios exist, and each near-duplicate has a listed counterpart', () => {
+test('unlisted scenarios exist, and each near-duplicate has a listed counterpart', {
+  tags: ['slow'],
+}, () => {
   const counterparts = Object.values(NEAR_DUPLICATES);
   for (const id of [...UNLISTED_IDS, ...counterparts]) load(id);
   expect(counterparts.filter((id) => UNLISTED_IDS.has(id))).toEqual([]);

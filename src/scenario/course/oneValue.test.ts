@@ -109,7 +109,9 @@ test.each([
     expect(runToVerdict(scenario(script, { ...cluster, seed })).verdict).toBe(verdict);
 });
 
-test('each rule of the algorithm links to a run that ends in disagreement or never decides', () => {
+test('each rule of the algorithm links to a run that ends in disagreement or never decides', {
+  tags: ['slow'],
+}, () => {
   const rules = ALGORITHM.text.split('\n').filter((line) => /^\d/.test(line));
   const ids = rules.map((rule) => /#scenario=([^)]+)/.exec(rule)?.[1]);
   expect(new Set(ids).size).toBe(12);

@@ -19,7 +19,7 @@ const violation = (property: string) => ({ kind: 'violation', property }) as con
 describe('a bug', () => {
   const request = createExploreRequest(START_SCRIPTS.basic, broken('keep-own-value'));
 
-  test('is found by the shortest possible run', () => {
+  test('is found by the shortest possible run', { tags: ['slow'] }, () => {
     const finding = runExploration({ ...request, aim: violation('SD-agreement') });
     expect(finding).toMatchObject({ verdict: 'violation', violated: 'SD-agreement', depth: 6 });
     // A prepare, a promise and an accept for each of the two.
@@ -112,7 +112,7 @@ describe('a search is bounded by', () => {
     });
   });
 
-  test('losses: allowing a loss adds a possible step', () => {
+  test('losses: allowing a loss adds a possible step', { tags: ['slow'] }, () => {
     const at = (losses: number) =>
       runExploration(createExploreRequest(stuck, {}, { bounds: { losses } })).states;
     expect(at(1)).toBeGreaterThan(at(0));
@@ -132,7 +132,9 @@ describe('where a search begins', () => {
     expect(at({ pause: 'S2' }, { kill: 'S3' })).toBe('exhausted');
   });
 
-  test('random loss is turned off first, so that the run found is the run replayed', () => {
+  test('random loss is turned off first, so that the run found is the run replayed', {
+    tags: ['slow'],
+  }, () => {
     const rough = { network: { delay: [5, 15], loss: 0.9, replyLoss: 0.9, duplicate: 0.5 } };
     const request = createExploreRequest(
       [{ network: { loss: 0 } }, ...START_SCRIPTS.basic, { network: { loss: 0.9 } }],

@@ -34,7 +34,9 @@ describe('a search is informative', () => {
     expect(isInformativeResult(finding)).toBe(false);
   });
 
-  test('not where a bug cannot matter yet: a lone proposer has no value to adopt', () => {
+  test('not where a bug cannot matter yet: a lone proposer has no value to adopt', {
+    tags: ['slow'],
+  }, () => {
     const alone = runExploration(createExploreRequest(START_SCRIPTS.basic.slice(0, 1), wrong));
     expect(alone).toMatchObject({ verdict: 'exhausted', asIfRight: true });
     expect(alone.states).toBeGreaterThan(10);

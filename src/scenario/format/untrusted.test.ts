@@ -139,7 +139,7 @@ describe('keys that could reach a prototype', () => {
     paths.map((path) => [key, `/${path.join('/')}`, path] as const),
   );
 
-  test('are rejected at any depth, with their location', () => {
+  test('are rejected at any depth, with their location', { tags: ['slow'] }, () => {
     for (const [key, , path] of payloads) {
       const polluted = changed(example, path, () => 'PAYLOAD');
       const payload = `{${JSON.stringify(key)}:{"polluted":true}}`;

@@ -77,7 +77,7 @@ test('the first frame is the first request, with its accepts halfway', () => {
   expect(run.session.clock.now() - snapshot.world.now).toBe(5000);
 });
 
-test('each chapter adds its one idea, and is played to its end', () => {
+test('each chapter adds its one idea, and is played to its end', { tags: ['slow'] }, () => {
   const { sentences, state, playFilm } = start();
   playFilm();
   expect(getSlotFacts(state().snapshot.facts, 3).chosen[0].value).toBe('no-op');

@@ -52,7 +52,9 @@ async function follow(name: string, patterns = '', acceptors = '') {
 
 const runs = (...verdicts: object[]) => ({ log: { verdict: { runs: verdicts } } });
 
-test('lines appear as they are written, and the first violation is found', async () => {
+test('lines appear as they are written, and the first violation is found', {
+  tags: ['slow'],
+}, async () => {
   const { path, shows } = await follow('paxos.jsonl');
   await shows({ names: [path], reason: null });
   writeFileSync(path, linesOf(wrong, 0, 40));

@@ -211,7 +211,7 @@ describe('a new run', () => {
     expect(run.state().playing).toBe(false);
   });
 
-  test('with several leaders says so, and its duel is named', () => {
+  test('with several leaders says so, and its duel is named', { tags: ['slow'] }, () => {
     const run = openRun({ protocol: 'pmmc', preemption: 'retry' });
     expect(run.caption()).toContain('S1, S2 and S3 each believe that they lead.');
     run.call();

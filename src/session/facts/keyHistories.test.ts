@@ -132,7 +132,7 @@ describe('an oversized history', () => {
     expect(calls.at(-1)?.label).toBe('put x=300');
   });
 
-  test('is abandoned if the search is too hard, and reported as such', () => {
+  test('is abandoned if the search is too hard, and reported as such', { tags: ['slow'] }, () => {
     // Any of twenty even-length appends may have taken effect, but the value read has odd length.
     const letters = (length: number) => 'a'.repeat(length);
     const open = Array.from({ length: 20 }, (_, i) =>

@@ -115,7 +115,9 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
     expect([digestSnapshot(state().snapshot), state().problem]).toEqual([run.digest(), null]);
   });
 
-  test('a dropped message can be let through, and each click is one Undo', () => {
+  test('a dropped message can be let through, and each click is one Undo', {
+    tags: ['slow'],
+  }, () => {
     const run = finishPut({ protocol });
     const digests = [run.digest()];
     const name = run.nameOf(run.getArrived().findLast(({ to }) => to === 101));
@@ -146,7 +148,9 @@ test('a crash keeps its time under an earlier click, and a lane that is down res
   expect(SANDBOX_CLICKS.atMoment(run.session.record, 3, later).label).toBe('restart S3 here');
 });
 
-test('a drop that no longer occurs is named, and later requests stay on the old branch', () => {
+test('a drop that no longer occurs is named, and later requests stay on the old branch', {
+  tags: ['slow'],
+}, () => {
   const run = finishPut({});
   run.clickArrow(run.find('reply 1 101'));
   run.rest();
@@ -199,7 +203,9 @@ test('a fault that the user has gone back before is reported as left behind', ()
   expect(run.getFaults()).toEqual(['crash']);
 });
 
-test('a drop is made again although its message waits for a suspended server', () => {
+test('a drop is made again although its message waits for a suspended server', {
+  tags: ['slow'],
+}, () => {
   const run = finishPut({});
   run.clickArrow(run.find('accept 1 3'));
   run.rest();
@@ -229,7 +235,9 @@ test('an action that changes nothing is not recorded', () => {
   expect(run.state()).toMatchObject({ undoable, snapshot });
 });
 
-test('in the sandbox, a lesson’s script stops once the user has acted, apart from its first proposal', async () => {
+test('in the sandbox, a lesson’s script stops once the user has acted, apart from its first proposal', {
+  tags: ['slow'],
+}, async () => {
   const script = [
     { say: 'A' },
     { start: { peer: 'S1', seq: 0, value: 'x' } },

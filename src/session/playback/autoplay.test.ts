@@ -302,7 +302,9 @@ describe('the garbage collection that Multi-Paxos rests before', () => {
   });
 });
 
-test('after a leader’s crash, the caption of the next answer does not change before the run rests', () => {
+test('after a leader’s crash, the caption of the next answer does not change before the run rests', {
+  tags: ['slow'],
+}, () => {
   const { session, put, playOut } = openTestSandbox({ protocol: 'multi' });
   put();
   playOut();

@@ -162,7 +162,9 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   });
 });
 
-test('a crash is told once, and the restart has its catch-up, Min and outcome', () => {
+test('a crash is told once, and the restart has its catch-up, Min and outcome', {
+  tags: ['slow'],
+}, () => {
   const { state, act, listCaptions, playRequests } = openBusySandbox();
   playRequests(2);
   act({ type: 'crash', node: 3 });
@@ -190,7 +192,9 @@ test('the caption names a hole that the user’s proposal leaves', () => {
   expect(listCaptions(1).join()).toMatch(/are holes, because instance 5/);
 });
 
-test('a proposer’s crash is told before the next request, and again after a rewind', () => {
+test('a proposer’s crash is told before the next request, and again after a rewind', {
+  tags: ['slow'],
+}, () => {
   const { session, act, awaitMessage, listCaptions } = openBusySandbox();
   awaitMessage('accept');
   act({ type: 'crash', node: 1 });
@@ -239,7 +243,9 @@ test('a paused request is told by its phase, also when it is reopened on a heart
   expect(caption()).toBe(paused);
 });
 
-test('followers that learn a slot as usual do not catch up because of a release', () => {
+test('followers that learn a slot as usual do not catch up because of a release', {
+  tags: ['slow'],
+}, () => {
   const { act, awaitMessage, playRequests, listCaptions } = openBusySandbox({ protocol: 'multi' });
   playRequests(2);
   const wire = awaitMessage('accept');

@@ -267,7 +267,7 @@ describe('a search', () => {
     expect(state().search).toMatchObject({ text: '', matches: null });
   });
 
-  test('scans one chunk of a long branch per frame', () => {
+  test('scans one chunk of a long branch per frame', { tags: ['slow'] }, () => {
     const { session, frames, state } = createTestSession(LEADER, 1);
     session.playback.jumpTo({ event: 1500 });
     frames(200);

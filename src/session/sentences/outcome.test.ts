@@ -29,7 +29,9 @@ function waitForMessages(run, kind) {
   return list();
 }
 
-test('a crash in the minority is said to leave a majority, before a request and after it', () => {
+test('a crash in the minority is said to leave a majority, before a request and after it', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   run.act({ type: 'crash', node: 3 });
   run.rest();
@@ -54,7 +56,7 @@ test('a race is won by the higher ballot', () => {
   expect(close(run)).toBe('Y was chosen, because its ballot 1.S3 is higher than X’s 1.S1.');
 });
 
-test('a filled hole names the request that waited for it', () => {
+test('a filled hole names the request that waited for it', { tags: ['slow'] }, () => {
   const run = openRun({});
   run.call();
   waitForMessages(run, 'promise');
@@ -106,7 +108,9 @@ test.each([
   expect(close(run).slice(-result.length)).toBe(result);
 });
 
-test('a run that has done harm ends on that, and not on its last routine event', () => {
+test('a run that has done harm ends on that, and not on its last routine event', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   run.act({ type: 'partition', groups: [[1, 2], [3]] });
   start(run, 1, 'A');
@@ -121,7 +125,7 @@ test('a run that has done harm ends on that, and not on its last routine event',
   );
 });
 
-test('a stale Get says what it returned, and its request is drawn', () => {
+test('a stale Get says what it returned, and its request is drawn', { tags: ['slow'] }, () => {
   const run = openRun({ protocol: 'multi', clerks: 2 });
   run.act({ type: 'rules', broken: ['local-read'] });
   run.call(0, 'put', '1');
@@ -145,7 +149,9 @@ test('a stale Get says what it returned, and its request is drawn', () => {
   expect(strong.map(({ category }) => category)).toEqual(['request', 'reply']);
 });
 
-test('of two PMMC leaders, the subject is the one that got the request chosen', () => {
+test('of two PMMC leaders, the subject is the one that got the request chosen', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'pmmc' });
   run.call();
   for (const { id } of waitForMessages(run, 'p2a')) run.act({ type: 'hold', wire: id });
@@ -162,7 +168,9 @@ test('of two PMMC leaders, the subject is the one that got the request chosen', 
   expect(getCaptionSubject(run.state(), run.session.record).server).toBe(1);
 });
 
-test('a Get with which its server catches up ends on the instances that it went through', () => {
+test('a Get with which its server catches up ends on the instances that it went through', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   run.act({ type: 'crash', node: 3 });
   for (const value of '123') {
@@ -225,7 +233,7 @@ test('a hole’s caption names the source of its value, and that a retry was app
   );
 });
 
-test('many losers are told by the first instance, which Ballots shows', () => {
+test('many losers are told by the first instance, which Ballots shows', { tags: ['slow'] }, () => {
   const run = openRun({ peers: 4, clerks: 4 });
   for (const client of range(4)) run.call(client, 'append', 'wxyz'[client]);
   expect(close(run)).toBe(
@@ -233,7 +241,7 @@ test('many losers are told by the first instance, which Ballots shows', () => {
   );
 });
 
-test('a duplicate that displaced a no-op is said to be applied once', () => {
+test('a duplicate that displaced a no-op is said to be applied once', { tags: ['slow'] }, () => {
   const run = openRun({});
   const weather = { ...getWorld(run).weather, delay: [10, 60], loss: 0.3, replyLoss: 0.3 };
   run.act({ type: 'weather', weather });
@@ -250,7 +258,7 @@ test('a duplicate that displaced a no-op is said to be applied once', () => {
   expect(getSlotFacts(run.state().snapshot.facts, 3).proposed).toContain('no-op');
 });
 
-test('a milestone that covers two instances names both', () => {
+test('a milestone that covers two instances names both', { tags: ['slow'] }, () => {
   const captions = makeTwoHoles()
     .goByPhase()
     .map(({ caption }) => caption);
@@ -308,7 +316,7 @@ test('losses in both phases name both majorities', () => {
   );
 });
 
-test('a Get that had to try one decided instance ends on that', () => {
+test('a Get that had to try one decided instance ends on that', { tags: ['slow'] }, () => {
   const run = openRun({});
   run.act({ type: 'crash', node: 3 });
   for (const value of 'xy') {
@@ -337,7 +345,7 @@ test('a value that a no-op has replaced gives way to what the new leader did', (
   );
 });
 
-test('a value that survives beside a no-op is said to be adopted', () => {
+test('a value that survives beside a no-op is said to be adopted', { tags: ['slow'] }, () => {
   expect(close(makeTwoHoles())).toContain(
     'S5 adopted X in instance 0 from S2’s promise, and a no-op filled the hole',
   );
@@ -432,7 +440,7 @@ test('a lost majority outranks whatever came before it', () => {
   expect(close(run)).toBe('Nothing can be chosen: only S3 is up.');
 });
 
-test('a catch-up is credited to the server whose promise had the value', () => {
+test('a catch-up is credited to the server whose promise had the value', { tags: ['slow'] }, () => {
   const run = openRun({ peers: 5 });
   const splitAfter = (last) =>
     run.act({ type: 'partition', groups: [range(1, last + 1), range(last + 1, 6)] });

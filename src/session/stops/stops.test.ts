@@ -18,6 +18,7 @@ function countPresses({ session }) {
 describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
   test.each([3, 5])(
     'each Put with %i servers takes at most six presses, and then there is no next phase',
+    { tags: ['slow'] },
     (peers) => {
       const run = openRun({ protocol, peers });
       for (const value of 'xyz') {
@@ -113,7 +114,9 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
   );
 });
 
-test('a reply, a hole, a catch-up and Min are milestones, and Min is told with its reason', () => {
+test('a reply, a hole, a catch-up and Min are milestones, and Min is told with its reason', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({});
   const say = (act) => {
     act();
@@ -146,7 +149,7 @@ test('futile retries are shown once, and Play goes on through them', () => {
   expect(run.state().eventIndex).toBeGreaterThan(eventIndex);
 });
 
-test('a request’s outcome is one move away, from any later point', () => {
+test('a request’s outcome is one move away, from any later point', { tags: ['slow'] }, () => {
   const run = openRun({ protocol: 'multi' });
   const outcomes = [...'xyz'].map((value) => {
     run.call(0, 'put', value);
@@ -191,7 +194,7 @@ describe('the outcome', () => {
     ]);
   });
 
-  test('gives a retry its server', () => {
+  test('gives a retry its server', { tags: ['slow'] }, () => {
     const run = openRun({});
     run.act({ type: 'partition', groups: [[1], [2, 3]] });
     run.call(0, 'get');
@@ -199,7 +202,7 @@ describe('the outcome', () => {
     expect(run.caption()).toContain('C1 retried, and S2 answered');
   });
 
-  test('keeps the result of a Get that waited for a hole', () => {
+  test('keeps the result of a Get that waited for a hole', { tags: ['slow'] }, () => {
     const run = openRun({});
     for (const from of [2, 3]) cut(run, from, 1);
     run.call(0, 'get');
@@ -207,7 +210,9 @@ describe('the outcome', () => {
     expect(run.caption()).toMatch(/filled the hole.* C1’s Get found nothing\.$/);
   });
 
-  test('does not call a partition a stall while another client is with the majority', () => {
+  test('does not call a partition a stall while another client is with the majority', {
+    tags: ['slow'],
+  }, () => {
     const run = openRun({ peers: 5, clerks: 2 });
     run.act({
       type: 'partition',
@@ -233,7 +238,7 @@ describe('the outcome', () => {
   });
 });
 
-test('five ordinary demos take at most 65 presses in all', () => {
+test('five ordinary demos take at most 65 presses in all', { tags: ['slow'] }, () => {
   let [run, presses] = [null, 0];
   /** @param count the presses that the page needs for it */
   function press(act, count = 1) {
@@ -332,7 +337,7 @@ test('a crash that came after a retry does not hide it', () => {
   expect(run.caption()).toMatch(/^S1 tried again/);
 });
 
-test('after a heal, only the servers that were cut off catch up', () => {
+test('after a heal, only the servers that were cut off catch up', { tags: ['slow'] }, () => {
   const run = openRun({ protocol: 'multi', peers: 5 });
   run.act({
     type: 'partition',
@@ -350,7 +355,9 @@ test('after a heal, only the servers that were cut off catch up', () => {
   expect(told).not.toMatch(/S[345] catches up/);
 });
 
-test('an election after the answer is shown however long it takes, if a fault has caused it', () => {
+test('an election after the answer is shown however long it takes, if a fault has caused it', {
+  tags: ['slow'],
+}, () => {
   const run = openRun({ protocol: 'pmmc' });
   run.call();
   run.goByPhase(3);

@@ -73,7 +73,9 @@ test('after a hole is filled, the caption and the cluster are about the same ins
 });
 
 describe.each(['multi', 'pmmc'] as const)('%s', (protocol) => {
-  test('an idle leader loses no proposal in a crash, and the last caption names its successor', () => {
+  test('an idle leader loses no proposal in a crash, and the last caption names its successor', {
+    tags: ['slow'],
+  }, () => {
     const { session, state, caption, put, playUntilIdle } = openSandbox(protocol);
     put();
     const node = getActiveLeaders(state().snapshot).at(-1) ?? 0;

@@ -88,7 +88,9 @@ describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
     },
   );
 
-  test('the strip stays with the proposer through an undisturbed request', () => {
+  test('the strip stays with the proposer through an undisturbed request', {
+    tags: ['slow'],
+  }, () => {
     const { stops } = stepThroughRequests(protocol, 3);
     const [proposing, chosen] = ['accept', 'chosen'].map(
       (wanted) => stops.find(({ kind }) => kind === wanted).subject.server,

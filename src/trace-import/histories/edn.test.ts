@@ -36,7 +36,7 @@ describe('a history in EDN', () => {
     expect(unsure.ok && checkLinearizability(unsure.operations).verdict).toBe('linearizable');
   });
 
-  test('exported by Paxoscope equals its JSON export', () => {
+  test('exported by Paxoscope equals its JSON export', { tags: ['slow'] }, () => {
     for (const value of ['v', ...HOSTILE_TEXTS]) {
       const run = createKvRun(value, 'multi');
       expect(parseHistory(writeJepsenEdn(run).text)).toEqual(

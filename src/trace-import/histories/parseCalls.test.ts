@@ -146,7 +146,7 @@ describe('is rejected, with line and reason:', () => {
     expect(reasonOf(`${lines(PUT)}\n{"client":"C1","op":"pu`)).toMatch(/^line 2: not JSON: /);
   });
 
-  test('a file over the size limit in bytes', () => {
+  test('a file over the size limit in bytes', { tags: ['slow'] }, () => {
     expect(reasonOf(' '.repeat(MAX_FILE_BYTES + 1))).toBe('expected at most 5 MiB');
     expect(reasonOf('€'.repeat(MAX_FILE_BYTES / 2))).toBe('expected at most 5 MiB');
     expect(reasonOf(' '.repeat(MAX_FILE_BYTES))).toBe('the file is empty');

@@ -66,7 +66,7 @@ describe.each(Object.entries(FORMATS))('a long value in %s', (_name, [write, pat
   });
 });
 
-test('a log of thousands of entries on one line is read', async () => {
+test('a log of thousands of entries on one line is read', { tags: ['slow'] }, async () => {
   const entries = Array.from({ length: 1_000 }, (_, i) => entry(i + 1, 'a')).join(', ');
   const text = send(1, `Heartbeat(log={${entries}})`) + send(2, `Decision(slot=1000, command=x)`);
   expect(await check(text)).toBe('SD-agreement');

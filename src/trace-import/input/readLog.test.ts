@@ -61,7 +61,7 @@ describe('input past a limit is refused', () => {
   test.each([
     ['y\n', 'at most 1,000,000 lines'],
     ['\0', 'line 1: expected at most 32 MiB on a line'],
-  ])('when %j repeats forever', async (text, message) => {
+  ])('when %j repeats forever', { tags: ['slow'] }, async (text, message) => {
     await expect(readLogs([endless(text.repeat(65_536))])).rejects.toThrow(message);
   });
 });

@@ -11,7 +11,7 @@ import { createVisitedSet } from './visitedSet';
 const lane = fc.oneof(fc.integer({ min: -3, max: 3 }), fc.integer());
 
 describe('the set of fingerprints', () => {
-  test('is a set, however full it gets', () => {
+  test('is a set, however full it gets', { tags: ['slow'] }, () => {
     const fingerprint = fc.tuple(lane, lane).filter(([high, low]) => (high | low) !== 0);
     fc.assert(
       fc.property(fc.array(fingerprint, { maxLength: 3_000, size: 'max' }), (all) => {
@@ -136,7 +136,7 @@ describe('the fingerprint of plain data', () => {
     );
   });
 
-  test('differs for different data, however similar', () => {
+  test('differs for different data, however similar', { tags: ['slow'] }, () => {
     const digester = createFingerprinter();
     const texts = new Map<string, string>();
     const nearlySame = fc.oneof(

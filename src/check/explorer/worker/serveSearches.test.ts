@@ -57,7 +57,9 @@ const start = (id: number, clients: number, limits?: SearchLimits): WorkerComman
 });
 
 describe('the worker', () => {
-  test('searches to the end and reports progress at least four times a second', () => {
+  test('searches to the end and reports progress at least four times a second', {
+    tags: ['slow'],
+  }, () => {
     const worker = fakeWorker();
     worker.tell(start(1, 2));
     let reportedAt = worker.clock();

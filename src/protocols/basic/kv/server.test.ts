@@ -109,7 +109,9 @@ describe('a server that was away', () => {
   });
 });
 
-test('a gap before a distant instance is filled a thousand instances at a time', () => {
+test('a gap before a distant instance is filled a thousand instances at a time', {
+  tags: ['slow'],
+}, () => {
   const cluster = new BasicKvTestCluster(1);
   cluster.call(1, { type: 'start', seq: 1_000_000_000, value: 'far' });
   for (let i = 0; i < 5; i++) cluster.poll(1);

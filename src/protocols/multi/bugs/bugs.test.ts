@@ -367,7 +367,7 @@ describe('the catalogue', () => {
     }
   });
 
-  test('has no duplicates: each bug changes only its own decision', () => {
+  test('has no duplicates: each bug changes only its own decision', { tags: ['slow'] }, () => {
     const answers = MULTI_BUGS.map((rule) => answersOf(applyBugs(CORRECT_MULTI_RULES, [rule])));
     expect(new Set(answers).size).toBe(answers.length);
   });

@@ -127,7 +127,7 @@ describe('a link as a whole', () => {
     expect(await refusal(`${version}.?`)).toMatchObject({ reason: expect.stringMatching(reason) });
   });
 
-  test('that is short but expands enormously is not unpacked', async () => {
+  test('that is short but expands enormously is not unpacked', { tags: ['slow'] }, async () => {
     for (const json of [' '.repeat(20_000_000), '['.repeat(1_000_000)]) {
       const bomb = await linkWith(json);
       expect(bomb.length).toBeLessThan(MAX_LINK_LENGTH);

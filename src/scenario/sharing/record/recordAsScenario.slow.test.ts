@@ -50,7 +50,7 @@ function expectTheSame(
 const HEAVY = ['d11-garbage.json', 't-k02-done.json', 't-p05-forget-memory.json'];
 
 describe('a recording reproduces the run:', () => {
-  test('random interactive runs of both protocols', { tags: ['slow'] }, () => {
+  test('random interactive runs of both protocols', () => {
     let actions = 0;
     fc.assert(
       fc.property(arbitraryCluster, arbitraryDelayedTurns(25, 12), (cluster, turns) => {

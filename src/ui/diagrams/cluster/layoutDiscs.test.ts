@@ -10,7 +10,7 @@ const SIZES = [
   { width: 27, height: 19 },
 ];
 
-test('no disc, line or client overlaps another or leaves the picture', () => {
+test('no disc, line or client overlaps another or leaves the picture', { tags: ['slow'] }, () => {
   for (const size of SIZES)
     for (const servers of range(1, 10))
       for (const clients of range(0, 5)) {

@@ -113,7 +113,7 @@ test.each([
   expect(getPartitionGroups(state().snapshot.world)).toEqual(groups);
 });
 
-test('New run keeps the protocol, the clients and the speed', { tags: ['slow'] }, async () => {
+test('New run keeps the protocol, the clients and the speed', async () => {
   const { session, field, state, open, submit } = await renderForms({
     protocol: 'multi',
     clerks: 2,

@@ -7,8 +7,8 @@ import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
 import { getSlides } from '../../../session/history/slides';
 import { SlideThumbnail } from './SlideThumbnail';
 
-/** Between them, these have all four diagrams. */
-const FAST_IDS = ['course/10-takeover'];
+/** This run has all four diagrams, so every sample includes it. */
+const FULLEST_ID = 'course/10-takeover';
 
 // A thumbnail's session lacks the page's parts, and the types cannot tell when a diagram reads one.
 async function checkThumbnails(id: string): Promise<void> {
@@ -20,9 +20,5 @@ async function checkThumbnails(id: string): Promise<void> {
   expect(page.querySelectorAll('.slide-diagrams')).toHaveLength(thumbnails.length);
 }
 
-for (const id of sampleCases(COURSE_IDS))
-  test(
-    `every slide of ${id} has a thumbnail`,
-    { tags: FAST_IDS.includes(id) ? [] : ['slow'] },
-    () => checkThumbnails(id),
-  );
+for (const id of new Set([FULLEST_ID, ...sampleCases(COURSE_IDS)]))
+  test(`every slide of ${id} has a thumbnail`, () => checkThumbnails(id));

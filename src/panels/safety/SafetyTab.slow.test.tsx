@@ -157,9 +157,7 @@ describe('a violated property', () => {
     expect(session.store.getState().eventIndex).toBe(1);
   });
 
-  test('searches for the shortest run once, when Explore has been downloaded', {
-    tags: ['slow'],
-  }, async () => {
+  test('searches for the shortest run once, when Explore has been downloaded', async () => {
     const { session, page, act, explorer } = await renderWithSession(
       view,
       SMALL_QUORUM_CLUSTER,

@@ -18,9 +18,7 @@ test('a click drops a message, which stays visible as dropped until the next eve
   expect(find('S1, crashed')?.textContent).toContain('1.S1');
 });
 
-test('an earlier Put is not announced as chosen beside one that is stuck', {
-  tags: ['slow'],
-}, async () => {
+test('an earlier Put is not announced as chosen beside one that is stuck', async () => {
   const cluster = { protocol: 'multi', clerks: 1, delivery: 'auto' };
   const { session, page, act } = await renderWithSession(<ClusterPanel />, cluster, []);
   const call = { op: 'put', key: 'a', value: 'x', first: null, only: false, autoplay: false };
@@ -37,9 +35,7 @@ test('an earlier Put is not announced as chosen beside one that is stuck', {
   expect(page.textContent).toContain('is chosen');
 });
 
-test('at rest, idle heartbeats are drawn only as they are sent, or with Details open', {
-  tags: ['slow'],
-}, async () => {
+test('at rest, idle heartbeats are drawn only as they are sent, or with Details open', async () => {
   const script = [{ run: 1000 }];
   const { session, page, act } = await renderWithSession(
     <ClusterPanel />,

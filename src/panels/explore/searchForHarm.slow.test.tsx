@@ -50,9 +50,7 @@ async function renderWithBug(
   return { session, act, search, findButton };
 }
 
-test('accepting without raising the promise breaks a rule, and then leads to two values', {
-  tags: ['slow'],
-}, async () => {
+test('accepting without raising the promise breaks a rule, and then leads to two values', async () => {
   const { session, act, search, findButton } = await renderWithBug(
     'accept-keeps-np',
     3,
@@ -70,15 +68,13 @@ test('accepting without raising the promise breaks a rule, and then leads to two
   expect(session.store.getState().snapshot.violations.at(-1)?.property).toBe('SD-agreement');
 });
 
-test('a phase 2 quorum of two among four servers breaks a rule, and does no harm', {
-  tags: ['slow'],
-}, async () => {
+test('a phase 2 quorum of two among four servers breaks a rule, and does no harm', async () => {
   const { search } = await renderWithBug('small-vote-quorum', 4, AFTER_PHASE_1, { timeouts: '0' });
   expect(await search('Explore')).toMatch(/^Rule broken in .* with too few votes/);
   expect(await search(OFFER)).toMatch(/^No harm in all .* states .*may still lead to harm\./);
 });
 
-test('a search for harm that ends early proves nothing', { tags: ['slow'] }, async () => {
+test('a search for harm that ends early proves nothing', async () => {
   const { search } = await renderWithBug('small-vote-quorum', 4, AFTER_PHASE_1, { states: '50' });
   await search('Explore');
   expect(await search(OFFER)).toMatch(/^No harm found in .*no proof\./);

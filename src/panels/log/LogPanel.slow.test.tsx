@@ -58,7 +58,7 @@ describe('the log', () => {
     expect(chosen.textContent).toBe('pear1.S3accepted');
   });
 
-  test('hides chosen values when the observer view is off', { tags: ['slow'] }, async () => {
+  test('hides chosen values when the observer view is off', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, {}, untilAccepted);
     await act(() => stepTimes(session, 4));
     await act(() => session.updatePreferences({ observer: false }));
@@ -67,7 +67,7 @@ describe('the log', () => {
     expect(page.querySelector('[aria-label*="not known here"]')).toBeNull();
   });
 
-  test('is one tab stop, and the arrow keys move between cells', { tags: ['slow'] }, async () => {
+  test('is one tab stop, and the arrow keys move between cells', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, {}, untilAccepted);
     await act(() => stepTimes(session, 1));
     expect(page.querySelectorAll('[tabindex="0"]')).toHaveLength(1);
@@ -162,7 +162,7 @@ function rowOf(page: HTMLElement, server: string, slots: number) {
 describe('the log of a stable leader', () => {
   const leader = { protocol: 'multi' };
 
-  test('begins at slot 1', { tags: ['slow'] }, async () => {
+  test('begins at slot 1', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
     expect(getByAccessibleName(page, 'Slot 1').getAttribute('aria-colindex')).toBe('2');
     expect(page.querySelector('[data-seq="0"], [aria-label*="lot 0"]')).toBeNull();
@@ -226,7 +226,7 @@ describe('the log of a stable leader', () => {
     ]);
   });
 
-  test('marks a hole, beyond which nothing is applied', { tags: ['slow'] }, async () => {
+  test('marks a hole, beyond which nothing is applied', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, leader, [
       ...elected,
       propose('x'),
@@ -258,7 +258,6 @@ describe('the log of a stable leader', () => {
 
   test.each(['.log-column[data-seq="1"]', '.log-chosen [data-seq="1"]', '.log-why'])(
     'a click on %s explains the slot in a dialog, or with Details in the Inspector',
-    { tags: ['slow'] },
     async (selector) => {
       const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
       await act(() => session.layout.setState({ view: 'sandbox' }));
@@ -276,7 +275,7 @@ describe('the log of a stable leader', () => {
     },
   );
 
-  test('shows on request what the leader has heard', { tags: ['slow'] }, async () => {
+  test('shows on request what the leader has heard', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
     await act(() => stepTimes(session, elected.length));
     expect(page.querySelector('[data-field="heard"]')).toBeNull();
@@ -314,9 +313,7 @@ describe('a hole', () => {
   const cluster = { edition: 3, clerks: 1, delivery: 'auto' };
   const pear = { start: { peer: 'S2', seq: 1, value: 'pear' } };
 
-  test('that nobody waits for says so, and a click on it offers a no-op', {
-    tags: ['slow'],
-  }, async () => {
+  test('that nobody waits for says so, and a click on it offers a no-op', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, cluster, [pear]);
     for (let event = 0; event < 30; event++) {
       await act(() => session.playback.step());
@@ -357,7 +354,7 @@ describe('without Details', () => {
     return rendered;
   }
 
-  test('Show has the fields that Details would add', { tags: ['slow'] }, async () => {
+  test('Show has the fields that Details would add', async () => {
     const { session, page, act } = await renderAtEnd({ protocol: 'pmmc', clerks: 1 }, []);
     const fields = () => read(page, '[data-field-heading]', 'data-field-heading').sort();
     expect(fields()).toEqual(['applied', 'min', 'store']);
@@ -379,7 +376,7 @@ describe('without Details', () => {
     expect(slots(page)).toEqual(shown);
   });
 
-  test('a hole stays in view rather than an empty column', { tags: ['slow'] }, async () => {
+  test('a hole stays in view rather than an empty column', async () => {
     const visible = slots((await renderAtEnd(cluster, [])).page).length;
     const { page } = await renderAtEnd(cluster, [...decide(0), ...decide(visible)]);
     expect(page.textContent).toContain('the hole in instance 1');

@@ -60,38 +60,32 @@ async function take(page: HTMLElement, act: (does: () => void) => Promise<void>,
 }
 
 describe('image export', () => {
-  test.each(['Timeline', 'Log'])(
-    '%s: a vector file in which text stays text',
-    { tags: ['slow'] },
-    async (panel) => {
-      const view = (
-        <>
-          <TimelinePanel />
-          <LogPanel />
-          <ImageExportMenu />
-        </>
-      );
-      const { session, page, act } = await renderWithSession(view, {}, SCRIPT);
-      await act(() => stepTimes(session, 4));
-      expect(await take(page, act, `${panel} as SVG`)).toBe('Saved.');
-      expect(saved.map(({ name }) => name)).toEqual([
-        `paxoscope-${panel.toLowerCase()}-a-test.svg`,
-      ]);
-      const text = (await saved[0]?.blob.text()) ?? '';
-      const picture = new DOMParser().parseFromString(text, 'application/xml');
-      const elements = [...picture.querySelectorAll('*')];
-      expect(elements.length).toBeGreaterThan(20);
-      expect(elements.filter(({ localName }) => !ELEMENTS.includes(localName))).toEqual([]);
-      const attributes = elements.flatMap((element) => element.getAttributeNames());
-      expect(
-        attributes.filter((name) => /^(on|aria|xlink|href|class|style|src|tabindex)/.test(name)),
-      ).toEqual([]);
-      expect(text).toContain('<title>A test</title>');
-      expect(text).toContain('One Paxos per instance · t = 0\u00a0ms · event 4');
-      expect(text).toContain('&lt;script&gt;');
-      expect(text).not.toContain('<script');
-    },
-  );
+  test.each(['Timeline', 'Log'])('%s: a vector file in which text stays text', async (panel) => {
+    const view = (
+      <>
+        <TimelinePanel />
+        <LogPanel />
+        <ImageExportMenu />
+      </>
+    );
+    const { session, page, act } = await renderWithSession(view, {}, SCRIPT);
+    await act(() => stepTimes(session, 4));
+    expect(await take(page, act, `${panel} as SVG`)).toBe('Saved.');
+    expect(saved.map(({ name }) => name)).toEqual([`paxoscope-${panel.toLowerCase()}-a-test.svg`]);
+    const text = (await saved[0]?.blob.text()) ?? '';
+    const picture = new DOMParser().parseFromString(text, 'application/xml');
+    const elements = [...picture.querySelectorAll('*')];
+    expect(elements.length).toBeGreaterThan(20);
+    expect(elements.filter(({ localName }) => !ELEMENTS.includes(localName))).toEqual([]);
+    const attributes = elements.flatMap((element) => element.getAttributeNames());
+    expect(
+      attributes.filter((name) => /^(on|aria|xlink|href|class|style|src|tabindex)/.test(name)),
+    ).toEqual([]);
+    expect(text).toContain('<title>A test</title>');
+    expect(text).toContain('One Paxos per instance · t = 0\u00a0ms · event 4');
+    expect(text).toContain('&lt;script&gt;');
+    expect(text).not.toContain('<script');
+  });
 
   test('explains what to do if the panel is not on the page', async () => {
     const { page, act } = await renderWithSession(<ImageExportMenu />, {}, SCRIPT);

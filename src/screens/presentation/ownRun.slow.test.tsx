@@ -35,26 +35,22 @@ const openExperiment = (session) =>
 test.each([
   ['an empty run', openEmpty],
   ['an experiment', openExperiment],
-])(
-  'a Put in %s is presented in the sandbox’s words, and no key loses it',
-  { tags: ['slow'] },
-  async (_, open) => {
-    const { session, page, act, state, next } = await presentPut(open);
-    const caption = () => page.querySelector('.presentation-caption').textContent;
-    const put = state().eventIndex;
-    expect(caption()).toBe(getCaption(state(), session.record));
-    expect(page.textContent).not.toMatch(/What if|Back to the lesson/);
+])('a Put in %s is presented in the sandbox’s words, and no key loses it', async (_, open) => {
+  const { session, page, act, state, next } = await presentPut(open);
+  const caption = () => page.querySelector('.presentation-caption').textContent;
+  const put = state().eventIndex;
+  expect(caption()).toBe(getCaption(state(), session.record));
+  expect(page.textContent).not.toMatch(/What if|Back to the lesson/);
 
-    await act(session.lessonPlayer.back);
-    expect(state().eventIndex).toBeLessThan(put);
-    for (let i = 0; i < 20; i++) await next();
-    const { eventIndex } = state();
-    await next();
-    await act(session.lessonPlayer.returnToLesson);
-    expect([state().eventIndex, state().branches.length]).toEqual([eventIndex, 1]);
-    expect(state().snapshot.facts.calls.at(-1).result).not.toBeNull();
-  },
-);
+  await act(session.lessonPlayer.back);
+  expect(state().eventIndex).toBeLessThan(put);
+  for (let i = 0; i < 20; i++) await next();
+  const { eventIndex } = state();
+  await next();
+  await act(session.lessonPlayer.returnToLesson);
+  expect([state().eventIndex, state().branches.length]).toEqual([eventIndex, 1]);
+  expect(state().snapshot.facts.calls.at(-1).result).not.toBeNull();
+});
 
 test('a stuck run is presented with its cause and its remedy', async () => {
   const { page, act } = await presentPut(openEmpty, [2, 3]);
