@@ -198,41 +198,24 @@ for (const [width, height, tag] of [
   });
 }
 
-async function measureMessage(page, name) {
-  const label = page.locator('.timeline-label').and(page.getByRole('button', { name }));
-  const id = await label.getAttribute('data-arrow');
-  const arrow = page.locator(`.timeline-arrow[data-arrow="${id}"]`);
-  return { label: await label.boundingBox(), arrow: await arrow.boundingBox() };
-}
-
 test('on a phone, a label stays between the lanes of its arrow', async ({ page }) => {
   await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
   for (const [words, name] of [
     ['S3 missed that', /^accept 2.S3/],
     ['reports its latest vote', /^promise 2.S3/],
+    ['S3 must adopt', /^promise 2.S3/],
     ['S3 must adopt', /^accept 2.S3/],
     ['none has a vote to report', /^promise 1.S1, S3/],
   ] as const) {
     await openSlide(page, words);
     await waitForLayout(page);
-    const { label, arrow } = await measureMessage(page, name);
-    const { y, height } = label;
+    const label = page.locator('.timeline-label').and(page.getByRole('button', { name }));
+    const id = await label.getAttribute('data-arrow');
+    const arrow = await page.locator(`.timeline-arrow[data-arrow="${id}"]`).boundingBox();
+    const { y, height } = await label.boundingBox();
     expect(y + height / 2, words).toBeGreaterThan(arrow.y);
     expect(y + height / 2, words).toBeLessThan(arrow.y + arrow.height);
   }
-});
-
-test('on a phone, the answer’s label stands at its start, clear of the accept', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
-  await openSlide(page, 'S3 must adopt');
-  await waitForLayout(page);
-  const answer = await measureMessage(page, /^promise 2.S3/);
-  const accept = await measureMessage(page, /^accept 2.S3/);
-  const right = answer.label.x + answer.label.width;
-  expect(right).toBeGreaterThan(answer.arrow.x);
-  expect(right).toBeLessThan(accept.arrow.x);
 });
 
 test('the invited crash plays its outcome, unless Back stops it', async ({ page }) => {

@@ -38,10 +38,10 @@ export function QuorumFrames({ quorums, drawing }: QuorumFramesProps): ReactElem
     const last = pointed ?? within.at(-1);
     if (!first || !last) return null;
     const label = labels.find(({ request }) => request.arrow?.id === last.arrow.id)?.box;
-    const labelEnd = label && !label.isAtEnd ? label.x + label.width : 0;
+    const labelEdges = label && !label.isAtEnd ? [label.x, label.x + label.width] : [];
     const ys = servers.map(layout.lanes.yOf);
-    const left = nameWidth + first.x1 - PADDING;
-    const right = nameWidth + Math.max(last.x2, labelEnd) + PADDING;
+    const left = nameWidth + Math.min(first.x1, ...labelEdges) - PADDING;
+    const right = nameWidth + Math.max(last.x2, ...labelEdges) + PADDING;
     const top = Math.min(...ys) - PADDING;
     const bottom = Math.max(...ys) + PADDING;
     const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);

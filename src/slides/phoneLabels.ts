@@ -21,21 +21,35 @@ export function shortenForPhone(model: TimelineModel, comparesChoices: boolean):
     const request = model.arrows.find((one) => one.end.step === sent.step);
     const followsRequest = arrow.status === 'pending' && request?.focus === 'pointed';
     const omitsBallot = category === 'promise' && (reportsVotes || followsRequest);
-    return omitsBallot ? { ...arrow, lines: raiseValue(omitParts(lines, 'tag')) } : arrow;
+    return omitsBallot ? { ...arrow, lines: replaceBallot(lines) } : arrow;
+  }
+
+  /** Once a reported vote has arrived, another arrow follows it, and its label needs the prepare's room. */
+  function givesWay({ focus, end }: TimelineArrow): boolean {
+    const reply = model.arrows.find(
+      ({ sent, reportsVotes }) => reportsVotes && sent.step === end.step,
+    );
+    return focus !== 'pointed' && reply?.focus === 'pointed' && reply.status === 'delivered';
   }
 
   const rank = (note: TimelineNote): TimelineNote =>
     stars.includes(note) ? { ...note, importance: 'evidence' } : note;
   return {
     ...model,
-    arrows: model.arrows.map(shorten),
+    arrows: model.arrows.filter((arrow) => !givesWay(arrow)).map(shorten),
     notes: model.notes.map(rank),
     keepsRoomForLastLabel: true,
   };
 }
 
-/** A reported vote reads like the log's cell, with its value above its ballot, so that it does not reach the next arrow. */
-function raiseValue(lines: readonly Label[]): readonly Label[] {
-  const [name = [], ballot = [], value, ...rest] = lines;
-  return value ? [[...name, ...value], ballot, ...rest] : lines;
+/**
+ * A reported value takes the place of a promise's own ballot, so the label reads like the log's cell.
+ * Without a value a colon does, or the label would read as "promise nothing".
+ */
+function replaceBallot(lines: readonly Label[]): readonly Label[] {
+  const [name = [], report, ...rest] = omitParts(lines, 'tag');
+  if (!report) return [name];
+  const [value, ...others] = rest;
+  if (value?.[0]?.kind === 'value') return [[...name, ...value], report, ...others];
+  return [name.map((part) => ({ ...part, text: `${part.text}:` })), report, ...rest];
 }
