@@ -113,3 +113,12 @@ describe('an event at a server', () => {
     expect(getWhatIfCommands(session, 'event', 2)).toEqual([]);
   });
 });
+
+test('the event at the cursor has an alternative, and the next one has none', () => {
+  const { session, late, endEventIndex } = atTheEnd();
+  const listLabels = () => labels(getWhatIfCommands(session, 'event', endEventIndex));
+  session.playback.seek(endEventIndex);
+  expect(listLabels()).toEqual([`Crash S${late.to} here`]);
+  session.playback.seek(endEventIndex - 1);
+  expect(listLabels()).toEqual([]);
+});

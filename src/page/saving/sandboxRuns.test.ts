@@ -46,6 +46,13 @@ test('a lesson is the user’s run only once they have acted in it', () => {
   expect(runs.isOpen()).toBe(true);
 });
 
+test('an action makes a lesson the user’s run even if the script would have done the same', () => {
+  const { session, state, runs } = start('sandbox', loadBundled('course/06-holes'));
+  session.actions.perform(session.record.getCurrentRun().run.next(state().snapshot), '');
+  expect(session.record.getCurrentRun().path.deviations).toEqual([]);
+  expect(runs.isOpen()).toBe(true);
+});
+
 test('switching to a run keeps the other, until the replaced runs are forgotten', () => {
   const { getId, replace, runs } = start();
   const first = replace();

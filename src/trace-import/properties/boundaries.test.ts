@@ -10,14 +10,27 @@ const accepted = (peer, ballot, value) => ({ kind: 'accepted', peer, seq: 0, bal
 const decide = (peer, value) => ({ kind: 'decide', peer, seq: 0, value });
 const votes = (count, ballot, value) => range(count).map((peer) => accepted(peer, ballot, value));
 
-function violates(id, lines, peers = 3) {
-  const text = toJsonLines([
-    { kind: 'cluster', peers, acceptors: peers, complete: true },
-    ...lines,
-  ]);
-  const { violations } = checkImportedTrace(expectSingleTrace(parseLogText(text)));
-  return violations.some(({ property }) => property === id);
+const accept = (peer, ballot, value, seq = 0) => ({
+  kind: 'accept',
+  peer,
+  from: peer,
+  to: 0,
+  seq,
+  ballot,
+  value,
+});
+
+function check(lines, peers = 3, complete = true) {
+  const text = toJsonLines([{ kind: 'cluster', peers, acceptors: peers, complete }, ...lines]);
+  return checkImportedTrace(expectSingleTrace(parseLogText(text)));
 }
+
+const findViolation = (id, ...log) =>
+  check(...log).violations.find(({ property }) => property === id);
+const violates = (id, ...log) => findViolation(id, ...log) !== undefined;
+
+const mayViolate = (id, lines, peers) =>
+  check(lines, peers, false).possibleViolations.some(({ property }) => property === id);
 
 describe.each([4, 5, 6])('ballot %i against ballot 5:', (ballot) => {
   test.each([promise(0, 5), accepted(0, 5, 'x')])(
@@ -70,6 +83,30 @@ describe.each([2, 3, 4, 5])('of %i acceptors', (peers) => {
       ).toBe(!isMajority);
     });
 
+    // An acceptor that logs other ballots would have logged this one too. One that logs nothing may have replied.
+    const others = range(count, peers);
+
+    test('who log nothing excuse a decision without votes only as a majority', () => {
+      const [first = 0] = others;
+      const lines = [
+        ...others.map((peer) => accepted(peer, 4 + peer, `y${peer}`)),
+        decide(first, 'x'),
+      ];
+      expect(mayViolate('SD-learned-chosen', lines, peers)).toBe(!isMajority);
+    });
+
+    test('who may have promised unseen excuse a proposal only as a majority', () => {
+      // Peer 0 logs the proposal, but its promise to itself needs no message.
+      const lines = [...others.map((peer) => promise(peer, 4)), accept(0, 5, 'x')];
+      expect(mayViolate('SD-quorum-distinct', lines, peers)).toBe(!isMajority);
+    });
+
+    test('who promised for an earlier slot may cover this one only as a majority', () => {
+      const lines = [...range(count).map((peer) => promise(peer, 5)), accept(1, 5, 'x', 1)];
+      const { exception } = findViolation('SD-quorum-distinct', lines, peers);
+      expect(/earlier slot/.test(exception ?? '')).toBe(isMajority);
+    });
+
     test('who voted may be ignored only if the others are a majority', () => {
       const promises = range(peers).map((peer) =>
         promise(peer, 6, peer < count ? { ballot: 5, value: 'x' } : null),
@@ -89,4 +126,37 @@ describe.each([2, 3, 4, 5])('of %i acceptors', (peers) => {
       expect(violates('SD-promise-monotone', lines, peers)).toBe(count < peers);
     });
   });
+});
+
+describe('with exactly a majority of promises', () => {
+  const report = promise(0, 6, { ballot: 5, value: 'x' });
+
+  test('a vote before the last of them is noted', () => {
+    const { notes } = check([promise(0, 5), accepted(0, 5, 'x'), promise(1, 5)]);
+    expect(notes.join()).toContain('has 1 promise and needs 2');
+  });
+
+  test('an ignored report is blamed on the value, and not on the quorum', () => {
+    const lines = [accepted(0, 5, 'x'), report, promise(1, 6), accepted(1, 6, 'y')];
+    expect(findViolation('SD-P2c', lines).exception).toContain('Ignoring a vote');
+  });
+
+  test('an ignored report is noted if only a later promise makes the proposal safe', () => {
+    const earlier = [promise(0, 5), promise(1, 5), accepted(0, 5, 'x')];
+    const { notes } = check([
+      ...earlier,
+      report,
+      promise(1, 6),
+      accepted(1, 6, 'y'),
+      promise(2, 6),
+    ]);
+    expect(notes.join()).toContain('does not adopt the vote');
+  });
+});
+
+test('a vote that one promise omits may be reported by another promise of that ballot', () => {
+  const p1b = (reported) => ({ kind: 'p1b', peer: 0, ballot: 6, votes: reported });
+  const vote = { slot: 1, ballot: 5, value: 'x' };
+  const { notes } = check([{ kind: 'p2b', peer: 0, ...vote }, p1b([]), p1b([vote])]);
+  expect(notes.join()).toContain('Another promise of that ballot reports it');
 });

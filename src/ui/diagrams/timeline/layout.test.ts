@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { boxesOverlap } from '../../../lib/geometry';
 import { LINE_HEIGHT, segmentCrossesBox } from './geometry';
 import { layoutTimeline } from './layout';
 import { getText, type TimelineArrow, type TimelineModel } from './model';
@@ -120,6 +121,18 @@ test('a label stands beside its arrow and covers no other', () => {
     const around = { ...box, x: box.x - 0.5, width: box.width + 1 };
     expect(segmentCrossesBox(arrows[request.arrow.id], around)).toBe(true);
   }
+});
+
+test('two labels that want the same place do not overlap', () => {
+  const notes = ['proposes', 'tries again'].map((text, step) => ({
+    lane: 0,
+    at: { step, time: 10 * step },
+    kinds: ['proposal'],
+    lines: [[{ text }]],
+  }));
+  const { labels } = layoutTimeline({ ...createModel([0]), arrows: [], notes }, OPTIONS);
+  expect(labels).toHaveLength(2);
+  expect(boxesOverlap(labels[0].box, labels[1].box)).toBe(false);
 });
 
 test('a focus that does not fit loses its oldest labels, not its arrows or what is pointed at', () => {
