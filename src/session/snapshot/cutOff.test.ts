@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
+import { getAcceptorsAt } from '../../cluster/members';
 import { loadScenarioFromText } from '../../page/scenarios/loadScenario';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { loadBundled } from '../../scenario/catalogue.testkit';
 import { createRun } from '../../scenario/run';
-import { getCutOffByPartition } from './cutOff';
+import { runToVerdict } from '../../scenario/verdict';
+import { getCurrentAcceptors, getCutOffByPartition } from './cutOff';
 import { getCutOffServers } from './obstacles';
 
 const ONE_ACCEPTOR = {
@@ -24,4 +28,16 @@ test.each([
   const snapshot = partition(cluster, groups);
   expect(getCutOffByPartition(snapshot)).toEqual(cutOff);
   expect(getCutOffServers(snapshot, groups.flat())).toEqual(cutOff);
+});
+
+test('through a reconfiguration, the current acceptors are those of the first open slot', () => {
+  const seen = new Set();
+  runToVerdict(loadBundled('course/13-change-after-window'), (snapshot) => {
+    let open = 1;
+    while (getSlotFacts(snapshot.facts, open).chosen.length > 0) open++;
+    const { acceptors } = getCurrentAcceptors(snapshot);
+    expect(acceptors).toEqual(getAcceptorsAt(snapshot.world, open));
+    seen.add(acceptors.join());
+  });
+  expect(seen.size).toBe(2);
 });

@@ -1,5 +1,6 @@
 import { getSlotFacts } from '../../check/recordFacts';
-import { getAcceptorsAt, getQuorumSizeAt } from '../../cluster/members';
+import { getAcceptorsAt, getConfigurations } from '../../cluster/members';
+import { majoritySize } from '../../paxos/quorum';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
@@ -13,10 +14,12 @@ interface CurrentAcceptors {
 /** The acceptors of the first slot in which nothing is chosen yet. */
 export function getCurrentAcceptors({ world, facts, protocol }: Snapshot): CurrentAcceptors {
   let slot: number = getProtocol(protocol).first;
-  // Without reconfiguration every slot has the same acceptors, so the log need not be read.
-  const mayChange = getProtocol(protocol).getAcceptorsAt !== undefined;
-  while (mayChange && getSlotFacts(facts, slot).chosen.length > 0) slot++;
-  return { acceptors: getAcceptorsAt(world, slot), majority: getQuorumSizeAt(world, slot) };
+  // From the last reconfiguration on, every slot has the same acceptors, so the rest of the log need not be read.
+  const last = getConfigurations(world).at(-1);
+  const isChosen = (): boolean => getSlotFacts(facts, slot).chosen.length > 0;
+  while (last && slot < last.since && isChosen()) slot++;
+  const acceptors = last && isChosen() ? last.acceptors : getAcceptorsAt(world, slot);
+  return { acceptors, majority: majoritySize(acceptors.length) };
 }
 
 /** A server is cut off if the acceptors that it reaches are no majority. */
