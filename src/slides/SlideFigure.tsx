@@ -2,6 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
+import { getSlides } from '../session/history/slides';
 import { pointsAtLogPart, type SlideOptions } from '../session/lesson/slideOptions';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import { useMediaQuery } from '../ui/useMediaQuery';
@@ -60,7 +61,13 @@ function findOmittedPart(options: SlideOptions): 'log' | 'machines' {
 function Banner(): ReactNode {
   const scenario = useSession((state) => state.scenario);
   const words = useSession(({ preferences }) => preferences.words);
-  const banner = getSlideBanner(scenario, useTransitionFrame().snapshot, words);
+  const frame = useTransitionFrame().snapshot;
+  // A broken rule that the slide before has hidden must not flash up on the way to its harm.
+  const staysHidden = useSession(({ lesson, snapshot }) => {
+    const wasHidden = getSlides(scenario)[lesson.slide - 1]?.hide?.includes('violation');
+    return wasHidden && frame.violations.length < snapshot.violations.length;
+  });
+  const banner = staysHidden ? null : getSlideBanner(scenario, frame, words);
   return (
     banner && (
       <p className="slide-banner" data-kind={banner.kind}>
