@@ -198,23 +198,50 @@ for (const [width, height, tag] of [
   });
 }
 
+async function expectLabelBetweenLanes(page, name) {
+  await waitForLayout(page);
+  const label = page.locator('.timeline-label').and(page.getByRole('button', { name }));
+  const id = await label.getAttribute('data-arrow');
+  const arrow = await page.locator(`.timeline-arrow[data-arrow="${id}"]`).boundingBox();
+  const { y, height } = await label.boundingBox();
+  expect(y + height / 2, String(name)).toBeGreaterThan(arrow.y);
+  expect(y + height / 2, String(name)).toBeLessThan(arrow.y + arrow.height);
+}
+
 test('on a phone, a label stays between the lanes of its arrow', async ({ page }) => {
   await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
   for (const [words, name] of [
     ['S3 missed that', /^accept 2.S3/],
-    ['reports its latest vote', /^promise 2.S3/],
     ['S3 must adopt', /^promise 2.S3/],
-    ['S3 must adopt', /^accept 2.S3/],
     ['none has a vote to report', /^promise 1.S1, S3/],
+    ['reports its latest vote', /^promise 2.S3/],
   ] as const) {
     await openSlide(page, words);
-    await waitForLayout(page);
-    const label = page.locator('.timeline-label').and(page.getByRole('button', { name }));
-    const id = await label.getAttribute('data-arrow');
-    const arrow = await page.locator(`.timeline-arrow[data-arrow="${id}"]`).boundingBox();
-    const { y, height } = await label.boundingBox();
-    expect(y + height / 2, words).toBeGreaterThan(arrow.y);
-    expect(y + height / 2, words).toBeLessThan(arrow.y + arrow.height);
+    await expectLabelBetweenLanes(page, name);
+  }
+  // After the question, its answer takes height from the picture.
+  await next(page);
+  await page.getByRole('button', { name: /^B a=x$/ }).click();
+  await next(page);
+  await expect(caption(page)).toContainText('S3 must adopt');
+  await expectLabelBetweenLanes(page, /^promise 2.S3/);
+  await expectLabelBetweenLanes(page, /^accept 2.S3/);
+});
+
+test('no broken rule flashes up on the way to two chosen values', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  for (const words of ['S3 missed that', 'is out of date']) {
+    await openSlide(page, words);
+    const kinds = await page.evaluateHandle(() => {
+      const seen = [];
+      const note = () => seen.push(document.querySelector('.slide-banner')?.dataset.kind);
+      new MutationObserver(note).observe(document.body, { childList: true, subtree: true });
+      return seen;
+    });
+    await next(page);
+    await expect(page.locator('.slide-banner')).toContainText('Safety violated');
+    expect(await kinds.jsonValue()).toContain('outcome');
+    expect(await kinds.jsonValue()).not.toContain('rule');
   }
 });
 

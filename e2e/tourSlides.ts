@@ -27,7 +27,7 @@ const ANY = /./;
 const VOTED_X = /a=x accepted/;
 const VOTED_Y = /a=y accepted/;
 /** A phone has the value in place of the answer's own ballot. */
-const REPORT = /answer (2.S3 accepted 2.S1 a=x|a=x accepted 2.S1)/;
+const REPORT = /answer (2.S3 accepted 2.S1 a=x|a=x in 2.S1)/;
 const NO_VOTE = /promise( 1.S3|:) nothing accepted/;
 const STARS = [/★ a=x/, /★ a=y/];
 

@@ -10,26 +10,33 @@ import type {
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its
  * arrow. It gives up what the picture says elsewhere.
  * @param comparesChoices two stars name their values, and are the point of the slide
+ * @param hasAnswers the run calls a promise an answer
  */
-export function shortenForPhone(model: TimelineModel, comparesChoices: boolean): TimelineModel {
+export function shortenForPhone(
+  model: TimelineModel,
+  comparesChoices: boolean,
+  hasAnswers: boolean,
+): TimelineModel {
   const stars = comparesChoices ? model.notes.filter(({ kinds }) => kinds.includes('chosen')) : [];
 
   function shorten(arrow: TimelineArrow): TimelineArrow {
     const { lines, sent, end, category, reportsVotes } = arrow;
     const endsAtStar = stars.some(({ at }) => at.step === end.step);
     if (endsAtStar) return { ...arrow, lines: lines.slice(0, 1) };
+    if (hasAnswers && reportsVotes) return { ...arrow, lines: shortenAnswer(lines) };
     const request = model.arrows.find((one) => one.end.step === sent.step);
     const followsRequest = arrow.status === 'pending' && request?.focus === 'pointed';
     const omitsBallot = category === 'promise' && (reportsVotes || followsRequest);
-    return omitsBallot ? { ...arrow, lines: replaceBallot(lines) } : arrow;
+    return omitsBallot ? { ...arrow, lines: omitBallot(lines) } : arrow;
   }
 
-  /** Once a reported vote has arrived, another arrow follows it, and its label needs the prepare's room. */
+  /** Once an answer with a vote has arrived, another arrow follows it, and its label needs the prepare's room. */
   function givesWay({ focus, end }: TimelineArrow): boolean {
     const reply = model.arrows.find(
       ({ sent, reportsVotes }) => reportsVotes && sent.step === end.step,
     );
-    return focus !== 'pointed' && reply?.focus === 'pointed' && reply.status === 'delivered';
+    const needsRoom = hasAnswers && reply?.focus === 'pointed' && reply.status === 'delivered';
+    return needsRoom && focus !== 'pointed';
   }
 
   const rank = (note: TimelineNote): TimelineNote =>
@@ -42,14 +49,15 @@ export function shortenForPhone(model: TimelineModel, comparesChoices: boolean):
   };
 }
 
-/**
- * A reported value takes the place of a promise's own ballot, so the label reads like the log's cell.
- * Without a value a colon does, or the label would read as "promise nothing".
- */
-function replaceBallot(lines: readonly Label[]): readonly Label[] {
-  const [name = [], report, ...rest] = omitParts(lines, 'tag');
-  if (!report) return [name];
-  const [value, ...others] = rest;
-  if (value?.[0]?.kind === 'value') return [[...name, ...value], report, ...others];
-  return [name.map((part) => ({ ...part, text: `${part.text}:` })), report, ...rest];
+/** Turns "answer 2.S3, accepted 2.S1, a=x" into "answer a=x, in 2.S1". */
+function shortenAnswer(lines: readonly Label[]): readonly Label[] {
+  const [name = [], vote = [], value = [], ...rest] = omitParts(lines, 'tag');
+  return [[...name, ...value], [{ text: 'in' }, ...vote.slice(1)], ...rest];
+}
+
+/** A colon takes the ballot's place, or the label would read as "promise nothing". */
+function omitBallot(lines: readonly Label[]): readonly Label[] {
+  const [name = [], ...rest] = omitParts(lines, 'tag');
+  if (rest.length === 0) return [name];
+  return [name.map((part) => ({ ...part, text: `${part.text}:` })), ...rest];
 }

@@ -186,7 +186,9 @@ export function buildSlideTimeline(
   const arrows = options.hasAnswers ? built.arrows.map(labelAsAnswer) : built.arrows;
   const worded = { ...built, arrows, runStart };
   const plain =
-    isPhone && options.isGrowing ? shortenForPhone(worded, comparesChoices(slide)) : worded;
+    isPhone && options.isGrowing
+      ? shortenForPhone(worded, comparesChoices(slide), options.hasAnswers)
+      : worded;
   const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }
