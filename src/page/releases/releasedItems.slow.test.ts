@@ -6,6 +6,9 @@ import openedColumn from '../../../fixtures/releases/0d532ec0/opened-column.json
 import items1e9776b0 from '../../../fixtures/releases/1e9776b0/items.json';
 import attempts from '../../../fixtures/releases/2e93b16/attempts.json';
 import items from '../../../fixtures/releases/2e93b16/items.json';
+import resumedByHand from '../../../fixtures/releases/4c2039ca/by-hand-tab.json';
+import storedVisit from '../../../fixtures/releases/4c2039ca/local-storage.json';
+import resumedVisit from '../../../fixtures/releases/4c2039ca/visit-tab.json';
 import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.json';
 import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
 import pictureKeys from '../../../fixtures/releases/09795bbe/commands/slide-keys-7.json';
@@ -387,6 +390,22 @@ test('a visit of dafb3ba7 keeps its way back to the latest event', async () => {
   expect(state().eventIndex).toBe(visitTab.eventAfterBackToTheLatest);
 });
 
+test('a tab of 4c2039ca resumes its visit', async () => {
+  const { session, state } = await reopenTab(resumedVisit);
+  expect(state()).toMatchObject({ eventIndex: resumedVisit.event, problem: null });
+  session.visits.goBack();
+  expect(state().eventIndex).toBe(resumedVisit.eventAfterBackToTheLatest);
+});
+
+test('a tab of 4c2039ca keeps its role, and is still played by hand', async () => {
+  const { state } = await reopenTab(resumedByHand);
+  expect(state()).toMatchObject({
+    eventIndex: resumedByHand.event,
+    pickedRole: 'learner',
+    isPlayedByHand: true,
+  });
+});
+
 test.each(lesson8Links)('$hash opens the same point', async ({ hash, position }) => {
   const isEmbed = hash.startsWith('#embed');
   const page = await openLink(isEmbed ? getFullPageHash(hash) : hash);
@@ -518,6 +537,13 @@ describe('local storage', () => {
     const { session, state } = await openWithStorage('', tourPlace.localStorage);
     expect(state()).toMatchObject({ scenarioId: 'why-paxos/one-request', lesson: { slide: 1 } });
     expect(session.order.getState().at).toBe(24);
+  });
+
+  test('from 4c2039ca resumes its visit', async () => {
+    const { session, state } = await openWithStorage('', storedVisit.localStorage);
+    expect(state()).toMatchObject({ eventIndex: storedVisit.event, problem: null });
+    session.visits.goBack();
+    expect(state().eventIndex).toBe(storedVisit.eventAfterBackToTheLatest);
   });
 
   test('opens the draft', async () => {

@@ -4,6 +4,8 @@ import firstTour from '../../../fixtures/releases/0aefccf7/tour.json';
 import from0d532ec0 from '../../../fixtures/releases/0d532ec0/links.json';
 import roundLinks from '../../../fixtures/releases/0d532ec0/round-links.json';
 import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
+import from4c2039ca from '../../../fixtures/releases/4c2039ca/links.json';
+import resumeLinks from '../../../fixtures/releases/4c2039ca/resume-links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
 import from09795bbe from '../../../fixtures/releases/09795bbe/links.json';
 import pictureLinks from '../../../fixtures/releases/09795bbe/picture-links.json';
@@ -30,6 +32,7 @@ const released = [
   ...from0d532ec0,
   ...fromD9b1070a,
   ...fromDafb3ba7,
+  ...from4c2039ca,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
@@ -127,6 +130,14 @@ test.each(detailsLinks)(
     expect(session.layout.getState().details).toMatchObject({ tab: tab.toLowerCase(), drawer });
   },
 );
+
+test.each(resumeLinks)('a link resumes at event $event', async (link) => {
+  const { state } = await openTestPage(link.hash.slice(1));
+  expect(state().eventIndex).toBe(link.event);
+  expect(state().pickedRole).toBe(link.role?.toLowerCase() ?? null);
+  expect(state().isPlayedByHand).toBe(link.byHand ?? false);
+  expect(state().visitOrigin?.eventIndex).toBe(link.eventAfterBackToTheLatest);
+});
 
 test.each(SESSIONS)('a session: $about', async ({ session, ...kept }) => {
   const lastSession = { load: () => session, save() {}, onIdle() {} };
