@@ -1,9 +1,11 @@
-import type { TimelineSource } from '../src/diagram-models/timeline/buildTimelineModel';
+import { type LayoutOptions, layoutTimeline } from '../src/diagrams/timeline/layout/layout';
+import type { TimelineSource } from '../src/diagrams/timeline/model/buildTimelineModel';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../src/diagram-models/timeline/columnTimeline';
-import { buildFocusedTimeline } from '../src/diagram-models/timeline/focusedTimeline';
+} from '../src/diagrams/timeline/model/columnTimeline';
+import { buildFocusedTimeline } from '../src/diagrams/timeline/model/focusedTimeline';
+import type { TimelineModel } from '../src/diagrams/timeline/types';
 import type { ProtocolName } from '../src/protocol-api/settings';
 import { PROTOCOL_NAMES } from '../src/protocols/registry';
 import { decodeScenario } from '../src/scenario/format';
@@ -11,8 +13,6 @@ import { createRun } from '../src/scenario/run';
 import { choosePicture } from '../src/session/facts/choosePicture';
 import { type Branch, createBranch } from '../src/session/history/branch';
 import { getHighestSlot } from '../src/session/snapshot/logCells';
-import { type LayoutOptions, layoutTimeline } from '../src/ui/diagrams/timeline/layout';
-import type { TimelineModel } from '../src/ui/diagrams/timeline/model';
 import { getCpuTimeMs } from './cpu';
 import { type Measurement, printReport } from './report';
 

@@ -1,7 +1,7 @@
 /** It must be the first line of a script. Other browsers ignore it. */
 const HINT = '//# allFunctionsCalledOnLoad\n';
 
-const TIMELINE_MODULE = /(diagram-models|diagrams)[\\/]timeline[\\/]/;
+const TIMELINE_MODULE = /diagrams[\\/]timeline[\\/]/;
 
 /**
  * The first request runs most of the timeline's code for the first time. This tells Chromium to

@@ -31,7 +31,7 @@ const LAYERS = [
     'experiments',
   ],
   ['ui'],
-  ['diagram-models'],
+  ['diagrams'],
   ['page'],
   [
     'panels',
@@ -52,6 +52,8 @@ const LAYERS = [
 ];
 
 const FOLDERS = LAYERS.map(([folder = '']) => folder);
+const RUN_FOLDERS = ['protocols', 'session'];
+const REACT = ['react', 'react-dom/**'];
 const NO_TESTS = ['!**/*.test.*', '!**/*.testkit.*'];
 const HIGHER_LAYER = 'This imports a higher layer: see ARCHITECTURE.md.';
 
@@ -90,7 +92,7 @@ function higherLayers(folder, alsoForbidden = []) {
   const group = [
     ...climbingInto(FOLDERS.filter((other) => isBelow(folder, other))),
     ...(isBelow('cli', folder) ? climbingInto(['cli']) : []),
-    ...(isBelow(folder, 'ui') || folder === 'diagram-models' ? ['react', 'react-dom/**'] : []),
+    ...(isBelow(folder, 'ui') ? REACT : []),
     ...alsoForbidden,
   ];
   return { group, message: HIGHER_LAYER };
@@ -143,6 +145,15 @@ export const LAYER_RULES = {
       [higherLayers('check', climbingInto(['paxos', 'protocols', 'cluster']))],
     ),
     // Components in src/ui take only props.
-    restrict(['src/ui/**'], [higherLayers('ui', climbingInto(['protocols', 'session']))]),
+    restrict(['src/ui/**'], [higherLayers('ui', climbingInto(RUN_FOLDERS))]),
+    // So do a diagram's layout and view. Only the builders in its `model` folder read a run.
+    restrict(
+      ['src/diagrams/**'],
+      [higherLayers('diagrams', [...climbingInto(RUN_FOLDERS), '**/model/**']), RUNNING_MACHINES],
+    ),
+    restrict(
+      ['src/diagrams/**/model/**'],
+      [higherLayers('diagrams', [...REACT, '**/view/**']), ONE_PROTOCOL, RUNNING_MACHINES],
+    ),
   ],
 };

@@ -1,7 +1,9 @@
 import { easeCubicInOut } from 'd3-ease';
 import { useContext, useMemo, useState } from 'react';
-import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
-import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
+import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
+import type { DrawnMessage } from '../diagrams/cluster/model/messageModels';
+import type { ClusterTarget, MessageMotion } from '../diagrams/cluster/types';
+import { ClusterDiagram } from '../diagrams/cluster/view/ClusterDiagram';
 import { interpolateNumber } from '../lib/linearScale';
 import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
 import { ClickActionsContext } from '../page/clicks/clickActions';
@@ -25,8 +27,6 @@ import {
 } from '../session/lesson/slideTransition';
 import { getPresentationMessageName } from '../session/views/presentationViews';
 import { findEnvelope } from '../sim/world';
-import { ClusterDiagram } from '../ui/diagrams/cluster/ClusterDiagram';
-import type { ClusterTarget, MessageMotion } from '../ui/diagrams/cluster/model';
 import { Glow } from './Glow';
 import {
   getTimedOutNodes,

@@ -1,12 +1,12 @@
 import { type ReactNode, useContext } from 'react';
+import { measureLog } from '../diagrams/log/layout/sizes';
+import { getCellText, type LogGridModel } from '../diagrams/log/types';
+import { LogGrid } from '../diagrams/log/view/LogGrid';
+import type { SharedRows } from '../diagrams/rowScale';
 import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import { formatAddress } from '../sim/address';
-import { LogGrid } from '../ui/diagrams/log/LogGrid';
-import { getCellText, type LogGridModel } from '../ui/diagrams/log/model';
-import { measureLog } from '../ui/diagrams/log/sizes';
-import type { SharedRows } from '../ui/diagrams/rowScale';
 import { Glow } from './Glow';
 import type { SlideLog } from './useSlideLog';
 import './presentationLog.css';

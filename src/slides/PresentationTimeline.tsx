@@ -1,4 +1,7 @@
 import { type ReactElement, useMemo } from 'react';
+import type { SharedRows } from '../diagrams/rowScale';
+import type { TimelineTarget } from '../diagrams/timeline/layout/findTarget';
+import { Timeline } from '../diagrams/timeline/view/Timeline';
 import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
 import { useDiagramSession, useSession } from '../page/hooks/useSession';
 import { useTimelineMotion } from '../page/hooks/useTransition';
@@ -6,9 +9,6 @@ import { useTimelineSource } from '../panels/timeline/useTimelineSource';
 import { capitalize } from '../paxos/protocolLabels';
 import type { SlideHighlight } from '../session/facts/slideHighlight';
 import { BREAKPOINTS } from '../ui/breakpoints';
-import type { SharedRows } from '../ui/diagrams/rowScale';
-import type { TimelineTarget } from '../ui/diagrams/timeline/findTarget';
-import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { wordAsAnswer } from './answerWords';
 import { QuorumFrames } from './QuorumFrames';

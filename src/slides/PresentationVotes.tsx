@@ -1,11 +1,11 @@
 import { type ReactNode, useMemo } from 'react';
+import { buildSlotVotesModel } from '../diagrams/votes/model/slotVotesModel';
+import { VotesDiagram } from '../diagrams/votes/view/VotesDiagram';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
-import { buildSlotVotesModel } from '../page/slotVotesModel';
 import { getSlotVotes } from '../session/facts/slotVotes';
 import { showsChosen } from '../session/lesson/slideOptions';
 import { getProtocolLabels } from '../session/snapshot/protocolLabels';
-import { VotesDiagram } from '../ui/diagrams/votes/VotesDiagram';
 import type { SlideDisplay } from './useSlideDisplay';
 
 /** There is room for them from the start, so that no cell moves when a ballot begins. */

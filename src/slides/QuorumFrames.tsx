@@ -1,10 +1,10 @@
 import type { ReactElement, ReactNode } from 'react';
+import { getArrowLook } from '../diagrams/timeline/types';
+import { createToPixels } from '../diagrams/timeline/view/LabelText';
+import type { TimelineDrawing } from '../diagrams/timeline/view/Timeline';
 import { boxesOverlap } from '../lib/geometry';
 import { formatServers } from '../paxos/ruleText';
 import type { Address } from '../sim/address';
-import { createToPixels } from '../ui/diagrams/timeline/LabelText';
-import { getArrowLook } from '../ui/diagrams/timeline/model';
-import type { TimelineDrawing } from '../ui/diagrams/timeline/Timeline';
 import './quorumFrames.css';
 
 interface QuorumFramesProps {

@@ -1,4 +1,8 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
+import { getMinLogHeight } from '../diagrams/log/layout/minHeight';
+import { measureLog } from '../diagrams/log/layout/sizes';
+import { withRoomForColumns } from '../diagrams/rowScale';
+import { TimelineWithLog } from '../diagrams/TimelineWithLog';
 import { useSession } from '../page/hooks/useSession';
 import { useDiagramsFade } from '../page/hooks/useTransition';
 import {
@@ -9,10 +13,6 @@ import {
 } from '../session/lesson/slideOptions';
 import type { SlideTransition } from '../session/lesson/slideTransition';
 import { BREAKPOINTS } from '../ui/breakpoints';
-import { getMinLogHeight } from '../ui/diagrams/log/minHeight';
-import { measureLog } from '../ui/diagrams/log/sizes';
-import { withRoomForColumns } from '../ui/diagrams/rowScale';
-import { TimelineWithLog } from '../ui/diagrams/TimelineWithLog';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { DiagramStack, type StackedDiagram } from './DiagramStack';
 import { PresentationCluster } from './PresentationCluster';

@@ -1,7 +1,7 @@
 /* A run that comes before the promise is taught calls the reply to a prepare an answer. Accessible names stay. */
 
-import type { LogCell, LogGridModel } from '../ui/diagrams/log/model';
-import type { LabelPart, TimelineArrow } from '../ui/diagrams/timeline/model';
+import type { LogCell, LogGridModel } from '../diagrams/log/types';
+import type { LabelPart, TimelineArrow } from '../diagrams/timeline/types';
 
 /** Use only on built-in text. */
 export const wordAsAnswer = (text: string): string =>

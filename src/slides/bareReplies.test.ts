@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
-import { getPendingMessages } from '../diagram-models/cluster/messageModels';
+import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
+import { getPendingMessages } from '../diagrams/cluster/model/messageModels';
+import { toPlainText } from '../diagrams/cluster/view/Line';
+import { getText } from '../diagrams/timeline/types';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import {
   createThumbnailSession,
@@ -9,8 +11,6 @@ import {
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { getPresentationMessageName } from '../session/views/presentationViews';
-import { toPlainText } from '../ui/diagrams/cluster/Line';
-import { getText } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';
 
 /** How the cluster draws S3's late rejection and S4's vote. */

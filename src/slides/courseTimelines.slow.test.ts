@@ -1,9 +1,9 @@
 import { pairs } from 'd3-array';
 import { expect, test } from 'vitest';
+import { segmentCrossesBox } from '../diagrams/timeline/layout/geometry';
+import { getText } from '../diagrams/timeline/types';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { isTourScenario } from '../scenario/course/tour';
-import { segmentCrossesBox } from '../ui/diagrams/timeline/geometry';
-import { getText } from '../ui/diagrams/timeline/model';
 import { layoutRun, RUNS } from './courseTimelines.testkit';
 
 function findProblems({ slide, model, layout }) {

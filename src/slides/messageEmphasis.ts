@@ -1,6 +1,6 @@
 import { describeMessage } from '../cluster/presenters';
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
-import type { Emphasis } from '../diagram-models/timeline/timelineStyle';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { Emphasis } from '../diagrams/timeline/model/timelineStyle';
 import { isClerk } from '../protocol-api/clerkCalls';
 import type { MessagePattern } from '../scenario/format';
 import { matchesMessage } from '../scenario/stepEvents';

@@ -4,13 +4,13 @@
  */
 
 import { min } from 'd3-array';
-import type { Fit } from '../ui/diagrams/timeline/fitToLabels';
-import type { LaneLayout } from '../ui/diagrams/timeline/geometry';
-import { getLabelRequests, type LabelForm } from '../ui/diagrams/timeline/labelRequests';
-import type { LayoutOptions } from '../ui/diagrams/timeline/layout';
-import type { TimelineModel, TimelineWait } from '../ui/diagrams/timeline/model';
-import { packTimeline } from '../ui/diagrams/timeline/packSteps';
-import { cutBefore, getMoments } from '../ui/diagrams/timeline/window';
+import type { Fit } from '../diagrams/timeline/labels/fitToLabels';
+import { getLabelRequests, type LabelForm } from '../diagrams/timeline/labels/labelRequests';
+import type { LaneLayout } from '../diagrams/timeline/layout/geometry';
+import type { LayoutOptions } from '../diagrams/timeline/layout/layout';
+import { packTimeline } from '../diagrams/timeline/layout/packSteps';
+import { cutBefore, getMoments } from '../diagrams/timeline/layout/window';
+import type { TimelineModel, TimelineWait } from '../diagrams/timeline/types';
 
 /** Arrows may stand this much closer together than they were packed. */
 const MIN_STRETCH = 0.95;

@@ -1,10 +1,5 @@
-import { omitParts } from '../ui/diagrams/timeline/labelRequests';
-import type {
-  Label,
-  TimelineArrow,
-  TimelineModel,
-  TimelineNote,
-} from '../ui/diagrams/timeline/model';
+import { omitParts } from '../diagrams/timeline/labels/labelRequests';
+import type { Label, TimelineArrow, TimelineModel, TimelineNote } from '../diagrams/timeline/types';
 
 /**
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its

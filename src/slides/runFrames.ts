@@ -1,4 +1,4 @@
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
-import { explainServer } from '../diagram-models/cluster/serverReason';
+import { layoutNodes } from '../diagrams/cluster/layout/layoutNodes';
+import { layoutScene } from '../diagrams/cluster/layout/layoutScene';
+import { createCardShape, fitCardContent } from '../diagrams/cluster/layout/textLayout';
+import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
+import { explainServer } from '../diagrams/cluster/model/serverReason';
+import { toPlainText } from '../diagrams/cluster/view/Line';
 import { sampleCases } from '../lib/scale.testkit';
 import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
@@ -13,10 +17,6 @@ import { getProtocolLabels } from '../session/snapshot/protocolLabels';
 import { getServerView } from '../session/snapshot/serverView';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { getPresentationMessageName } from '../session/views/presentationViews';
-import { toPlainText } from '../ui/diagrams/cluster/Line';
-import { layoutNodes } from '../ui/diagrams/cluster/layoutNodes';
-import { layoutScene } from '../ui/diagrams/cluster/layoutScene';
-import { createCardShape, fitCardContent } from '../ui/diagrams/cluster/textLayout';
 import { getTimedOutNodes, selectMovingMessages, selectSlideMessages } from './slideMessages';
 
 /** `number` starts at 1. */

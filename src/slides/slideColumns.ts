@@ -1,9 +1,11 @@
 import { describeMessage } from '../cluster/presenters';
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { Column, ColumnMark } from '../diagrams/timeline/columns/types';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../diagram-models/timeline/columnTimeline';
+} from '../diagrams/timeline/model/columnTimeline';
+import type { TimelineModel } from '../diagrams/timeline/types';
 import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import { matchesMessage } from '../scenario/stepEvents';
 import { choosePicture } from '../session/facts/choosePicture';
@@ -13,8 +15,6 @@ import { getMessageFateAt, type TracedMessage } from '../session/history/runTrac
 import { type SlideOptions, showsChosen } from '../session/lesson/slideOptions';
 import { getHighestSlot } from '../session/snapshot/logCells';
 import type { Address } from '../sim/address';
-import type { Column, ColumnMark } from '../ui/diagrams/columns/model';
-import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { listViewerDrops } from './whatIfMessages';
 
 /**

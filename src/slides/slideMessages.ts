@@ -1,6 +1,6 @@
 import { groups, sort } from 'd3-array';
 import { getMessageCategory } from '../cluster/messages';
-import { type DrawnMessage, getPendingMessages } from '../diagram-models/cluster/messageModels';
+import { type DrawnMessage, getPendingMessages } from '../diagrams/cluster/model/messageModels';
 import type { Snapshot } from '../scenario/run';
 import { matchesMessage } from '../scenario/stepEvents';
 import type { RunTrace, TracedMessage } from '../session/history/runTrace';

@@ -1,4 +1,5 @@
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineModel } from '../diagrams/timeline/types';
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
@@ -7,7 +8,6 @@ import type { Branch } from '../session/history/branch';
 import { getSlides, type Slide } from '../session/history/slides';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
-import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';
 
 /** The slide that ends a growing timeline. It begins anew with a slide that hides its past. */

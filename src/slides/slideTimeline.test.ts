@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { getText } from '../diagrams/timeline/types';
 import { decodeScenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
 import { resolveSlideHighlight } from '../session/facts/slideHighlight';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
-import { getText } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 
 const send = (verb) => (kind, from, to) => ({ [verb]: { kind, from, to } });

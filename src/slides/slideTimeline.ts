@@ -1,16 +1,22 @@
 import { getSlotFacts } from '../check/recordFacts';
 import { describeMessage } from '../cluster/presenters';
-import { formatLogRoles } from '../diagram-models/log/buildLogModel';
-import { getLogRow } from '../diagram-models/log/logRow';
+import { formatLogRoles } from '../diagrams/log/model/buildLogModel';
+import { getLogRow } from '../diagrams/log/model/logRow';
 import {
   buildTimelineModel,
   type TimelineOptions,
   type TimelineSource,
-} from '../diagram-models/timeline/buildTimelineModel';
-import { toColumnSource } from '../diagram-models/timeline/columnTimeline';
-import { getRoundPhases } from '../diagram-models/timeline/roundPhases';
-import type { Emphasis, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
-import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
+} from '../diagrams/timeline/model/buildTimelineModel';
+import { toColumnSource } from '../diagrams/timeline/model/columnTimeline';
+import { getRoundPhases } from '../diagrams/timeline/model/roundPhases';
+import type { Emphasis, TimelineStyle } from '../diagrams/timeline/model/timelineStyle';
+import { findStepAfterMessages } from '../diagrams/timeline/model/visibleEvents';
+import type {
+  NoteKind,
+  TimelineModel,
+  TimelineNote,
+  TimelineSpan,
+} from '../diagrams/timeline/types';
 import { isJsonEqual } from '../lib/json';
 import { isRoutineKind } from '../paxos/presenter';
 import type { LogCellState } from '../paxos/viewModels';
@@ -27,12 +33,6 @@ import { getMessageSlot } from '../session/snapshot/messageTitles';
 import { getProtocolLabels } from '../session/snapshot/protocolLabels';
 import type { SessionState } from '../session/state/state';
 import { findEnvelope, findServer } from '../sim/world';
-import type {
-  NoteKind,
-  TimelineModel,
-  TimelineNote,
-  TimelineSpan,
-} from '../ui/diagrams/timeline/model';
 import { labelAsAnswer } from './answerWords';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 import { shortenForPhone } from './phoneLabels';

@@ -10,19 +10,19 @@
  */
 
 import { min } from 'd3-array';
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
-import type { Scenario } from '../scenario/format';
-import type { SlideStop } from '../session/lesson/slideOptions';
-import type { Fit } from '../ui/diagrams/timeline/fitToLabels';
-import { followPlan } from '../ui/diagrams/timeline/fitToPlan';
-import { type LaneLayout, segmentCrossesBox } from '../ui/diagrams/timeline/geometry';
+import type { Fit } from '../diagrams/timeline/labels/fitToLabels';
+import { STRONG_ARROW_COST } from '../diagrams/timeline/labels/placement';
+import { followPlan } from '../diagrams/timeline/layout/fitToPlan';
+import { type LaneLayout, segmentCrossesBox } from '../diagrams/timeline/layout/geometry';
 import {
   type LayoutOptions,
   layoutTimeline,
   type TimelineLayout,
-} from '../ui/diagrams/timeline/layout';
-import type { TimelineModel } from '../ui/diagrams/timeline/model';
-import { STRONG_ARROW_COST } from '../ui/diagrams/timeline/placement';
+} from '../diagrams/timeline/layout/layout';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineModel } from '../diagrams/timeline/types';
+import type { Scenario } from '../scenario/format';
+import type { SlideStop } from '../session/lesson/slideOptions';
 import { packPage } from './packPage';
 import { type Frame, getRunFrames, type ScriptedFrame } from './runFrames';
 import { buildSlideTimeline } from './slideTimeline';

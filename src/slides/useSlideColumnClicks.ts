@@ -1,13 +1,13 @@
 import { useContext, useMemo, useState } from 'react';
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { TimelineTarget } from '../diagrams/timeline/layout/findTarget';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineModel } from '../diagrams/timeline/types';
+import type { TimelineAction } from '../diagrams/timeline/view/useTimelinePointer';
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useDownload } from '../page/hooks/useDownload';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import { findRoundEnd } from '../session/facts/openRound';
 import type { SlideOptions } from '../session/lesson/slideOptions';
-import type { TimelineTarget } from '../ui/diagrams/timeline/findTarget';
-import type { TimelineModel } from '../ui/diagrams/timeline/model';
-import type { TimelineAction } from '../ui/diagrams/timeline/useTimelinePointer';
 
 /** A slide's timeline, as the viewer's clicks on its columns have left it. */
 export interface ShownTimeline {
@@ -25,7 +25,7 @@ interface ColumnView {
 }
 
 /** A slide's own arrows are built in another way, so a lesson does not begin by downloading this. */
-export const loadRounds = () => import('../diagram-models/timeline/focusedTimeline');
+export const loadRounds = () => import('../diagrams/timeline/model/focusedTimeline');
 
 /** A click on a column shows its messages, and one on a fold pans. Neither changes the run. */
 export function useSlideColumnClicks(

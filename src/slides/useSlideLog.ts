@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { buildLessonLog, type LessonLog } from '../diagram-models/log/buildLessonLog';
+import { buildLessonLog, type LessonLog } from '../diagrams/log/model/buildLessonLog';
+import type { LogGridModel } from '../diagrams/log/types';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import type { Snapshot } from '../scenario/run';
 import { BREAKPOINTS } from '../ui/breakpoints';
-import type { LogGridModel } from '../ui/diagrams/log/model';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { withAnsweredCells } from './answerWords';
 import type { SlideDisplay } from './useSlideDisplay';

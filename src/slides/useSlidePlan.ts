@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineModel } from '../diagrams/timeline/types';
 import {
   isPageSession,
   useDiagramSession,
@@ -8,7 +9,6 @@ import {
 } from '../page/hooks/useSession';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { getForecast } from '../session/views/forecast';
-import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlidePlan, buildWhatIfPlan, findLastSlideOfPlan } from './slidePlan';
 
 /** What a growing timeline will grow into. Null for any other timeline. */

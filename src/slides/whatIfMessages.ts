@@ -1,4 +1,4 @@
-import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
 import type { SlideHighlight } from '../session/facts/slideHighlight';
 import type { TracedMessage } from '../session/history/runTrace';
 import { listFaults } from '../session/history/whatIf';

@@ -1,10 +1,10 @@
+import { layoutTimeline } from '../diagrams/timeline/layout/layout';
 import { SLIDE_CLICKS } from '../page/clicks/clickActions';
 import { loadBundled } from '../scenario/catalogue.testkit';
 import { resolveSlideHighlight } from '../session/facts/slideHighlight';
 import { getMessageFateAt } from '../session/history/runTrace';
 import { createLessonFixture } from '../session/lesson/lessonPlayer.testkit';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
-import { layoutTimeline } from '../ui/diagrams/timeline/layout';
 import { selectSlideMessages } from './slideMessages';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 import { getWhatIfHighlight } from './whatIfMessages';

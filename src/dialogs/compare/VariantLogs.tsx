@@ -1,3 +1,6 @@
+import { getChipWidth } from '../../diagrams/log/layout/fitCell';
+import type { LogCell, LogGridModel } from '../../diagrams/log/types';
+import { LogGrid } from '../../diagrams/log/view/LogGrid';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getValueBadge } from '../../session/facts/valueBadges';
@@ -6,9 +9,6 @@ import {
   type ComparedVariant,
   type ComparisonResult,
 } from '../../session/sandbox/compareProtocols';
-import { getChipWidth } from '../../ui/diagrams/log/fitCell';
-import { LogGrid } from '../../ui/diagrams/log/LogGrid';
-import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
 
 interface VariantLogsProps {
   readonly results: ReadonlyMap<ComparedVariant, ComparisonResult>;

@@ -1,15 +1,15 @@
-import type { ProtocolLabels } from '../../paxos/protocolLabels';
-import type { ClusterModel, ServerModel } from '../../ui/diagrams/cluster/model';
+import type { ClusterModel, ServerModel } from '../../diagrams/cluster/types';
 import type {
   LogCell,
   LogField,
   LogFieldEntry,
   LogGridModel,
   LogRow,
-} from '../../ui/diagrams/log/model';
-import type { TimelineStory } from '../../ui/diagrams/timeline/bands/model';
-import type { TimelineArrow, TimelineLane, TimelineModel } from '../../ui/diagrams/timeline/model';
-import type { VoteCell, VotesModel } from '../../ui/diagrams/votes/model';
+} from '../../diagrams/log/types';
+import type { TimelineStory } from '../../diagrams/timeline/bands/types';
+import type { TimelineArrow, TimelineLane, TimelineModel } from '../../diagrams/timeline/types';
+import type { VoteCell, VotesModel } from '../../diagrams/votes/types';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 
 // One moment of basic Paxos in all four diagrams. S3 crashed before it could apply instance 1, so
 // only instance 0 is forgotten. In instance 2, S1 and S2 have accepted a=z, which is therefore

@@ -1,11 +1,11 @@
 import { useContext } from 'react';
+import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import type { TimelineClickProps } from '../../diagrams/timeline/view/Timeline';
 import { clamp } from '../../lib/geometry';
 import { getMessageFateAt } from '../../session/history/runTrace';
 import { explainEvent, explainMessage } from '../../session/sentences/pointingReasons';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import { isHeld } from '../../sim/world';
-import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
-import type { TimelineClickProps } from '../../ui/diagrams/timeline/Timeline';
 import { useMayExplain } from '../hooks/useMayExplain';
 import { useDiagramSession, useSession } from '../hooks/useSession';
 import { ServerClickAction } from './ClickActionButton';

@@ -1,9 +1,9 @@
+import type { ClusterMenuTarget } from '../../diagrams/cluster/view/menuTarget';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
 import { getMessageTitleWithRoute } from '../../session/snapshot/messageTitles';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
-import type { ClusterMenuTarget } from '../../ui/diagrams/cluster/menuTarget';
 import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import type { Command } from './command';
 import { type DirectedLink, LINK_COMMANDS } from './linkCommands';

@@ -4,7 +4,7 @@ import {
   type ClusterMenuTarget,
   findMenuKey,
   parseMenuKey,
-} from '../../ui/diagrams/cluster/menuTarget';
+} from '../../diagrams/cluster/view/menuTarget';
 import { getClusterMenu } from '../commands/clusterMenu';
 import { useSession, useSessionPart } from '../hooks/useSession';
 import { usePhraseFormatter } from '../hooks/useVocabulary';

@@ -1,12 +1,12 @@
 import { type CSSProperties, type ReactElement, useMemo } from 'react';
-import { describeSegment, type MapLabel, placeMapLabels } from '../../diagram-models/map/mapLabels';
+import { describeSegment, type MapLabel, placeMapLabels } from '../../diagrams/map/model/mapLabels';
 import {
   type Extent,
   findCurrentRequest,
   findSegment,
   listOutages,
   listSegments,
-} from '../../diagram-models/map/segments';
+} from '../../diagrams/map/model/segments';
 import { getValueBadge } from '../../session/facts/valueBadges';
 import { useElementSize } from '../../ui/useElementSize';
 import { usePageSession, useSession } from '../hooks/useSession';

@@ -1,6 +1,7 @@
 import { easeCubicOut } from 'd3-ease';
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
+import type { TimelineMotion } from '../../diagrams/timeline/layout/motion';
 import { interpolateNumber } from '../../lib/linearScale';
 import type { Snapshot } from '../../scenario/run';
 import {
@@ -11,7 +12,6 @@ import {
 } from '../../session/lesson/slideTransition';
 import { getApparentSpeed } from '../../session/playback/pace';
 import { msToMicros } from '../../sim/time';
-import type { TimelineMotion } from '../../ui/diagrams/timeline/motion';
 import { useRenderClock, useSession, useSessionPart } from './useSession';
 
 /** What the cluster and the log draw at this point of a transition. */

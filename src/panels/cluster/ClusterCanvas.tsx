@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
+import { ClusterDiagram } from '../../diagrams/cluster/view/ClusterDiagram';
 import { useClusterReasons } from '../../page/clicks/useClusterReasons';
 import { ContextMenuButton } from '../../page/components/ContextMenuButton';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
-import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
 import { findAction, getButtonProps } from './clusterButtons';
 import { useCardDrag } from './useCardDrag';
 import { useClusterModel, useMessageMotion } from './useClusterModel';

@@ -1,11 +1,11 @@
 import type { ButtonHTMLAttributes } from 'react';
+import type { ClusterTarget } from '../../diagrams/cluster/types';
 import type { ClickAction } from '../../page/clicks/clickActions';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { normalizeKeyPress } from '../../page/commands/command';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import type { Snapshot } from '../../scenario/run';
 import type { Session } from '../../session/session';
-import type { ClusterTarget } from '../../ui/diagrams/cluster/model';
 
 /** The clicks and keys of a server or a message. */
 export function getButtonProps(

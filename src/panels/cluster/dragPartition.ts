@@ -1,6 +1,6 @@
+import { distance, getDirection } from '../../diagrams/cluster/layout/geometry';
 import type { Point } from '../../lib/geometry';
 import type { Address } from '../../sim/address';
-import { distance, getDirection } from '../../ui/diagrams/cluster/geometry';
 
 /** Where a card is dragged, relative to its place. A card in the centre can only go `away`. */
 export type DragZone = 'outside' | 'home' | 'inside' | 'away';

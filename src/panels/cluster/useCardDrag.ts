@@ -1,10 +1,10 @@
 import { type DOMAttributes, type PointerEvent, useRef, useState } from 'react';
+import { distance } from '../../diagrams/cluster/layout/geometry';
 import type { Point } from '../../lib/geometry';
 import { usePageSession } from '../../page/hooks/useSession';
 import { partitionNetwork } from '../../session/sandbox/partitionActions';
 import { getPartitionGroups } from '../../session/snapshot/partitionGroups';
 import { type Address, formatAddress } from '../../sim/address';
-import { distance } from '../../ui/diagrams/cluster/geometry';
 import { type DragZone, getDragZone, getPartitionAfterDrag } from './dragPartition';
 
 /** A shorter movement counts as a click. */

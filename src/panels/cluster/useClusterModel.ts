@@ -1,11 +1,12 @@
 import { useMemo } from 'react';
 import { getSlotFacts } from '../../check/recordFacts';
-import { buildClusterModel } from '../../diagram-models/cluster/clusterModel';
+import { buildClusterModel } from '../../diagrams/cluster/model/clusterModel';
 import {
   type DrawnMessage,
   getDroppedMessages,
   getPendingMessages,
-} from '../../diagram-models/cluster/messageModels';
+} from '../../diagrams/cluster/model/messageModels';
+import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types';
 import { useRenderClock, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { decodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
@@ -16,7 +17,6 @@ import { getLogProgress } from '../../session/snapshot/logMarkers';
 import { getMessageAccessibleName, isHeartbeat } from '../../session/snapshot/messageTitles';
 import { getServerRoles } from '../../session/snapshot/serverRoles';
 import type { SessionState } from '../../session/state/state';
-import type { ClusterModel, MessageMotion } from '../../ui/diagrams/cluster/model';
 import { createProgressAtTime } from './messageProgress';
 
 /** @param isBrief whether messages that no longer matter recede, as in the sandbox without Details */

@@ -1,5 +1,7 @@
 import type { ReactElement, ReactNode, SyntheticEvent } from 'react';
 import { useRef, useState } from 'react';
+import type { LogTarget } from '../../diagrams/log/types';
+import { getLogTargetOfElement } from '../../diagrams/log/view/LogGrid';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { useHasDetails, usePageSession } from '../../page/hooks/useSession';
@@ -8,8 +10,6 @@ import type { Session } from '../../session/session';
 import { getFollowedProposer } from '../../session/snapshot/followedProposer';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
-import { getLogTargetOfElement } from '../../ui/diagrams/log/LogGrid';
-import type { LogTarget } from '../../ui/diagrams/log/model';
 import { isTouch } from '../../ui/isTouch';
 import { HoleOffer, StoreContents } from './cellPopovers';
 import { findLogOffer } from './logOffers';

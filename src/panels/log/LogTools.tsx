@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { flushSync } from 'react-dom';
 import { getPresenter } from '../../cluster/presenters';
-import type { LogFieldId } from '../../diagram-models/log/logSource';
+import type { LogFieldId } from '../../diagrams/log/model/logSource';
 import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';

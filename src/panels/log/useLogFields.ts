@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
-import type { LogFieldId } from '../../diagram-models/log/logSource';
+import type { LogFieldId } from '../../diagrams/log/model/logSource';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
 import { getConfigurationChanges } from '../../session/snapshot/configurations';

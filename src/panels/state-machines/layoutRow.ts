@@ -1,8 +1,8 @@
+import { getTextWidth } from '../../diagrams/textWidth';
 import type { Box, Point } from '../../lib/geometry';
 import type { RoleDisc } from '../../session/views/roleDiscs';
 import type { StripRole } from '../../session/views/stripRoles';
 import type { Address } from '../../sim/address';
-import { getTextWidth } from '../../ui/diagrams/textWidth';
 import { compareMarks, type DiscMark, getDiscMarks } from '../inspector/roles/discMarks';
 import { formatState } from '../inspector/roles/statechartLabels';
 

@@ -1,11 +1,11 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
+import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
+import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
+import { getFocusedLanes } from '../../diagrams/timeline/model/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useSession } from '../../page/hooks/useSession';
-import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
-import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
 import './timelineAndLogPanel.css';

@@ -10,6 +10,15 @@ import {
   useState,
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
+import type { SharedRows } from '../../diagrams/rowScale';
+import { getTargetKey, type TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import { Timeline } from '../../diagrams/timeline/view/Timeline';
+import {
+  findArrowId,
+  findLane,
+  findStep,
+  type TimelineAction,
+} from '../../diagrams/timeline/view/useTimelinePointer';
 import { clamp } from '../../lib/geometry';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { DETAILS_CLICKS } from '../../page/clicks/detailsClicks';
@@ -30,15 +39,6 @@ import type { PictureName } from '../../session/facts/pictures';
 import { comparesRequests } from '../../session/history/slides';
 import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 import { getSubject } from '../../session/views/subject';
-import type { SharedRows } from '../../ui/diagrams/rowScale';
-import { getTargetKey, type TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
-import { Timeline } from '../../ui/diagrams/timeline/Timeline';
-import {
-  findArrowId,
-  findLane,
-  findStep,
-  type TimelineAction,
-} from '../../ui/diagrams/timeline/useTimelinePointer';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { InvitationContext } from './invitationContext';

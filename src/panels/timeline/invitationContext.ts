@@ -1,5 +1,5 @@
 import { createContext, type ReactNode } from 'react';
-import type { TimelineDrawing } from '../../ui/diagrams/timeline/Timeline';
+import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline';
 
 export interface Invitation {
   render(drawing: TimelineDrawing): ReactNode;

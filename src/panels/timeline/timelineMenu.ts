@@ -1,3 +1,4 @@
+import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
 import { clamp } from '../../lib/geometry';
 import type { ClickAction } from '../../page/clicks/clickActions';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
@@ -19,7 +20,6 @@ import { getMessageTitleWithRoute } from '../../session/snapshot/messageTitles';
 import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 import type { Address } from '../../sim/address';
 import { CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
-import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 
 /** Besides an arrow or a moment on a lane: a note or marker, or a server's name. */
 export type TimelineMenuSubject =

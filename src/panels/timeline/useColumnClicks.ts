@@ -1,9 +1,9 @@
+import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import type { TimelineAction } from '../../diagrams/timeline/view/useTimelinePointer';
 import { useHasDetails, usePageSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PictureName } from '../../session/facts/pictures';
 import { canVisitSlot } from '../../session/state/visit';
-import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
-import type { TimelineAction } from '../../ui/diagrams/timeline/useTimelinePointer';
 import type { TimelineView } from './useTimelineView';
 
 /** What a click on a band's title, a column or a fold does. It changes the view, and never the run. */

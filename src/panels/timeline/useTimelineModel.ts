@@ -1,18 +1,18 @@
 import { useMemo } from 'react';
 import { isRoutineMessage } from '../../cluster/presenters';
-import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
+import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../../diagram-models/timeline/columnTimeline';
+} from '../../diagrams/timeline/model/columnTimeline';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
-} from '../../diagram-models/timeline/focusedTimeline';
+} from '../../diagrams/timeline/model/focusedTimeline';
+import type { TimelineModel } from '../../diagrams/timeline/types';
 import { findCurrentSlot } from '../../session/facts/currentSlot';
 import type { PictureName } from '../../session/facts/pictures';
 import { isManualExperiment } from '../../session/history/slides';
-import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { useForecast } from './useForecast';
 import { useTimelinePlan } from './useTimelinePlan';
 

@@ -1,16 +1,16 @@
 import { range } from 'd3-array';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
-import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
+import { findBandEnd } from '../../diagrams/timeline/bands/model/divideIntoBands';
+import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
-} from '../../diagram-models/timeline/focusedTimeline';
+} from '../../diagrams/timeline/model/focusedTimeline';
+import type { TimelineModel } from '../../diagrams/timeline/types';
 import { useSession } from '../../page/hooks/useSession';
 import type { Scenario } from '../../scenario/format';
-import { findBandEnd } from '../../session/facts/bands/divideIntoBands';
 import { comparesRequests, getSlides } from '../../session/history/slides';
 import type { Forecast } from '../../session/views/forecast';
-import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 
 /** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */
 const MIN_SHARE_AFTER_FAULT = 0.65;

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { findStepAfterMessages } from '../../diagram-models/timeline/visibleEvents';
+import type { Spacing } from '../../diagrams/timeline/layout/layout';
+import { findStepAfterMessages } from '../../diagrams/timeline/model/visibleEvents';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import type { TimelineFilter } from '../../session/facts/traceSelections';
 import { FOLLOWING, isLookingBack } from '../../session/state/lookBack';
-import type { Spacing } from '../../ui/diagrams/timeline/layout';
 
 interface ViewState {
   readonly spacing: Spacing;

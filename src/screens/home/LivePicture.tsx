@@ -1,12 +1,18 @@
 import { type ReactElement, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { buildLogModel } from '../../diagram-models/log/buildLogModel';
+import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
 import {
   listKeptColumns,
   measureRunningLog,
   RUNNING_LOG_OPTIONS,
-} from '../../diagram-models/log/runningLog';
-import { getFocusedLanes, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
+} from '../../diagrams/log/model/runningLog';
+import { LogGrid } from '../../diagrams/log/view/LogGrid';
+import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
+import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
+import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import { getFocusedLanes, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
+import { Timeline } from '../../diagrams/timeline/view/Timeline';
+import type { TimelineAction } from '../../diagrams/timeline/view/useTimelinePointer';
 import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
@@ -17,12 +23,6 @@ import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
 import { choosePicture } from '../../session/facts/choosePicture';
 import { findRoundEnd } from '../../session/facts/openRound';
 import { BREAKPOINTS } from '../../ui/breakpoints';
-import { LogGrid } from '../../ui/diagrams/log/LogGrid';
-import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
-import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
-import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
-import { Timeline } from '../../ui/diagrams/timeline/Timeline';
-import type { TimelineAction } from '../../ui/diagrams/timeline/useTimelinePointer';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import type { LiveRun } from './liveRun';

@@ -2,14 +2,14 @@ import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory } from '../../cluster/messages';
-import { buildLogModel } from '../../diagram-models/log/buildLogModel';
-import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
+import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
+import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
+import { getText } from '../../diagrams/timeline/types';
 import { keyedHash } from '../../lib/random';
 import { sampleCases } from '../../lib/scale.testkit';
 import { createReader, getReadingMs } from '../../session/playback/readingTime';
 import { getLogCell } from '../../session/snapshot/logCells';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
-import { getText } from '../../ui/diagrams/timeline/model';
 import { CHAPTERS, findFilmPosition } from './chapters';
 import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun';
 

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { VotesDiagram } from '../../ui/diagrams/votes/VotesDiagram';
 import { ValueChip } from '../../ui/ValueChip';
 import { buildVotesModel, toVoteValue, type VotesOptions } from './votesModel';
 

@@ -1,3 +1,4 @@
+import type { VoteCell, VotesModel, VoteValue } from '../../diagrams/votes/types';
 import { type Phrase, phrase } from '../../paxos/phrase';
 import { majoritySize } from '../../paxos/quorum';
 import type { Frame } from '../../practice/machines';
@@ -11,7 +12,6 @@ import {
   range,
   type VoteTable,
 } from '../../practice/table';
-import type { VoteCell, VotesModel, VoteValue } from '../../ui/diagrams/votes/model';
 
 /** Beyond this, a ballot that nothing happens in gets no row. */
 const MAX_CONSECUTIVE_ROWS = 7;

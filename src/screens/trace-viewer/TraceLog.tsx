@@ -1,3 +1,6 @@
+import type { LogCell, LogGridModel } from '../../diagrams/log/types';
+import { LogGrid } from '../../diagrams/log/view/LogGrid';
+import { getTextWidth } from '../../diagrams/textWidth';
 import { useSession } from '../../page/hooks/useSession';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
@@ -6,9 +9,6 @@ import {
   getImportedLogCells,
   type ImportedLogCell,
 } from '../../trace-import/verdict/logCells';
-import { LogGrid } from '../../ui/diagrams/log/LogGrid';
-import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
-import { getTextWidth } from '../../ui/diagrams/textWidth';
 import type { ShortNames } from './shortNames';
 import type { StepIndex } from './stepFilters';
 import '../../panels/log/logPanel.css';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
+import { Timeline } from '../../diagrams/timeline/view/Timeline';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
-import { Timeline } from '../../ui/diagrams/timeline/Timeline';
 import { useElementSize } from '../../ui/useElementSize';
 import type { ShortNames } from './shortNames';
 import { findCauses, type StepIndex, selectExplainingSteps, sliceAround } from './stepFilters';

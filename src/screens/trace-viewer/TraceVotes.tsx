@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
-import { VotesDiagram } from '../../ui/diagrams/votes/VotesDiagram';
 import type { ShortNames } from './shortNames';
 import { buildTraceVotes, type VotesExcerpt } from './traceVotesModel';
 

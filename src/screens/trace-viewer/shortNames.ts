@@ -1,3 +1,4 @@
+import type { VoteValue } from '../../diagrams/votes/types';
 import { compareBallots } from '../../paxos/ballot';
 import { BADGE_STYLE_COUNT } from '../../session/facts/valueBadges';
 import {
@@ -7,7 +8,6 @@ import {
 } from '../../trace-import/trace';
 import { getViolationSlot, listMentionedValues } from '../../trace-import/verdict/finding';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
-import type { VoteValue } from '../../ui/diagrams/votes/model';
 import { abbreviateValue } from './traceViewModel';
 
 /** What a run's values and ballots are called in every sentence and diagram. */

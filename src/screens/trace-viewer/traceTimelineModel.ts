@@ -1,4 +1,13 @@
-import { createLabel, getSlotPart } from '../../diagram-models/timeline/labelParts';
+import { createLabel, getSlotPart } from '../../diagrams/timeline/model/labelParts';
+import type {
+  Label,
+  Moment,
+  TimelineArrow,
+  TimelineLane,
+  TimelineMarker,
+  TimelineModel,
+  TimelineNote,
+} from '../../diagrams/timeline/types';
 import { renderPhrase } from '../../paxos/phrase';
 import type { MessageCategory } from '../../paxos/viewModels';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
@@ -11,15 +20,6 @@ import {
 } from '../../trace-import/trace';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
 import { describeOffence, getViolationKind } from '../../trace-import/verdict/violationKinds';
-import type {
-  Label,
-  Moment,
-  TimelineArrow,
-  TimelineLane,
-  TimelineMarker,
-  TimelineModel,
-  TimelineNote,
-} from '../../ui/diagrams/timeline/model';
 import type { ShortNames } from './shortNames';
 import { sliceAround } from './stepFilters';
 import { describeTraceStep, getTraceArrows, type TraceArrow } from './traceViewModel';

@@ -1,4 +1,4 @@
-import { truncateLongValue } from '../../diagram-models/log/truncateLongValue';
+import { truncateLongValue } from '../../diagrams/log/model/truncateLongValue';
 import { isSameBallot } from '../../paxos/ballot';
 import { joinPhrases, type Phrase, type PhraseOrString, phrase } from '../../paxos/phrase';
 import { getProtocolLabels } from '../../session/snapshot/protocolLabels';

@@ -1,4 +1,5 @@
 import { group } from 'd3-array';
+import type { VoteCell, VoteRow, VotesModel } from '../../diagrams/votes/types';
 import { compareBallots, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatThousands } from '../../paxos/ruleText';
@@ -11,7 +12,6 @@ import {
   type ImportedTrace,
 } from '../../trace-import/trace';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
-import type { VoteCell, VoteRow, VotesModel } from '../../ui/diagrams/votes/model';
 import type { ShortNames } from './shortNames';
 import { describeReport } from './traceViewModel';
 

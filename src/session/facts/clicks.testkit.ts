@@ -1,14 +1,14 @@
 import { describeMessage } from '../../cluster/presenters';
-import { measureRunningLog, RUNNING_LOG_OPTIONS } from '../../diagram-models/log/runningLog';
+import { measureRunningLog, RUNNING_LOG_OPTIONS } from '../../diagrams/log/model/runningLog';
+import { layoutSharedRows, SANDBOX_ROOM } from '../../diagrams/rowScale';
+import { getBandName } from '../../diagrams/timeline/bands/types';
+import { measurePlot } from '../../diagrams/timeline/layout/geometry';
+import { layoutTimeline } from '../../diagrams/timeline/layout/layout';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../../diagram-models/timeline/columnTimeline';
-import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
-import { layoutSharedRows, SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
-import { getBandName } from '../../ui/diagrams/timeline/bands/model';
-import { measurePlot } from '../../ui/diagrams/timeline/geometry';
-import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
+} from '../../diagrams/timeline/model/columnTimeline';
+import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { getHighestSlot } from '../snapshot/logCells';
 import { getProtocolLabels } from '../snapshot/protocolLabels';

@@ -1,12 +1,12 @@
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
-import { checkPhases } from '../../diagram-models/timeline/roundPhases.testkit';
-import { checkRoundLabels } from '../../diagram-models/timeline/singleRound.testkit';
+import { checkPhases } from '../../diagrams/timeline/model/roundPhases.testkit';
+import { checkRoundLabels } from '../../diagrams/timeline/model/singleRound.testkit';
+import { getText } from '../../diagrams/timeline/types';
 import { sampleCases, scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
-import { getText } from '../../ui/diagrams/timeline/model';
 import { createFaults, createPicker } from '../history/randomFaults.testkit';
 import { findNextChange } from '../history/visibleChanges';
 import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';

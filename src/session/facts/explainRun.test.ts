@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
+import { findBandEnd } from '../../diagrams/timeline/bands/model/divideIntoBands';
+import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
+import { getText } from '../../diagrams/timeline/types';
+import { blendLayouts } from '../../diagrams/timeline/view/useSlidingLayout';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import { renderPhrase } from '../../paxos/phrase';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { getText } from '../../ui/diagrams/timeline/model';
-import { blendLayouts } from '../../ui/diagrams/timeline/useSlidingLayout';
 import { findHoldUp, findWipedServers } from '../sentences/holdUp';
 import { summarizeViolation } from '../sentences/violationSummaries';
 import { getLeaders } from '../snapshot/requestOutlook';
 import { getForecast } from '../views/forecast';
-import { findBandEnd } from './bands/divideIntoBands';
 import { FILTER, layOut, listBandNames, openRun } from './clicks.testkit';
 
 const getLabels = (run) => run.layout().labels.map(({ request }) => getText(request.rows));

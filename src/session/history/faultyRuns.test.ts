@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect } from 'vitest';
-import { findBandProblems } from '../../diagram-models/timeline/bands/bandTruth.testkit';
-import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
+import { findBandProblems } from '../../diagrams/timeline/bands/model/bandTruth.testkit';
+import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
 import { renderPhrase } from '../../paxos/phrase';
 import { testSeeds } from '../../scenario/seeds.testkit';
 import { layOut, listBandNames } from '../facts/clicks.testkit';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
+import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
+import { getText } from '../../diagrams/timeline/types';
 import { sampleCases } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { getText } from '../../ui/diagrams/timeline/model';
 import { findConnectedLeader } from '../facts/busyRunQueries';
 import { listCatchUps } from '../facts/catchUps';
 import { layOut, listBandNames } from '../facts/clicks.testkit';

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagram-models/timeline/focusedTimeline';
+import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
 import { sampleCases } from '../../lib/scale.testkit';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import { findLogOffer } from '../../panels/log/logOffers';

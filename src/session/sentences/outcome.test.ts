@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { makeTwoHoles } from '../../diagram-models/columns/contests.testkit';
+import { makeTwoHoles } from '../../diagrams/timeline/columns/model/contests.testkit';
+import { getText } from '../../diagrams/timeline/types';
 import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { getText } from '../../ui/diagrams/timeline/model';
 import { choosePicture } from '../facts/choosePicture';
 import { buildPicture, openRun } from '../facts/clicks.testkit';
 import { getLeaders } from '../snapshot/requestOutlook';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
-import { getLogRow } from '../../diagram-models/log/logRow';
+import { getLogRow } from '../../diagrams/log/model/logRow';
 import { compareBallots } from '../../paxos/ballot';
 import { scenario } from '../../scenario/cluster.testkit';
 import { createTestSession } from '../session.testkit';

@@ -1,9 +1,9 @@
-import { buildLogModel } from '../../../diagram-models/log/buildLogModel';
-import { describeHoles } from '../../../diagram-models/log/logNotes';
+import { buildLogModel } from '../../../diagrams/log/model/buildLogModel';
+import { describeHoles } from '../../../diagrams/log/model/logNotes';
+import type { LogHighlight } from '../../../diagrams/log/types';
+import { LogGrid } from '../../../diagrams/log/view/LogGrid';
 import { useSession } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import { LogGrid } from '../../../ui/diagrams/log/LogGrid';
-import type { LogHighlight } from '../../../ui/diagrams/log/model';
 import type { ComparisonSide } from './BranchComparison';
 import type { ReplicaComparison, SlotComparison } from './compareBranches';
 

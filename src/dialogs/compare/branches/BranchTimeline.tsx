@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { buildTimelineModel } from '../../../diagram-models/timeline/buildTimelineModel';
+import { buildTimelineModel } from '../../../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineMarker } from '../../../diagrams/timeline/types';
+import { Timeline } from '../../../diagrams/timeline/view/Timeline';
 import { useSession } from '../../../page/hooks/useSession';
 import type { TracedMessage } from '../../../session/history/runTrace';
 import { microsToMs } from '../../../sim/time';
-import type { TimelineMarker } from '../../../ui/diagrams/timeline/model';
-import { Timeline } from '../../../ui/diagrams/timeline/Timeline';
 import type { ComparisonSide } from './BranchComparison';
 import type { ComparisonTimes } from './ComparisonTimeSlider';
 import { findEventIndexAtTime } from './compareBranches';

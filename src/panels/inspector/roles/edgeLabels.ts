@@ -1,5 +1,5 @@
+import { getTextWidth } from '../../../diagrams/textWidth';
 import { type Box, boxesOverlap, getBoxAround, type Point } from '../../../lib/geometry';
-import { getTextWidth } from '../../../ui/diagrams/textWidth';
 import { formatMachineEvent } from './statechartLabels';
 import { STATE_NODE_SIZE, type StatechartEdge, type StatechartLayout } from './statechartLayout';
 

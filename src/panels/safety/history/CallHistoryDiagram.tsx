@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
+import { getTextWidth } from '../../../diagrams/textWidth';
 import { formatThousands } from '../../../paxos/ruleText';
 import type { CallView, TimedCall } from '../../../session/views/linearizabilityView';
 import type { Address } from '../../../sim/address';
 import { formatAddress } from '../../../sim/address';
 import { microsToMs } from '../../../sim/time';
-import { getTextWidth } from '../../../ui/diagrams/textWidth';
 import { useElementSize } from '../../../ui/useElementSize';
 import { CallBar, HISTORY_AXIS_HEIGHT } from './CallBar';
 import { CallBarPatterns } from './CallBarPatterns';

@@ -1,4 +1,4 @@
-import { getTextWidth } from '../../../ui/diagrams/textWidth';
+import { getTextWidth } from '../../../diagrams/textWidth';
 import { FONT_SIZE } from './historyLayout';
 
 interface LinearizationMarkerProps {

@@ -1,7 +1,7 @@
+import { getMonospaceWidth } from '../../../diagrams/textWidth';
 import type { CallView } from '../../../session/views/linearizabilityView';
 import type { Address } from '../../../sim/address';
 import type { Micros } from '../../../sim/time';
-import { getMonospaceWidth } from '../../../ui/diagrams/textWidth';
 
 /** In pixels. */
 export interface CallBarLayout {

@@ -1,12 +1,12 @@
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
+import { getTextWidth } from '../../../diagrams/textWidth';
+import { getTravelState } from '../../../diagrams/timeline/layout/motion';
+import { placeInvitation } from '../../../diagrams/timeline/layout/placeInvitation';
+import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useHasDetails, useSession } from '../../../page/hooks/useSession';
 import { type Invitation, InvitationContext } from '../../../panels/timeline/invitationContext';
-import { getTextWidth } from '../../../ui/diagrams/textWidth';
-import { getTravelState } from '../../../ui/diagrams/timeline/motion';
-import { placeInvitation } from '../../../ui/diagrams/timeline/placeInvitation';
-import type { TimelineDrawing } from '../../../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import './clickInvitation.css';
 

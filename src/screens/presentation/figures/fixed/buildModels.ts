@@ -1,15 +1,13 @@
-import type { MessageCategory } from '../../../../paxos/viewModels';
-import { formatAddress } from '../../../../sim/address';
 import type {
   CardRow,
   ClusterModel,
   MessageModel,
   ServerModel,
   TextLine,
-} from '../../../../ui/diagrams/cluster/model';
-import type { LogCell, LogGridModel, LogValue } from '../../../../ui/diagrams/log/model';
-import { createStoreField } from '../../../../ui/diagrams/log/storeField';
-import { getTextWidth } from '../../../../ui/diagrams/textWidth';
+} from '../../../../diagrams/cluster/types';
+import { createStoreField } from '../../../../diagrams/log/layout/storeField';
+import type { LogCell, LogGridModel, LogValue } from '../../../../diagrams/log/types';
+import { getTextWidth } from '../../../../diagrams/textWidth';
 import type {
   Label,
   Moment,
@@ -17,7 +15,9 @@ import type {
   TimelineModel,
   TimelineNote,
   Tone,
-} from '../../../../ui/diagrams/timeline/model';
+} from '../../../../diagrams/timeline/types';
+import type { MessageCategory } from '../../../../paxos/viewModels';
+import { formatAddress } from '../../../../sim/address';
 
 /** Words, and values that are drawn as chips. */
 type Words = readonly (string | LogValue)[];

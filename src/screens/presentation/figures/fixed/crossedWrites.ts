@@ -1,6 +1,6 @@
+import type { LogGridModel, LogValue } from '../../../../diagrams/log/types';
+import type { TimelineModel } from '../../../../diagrams/timeline/types';
 import { CLERK_ADDRESS_BASE, formatAddress } from '../../../../sim/address';
-import type { LogGridModel, LogValue } from '../../../../ui/diagrams/log/model';
-import type { TimelineModel } from '../../../../ui/diagrams/timeline/model';
 import {
   applied,
   buildLog,

@@ -1,4 +1,4 @@
-import type { LogValue } from '../../../../ui/diagrams/log/model';
+import type { LogValue } from '../../../../diagrams/log/types';
 import { buildLog, buildTimeline, EMPTY, emphasize, type FixedCell } from './buildModels';
 
 const W = { text: 'W', styleIndex: 0 };

@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import type { VoteCell, VotesModel } from '../../../../diagrams/votes/types';
+import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
 import { RichText } from '../../../../page/components/RichText';
 import {
   ARGUMENT_HISTORY,
@@ -7,8 +9,6 @@ import {
   WANTED_VALUE,
 } from '../../../../practice/proofTables';
 import { range } from '../../../../practice/table';
-import type { VoteCell, VotesModel } from '../../../../ui/diagrams/votes/model';
-import { VotesDiagram } from '../../../../ui/diagrams/votes/VotesDiagram';
 import type { FigureProps } from '../figureProps';
 import { nameAcceptor, toVoteRow } from './proofModel';
 import './proof.css';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
 import { useSession } from '../../../../page/hooks/useSession';
 import { renderPhrase } from '../../../../paxos/phrase';
-import { VotesDiagram } from '../../../../ui/diagrams/votes/VotesDiagram';
 import { ValueChip } from '../../../../ui/ValueChip';
 import { buildThreeCases } from './threeCases';
 import './proof.css';

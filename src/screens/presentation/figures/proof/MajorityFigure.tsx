@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react';
+import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
 import { useSession } from '../../../../page/hooks/useSession';
 import { type Phrase, renderPhrase } from '../../../../paxos/phrase';
 import {
@@ -10,7 +11,6 @@ import {
   NOT_CHOSEN_TABLE,
   type ProofTable,
 } from '../../../../practice/proofTables';
-import { VotesDiagram } from '../../../../ui/diagrams/votes/VotesDiagram';
 import type { FigureProps } from '../figureProps';
 import { MajorityList } from './MajorityList';
 import { PromiseReports } from './PromiseReports';

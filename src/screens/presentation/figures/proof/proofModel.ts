@@ -1,3 +1,4 @@
+import type { VoteCell, VoteRow, VotesModel, VoteValue } from '../../../../diagrams/votes/types';
 import { type Phrase, phrase } from '../../../../paxos/phrase';
 import { majoritySize } from '../../../../paxos/quorum';
 import { formatList } from '../../../../paxos/ruleText';
@@ -9,7 +10,6 @@ import {
 } from '../../../../practice/proofTables';
 import { range } from '../../../../practice/table';
 import { formatAddress } from '../../../../sim/address';
-import type { VoteCell, VoteRow, VotesModel, VoteValue } from '../../../../ui/diagrams/votes/model';
 
 export const MAJORITY = majoritySize(PROOF_SIZE);
 

@@ -1,7 +1,7 @@
+import type { VoteCell, VotesModel, VoteValue } from '../../../../diagrams/votes/types';
 import { type Phrase, phrase } from '../../../../paxos/phrase';
 import { majoritySize } from '../../../../paxos/quorum';
 import { WANTED_VALUE } from '../../../../practice/proofTables';
-import type { VoteCell, VotesModel, VoteValue } from '../../../../ui/diagrams/votes/model';
 import { EMPTY_CELL, nameAcceptor, toValue } from './proofModel';
 
 const EARLIER_VALUE = 'Ann';

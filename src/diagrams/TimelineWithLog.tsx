@@ -1,0 +1,57 @@
+import { type CSSProperties, type ReactElement, type ReactNode, useMemo } from 'react';
+import { useElementSize } from '../ui/useElementSize';
+import type { LogMeasures } from './log/layout/sizes';
+import { getMinRowsHeight, layoutSharedRows, type SharedRows, type TimelineRoom } from './rowScale';
+import './timelineWithLog.css';
+
+interface TimelineWithLogProps {
+  /** The ids of the lanes from top to bottom: the clients, then the servers. */
+  readonly lanes: readonly number[];
+  readonly serverCount: number;
+  readonly log: LogMeasures;
+  /** If the timeline needs more than a slide's. */
+  readonly room?: TimelineRoom;
+  renderTimeline(rows: SharedRows): ReactNode;
+  renderLog(rows: SharedRows): ReactNode;
+}
+
+const PROBE_WIDTH_EM = 10;
+/** The size on a slide, for a handout that stays hidden until it is printed. */
+const UNMEASURED = { width: 1140, height: 420, em: 18 };
+
+/** One picture of both diagrams: each server's lane runs into its row of the log. */
+export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const [probe, probeSize] = useElementSize<HTMLSpanElement>();
+  const { width, height, em } =
+    size.height > 0 && probeSize.width > 0
+      ? { ...size, em: probeSize.width / PROBE_WIDTH_EM }
+      : UNMEASURED;
+  const { lanes, serverCount, log, room } = props;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: equal lanes and measures keep the scale, and so the timeline's layout
+  const { rows, logShare } = useMemo(
+    () => layoutSharedRows({ width, height }, em, lanes, serverCount, log, room),
+    [width, height, em, serverCount, JSON.stringify([lanes, log, room])],
+  );
+  const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
+  const laneGap = rows.scale.step() * rows.fontSize;
+  const measures = {
+    '--min-rows-height': `${minHeight.toFixed(2)}em`,
+    '--first-lane': `${Math.round(rows.scale.range()[0] * rows.fontSize + laneGap / 2)}px`,
+    '--lane-gap': `${Math.round(laneGap)}px`,
+  };
+  return (
+    <div className="timeline-with-log" style={measures as CSSProperties}>
+      <div
+        ref={box}
+        style={{
+          gridTemplateColumns: `minmax(0, 1fr) max(${(100 * logShare).toFixed(2)}%, var(--min-log-width, 0px))`,
+        }}
+      >
+        <span ref={probe} className="timeline-probe" style={{ width: `${PROBE_WIDTH_EM}em` }} />
+        {props.renderTimeline(rows)}
+        {props.renderLog(rows)}
+      </div>
+    </div>
+  );
+}

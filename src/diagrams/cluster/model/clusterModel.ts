@@ -1,0 +1,294 @@
+import { getMainViolation } from '../../../check/mainViolation';
+import { getSlotFacts } from '../../../check/recordFacts';
+import { getAcceptorsAt } from '../../../cluster/members';
+import { getMessageCategory } from '../../../cluster/messages';
+import { describeMessage, getPresenter, withMessageAsRead } from '../../../cluster/presenters';
+import { isSameBallot } from '../../../paxos/ballot';
+import { renderPhrase } from '../../../paxos/phrase';
+import { capitalize } from '../../../paxos/protocolLabels';
+import { majoritySize } from '../../../paxos/quorum';
+import type { Value } from '../../../paxos/value';
+import type { MessageCategory, ServerView } from '../../../paxos/viewModels';
+import type { BallotVotes } from '../../../protocol-api/historyVariables';
+import { getProtocol } from '../../../protocols/registry';
+import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
+import type { Scenario } from '../../../scenario/format';
+import type { Snapshot } from '../../../scenario/run';
+import { getValueBadge } from '../../../session/facts/valueBadges';
+import { isOwnRun } from '../../../session/history/slides';
+import { type SlideOptions, showsChosen } from '../../../session/lesson/slideOptions';
+import { getMessageLabel } from '../../../session/sentences/messageLabel';
+import {
+  nameConflictingValues,
+  summarizeViolation,
+} from '../../../session/sentences/violationSummaries';
+import { sharesBallotAcrossSlots } from '../../../session/snapshot/messageTitles';
+import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
+import { getServerView } from '../../../session/snapshot/serverView';
+import type { Preferences } from '../../../session/state/preferences';
+import { type Address, formatAddress } from '../../../sim/address';
+import { getLaneState } from '../../timeline/model/laneState';
+import { BOX_LINES } from '../layout/textLayout';
+import type { ClusterModel, MessageModel, QuorumModel, TextLine, TextPart } from '../types';
+import { toPlainText } from '../view/Line';
+import type { DrawnMessage } from './messageModels';
+import { getRoleGroups } from './roleGroups';
+import { getServerModel, getShownValue, strong, type TextContext } from './serverModels';
+
+const REPLIES: readonly MessageCategory[] = ['promise', 'accepted', 'ack', 'heartbeat-reply'];
+
+const PART_KINDS = {
+  name: 'strong',
+  tag: 'strong',
+  data: 'strong',
+  value: 'value',
+  slot: 'term',
+  term: 'term',
+} as const;
+/** A longer value gets its own line, so that the label fits between two cards. */
+const MAX_INLINE_VALUE_LENGTH = 10;
+
+export interface ClusterModelOptions {
+  readonly scenario: Scenario;
+  readonly snapshot: Snapshot;
+  readonly slot: number;
+  /** Absent in the sandbox. */
+  readonly slide?: SlideOptions;
+  readonly preferences: Pick<Preferences, 'words' | 'observer'>;
+  /** The most important first. */
+  readonly messages: readonly DrawnMessage[];
+  readonly quorums?: readonly (readonly Address[])[];
+  /** The servers and clients whose timers have run out. */
+  readonly timedOut?: ReadonlySet<Address>;
+  getMessageName(message: DrawnMessage): string;
+  isMinor?(message: DrawnMessage): boolean;
+}
+
+/** Describes one snapshot for the cluster diagram. */
+export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
+  const { scenario, snapshot, slot, slide, preferences, timedOut } = options;
+  const { world, protocol } = snapshot;
+  const terms = getProtocolLabels(protocol, preferences.words);
+  const isPresentation = slide !== undefined;
+  const showsOnlyDecisions = isPresentation && isBeforePaxos(scenario);
+  const violations = snapshot.violations.filter(
+    ({ kind }) => slide?.showsViolation !== false && (!showsOnlyDecisions || kind === 'outcome'),
+  );
+  const namesSlot = !slide || slot !== terms.first || hasSeveralSlots(slide, snapshot);
+  const context: TextContext = {
+    namesSlot,
+    omitsRivalry: isPresentation,
+    showsOnlyDecisions,
+    showsOwnValue: !namesSlot && !getProtocol(protocol).hasLeader,
+    terms,
+    slot,
+    acceptors: getAcceptorsAt(world, slot),
+    offersRestart: !isPresentation,
+    formatValue: (value) => ({ ...getValueBadge(scenario, value), kind: 'value' }),
+  };
+  const views = world.nodes.map(({ address }) => getServerView(snapshot, address, slot));
+  const violation = getMainViolation(violations);
+  // A decision without a majority loses its tick, whichever broken rule the banner names.
+  const marked = violations.filter(
+    (one) =>
+      one === violation || (violation?.kind === 'rule' && one.property === 'SD-learned-chosen'),
+  );
+  const groups = getRoleGroups(scenario);
+  const { votes, ...marks } = getQuorumMarks(options, views, context);
+  return {
+    ...marks,
+    servers: views.map((view, i) => {
+      const roles = groups.find(({ members }) => members.includes(i))?.roles ?? null;
+      const hasTimedOut = timedOut?.has(view.address) ?? false;
+      const isActive = !showsOnlyDecisions && getLaneState(snapshot, view.address) === 'active';
+      return { ...getServerModel(view, marked, context, roles, votes), hasTimedOut, isActive };
+    }),
+    clients: world.clerks.map(({ address }) => ({
+      id: address,
+      name: formatAddress(address),
+      isHidden: !isClientInvolved(address, options),
+      hasTimedOut: timedOut?.has(address) ?? false,
+    })),
+    messages: separateDuplicates(
+      options.messages.map((drawn) =>
+        getMessageModel(withMessageAsRead(drawn, world), options, context),
+      ),
+    ),
+    slotLabel: namesSlot ? `${terms.position} ${slot}` : null,
+    // Separate roles need a line for their names, or for a scout or commander.
+    cardLines: getPresenter(protocol).getRoles ? 4 + BOX_LINES : showsOnlyDecisions ? 1 : 3,
+    groups,
+    cuts: world.cuts,
+    violation:
+      violation && !slide
+        ? {
+            kind: violation.kind,
+            detail:
+              nameConflictingValues(violation, context.formatValue, terms.position) ??
+              `${capitalize(renderPhrase(summarizeViolation(violation), preferences.words))}.`,
+          }
+        : null,
+  };
+}
+
+/** The outlined quorums, the chosen values that none of them names, and the votes behind both. */
+function getQuorumMarks(
+  { snapshot, slot, slide, preferences, quorums: pointed = [] }: ClusterModelOptions,
+  views: readonly ServerView[],
+  context: TextContext,
+): Pick<ClusterModel, 'quorums' | 'chosen'> & { readonly votes: readonly BallotVotes[] } {
+  const { chosen, ballots } = getSlotFacts(snapshot.facts, slot);
+  const hidesChosen = slide !== undefined && !showsChosen(slide, slot);
+  // Of the majorities that chose one value, the first is kept.
+  const unnamed = new Map(
+    preferences.observer && !hidesChosen ? chosen.toReversed().map((one) => [one.value, one]) : [],
+  );
+  const votes: BallotVotes[] = [];
+  const quorums = pointed.map((servers): QuorumModel => {
+    const shared = ballots.filter((one) => servers.every((id) => one.acceptors.includes(id)));
+    const vote = shared.find(({ value }) => unnamed.has(value)) ?? shared.at(-1);
+    const names = servers.map(formatAddress).join(', ');
+    const kind = isMajority(servers, views) ? 'majority' : 'quorum';
+    const plain = { servers, label: [strong(`${kind}: ${names}`)] };
+    if (!vote || hidesChosen) return plain;
+    if (!votes.some(({ value }) => value === vote.value))
+      votes.push({ ...vote, acceptors: servers });
+    const { styleIndex } = context.formatValue(vote.value);
+    return kind === 'majority' && unnamed.delete(vote.value)
+      ? {
+          servers,
+          styleIndex,
+          label: [...getChosenLine(vote.value, context), strong(`by ${names}`)],
+        }
+      : { ...plain, styleIndex };
+  });
+  const place = context.namesSlot ? [{ text: `in ${context.terms.position} ${slot}` }] : [];
+  return {
+    quorums,
+    chosen: [...unnamed.values()].map(({ value, acceptors }) => {
+      const holders = views
+        .filter((view) => acceptors.includes(view.address) && getShownValue(view) === value)
+        .map(({ address }) => address);
+      return {
+        label: [...getChosenLine(value, context), ...place],
+        servers: holders.length > 0 ? holders : acceptors,
+      };
+    }),
+    votes: [...votes, ...unnamed.values()],
+  };
+}
+
+const isClientInvolved = (
+  client: Address,
+  { scenario, slide, messages }: ClusterModelOptions,
+): boolean =>
+  !slide ||
+  isOwnRun(scenario) ||
+  slide.outline.clients.includes(client) ||
+  messages.some(({ from, to }) => from === client || to === client);
+
+function getMessageModel(
+  drawn: DrawnMessage,
+  options: ClusterModelOptions,
+  context: TextContext,
+): MessageModel {
+  const { id, from, to, state, isFaint = false } = drawn;
+  const isPresentation = options.slide !== undefined;
+  const category = getMessageCategory(drawn.message);
+  const lines = getLabelLines(drawn, options.slide, context);
+  const vote = category === 'accepted' ? findVote(drawn, options.snapshot) : undefined;
+  // A slide has room to show that each server answers for itself.
+  const isSharedReply = !isPresentation && REPLIES.includes(category);
+  return {
+    id,
+    from,
+    to,
+    state,
+    isFaint,
+    accessibleName: `${options.getMessageName(drawn)}${state === 'in-flight' ? '' : `, ${state}`}`,
+    category,
+    votedStyleIndex: vote && context.formatValue(vote.value).styleIndex,
+    isMinor: options.isMinor?.(drawn) ?? false,
+    lines,
+    group: `${toPlainText(lines)} ${isSharedReply ? `to ${to}` : `from ${from}`}`,
+  };
+}
+
+/** The vote that a reply stands for. A bare rejection that its receiver takes for one must look the same. */
+function findVote({ message, from }: DrawnMessage, { facts }: Snapshot): BallotVotes | undefined {
+  const { slots, ballot } = describeMessage(message);
+  if (!slots) return undefined;
+  const votes = getSlotFacts(facts, slots[0]).ballots.filter((cast) =>
+    isSameBallot(cast.ballot, ballot),
+  );
+  return votes.find(({ acceptors }) => acceptors.includes(from)) ?? votes[0];
+}
+
+/** A second copy on the same link is no part of a broadcast, so it keeps its own label. */
+function separateDuplicates(messages: readonly MessageModel[]): readonly MessageModel[] {
+  const copies = new Map<string, number>();
+  return messages.map((message) => {
+    const key = `${message.from} ${message.to} ${message.group}`;
+    const copy = copies.get(key) ?? 0;
+    copies.set(key, copy + 1);
+    return copy === 0 ? message : { ...message, group: `${message.group}, copy ${copy}` };
+  });
+}
+
+/** Joins the label's lines where they stay short, and adds what has become of the message. */
+function getLabelLines(
+  { message, state }: DrawnMessage,
+  slide: SlideOptions | undefined,
+  context: TextContext,
+): readonly TextLine[] {
+  const { values, reports } = describeMessage(message);
+  const namesSlot =
+    values.length + reports.length > 1 ||
+    (slide && (slide.namesSlots || (context.namesSlot && sharesBallotAcrossSlots(message))));
+  const { terms, slot, formatValue } = context;
+  const label = getMessageLabel(message, {
+    terms,
+    formatValue,
+    formatSlots(first, last) {
+      if (first !== last) return `${terms.position}s ${first}–${last}`;
+      return namesSlot || first !== slot ? `${terms.position} ${first}` : null;
+    },
+    isVerbose: slide !== undefined,
+    showsPiggyback: slide?.showsPiggyback ?? false,
+    showsRequestIds: slide?.showsRequestIds ?? true,
+  });
+  const lines: TextPart[][] = [];
+  for (const line of label) {
+    const parts = line.map((part) => ({ ...part, kind: PART_KINDS[part.kind] }));
+    const [[first, ...rest], previous] = [parts, lines.at(-1)];
+    const joins =
+      first?.kind === 'value' &&
+      values.length < 2 &&
+      first.text.length <= MAX_INLINE_VALUE_LENGTH &&
+      previous?.every(({ kind }) => kind !== 'value');
+    if (joins) previous?.push(first);
+    if (!joins || rest.length > 0) lines.push(joins ? rest : parts);
+  }
+  return state === 'held' || state === 'dropped' ? [...lines, [strong(`(${state})`)]] : lines;
+}
+
+/** Otherwise naming the slot tells nothing. Without a leader, clients are there to fill a log. */
+function hasSeveralSlots({ outline }: SlideOptions, { protocol, world, facts }: Snapshot): boolean {
+  return (
+    (world.clerks.length > 0 && !getProtocol(protocol).hasLeader) ||
+    facts.instances.size > 1 ||
+    outline.slotCount > 1
+  );
+}
+
+function isMajority(servers: readonly Address[], views: readonly ServerView[]): boolean {
+  const acceptors = views.filter(({ roles }) => roles.includes('acceptor'));
+  const members = acceptors.filter(({ address }) => servers.includes(address));
+  return members.length >= majoritySize(acceptors.length);
+}
+
+const getChosenLine = (value: Value, { terms, formatValue }: TextContext): TextLine => [
+  strong('★'),
+  formatValue(value),
+  strong(`is ${terms.chosen}`),
+];

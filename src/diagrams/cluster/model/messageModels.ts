@@ -1,0 +1,39 @@
+import { binarySearchFirst } from '../../../lib/binarySearch';
+import type { ClusterMessage } from '../../../protocol-api/world';
+import type { Snapshot } from '../../../scenario/run';
+import type { EventLookup } from '../../../session/facts/highlight';
+import type { TracedMessage } from '../../../session/history/runTrace';
+import { type Envelope, isHeld } from '../../../sim/world';
+import type { MessageModel } from '../types';
+
+export type SentMessage = Pick<Envelope<ClusterMessage>, 'id' | 'from' | 'to' | 'message'>;
+
+export interface DrawnMessage extends SentMessage {
+  readonly state: MessageModel['state'];
+  readonly isFaint?: boolean;
+}
+
+/** The messages in flight or held, oldest first. */
+export function getPendingMessages({ world }: Snapshot): readonly DrawnMessage[] {
+  return [...world.wires, ...world.held]
+    .sort((a, b) => a.id - b.id)
+    .map((envelope) => ({ ...envelope, state: isHeld(world, envelope.id) ? 'held' : 'in-flight' }));
+}
+
+/** The message that an event dropped, and those that it sent but that will never arrive. */
+export function getDroppedMessages(
+  messages: readonly TracedMessage[],
+  eventAt: EventLookup,
+  eventIndex: number,
+): readonly DrawnMessage[] {
+  const event = eventAt(eventIndex);
+  const ended = event && 'wire' in event ? messages[event.wire - 1] : undefined;
+  const countSentBefore = (index: number) =>
+    binarySearchFirst(messages.length, (i) => (messages[i]?.sentEventIndex ?? 0) >= index);
+  return [
+    ...(ended?.endEventIndex === eventIndex && ended.fate !== 'received' ? [ended] : []),
+    ...messages
+      .slice(countSentBefore(eventIndex), countSentBefore(eventIndex + 1))
+      .filter(({ fate }) => fate === 'lost' || fate === 'cut' || fate === 'deaf'),
+  ].map((message) => ({ ...message, state: 'dropped' }));
+}

@@ -1,0 +1,145 @@
+import type { MessageCategory } from '../../paxos/viewModels';
+import type { PropertyKind } from '../../protocol-api/properties/property';
+
+export type Density = 'presentation' | 'compact';
+
+/** A run of text that is never broken across lines. That of `dots` is a tally, such as "●○". */
+export interface TextPart {
+  readonly text: string;
+  /** `term` names the data that follows it, and is the first thing to go on a very small card. */
+  readonly kind?: 'term' | 'strong' | 'value' | 'dots';
+  /** The badge style of a value; null for the no-op. */
+  readonly styleIndex?: number | null;
+  /** Shown only on a wide card. */
+  readonly isOptional?: boolean;
+}
+
+export type TextLine = readonly TextPart[];
+
+export interface CardRow {
+  readonly parts: TextLine;
+  /** A card that is too small for all rows keeps those with the highest priority. */
+  readonly priority: number;
+  readonly tone?:
+    | 'decided'
+    | 'violation'
+    | 'phase-1'
+    | 'phase-2'
+    | 'ended'
+    | 'overwritten'
+    | 'hint';
+  /** Rows with the same name share a box, such as a scout's. The first of them is its title. */
+  readonly box?: string;
+}
+
+export interface ServerModel {
+  readonly id: number;
+  readonly name: string;
+  readonly accessibleName: string;
+  readonly status: 'up' | 'crashed' | 'paused';
+  /** Shown beside the name: "crashed", "leads", or the server's roles. */
+  readonly tags: readonly string[];
+  readonly isLeader: boolean;
+  /** It proposes or leads, so its disc has a ring. */
+  readonly isActive?: boolean;
+  /** One of its timers has run out in this step. */
+  readonly hasTimedOut?: boolean;
+  /** Whether the card shows the state of one slot, and so names it. */
+  readonly showsSlot: boolean;
+  /** Set if this server takes part in what the banner reports. */
+  readonly violation: PropertyKind | null;
+  readonly rows: readonly CardRow[];
+  /** What it says where it has only one line. */
+  readonly summary?: Pick<CardRow, 'parts' | 'tone'> | undefined;
+}
+
+export interface ClientModel {
+  readonly id: number;
+  readonly name: string;
+  /** Keeps its place, but is not drawn. */
+  readonly isHidden?: boolean;
+  readonly hasTimedOut?: boolean;
+}
+
+/** Servers with the same roles, drawn as a column or, in a tall area, as a row. */
+export interface ServerGroup {
+  readonly title: string;
+  /** Indexes into the model's servers. */
+  readonly members: readonly number[];
+  /** The lines that its cards can fill. */
+  readonly cardLines: number;
+  /** Its cards are wider, to hold boxes. */
+  readonly hasBoxes: boolean;
+}
+
+export interface MessageModel {
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly accessibleName: string;
+  readonly category: MessageCategory;
+  /** The badge style of the value that a vote is for, which its label does not name. */
+  readonly votedStyleIndex?: number | null | undefined;
+  readonly state: 'in-flight' | 'held' | 'dropped' | 'delivered';
+  /** It has ended and is only context, so it is pale and takes what room is left. */
+  readonly isFaint?: boolean;
+  /** Background traffic, drawn as a thin arrow with an icon instead of a label. */
+  readonly isMinor: boolean;
+  readonly lines: readonly TextLine[];
+  /** Messages of one group, such as a broadcast, share one label. */
+  readonly group?: string;
+}
+
+export interface QuorumModel {
+  readonly servers: readonly number[];
+  readonly label: TextLine;
+  /** The badge style of the value that its members accepted in one ballot; absent if there is none. */
+  readonly styleIndex?: number | null | undefined;
+}
+
+export interface ChosenModel {
+  readonly label: TextLine;
+  /** The voters beside which the label stands. */
+  readonly servers: readonly number[];
+}
+
+/** Everything that the cluster diagram draws. */
+export interface ClusterModel {
+  readonly servers: readonly ServerModel[];
+  readonly clients: readonly ClientModel[];
+  /** In the order in which they get space for their labels. */
+  readonly messages: readonly MessageModel[];
+  /** The instance or slot that the cards show, such as "slot 2"; null if there is only one. */
+  readonly slotLabel: string | null;
+  /** The lines to reserve below each card's heading. Constant in a run, so that nothing moves. */
+  readonly cardLines: number;
+  /** Constant in a run. Without groups, the servers stand in a ring. */
+  readonly groups: readonly ServerGroup[];
+  /** One entry for each failed direction of a link. */
+  readonly cuts: readonly { readonly from: number; readonly to: number }[];
+  readonly quorums: readonly QuorumModel[];
+  /** What a majority has accepted in the cards' slot, unless a quorum's label says so. */
+  readonly chosen: readonly ChosenModel[];
+  /** The banner for a broken rule or a safety violation. Null on a slide, which has its own. */
+  readonly violation: { readonly kind: PropertyKind; readonly detail: string } | null;
+}
+
+export type ClusterTarget =
+  | { readonly kind: 'server'; readonly server: number }
+  | { readonly kind: 'message'; readonly id: number };
+
+export interface ClusterHighlight {
+  readonly servers: ReadonlySet<number>;
+  readonly messages: ReadonlySet<number>;
+  /** The message under the pointer, which shows its whole label. */
+  readonly hovered?: number | undefined;
+}
+
+/** Moves messages between renders. */
+export interface MessageMotion {
+  /** What travels along the arrow. A label that stays in place is easier to click. */
+  readonly moves: 'label' | 'dot';
+  /** From 0 at the sender to 1 at the receiver. `rest` is the position of the label. */
+  getProgress(id: number, rest: number): number;
+  subscribe(onFrame: () => void): () => void;
+}

@@ -1,0 +1,49 @@
+import type { CSSProperties } from 'react';
+import type { Point } from '../../../lib/geometry';
+import { memoByValue } from '../../../ui/memoByValue';
+import { ValueChip } from '../../../ui/ValueChip';
+import type { CenteredBox } from '../layout/geometry';
+import type { TextLine } from '../types';
+
+const toEm = (length: number): string => `${length.toFixed(2)}em`;
+
+export const getPointStyle = ({ x, y }: Point): CSSProperties => ({ left: toEm(x), top: toEm(y) });
+
+export const getBoxStyle = ({ x, y, width, height }: CenteredBox): CSSProperties => ({
+  ...getPointStyle({ x: x - width / 2, y: y - height / 2 }),
+  width: toEm(width),
+  height: toEm(height),
+});
+
+export const toPlainText = (lines: readonly TextLine[]): string =>
+  lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');
+
+interface LineProps {
+  readonly parts: TextLine;
+  readonly tone?: string | undefined;
+}
+
+/** A line of words, ballots, values and dots. */
+export const Line = memoByValue(function Line({ parts, tone }: LineProps) {
+  return (
+    <span className="cluster-line" data-tone={tone}>
+      {parts.map(({ text, kind, styleIndex = null }, i) => {
+        const key = `${i} ${kind}`;
+        if (kind === 'strong') return <b key={key}>{text}</b>;
+        if (kind === 'value') return <ValueChip key={key} text={text} styleIndex={styleIndex} />;
+        if (kind !== 'dots') return <span key={key}>{text}</span>;
+        return (
+          <span key={key} className="cluster-dots" data-look={styleIndex ?? undefined}>
+            {[...text].map((dot, place) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity
+              <i key={place} data-filled={dot === '●' || undefined} />
+            ))}
+          </span>
+        );
+      })}
+      {tone === 'overwritten' && (
+        <i className="cluster-strike" role="img" aria-label="overwritten" />
+      )}
+    </span>
+  );
+});

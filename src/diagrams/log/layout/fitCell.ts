@@ -1,0 +1,143 @@
+import { sum } from 'd3-array';
+import { fitEntryLabel } from '../../fitEntryLabel';
+import { countLines, getTextWidth } from '../../textWidth';
+import type { LogCell, LogCellKind, LogField, LogFieldEntry, LogFieldValue } from '../types';
+import { SPACE } from './sizes';
+
+/** With its padding. */
+export const getChipWidth = (text: string): number => getTextWidth(text) + 0.75;
+
+export interface CellPart {
+  readonly role: 'value' | 'detail' | 'status';
+  readonly text: string;
+}
+
+/** The lines of a cell, each with its parts. */
+export type CellText = readonly (readonly CellPart[])[];
+
+export interface CellRoom {
+  /** In em. */
+  readonly cellWidth: number;
+  readonly cellLines: number;
+  /** A slide names every state, because its caption may. */
+  readonly namesEveryState: boolean;
+}
+
+/** A status is lighter and tighter than the text that the estimate is for. */
+const STATUS_SHARE = 0.92;
+const CELL_PADDING = 0.4;
+/** An ellipsis is wider than its estimate, and a wrapped line is not quite full. */
+const ELLIPSIS_MARGIN = 0.6;
+/** Between the parts of a line. */
+const SPACING = 0.3;
+
+const SYMBOLS: Partial<Record<LogCellKind, string>> = { decided: '✓', applied: '✓✓', skipped: '✕' };
+
+const toPart = (role: CellPart['role'], ...words: readonly string[]): CellPart => ({
+  role,
+  text: words.filter(Boolean).join(' '),
+});
+
+/** The estimate is too wide for ticks. Without its own, an applied cell would seem to lag behind a decided one. */
+const TWO_TICKS_WIDTH = 1.6;
+
+function getPartWidth({ role, text }: CellPart): number {
+  if (role !== 'status') return getTextWidth(text);
+  return text === SYMBOLS.applied ? TWO_TICKS_WIDTH : getTextWidth(text) * STATUS_SHARE;
+}
+
+const withoutEmptyParts = (form: CellText): CellText =>
+  form.map((line) => line.filter(({ text }) => text)).filter((line) => line.length > 0);
+
+/** The fullest wording of a cell that fits. Its accessible name always says everything. */
+export function fitCell(cell: LogCell, room: CellRoom): CellText {
+  if (cell.kind === 'empty' && !cell.isHole && !cell.status && !cell.highlight) return [];
+  // A value that has a line to itself is cut off rather than left out.
+  const isLoneValue = (line: CellText[number]): boolean =>
+    line.length === 1 && line[0]?.role === 'value';
+  const fitsWidth = (line: CellText[number]): boolean =>
+    sum(line, getPartWidth) + SPACING * (line.length - 1) + CELL_PADDING <= room.cellWidth;
+  const fits = (form: CellText): boolean =>
+    form.length <= room.cellLines && form.every((line) => isLoneValue(line) || fitsWidth(line));
+
+  const whole = toPart('value', cell.value?.text ?? '');
+  const symbol = toPart('status', SYMBOLS[cell.kind] ?? '');
+  const isWholeFitting = fitsWidth(room.cellLines > 1 ? [whole] : [whole, symbol]);
+  const value = cell.briefText && !isWholeFitting ? toPart('value', cell.briefText) : whole;
+  const forms = listForms(cell, value, room.namesEveryState).map(withoutEmptyParts);
+  const lines = forms.find(fits) ?? (forms.at(-1) as CellText);
+
+  // A value wraps into a spare line.
+  const valueRoom = (lines.length < room.cellLines ? 2 : 1) * room.cellWidth - CELL_PADDING;
+  if (!cell.operation || getPartWidth(value) <= valueRoom) return lines;
+  const short = toPart('value', fitEntryLabel(cell.operation, valueRoom - ELLIPSIS_MARGIN));
+  return lines.map((line) => line.map((part) => (part === value ? short : part)));
+}
+
+/** Every way to word the cell, the fullest first. */
+function listForms(cell: LogCell, value: CellPart, namesEveryState: boolean): readonly CellText[] {
+  const { kind, status, isHole } = cell;
+  const difference = cell.highlight === 'difference' ? '≠' : '';
+  const say = (...words: readonly string[]): CellPart => toPart('status', difference, ...words);
+  const detail = toPart('detail', cell.detail);
+  const word = say(isHole && kind !== 'accepted' ? 'hole' : status);
+
+  if (kind === 'promised') {
+    const fullWord = isHole ? say(`${status}, hole`) : word;
+    const initial = isHole ? word : say('P');
+    return [
+      [[detail], [fullWord]],
+      [[detail], [word]],
+      [[word, detail]],
+      [[initial, detail]],
+      [[detail]],
+    ];
+  }
+  if (kind === 'accepted') {
+    const inHole = [[value, detail], [say(`${status}, hole`)]];
+    const withoutBallot = [[value], [word]];
+    return [
+      isHole ? inHole : [[value], [say(status, cell.detail)]],
+      [[value, detail], [word]],
+      [[value], [word], [detail]],
+      ...(namesEveryState ? [withoutBallot] : []),
+      [[value], [say(cell.detail)]],
+      [[value, say(status, cell.detail)]],
+      ...(namesEveryState ? [[[value, word]]] : []),
+      [[value, say(cell.detail)]],
+      [[value]],
+    ];
+  }
+  if (!cell.value) return [[[detail], [word]], [[detail, word]], [[word]]];
+
+  const isSettled = kind === 'applied' || kind === 'forgotten';
+  if (isSettled && !namesEveryState)
+    return [[[value], [say(), detail]], [[value, say(), detail]], [[value]]];
+  const symbol = status ? (SYMBOLS[kind] ?? '') : '';
+  const words = namesEveryState && symbol ? [say(symbol, status), word] : [word];
+  return [
+    ...words.map((one) => [[value, detail], [one]]),
+    ...words.map((one) => [[value], [detail], [one]]),
+    ...words.map((one) => [[value], [one]]),
+    ...words.map((one) => [[value, detail, one]]),
+    ...words.map((one) => [[value, one]]),
+    [[value, say(symbol)]],
+    [[value]],
+  ];
+}
+
+/** As many of a list's entries as fit its column, and an ellipsis for the others. */
+export function fitEntries(
+  value: LogFieldValue | null,
+  { width, subcolumns }: LogField,
+  cellLines: number,
+): LogFieldValue | null {
+  if (!value || subcolumns) return value;
+  const { entries } = value;
+  const take = (count: number): readonly LogFieldEntry[] =>
+    count < entries.length ? [...entries.slice(0, count), { text: '…' }] : entries;
+  const getWidths = (count: number): number[] => take(count).map(({ text }) => getTextWidth(text));
+  let count = entries.length;
+  while (count > 1 && countLines(getWidths(count), width, SPACE) > Math.min(2, cellLines)) count--;
+  return { ...value, entries: take(count) };
+}

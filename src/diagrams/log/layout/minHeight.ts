@@ -1,0 +1,24 @@
+import type { LogGridModel } from '../types';
+import { layoutLogGrid } from './layout';
+import { LINE } from './sizes';
+
+/** The log is this much narrower than its stack, in em, which can decide whether its fields go below the cells. */
+const FRAME_WIDTH = 0.5;
+
+/** The height at which a slide's log of this width has room for every server and note. */
+export function getMinLogHeight(
+  model: LogGridModel,
+  width: number,
+  maxColumns: number,
+  isPhone: boolean,
+): number {
+  const options = {
+    width: width - FRAME_WIDTH,
+    height: 0,
+    density: 'presentation',
+    maxColumns,
+    isPhone,
+  } as const;
+  const { padding, headHeight, rowHeight } = layoutLogGrid(model, options);
+  return 2 * padding + headHeight + model.rows.length * rowHeight + model.footerLines * LINE;
+}

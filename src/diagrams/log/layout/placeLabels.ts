@@ -1,0 +1,251 @@
+/* Places the labels that belong to positions in the log, above its numbers and under its rows, so that none overlaps another. */
+
+import { sort, sum } from 'd3-array';
+import { clamp } from '../../../lib/geometry';
+import { getTextWidth } from '../../textWidth';
+import type { LogColumn, LogGridModel, LogRow, LogValue } from '../types';
+import { getChipWidth } from './fitCell';
+import type { LogLayout } from './layout';
+import type { Track } from './selectColumns';
+import { hasSecondHeadRow } from './sizes';
+import type { SlotScale } from './slotScale';
+
+/** A track with its column. A fold has the last of its columns. */
+export interface ShownTrack extends Track {
+  readonly column: LogColumn;
+}
+
+/** Lengths are in em from the start of the row. */
+export interface PlacedLabel {
+  readonly kind: 'boundary' | 'progress' | 'hold-up' | 'remark' | 'chosen';
+  readonly text: string;
+  readonly left: number;
+  readonly width: number;
+  /** The row whose Min it gives. */
+  readonly owner?: LogRow | undefined;
+}
+
+export interface LogLabels {
+  readonly head: readonly PlacedLabel[];
+  /** Those under each row. */
+  readonly rows: readonly (readonly PlacedLabel[])[];
+  /** No label says what the grey ground means, so its cells have to. */
+  readonly lacksForgottenTerm: boolean;
+}
+
+export interface LabelSource {
+  readonly model: LogGridModel;
+  readonly layout: LogLayout;
+  readonly tracks: readonly ShownTrack[];
+  readonly scale: SlotScale;
+  /** Where the log says what its numbers are. */
+  readonly termPlace: 'title' | 'names' | 'first column' | 'above';
+}
+
+const LABEL_GAP = 0.15;
+const PADDING = { boundary: 0.9, progress: 0.8, 'hold-up': 0.3, remark: 0.2, chosen: 0 };
+
+/** The chosen value stands above its number only while the cells do not tell it, or when it is pointed at. */
+export function getValuesToName({ chosen, cells }: LogColumn): readonly LogValue[] {
+  if (!chosen) return [];
+  const { values, highlight } = chosen;
+  const held = cells.filter(({ value }) => value);
+  const isDecided = held.some(({ kind }) =>
+    ['decided', 'applied', 'skipped', 'forgotten'].includes(kind),
+  );
+  const agree = held.every(({ value }) => value?.text === values[0]?.text);
+  const isEvident = isDecided && agree && values.length === 1;
+  return isEvident && !highlight ? [] : values;
+}
+
+/** The column at which a row's grey ground ends. It lies behind the Min line, and only under forgotten cells. */
+export function findGroundEnd({ model, tracks, scale }: LabelSource, row: number): number {
+  const firstHeld = tracks.find(({ column }) => column.cells[row]?.kind !== 'forgotten');
+  return Math.min(firstHeld?.first ?? scale.end, model.rows[row]?.boundary?.column ?? 0);
+}
+
+/** One line of labels. */
+function createLine(from: number, to: number) {
+  const labels: PlacedLabel[] = [];
+  const isFree = (left: number, width: number, overhang: number): boolean =>
+    left >= from - 0.01 &&
+    left + width <= to + overhang + 0.01 &&
+    labels.every((one) => left + width <= one.left + 0.01 || left >= one.left + one.width - 0.01);
+  return {
+    labels,
+    /** Takes the first free place, and returns whether there was one. */
+    add(
+      kind: PlacedLabel['kind'],
+      text: string,
+      getPlaces: (width: number) => readonly number[],
+      owner?: LogRow,
+      overhang = 0,
+    ): boolean {
+      const width = getTextWidth(text) + PADDING[kind];
+      const left = getPlaces(width).find((one) => isFree(one, width, overhang));
+      if (left !== undefined) labels.push({ kind, text, left, width, owner });
+      return left !== undefined;
+    },
+    listPlacesBeside: (width: number): number[] =>
+      labels.flatMap((one) => [one.left - width - LABEL_GAP, one.left + one.width + LABEL_GAP]),
+    getEnd: (): number => Math.max(from, ...labels.map(({ left, width }) => left + width)),
+  };
+}
+
+type Line = ReturnType<typeof createLine>;
+
+export function placeLabels(source: LabelSource): LogLabels {
+  const { model, layout, tracks, scale } = source;
+  const from = scale.getEdge(scale.start);
+  const head = createLine(
+    Math.min(0, from),
+    hasSecondHeadRow(model) ? from + layout.slotsWidth : 0,
+  );
+  const rows = model.rows.map(() =>
+    createLine(from, layout.hasRowLabels ? layout.gridWidth : from),
+  );
+  const getMiddle = ({ first }: Track): number => scale.getEdge(first + 0.5);
+  const slots = tracks.filter(({ isFold }) => !isFold);
+  for (const track of slots) {
+    const chips = sum(getValuesToName(track.column), ({ text }) => getChipWidth(text));
+    const width = track.column.chosen?.isHidden ? 1 : Math.min(chips, track.width + layout.gap);
+    if (width > 0)
+      head.labels.push({ kind: 'chosen', text: '', left: getMiddle(track) - width / 2, width });
+  }
+
+  placeBoundaries(source, head, rows);
+  for (const [i, row] of model.rows.entries()) placeProgress(source, row, rows[i] as Line);
+  const hasForgottenTerm = placeForgottenTerm(source, head, rows);
+
+  const earlier = scale.start - (model.forgottenCount ?? 0);
+  const later = model.columnCount - scale.end;
+  if (earlier > 0) head.add('remark', `${earlier} earlier`, () => [from, head.getEnd()]);
+  if (later > 0)
+    head.add('remark', `${later} later`, (width) => [scale.getEdge(scale.end) - width]);
+  if (source.termPlace === 'above') {
+    const above = (width: number): number[] => slots.map((one) => getMiddle(one) - width / 2);
+    const atStart = (width: number): number[] => [from - width, ...above(width).slice(0, 1)];
+    // Above a later column, the singular would seem to pick that one out.
+    if (!head.add('remark', model.slotTerm, atStart))
+      head.add('remark', `${model.slotTerm}s`, above);
+  }
+  return {
+    head: head.labels.filter(({ kind }) => kind !== 'chosen'),
+    rows: rows.map(({ labels }) => labels),
+    lacksForgottenTerm: !hasForgottenTerm,
+  };
+}
+
+/** Each step of the line gets its number: the first at its top, and the others at their lower ends. */
+function placeBoundaries(
+  { model, layout, scale }: LabelSource,
+  head: Line,
+  lines: readonly Line[],
+): void {
+  const { rows, boundaryName, fields } = model;
+  const field = fields.findIndex(({ role }) => role === 'boundary');
+  const isPointedAt = (row: LogRow): boolean =>
+    layout.hasRowLabels && row.values[field]?.highlight !== undefined;
+  const hasOwnField = layout.fields.some(({ role }) => role === 'boundary');
+  const overhang = hasSecondHeadRow(model) ? getRoomAboveFirstField(layout) : 0;
+  const namedInHead = new Set<number>();
+  let stepStart = 0;
+  for (const [i, row] of rows.entries()) {
+    const step = rows.slice(stepStart, i + 1);
+    const endsStep = row.boundary?.column !== rows[i + 1]?.boundary?.column;
+    if (endsStep) stepStart = i + 1;
+    if (!row.boundary) continue;
+
+    const { column, slot } = row.boundary;
+    const x = scale.getEdge(column);
+    const number = column > scale.end ? `${slot} →` : String(slot);
+    const text = `${column < scale.start ? '← ' : ''}${boundaryName} ${number}`;
+    const rightFirst = (width: number): number[] => [x, x - width];
+    const leftFirst = (width: number): number[] => [x - width, x];
+    // The number stands under its own slot, unless the label of the bar needs that place.
+    const isBarEndingThere = row.progressCount === column + 1;
+    const addBelow = (): boolean =>
+      (lines[i] as Line).add('boundary', text, isBarEndingThere ? leftFirst : rightFirst, row);
+    if (isPointedAt(row)) addBelow();
+    if (!endsStep || step.some(isPointedAt)) continue;
+
+    if (layout.hasRowLabels) {
+      const isAtTop = step[0] === rows[0] && head.add('boundary', text, rightFirst, step[0]);
+      if (!isAtTop) addBelow();
+    } else if (!namedInHead.has(column)) {
+      namedInHead.add(column);
+      const isFirstStep = step[0] === rows[0];
+      if (!isFirstStep && hasOwnField) continue;
+      // Only the first row's line reaches the head. Any other number says whose it is, and so may stand aside.
+      const owners = nameRows(rows, (one) => one.boundary?.column === column);
+      const owned = `${owners}: ${text}`;
+      const aside = (width: number): number[] =>
+        sort(head.listPlacesBeside(width), (left) => Math.abs(left - x));
+      // A higher number to the left of a lower one would seem to belong to the slots below it.
+      const topX = scale.getEdge(rows[0]?.boundary?.column ?? column);
+      const inOrder = (width: number): number[] =>
+        aside(width).filter((left) => x === topX || Math.sign(left - topX) === Math.sign(x - topX));
+      const forms = [
+        [isFirstStep ? text : owned, rightFirst],
+        [owned, inOrder],
+        [text, rightFirst],
+        [`${owners}: ${number}`, inOrder, overhang],
+        [`${owners}: ${number}`, aside, overhang],
+        [`${step[0]?.name}…: ${number}`, aside, overhang],
+      ] as const;
+      forms.some(([wording, getPlaces, extra]) =>
+        head.add('boundary', wording, getPlaces, step[0], extra),
+      );
+    }
+  }
+}
+
+/** A field whose heading has one line leaves the line above it free. */
+function getRoomAboveFirstField({ fields: [first], hasFieldsBelow }: LogLayout): number {
+  const isFree = first && !hasFieldsBelow && !first.subheading && !first.subcolumns;
+  return isFree ? first.width : 0;
+}
+
+/** "S2, S5", or "S2–S5" for a range. */
+function nameRows(rows: readonly LogRow[], isMeant: (row: LogRow) => boolean): string {
+  const names = rows.filter(isMeant).map(({ name }) => name);
+  const span = rows.findLastIndex(isMeant) - rows.findIndex(isMeant) + 1;
+  const isRange = names.length > 2 && names.length === span;
+  return isRange ? `${names[0]}–${names.at(-1)}` : names.join(', ');
+}
+
+/** A bar is labelled under its last cell. */
+function placeProgress({ model, layout, scale }: LabelSource, row: LogRow, line: Line): void {
+  const { progressCount, holdUp } = row;
+  const index = model.fields.findIndex(({ role }) => role === 'progress');
+  const number = row.values[index]?.entries[0]?.text;
+  if (progressCount === undefined || number === undefined) return;
+  const text = `${model.fields[index]?.heading} ${progressCount > 0 ? number : 'none'}`;
+  const end = scale.getEdge(progressCount) - layout.gap / 2;
+  const start = scale.getEdge(scale.start) + layout.gap / 2;
+  if (progressCount > 0 || layout.namesEveryState)
+    line.add('progress', text, (width) => [
+      clamp(end - width, start, Infinity),
+      line.getEnd() + layout.gap,
+      (line.labels[0]?.left ?? 0) - width,
+    ]);
+  if (holdUp) line.add('hold-up', holdUp, () => [line.getEnd() + layout.gap]);
+}
+
+/** The word stands on the grey ground: above the first row, or else under a row that has some. Returns whether it found room. */
+function placeForgottenTerm(source: LabelSource, head: Line, lines: readonly Line[]): boolean {
+  const { model, scale } = source;
+  const { forgottenTerm } = model;
+  if (!forgottenTerm) return false;
+  const from = scale.getEdge(scale.start);
+  for (const [row, line] of [[0, head] as const, ...lines.entries()]) {
+    const to = scale.getEdge(findGroundEnd(source, row));
+    const edges = [to, ...line.labels.map(({ left }) => left)].filter((edge) => edge <= to);
+    const getPlaces = (width: number): number[] =>
+      edges
+        .filter((edge) => edge - width >= from)
+        .map((edge) => Math.max(from, edge - width - 0.2));
+    if (line.add('remark', forgottenTerm, getPlaces)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,140 @@
+/*
+ * Decides which of the log's columns are in view. A log that follows its run folds what lies between
+ * the columns that matter, and a log that scrolls shows neighbouring ones:
+ *
+ *   folded    [1] [9 more] [11] [12] [13] [ ]
+ *   scrolled  [2] [3] [4] [5] [6]
+ */
+
+import { range, sort, sum } from 'd3-array';
+import type { LogGridModel } from '../types';
+import type { LogLayout } from './layout';
+import { FOLD_WIDTH, NARROW_CELL_WIDTH, SPARE_WIDTH } from './sizes';
+
+/** A column in view, or a fold. It stands for the columns from `first` to `last`. */
+export interface Track {
+  readonly first: number;
+  readonly last: number;
+  readonly isFold: boolean;
+  /** In em. */
+  readonly width: number;
+}
+
+type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap'>;
+type Extent = Pick<LogGridModel, 'columnCount' | 'forgottenCount'>;
+
+const toTrack = (column: number, width: number): Track => ({
+  first: column,
+  last: column,
+  isFold: false,
+  width,
+});
+
+/** Covers rounding errors, in em. */
+const TOLERANCE = 0.01;
+
+const getFreeWidth = (tracks: readonly Track[], { slotsWidth, gap }: Room): number =>
+  slotsWidth + TOLERANCE - sum(tracks, ({ width }) => width + gap);
+
+export const listWindow = (start: number, count: number, { cellWidth }: Room): readonly Track[] =>
+  range(start, start + count).map((column) => toTrack(column, cellWidth));
+
+/** Fills what the tracks leave with empty columns from `next` on. If hardly any fit, the last may be narrow. */
+export function addEmptyColumns(
+  tracks: readonly Track[],
+  next: number,
+  room: Room,
+): readonly Track[] {
+  const free = getFreeWidth(tracks, room);
+  const count = Math.floor(free / (room.cellWidth + room.gap));
+  const full = [...tracks, ...listWindow(next, count, room)];
+  const width = getFreeWidth(full, room) - room.gap;
+  const needsNarrow = count < 2 && width >= SPARE_WIDTH;
+  return needsNarrow ? [...full, toTrack(next + count, width)] : full;
+}
+
+/** Every stretch that is left out gets a fold, apart from the oldest forgotten columns. */
+function listTracks(columns: readonly number[], extent: Extent, room: Room): readonly Track[] {
+  const tracks: Track[] = [];
+  let next = Math.min(extent.forgottenCount ?? 0, ...columns);
+  for (const column of sort(new Set([...columns, extent.columnCount]))) {
+    if (column > next)
+      tracks.push({ first: next, last: column - 1, isFold: true, width: FOLD_WIDTH });
+    if (column < extent.columnCount) tracks.push(toTrack(column, room.cellWidth));
+    next = column + 1;
+  }
+  return tracks;
+}
+
+/**
+ * Narrows the cells if that saves a kept column from being folded, as long as their values still fit.
+ * @param kept the most important first
+ */
+export function fitCellWidth(
+  model: Extent & Pick<LogGridModel, 'valueWidth'>,
+  kept: readonly number[],
+  room: Room,
+): number {
+  const least = Math.max(NARROW_CELL_WIDTH, model.valueWidth);
+  const columns = [...new Set(kept)];
+  const widths = range(columns.length, 0, -1).map((count) => {
+    const tracks = listTracks(columns.slice(0, count), model, room);
+    const free = getFreeWidth(tracks, room);
+    return free >= 0 ? room.cellWidth : room.cellWidth + (free - TOLERANCE) / count;
+  });
+  return widths.find((width) => width >= least) ?? room.cellWidth;
+}
+
+/**
+ * Shows the kept columns, and then as many of the newest as fit.
+ * @param kept the most important first
+ * @param start forgotten columns before this one are left out, unless they are kept
+ */
+export function foldLog(
+  extent: Extent,
+  kept: readonly number[],
+  room: Room,
+  start = 0,
+): readonly Track[] {
+  const { columnCount } = extent;
+  const getFree = (columns: readonly number[]): number =>
+    getFreeWidth(listTracks(columns, extent, room), room);
+  const maxCells = Math.floor(room.slotsWidth / (room.cellWidth + room.gap));
+  const oldest = Math.max(columnCount - 1 - maxCells, Math.min(start, extent.forgottenCount ?? 0));
+  const newest = range(columnCount - 1, oldest - 1, -1);
+  const candidates = [...new Set([...kept, ...newest])].filter(
+    (column) => column >= 0 && column < columnCount,
+  );
+  // Kept columns may fit together although two of them and the fold between them do not.
+  const allKept = candidates.filter((column) => kept.includes(column));
+  const shown = candidates.slice(0, getFree(allKept) >= 0 ? Math.max(1, allKept.length) : 1);
+  for (const column of candidates.slice(shown.length)) {
+    // The empty column gives way to the first few entries, to one that matters, and to one that saves a fold.
+    const isForgotten = column < (extent.forgottenCount ?? 0);
+    const isAmongFirst = shown.length < (isForgotten ? 2 : 3);
+    const savesFold = shown.includes(column - 1);
+    const isNeeded = isAmongFirst || kept.includes(column) || savesFold;
+    const spareRoom = isNeeded ? 0 : SPARE_WIDTH + room.gap;
+    const isWanted = kept.includes(column) || shown.includes(column + 1);
+    if (isWanted && getFree([...shown, column]) >= spareRoom) shown.push(column);
+  }
+  const tracks = listTracks(shown, extent, room);
+  if (getFreeWidth(tracks, room) < 0) return tracks.filter(({ isFold }) => !isFold);
+  return addEmptyColumns(tracks, columnCount, room);
+}
+
+/** The first visible column: the last ones are shown, unless that would hide `focus`. */
+export function getDefaultStart(total: number, visible: number, focus: number | null): number {
+  const last = Math.max(0, total - visible);
+  // The column before the focus gives it context.
+  return focus === null || focus >= last ? last : Math.max(0, focus - (visible > 2 ? 1 : 0));
+}
+
+/** The last start that shows each column that fits together with those listed before it. */
+export function getStartShowing(columns: readonly number[], visible: number): number {
+  const shown: number[] = [];
+  for (const column of columns)
+    if (column >= 0 && shown.every((other) => Math.abs(other - column) < visible))
+      shown.push(column);
+  return Math.min(...shown);
+}

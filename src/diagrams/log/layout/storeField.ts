@@ -1,0 +1,48 @@
+import { sort, sum } from 'd3-array';
+import { getTextWidth } from '../../textWidth';
+import type { LogField, LogSubcolumn } from '../types';
+
+/** The column that counts further keys, in em. */
+export const MORE_KEYS_WIDTH = 2.2;
+/** Holds the word "empty". */
+const MIN_STORE_WIDTH = 3.8;
+const MIN_KEY_WIDTH = 2.1;
+const KEY_PADDING = 1;
+
+/** The width of a key's column, for its heading and its values. */
+export const getKeyWidth = (texts: readonly string[]): number =>
+  Math.max(MIN_KEY_WIDTH, ...texts.map((text) => getTextWidth(text) + KEY_PADDING));
+
+/** The store as a table, with a column for each of these keys. */
+export function createStoreField(
+  subcolumns: readonly LogSubcolumn[],
+  hasMoreKeys = false,
+): Omit<LogField, 'priority'> & { readonly id: 'store' } {
+  const keysWidth = sum(subcolumns, ({ width }) => width) + (hasMoreKeys ? MORE_KEYS_WIDTH : 0);
+  const width = Math.max(MIN_STORE_WIDTH, keysWidth);
+  return {
+    id: 'store',
+    role: 'store',
+    heading: 'Store',
+    shortHeading: 'store',
+    accessibleName: 'key/value store',
+    description: 'The key/value store: the result of applying the log so far',
+    subcolumns,
+    hasMoreKeys,
+    width,
+    inlineWidth: keysWidth + sum(subcolumns, ({ heading }) => getTextWidth(heading)),
+  };
+}
+
+/** Leaves a store the key in use and its first others, in their places. Other fields stay as they are. */
+export function limitKeys(field: LogField, count: number): LogField {
+  const { role, subcolumns = [] } = field;
+  if (role !== 'store' || subcolumns.length <= count) return field;
+  const kept = sort(subcolumns, ({ isInUse }) => !isInUse).slice(0, count);
+  const limited = createStoreField(
+    subcolumns.filter((one) => kept.includes(one)),
+    true,
+  );
+  // The count of a single short key would take as much room as that key.
+  return limited.width < field.width ? { ...field, ...limited } : field;
+}

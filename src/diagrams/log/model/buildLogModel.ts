@@ -1,0 +1,233 @@
+import { max, min, range } from 'd3-array';
+import { getSlotFacts } from '../../../check/recordFacts';
+import { getPresenter } from '../../../cluster/presenters';
+import { getFirstRetainedSlot, getSlotStatus, isHole } from '../../../cluster/serverQueries';
+import { encodeOperation, NO_OP } from '../../../paxos/kv';
+import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
+import { encodeReconfiguration } from '../../../paxos/reconfiguration';
+import type { LogRowView } from '../../../paxos/viewModels';
+import type { Scenario } from '../../../scenario/format';
+import { formatValueLabel, getProposedLabels } from '../../../session/facts/valueBadges';
+import { getConfigurationChanges } from '../../../session/snapshot/configurations';
+import { getCutOffByPartition } from '../../../session/snapshot/cutOff';
+import { getHighestSlot, getServerData } from '../../../session/snapshot/logCells';
+import { getLogMarkers, getProposalWindow } from '../../../session/snapshot/logMarkers';
+import type { MinStanding } from '../../../session/snapshot/minStanding';
+import { getServerContext } from '../../../session/snapshot/serverView';
+import { formatStatus } from '../../../session/snapshot/statusLabel';
+import { formatAddress, parseAddress } from '../../../sim/address';
+import { findServer } from '../../../sim/world';
+import { getTextWidth } from '../../textWidth';
+import { getChipWidth } from '../layout/fitCell';
+import type { LogColumn, LogGridModel, LogNote, LogRow, LogShape } from '../types';
+import { buildLogColumn } from './logColumns';
+import { type FieldReader, getFieldReaders, getProgressMarker } from './logFields';
+import { getLogRow } from './logRow';
+import type { LogSource } from './logSource';
+import { describeHoldUp, explainOwnMin, findExplainedStanding } from './minNote';
+
+/** The log grid's model for one snapshot. Its cost does not depend on the length of the log. */
+export function buildLogModel(source: LogSource): LogGridModel {
+  const { snapshot, scenario, labels, slots } = source;
+  const rows = snapshot.world.nodes.map(({ address }) =>
+    getLogRow(snapshot, address, { labels, settings: scenario.cluster }),
+  );
+  const shape = getLogShape(source);
+  const changes = getConfigurationChanges(snapshot);
+  const showsMembers = shape.membersHeading !== undefined;
+  const lastSlot = Math.max(getHighestSlot(snapshot), changes.at(-1)?.slot ?? -1);
+  const columnCount = slots?.length ?? Math.max(0, lastSlot - labels.first + 1);
+  const standing = findExplainedStanding(source);
+  // A run's first slot has nothing to do with garbage collection, until a server has applied a request there.
+  const hasProgress = rows.some(
+    ({ store, progress }) =>
+      (store ? store.sessions.length > 0 : (progress.done ?? progress.applied) !== null) ||
+      progress.firstKept > labels.first,
+  );
+  const isIdle = source.explainsMin === 'at rest' && columnCount <= 1 && !hasProgress;
+  const rowSource = isIdle
+    ? { ...source, showsGarbageCollection: false, reservedFields: source.fields }
+    : source;
+  const gridRows = rows.map((row) => buildRow(rowSource, shape.fields, row, standing));
+  function getColumn(index: number): LogColumn {
+    const slot = slots?.[index] ?? labels.first + index;
+    const change = changes.find((one) => one.slot === slot);
+    return buildLogColumn({ ...source, showsMembers }, rows, slot, change);
+  }
+  const windowEnds = source.minColumnCount
+    ? gridRows.map(({ window }) => (window?.[1] ?? -1) + 1)
+    : [];
+  const notes: LogNote[] = [];
+  const model: LogGridModel = {
+    slotTerm: labels.position,
+    ...shape,
+    rows: gridRows,
+    columnCount: Math.max(columnCount, source.minColumnCount ?? 0, ...windowEnds),
+    isOpenEnded: !slots,
+    getColumn,
+    forgottenCount: slots
+      ? 0
+      : (min(rows, (row) => getFirstHeldSlot(source, row)) ?? 0) - labels.first,
+    detailWidth: max(rows, ({ roles }) => getTextWidth(formatLogRoles(roles))) ?? 0,
+    forgottenTerm: source.hidesForgotten ? undefined : labels.forgotten,
+    firstHole: min(rows, (row) => findFirstHole(source, row)),
+    hasBareNames: source.hasBareNames,
+    notes,
+    ...source.footer,
+  };
+  const context = { ...source, rows, standing, model };
+  for (const write of source.notes) notes.push(...write(context));
+  return model;
+}
+
+/** Without a store nothing is applied, so the search for a hole needs a bound. */
+const MAX_SEARCHED_SLOTS = 50;
+
+function findFirstHole(
+  { snapshot, labels }: LogSource,
+  { server, progress }: LogRowView,
+): number | undefined {
+  const data = findServer(snapshot.world, server)?.state;
+  if (!data) return undefined;
+  let slot = Math.max(progress.firstKept, (progress.applied ?? -1) + 1);
+  const end = slot + MAX_SEARCHED_SLOTS;
+  while (slot < end && getSlotStatus(data, slot).fate === 'decided') slot++;
+  return isHole(data, slot) ? slot - labels.first : undefined;
+}
+
+/** What decides the room that the log needs. It seldom changes in a run. */
+export function getLogShape(
+  source: LogSource,
+): LogShape & { readonly fields: readonly FieldReader[] } {
+  const { snapshot, scenario, labels, showsMembers } = source;
+  const hasMembers = showsMembers === true || getConfigurationChanges(snapshot).length > 0;
+  const boundary = getLogMarkers(snapshot.protocol, labels).find(({ of }) => of === 'firstKept');
+  return {
+    boundaryName:
+      source.showsGarbageCollection || source.reservesBoundary ? boundary?.label : undefined,
+    chosenHeading: source.showsChosen ? labels.chosen : null,
+    membersHeading: hasMembers ? 'acceptors' : undefined,
+    fields: getFieldReaders(source),
+    valueWidth:
+      Math.max(
+        getWidestValue(scenario),
+        getWidestRecentValue(source),
+        getChipWidth(formatValueLabel(NO_OP)),
+      ) +
+      (source.showsRequestIds ? getTextWidth(' C1.1') : 0) +
+      // Compared votes may differ only in their ballots.
+      (source.slots ? getTextWidth(' 1.S1') : 0),
+    footerLines: source.showsGarbageCollection ? 2 : 1,
+  };
+}
+
+function getFirstHeldSlot({ snapshot, labels }: LogSource, { server }: LogRowView): number {
+  const data = getServerData(snapshot, server);
+  return data ? getFirstRetainedSlot(data) : labels.first;
+}
+
+function buildRow(
+  source: LogSource,
+  fields: readonly FieldReader[],
+  row: LogRowView,
+  standing: MinStanding | null,
+): LogRow {
+  const { snapshot, highlights, labels } = source;
+  const { server, status, roles, progress, markers } = row;
+  const name = formatAddress(server);
+  const outage = status === 'up' ? [] : [status];
+  const deafness = findServer(snapshot.world, server)?.deaf ? ['deaf'] : [];
+  const conditions = [...outage.map(formatStatus), ...deafness];
+  const isCutOff = status === 'up' && getCutOffByPartition(snapshot).includes(server);
+  const roleList = formatLogRoles(roles);
+  // Where roles are listed, "leader" is one of them, whether or not it is active.
+  const isLeader =
+    source.showsLeader === true &&
+    !roleList &&
+    getPresenter(snapshot.protocol).leader?.getLeaderView(getServerContext(snapshot, server))
+      .leadership?.active === true;
+  const window =
+    source.showsWindows || source.fields.includes('window')
+      ? getProposalWindow(snapshot, server)
+      : null;
+  const countUpTo = (slot: number | null): number => (slot === null ? 0 : slot - labels.first + 1);
+  const hasLine = source.showsGarbageCollection && markers.some(({ of }) => of === 'firstKept');
+  const hasBar = fields.some(
+    ({ id, role }) => role === 'progress' && !source.reservedFields?.includes(id),
+  );
+  // A slide may be asking for this very sum.
+  const explainsOwnMin = source.explainsMin === 'always' || source.explainsMin === 'at rest';
+  const reason = hasLine && explainsOwnMin ? explainOwnMin(source, row) : undefined;
+  const detail = conditions.join(', ') || (isCutOff ? 'cut off' : isLeader ? 'leader' : roleList);
+  return {
+    id: server,
+    name,
+    accessibleName: [name, ...outage, ...deafness, ...(isLeader ? ['leader'] : [])].join(', '),
+    detail: source.hasBareNames ? '' : detail,
+    isLeader: isLeader && !source.hasBareNames,
+    isCutOff,
+    isDown: status === 'crashed',
+    isSelected: highlights?.isSelected?.(server, null),
+    highlight: highlights?.row?.(server),
+    window: window ? [window[0] - labels.first, window[1] - labels.first] : undefined,
+    boundary: hasLine
+      ? { slot: progress.firstKept, column: progress.firstKept - labels.first, reason }
+      : undefined,
+    progressCount: hasBar ? countUpTo(progress[getProgressMarker(source).of]) : undefined,
+    appliedCount: countUpTo(progress.applied),
+    holdUp: describeHoldUp(source, standing, server),
+    values: fields.map(({ id, role, read }) => {
+      const value = read(row);
+      return (
+        value && {
+          ...value,
+          ...(role === 'boundary' && { reason }),
+          highlight: id === 'window' ? undefined : highlights?.part?.(server, id),
+        }
+      );
+    }),
+  };
+}
+
+/** Names the server's roles, unless it has all of them. */
+export function formatLogRoles(roles: LogRowView['roles']): string {
+  if (roles.length === ALL_SERVER_ROLES.length) return '';
+  return roles.join(', ') || 'spare';
+}
+
+/** The values of so many slots decide the width of the cells. */
+const RECENT_SLOTS = 10;
+/** A value that is wider than this, in em, takes two lines rather than widen every cell. */
+const MAX_ONE_LINE_VALUE = 6.6;
+
+/** The user's own values. A request counts before it has a slot, so that cells keep their width during its round. */
+function getWidestRecentValue({ snapshot, stores }: LogSource): number {
+  if (stores) return 0;
+  const last = getHighestSlot(snapshot);
+  const slots = range(Math.max(0, last - RECENT_SLOTS), last + 1);
+  const values = [
+    ...slots.flatMap((slot) => getSlotFacts(snapshot.facts, slot).proposed),
+    ...snapshot.facts.calls.slice(-1).map(encodeOperation),
+  ];
+  return Math.min(
+    MAX_ONE_LINE_VALUE,
+    max(values, (value) => getChipWidth(formatValueLabel(value))) ?? 0,
+  );
+}
+
+const valueWidths = new WeakMap<Scenario, number>();
+
+/** Taken from the script, so that columns keep their width throughout a run. */
+function getWidestValue(scenario: Scenario): number {
+  const known = valueWidths.get(scenario);
+  if (known !== undefined) return known;
+  const labels = scenario.script.flatMap((step) => {
+    if (step.verb === 'call' && step.arg.op === 'get') return `get ${step.arg.key}`;
+    if (step.verb !== 'reconfigure') return getProposedLabels(step);
+    const acceptors = step.arg.peers.flatMap((name) => parseAddress(name) ?? []);
+    return formatValueLabel(encodeReconfiguration({ acceptors }));
+  });
+  const width = max(labels, getChipWidth) ?? 0;
+  valueWidths.set(scenario, width);
+  return width;
+}

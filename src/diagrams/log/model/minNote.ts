@@ -1,0 +1,98 @@
+import type { LogRowView } from '../../../paxos/viewModels';
+import { getProtocol } from '../../../protocols/registry';
+import {
+  findHeldSlots,
+  findHolderFact,
+  findLowerMin,
+  findMinReason,
+} from '../../../session/facts/minFacts';
+import { isExperiment } from '../../../session/history/slides';
+import { hasBusyClient } from '../../../session/history/visibleChanges';
+import { getHighestSlot, getLogCell } from '../../../session/snapshot/logCells';
+import { getLogProgress } from '../../../session/snapshot/logMarkers';
+import { findMinStanding, type MinStanding } from '../../../session/snapshot/minStanding';
+import type { Address } from '../../../sim/address';
+import type { LogNote } from '../types';
+import { formatFact, formatFactSentence } from './logNotes';
+import type { LogSource, NoteContext } from './logSource';
+
+/** Null where the log does not explain Min, or where a bug makes the observer forget by another rule. */
+export function findExplainedStanding(source: LogSource): MinStanding | null {
+  const { snapshot, scenario, labels, explainsMin } = source;
+  if (!explainsMin || !source.showsGarbageCollection) return null;
+  if (isBesideThePoint(source)) return null;
+  const isFirstSlot = getHighestSlot(snapshot) <= labels.first;
+  if (explainsMin === 'at rest' && isFirstSlot) return null;
+  const standing = findMinStanding(snapshot, scenario.cluster);
+  if (!standing) return null;
+  const { observer, min, lowestHeard } = standing;
+  // A new leader may have cleared slots on its predecessor's word, before hearing from everyone itself.
+  const mayBeAhead =
+    getProtocol(snapshot.protocol).hasLeader && (snapshot.world.broken ?? []).length === 0;
+  const followsRule = min === lowestHeard + 1 || (mayBeAhead && min > lowestHeard);
+  if (!followsRule) return null;
+  const hasForgottenEarly =
+    getLogCell(snapshot, observer, min).state === 'untouched' &&
+    (getLogProgress(snapshot, observer).done ?? -1) >= min;
+  return hasForgottenEarly ? null : standing;
+}
+
+/** An experiment speaks of Min only if its script points there, or once the user sends further requests. */
+function isBesideThePoint({ scenario, snapshot }: LogSource): boolean {
+  if (!isExperiment(scenario)) return false;
+  const pointsAtMin = scenario.script
+    .flatMap((step) => (step.verb === 'say' ? (step.arg.point ?? []) : []))
+    .some((target) => 'part' in target && (target.part === 'min' || target.part === 'blocking'));
+  const scriptedCalls = scenario.script.filter(({ verb }) => verb === 'call');
+  return !pointsAtMin && snapshot.facts.calls.length <= scriptedCalls.length;
+}
+
+/** Follows the label of a bar. A server may be further than the others know. */
+export function describeHoldUp(
+  source: LogSource,
+  standing: MinStanding | null,
+  server: Address,
+): string | undefined {
+  const fact = standing && findHolderFact(source.snapshot, standing, server);
+  return fact ? formatFact(source, fact) : undefined;
+}
+
+/** What pointing at a server's Min says. Undefined if its Min does not follow from what it has heard. */
+export function explainOwnMin(source: LogSource, row: LogRowView): string | undefined {
+  const { snapshot, labels } = source;
+  const min = row.progress.firstKept;
+  const lowestHeard = Math.min(...row.heardProgress.map(({ slot }) => slot ?? labels.first - 1));
+  if (min !== lowestHeard + 1) return undefined;
+  const reason = findMinReason(
+    snapshot,
+    { observer: row.server, min, holders: row.blockers },
+    lowestHeard,
+  );
+  return reason ? formatFactSentence(source, reason) : undefined;
+}
+
+/** The entries that could be forgotten, but for a fault. */
+export function describeKeptEntries(source: NoteContext): readonly LogNote[] {
+  const held = source.standing && findHeldSlots(source.snapshot, source.standing);
+  return held ? [{ kind: 'gc', text: formatFactSentence(source, held) }] : [];
+}
+
+/** What the server with the lowest Min has not heard. While a request plays, that changes too quickly to be read. */
+export function describeLowestMin(source: NoteContext): readonly LogNote[] {
+  const { snapshot, scenario, standing, isHalted } = source;
+  const isInPassing = hasBusyClient(snapshot.world) && !isHalted;
+  const fact = standing && !isInPassing && findLowerMin(snapshot, scenario.cluster);
+  return fact ? [{ kind: 'gc', text: formatFactSentence(source, fact) }] : [];
+}
+
+/** The rule, for as long as only the first slot is forgotten. */
+export function introduceMin({ snapshot, labels, standing }: NoteContext): readonly LogNote[] {
+  if (standing?.min !== labels.first + 1) return [];
+  const { position, forgotten, applied } = labels;
+  const text = {
+    proposer: 'Min is the lowest Done heard, plus 1.',
+    leader: `A ${position} is ${forgotten} once all have ${applied} it.`,
+    replica: `A ${position} is ${forgotten} once f + 1 replicas have ${applied} it.`,
+  }[getProtocol(snapshot.protocol).commandRole];
+  return [{ kind: 'gc', text }];
+}

@@ -1,0 +1,71 @@
+import type { ReactNode } from 'react';
+import { memoByValue } from '../../../ui/memoByValue';
+import { getReasonProps } from '../../../ui/reasonProps';
+import { type CellPart, type CellRoom, fitCell } from '../layout/fitCell';
+import type { LogCell } from '../types';
+import type { GridCellProps } from './useGridFocus';
+
+interface LogCellViewProps extends CellRoom {
+  readonly cell: LogCell;
+  readonly row: number;
+  readonly slot: number;
+  /** It is the first cell that its server has kept. */
+  readonly isBoundary: boolean;
+  readonly gridProps: GridCellProps;
+  readonly children: ReactNode;
+}
+
+const PART_CLASSES = { value: 'log-value', detail: 'log-detail', status: 'log-status' };
+
+const renderPart = ({ role, text }: CellPart): ReactNode => (
+  <span key={role} className={PART_CLASSES[role]}>
+    {text}
+  </span>
+);
+
+const isStatus = ({ role }: CellPart): boolean => role === 'status';
+
+const renderLine = (parts: readonly CellPart[]): ReactNode =>
+  parts.length === 1 ? (
+    renderPart(parts[0] as CellPart)
+  ) : (
+    <span
+      key={parts[0]?.role}
+      className="log-content"
+      data-has-status={parts.some(isStatus) || undefined}
+    >
+      {parts.map(renderPart)}
+    </span>
+  );
+
+/** One server's state in one slot. The states differ in fill and in words, so that none relies on colour alone. */
+export const LogCellView = memoByValue(function LogCellView(props: LogCellViewProps) {
+  const { cell, row, slot, gridProps, children } = props;
+  const { kind, accessibleName, value } = cell;
+  const lines = fitCell(cell, props);
+  const hasStatusBelow = lines.slice(1).some((parts) => parts.every(isStatus));
+  return (
+    // biome-ignore lint/a11y/useAriaPropsSupportedByRole: the role is in gridProps
+    <div
+      className="log-cell"
+      title={cell.reason ? undefined : accessibleName}
+      {...getReasonProps(cell.reason)}
+      aria-label={cell.highlight === 'difference' ? `${accessibleName}, differs` : accessibleName}
+      aria-selected={cell.isSelected}
+      data-server={row}
+      data-seq={slot}
+      data-state={kind}
+      data-look={value ? (value.styleIndex ?? 'none') : undefined}
+      data-spare-line={lines.length < props.cellLines || undefined}
+      data-status-below={hasStatusBelow || undefined}
+      data-hole={cell.isHole || undefined}
+      data-majority={cell.majority}
+      data-boundary={props.isBoundary || undefined}
+      data-lit={cell.highlight}
+      {...gridProps}
+    >
+      {lines.map(renderLine)}
+      {children}
+    </div>
+  );
+});

@@ -1,0 +1,194 @@
+import type { ReactNode } from 'react';
+import { getReasonProps, STAR_REASON } from '../../../ui/reasonProps';
+import { ValueChip } from '../../../ui/ValueChip';
+import { getTextWidth } from '../../textWidth';
+import { getValuesToName } from '../layout/placeLabels';
+import { hasSecondHeadRow } from '../layout/sizes';
+import type { LogColumn, LogField } from '../types';
+import { getSubcolumnStyle } from './LogFieldView';
+import { getRowProps, named, type RowContext } from './LogRows';
+import { renderBoundary, renderLabels } from './rowMarks';
+
+/** Each slot's acceptors, its number and what is chosen there, and the fields' headings. */
+export function renderHead(context: RowContext): ReactNode {
+  const { model, labels } = context;
+  return (
+    <div className="log-head">
+      {model.membersHeading && renderMembers(context)}
+      <div className="log-headings" data-two-lines={hasSecondHeadRow(model) || undefined}>
+        {renderBoundary(context, 0)}
+        {renderHeadings(context)}
+        {hasSecondHeadRow(model) && renderChosenRow(context)}
+        {renderLabels(context, labels.head)}
+      </div>
+    </div>
+  );
+}
+
+function renderHeadings(context: RowContext): ReactNode {
+  const { model, tracks, columnKeys, fields, termPlace, getCellProps } = context;
+  return (
+    <div className="log-row" {...getRowProps(0)}>
+      <div
+        className="log-row-heading"
+        data-named={termPlace === 'names' || undefined}
+        {...named(model.slotTerm)}
+        {...getCellProps(0, 0, 'columnheader')}
+      >
+        <span className={termPlace === 'names' ? undefined : 'visually-hidden'}>
+          {model.slotTerm}
+        </span>
+      </div>
+      {tracks.map(({ first, isFold, column }, i) =>
+        isFold ? (
+          <i key={columnKeys[i]} />
+        ) : (
+          <div
+            key={columnKeys[i]}
+            className="log-column"
+            title={column.isChange ? column.accessibleName : undefined}
+            data-seq={column.slot}
+            data-focus={column.isFocused || undefined}
+            data-change={column.isChange || undefined}
+            data-lit={column.highlight}
+            {...named(column.accessibleName, column.isSelected)}
+            {...getCellProps(0, first + 1, 'columnheader')}
+          >
+            {renderStar(column)}
+            {i === 0 && termPlace === 'first column' && (
+              <span className="log-term">{`${model.slotTerm} `}</span>
+            )}
+            {column.heading ?? column.slot}
+            {context.overlays.renderNumberOverlay?.(column.slot)}
+          </div>
+        ),
+      )}
+      {fields.map(({ field, place, style, getProps }) => (
+        <div
+          key={field.id}
+          className={place === 'column' ? 'log-heading' : 'log-hidden-heading'}
+          style={style}
+          {...getReasonProps(field.description)}
+          data-field-heading={field.id}
+          data-raised={field.subheading || field.subcolumns ? true : undefined}
+          data-reserved={field.isReserved || undefined}
+          {...named(field.accessibleName)}
+          {...getProps(0, 'columnheader')}
+        >
+          {field.heading}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** A single key under the heading would read as the store's name. */
+const isLoneKey = ({ role, subcolumns = [], hasMoreKeys, width }: LogField): boolean =>
+  role === 'store' &&
+  subcolumns.length === 1 &&
+  !hasMoreKeys &&
+  getTextWidth(`key ${subcolumns[0]?.heading}`) <= width;
+
+function renderStar({ chosen }: LogColumn): ReactNode {
+  const count = chosen?.values.length ?? 0;
+  if (count === 0) return null;
+  if (count > 1)
+    return (
+      <span className="log-star" data-violation>
+        ⚠
+      </span>
+    );
+  return (
+    <span className="log-star" {...getReasonProps(STAR_REASON)}>
+      ★
+    </span>
+  );
+}
+
+/** One label for each stretch of slots with the same acceptors. The column headers say the same. */
+function renderMembers({ model, tracks, layout }: RowContext): ReactNode {
+  const columns = tracks.map(({ column, isFold }) => ({ members: isFold ? '…' : column.members }));
+  const starts = columns.flatMap(({ members }, i) =>
+    members === columns[i - 1]?.members ? [] : i,
+  );
+  // Bare names leave the heading no room, so it goes into the first band.
+  const hasHeading = layout.nameWidth <= 0 || !model.hasBareNames;
+  return (
+    <div className="log-row log-members" aria-hidden="true">
+      <div className="log-row-heading">{hasHeading && model.membersHeading}</div>
+      {starts.map((first, i) => {
+        const span = (starts[i + 1] ?? columns.length) - first;
+        const members = columns[first]?.members;
+        const named = `${model.membersHeading} ${members}`;
+        const isNamed =
+          !hasHeading && first === 0 && getTextWidth(named) <= span * layout.cellWidth;
+        return (
+          <b key={first} style={{ gridColumn: `span ${span}` }}>
+            {isNamed ? named : members}
+          </b>
+        );
+      })}
+    </div>
+  );
+}
+
+function renderChosenRow(context: RowContext): ReactNode {
+  const { model, tracks, columnKeys, fields, getCellProps } = context;
+  const { chosenHeading } = model;
+  const subheadings = fields.map(
+    ({ field, place, style }) =>
+      place === 'column' && (
+        <div
+          key={field.id}
+          className="log-subheadings"
+          style={{ ...style, ...getSubcolumnStyle(field) }}
+          data-kind={field.role}
+          data-reserved={field.isReserved || undefined}
+          aria-hidden="true"
+        >
+          {field.subheading && <span>{field.subheading}</span>}
+          {field.subcolumns?.map(({ key, heading }) => (
+            <span key={key}>
+              {isLoneKey(field) && <span className="log-term">key </span>}
+              {heading}
+            </span>
+          ))}
+        </div>
+      ),
+  );
+  if (chosenHeading === null) return <div className="log-row">{subheadings}</div>;
+  return (
+    <div className="log-row log-chosen" {...getRowProps(1)}>
+      <div
+        className="log-row-heading"
+        {...named(chosenHeading)}
+        {...getCellProps(1, 0, 'rowheader')}
+      >
+        <span className="visually-hidden">{chosenHeading}</span>
+      </div>
+      {tracks.map(({ first, isFold, column }, i) => {
+        const { slot, chosen } = column;
+        if (isFold) return <i key={columnKeys[i]} />;
+        return (
+          <div
+            key={columnKeys[i]}
+            className="log-content"
+            {...getReasonProps(chosen?.values.length === 1 ? STAR_REASON : undefined)}
+            data-seq={slot}
+            data-violation={(chosen && chosen.values.length > 1) || undefined}
+            data-lit={chosen?.highlight}
+            {...named(chosen?.accessibleName ?? '')}
+            {...getCellProps(1, first + 1)}
+          >
+            {chosen?.isHidden && <span className="log-unknown">?</span>}
+            {getValuesToName(column).map((value, nth) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: values are only ever appended
+              <ValueChip key={nth} {...value} />
+            ))}
+          </div>
+        );
+      })}
+      {subheadings}
+    </div>
+  );
+}

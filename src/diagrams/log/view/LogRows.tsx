@@ -1,0 +1,130 @@
+import { Crown } from 'lucide-react';
+import type { CSSProperties, ReactNode } from 'react';
+import { fitEntries } from '../layout/fitCell';
+import type { LabelSource, LogLabels } from '../layout/placeLabels';
+import type { LogField, LogRow } from '../types';
+import { LogCellView } from './LogCellView';
+import { type FieldPlace, LogFieldView } from './LogFieldView';
+import { renderLabels, renderRowMarks } from './rowMarks';
+import type { CellRole, GetCellProps, GridCellProps } from './useGridFocus';
+
+/** What is laid over a cell, a server's name or a field, such as a button. */
+export interface LogOverlays {
+  renderCellOverlay?(row: number, slot: number): ReactNode;
+  renderNumberOverlay?(slot: number): ReactNode;
+  renderNameOverlay?(row: number): ReactNode;
+  renderFieldOverlay?(row: number, field: number): ReactNode;
+}
+
+export interface PlacedField {
+  readonly field: LogField;
+  /** Among the model's fields. */
+  readonly index: number;
+  readonly place: FieldPlace;
+  /** Puts a column at the end of the row, whatever the slots leave free. */
+  readonly style: CSSProperties | undefined;
+  getProps(row: number, role?: CellRole): GridCellProps;
+}
+
+/** What all rows share. */
+export interface RowContext extends LabelSource {
+  readonly labels: LogLabels;
+  /** The React key of each track. */
+  readonly columnKeys: readonly number[];
+  readonly fields: readonly PlacedField[];
+  readonly getCellProps: GetCellProps;
+  readonly overlays: LogOverlays;
+}
+
+export const named = (name: string, isSelected?: boolean) => ({
+  'aria-label': name,
+  'aria-selected': isSelected,
+});
+
+export const getRowProps = (index: number) => ({ role: 'row', 'aria-rowindex': index + 1 });
+
+export function renderServerRow(context: RowContext, row: LogRow, index: number): ReactNode {
+  const { model, tracks, columnKeys, scale, layout, getCellProps, overlays } = context;
+  const gridRow = index + (model.chosenHeading ? 2 : 1);
+  const labels = context.labels.rows[index] ?? [];
+  // Done and Min are cells of the grid wherever they are drawn, so the fields render those labels.
+  const otherLabels = labels.filter(({ kind }) =>
+    context.fields.every(({ field }) => field.role !== kind || field.isReserved),
+  );
+  const fields = context.fields.map(({ field, index: i, place, style, getProps }) => {
+    const label = labels.find(({ kind }) => kind === field.role);
+    return (
+      <LogFieldView
+        key={field.id}
+        field={field}
+        place={place}
+        label={label?.text}
+        style={label ? { left: scale.toCss(label.left), width: scale.toCss(label.width) } : style}
+        name={row.values[i]?.accessibleName ?? `${row.name} has no ${field.accessibleName}`}
+        value={
+          place === 'column'
+            ? fitEntries(row.values[i] ?? null, field, layout.cellLines)
+            : (row.values[i] ?? null)
+        }
+        row={row.id}
+        gridProps={getProps(gridRow)}
+      >
+        {overlays.renderFieldOverlay?.(row.id, i)}
+      </LogFieldView>
+    );
+  });
+  return (
+    <div
+      key={row.id}
+      className="log-row log-server"
+      data-cut-off={row.isCutOff || undefined}
+      data-holds-up={row.holdUp ? true : undefined}
+      data-down={row.isDown || undefined}
+      {...getRowProps(gridRow)}
+    >
+      <div
+        className={layout.nameWidth > 0 ? 'log-name' : 'log-hidden-name'}
+        title={row.accessibleName}
+        data-server={row.id}
+        data-lit={row.highlight}
+        {...named(row.accessibleName, row.isSelected)}
+        {...getCellProps(gridRow, 0, 'rowheader')}
+      >
+        <b>
+          {row.name}
+          {row.isLeader && <Crown aria-hidden />}
+        </b>
+        {row.detail && <span>{row.detail}</span>}
+        {layout.nameWidth > 0 && overlays.renderNameOverlay?.(row.id)}
+      </div>
+      {tracks.map(({ first, isFold, column: { slot, cells } }, i) => {
+        const cell = cells[index];
+        if (isFold || !cell)
+          return (
+            <i key={columnKeys[i]} className="log-folded" aria-hidden="true">
+              ···
+            </i>
+          );
+        const namesGround = cell.kind === 'forgotten' && context.labels.lacksForgottenTerm;
+        return (
+          <LogCellView
+            key={columnKeys[i]}
+            cell={cell}
+            cellWidth={layout.cellWidth}
+            cellLines={layout.cellLines}
+            namesEveryState={layout.namesEveryState || namesGround}
+            isBoundary={first === row.boundary?.column}
+            row={row.id}
+            slot={slot}
+            gridProps={getCellProps(gridRow, first + 1)}
+          >
+            {overlays.renderCellOverlay?.(row.id, slot)}
+          </LogCellView>
+        );
+      })}
+      {layout.hasFieldsBelow ? <div className="log-fields">{fields}</div> : fields}
+      {renderRowMarks(context, index)}
+      {renderLabels(context, otherLabels)}
+    </div>
+  );
+}

@@ -1,0 +1,174 @@
+/*
+ * Gives the closed bands their widths. Until the open band has its room, one thing after another gives way:
+ *
+ *   1. the bands before the first fault
+ *   2. the longer wordings
+ *   3. the oldest bands, which go behind "earlier" and leave only the marks of their faults
+ *
+ * The result does not depend on what the open band holds, so nothing moves while that grows.
+ */
+
+import { max, sort, sum } from 'd3-array';
+import { clamp } from '../../../../lib/geometry';
+import { getTextWidth } from '../../../textWidth';
+import { getLabelWidth } from '../../layout/geometry';
+import type { Label, TimelineMarker, TimelineNote } from '../../types';
+import { type ClosedBand, joinRows, type TimelineStory } from '../types';
+
+export interface PackedBand {
+  readonly band: ClosedBand;
+  readonly notes: readonly TimelineNote[];
+  readonly markers: readonly TimelineMarker[];
+  /** With the gap after it. */
+  readonly width: number;
+  /** The position of each step, as a share of the width. */
+  readonly shares: ReadonlyMap<number, number>;
+}
+
+export const BAND_GAP = 0.45;
+const BAND_PADDING = 0.55;
+const CROSS_WIDTH = 0.6;
+
+/** What the open band needs for its labels, by what it holds. */
+const OPEN_WIDTH = { twoPhases: 28, onePhase: 20, catchUp: 19 };
+/** It gets this much more, unless a band of the story would have to go for that. */
+const OPEN_COMFORT = 7;
+/** A narrower plot, such as a phone's, shows the open band alone. */
+const MIN_PLOT_WIDTH = 34;
+const FORMS = {
+  full: { arrowWidth: 1.3, stepGap: 0.16 },
+  brief: { arrowWidth: 0.75, stepGap: 0.08 },
+};
+/** With room to spare, closed bands grow by up to this factor. */
+const MAX_STRETCH = 1.5;
+/** However many arrows a closed band has, they take no more than so many in a row would. */
+const MAX_ARROWS_IN_ROW = 11;
+const MAX_EARLIER_MARKS = 2;
+
+type Form = keyof typeof FORMS;
+
+export const packLaterBands = (story: TimelineStory, plotWidth: number): readonly PackedBand[] =>
+  plotWidth < MIN_PLOT_WIDTH ? [] : story.later.map((band) => packBand(story, band, 'brief'));
+
+export function packClosedBands(story: TimelineStory, plotWidth: number): readonly PackedBand[] {
+  const { closed, open, faultStep, hasBothPhases } = story;
+  if (plotWidth < MIN_PLOT_WIDTH || closed.length === 0) return [];
+  const roundWidth = hasBothPhases ? OPEN_WIDTH.twoPhases : OPEN_WIDTH.onePhase;
+  const openWidth = open.kind === 'catchUp' ? OPEN_WIDTH.catchUp : roundWidth;
+  const room = plotWidth - openWidth - getWidth(packLaterBands(story, plotWidth));
+  const preludeCount = closed.filter(({ lastStep }) => lastStep < faultStep).length;
+
+  function choose(): readonly PackedBand[] {
+    const full = packLatest(story, 'full', closed.length, room - OPEN_COMFORT);
+    const storyCount = closed.length - preludeCount;
+    const hasWholeStory = full.count >= storyCount && getWidth(full.packed) <= room - OPEN_COMFORT;
+    return hasWholeStory ? full.packed : packLatest(story, 'brief', storyCount, room).packed;
+  }
+  const packed = choose();
+  const needed = getWidth(packed);
+  const stretch = clamp(plotWidth / (needed + openWidth), 1, MAX_STRETCH);
+  const limit = Math.max(1, (room - OPEN_COMFORT) / needed);
+  return packed.map((one) =>
+    one.band.kind === 'earlier' ? one : { ...one, width: one.width * Math.min(stretch, limit) },
+  );
+}
+
+export const getWidth = (packed: readonly PackedBand[]): number =>
+  sum(packed, ({ width }) => width);
+
+/** As many of the latest bands as fit, after "earlier" if that hides a part of the story. */
+function packLatest(
+  story: TimelineStory,
+  form: Form,
+  maxCount: number,
+  room: number,
+): { readonly packed: readonly PackedBand[]; readonly count: number } {
+  const shown: PackedBand[] = [];
+  for (const band of story.closed.toReversed().slice(0, maxCount))
+    if (getWidth(shown) < room) shown.unshift(packBand(story, band, form));
+
+  function addEarlier(): readonly PackedBand[] {
+    const { firstStep } = shown[0]?.band ?? story.open;
+    const hasEarlier = story.isCut || story.faultStep < firstStep;
+    if (!hasEarlier) return shown;
+    return [packBand(story, createEarlier(story.firstStep, firstStep - 1), form), ...shown];
+  }
+  while (shown.length > 0 && getWidth(addEarlier()) > room) shown.shift();
+  return { packed: addEarlier(), count: shown.length };
+}
+
+const createEarlier = (firstStep: number, lastStep: number): ClosedBand => ({
+  kind: 'earlier',
+  firstStep: Math.min(firstStep, lastStep),
+  lastStep,
+  startStep: firstStep,
+  resultStep: firstStep,
+  titles: [[{ text: '‹ earlier', tone: 'plain' }]],
+  result: [],
+  arrows: [],
+  notes: [],
+});
+
+const getRowsWidth = (rows: readonly Label[]): number => max(rows, getLabelWidth) ?? 0;
+
+function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBand {
+  const { arrowWidth, stepGap } = FORMS[form];
+  const isInBand = (step: number): boolean => step >= band.firstStep && step < band.lastStep + 1;
+  const faults = sort(
+    [...story.notes, ...story.markers].filter(({ at }) => isInBand(at.step)),
+    ({ at }) => at.step,
+  );
+  const marks = [
+    ...(band.kind === 'earlier' ? faults.slice(-MAX_EARLIER_MARKS) : faults),
+    ...band.notes,
+  ];
+  const notes = marks.filter((mark) => 'lane' in mark);
+  const markers = marks.filter((mark) => 'label' in mark);
+  const arrows =
+    band.kind === 'earlier' ? [] : [...story.closed, ...story.later].flatMap((one) => one.arrows);
+  const steps = [
+    ...arrows.flatMap(({ sent, end }) => [sent.step, end.step]),
+    ...marks.map(({ at }) => at.step),
+  ];
+
+  const xs = new Map<number, number>();
+  let x = 0;
+  for (const step of sort(new Set(steps.filter(isInBand)))) {
+    const isMark = marks.some(({ at }) => at.step === step);
+    if (isMark) x += arrowWidth / 2;
+    for (const { sent, end } of arrows)
+      if (end.step === step) x = Math.max(x, (xs.get(sent.step) ?? -arrowWidth) + arrowWidth);
+    xs.set(step, x);
+    const hasCross = band.arrows.some(
+      ({ end, status }) => end.step === step && status === 'dropped',
+    );
+    const gap = hasCross ? CROSS_WIDTH : stepGap;
+    x += isMark ? arrowWidth : gap;
+  }
+
+  // An arrow that ends in the next band has most of its way in this one.
+  for (const { sent, end } of band.arrows)
+    if (!isInBand(end.step)) x = Math.max(x, (xs.get(sent.step) ?? 0) + arrowWidth);
+
+  const labelled = band.arrows.filter(
+    ({ focus, status }) => focus !== 'past' && status !== 'dropped',
+  );
+  const labelWidth = getRowsWidth(labelled.flatMap(({ lines }) => lines));
+  const title = form === 'full' ? band.titles.at(-2) : undefined;
+  const texts = [
+    title ?? band.titles.at(-1) ?? [],
+    ...(form === 'full' ? [joinRows(band.result)] : band.result),
+    ...notes.flatMap(({ lines }) => lines),
+  ];
+  const innerWidth = Math.max(
+    Math.min(x, MAX_ARROWS_IN_ROW * arrowWidth),
+    labelWidth - BAND_PADDING,
+    getRowsWidth(texts) - BAND_PADDING,
+    ...markers.map(({ label }) => getTextWidth(label.split(' ')[0] ?? '') + arrowWidth),
+  );
+  const width = innerWidth + 2 * BAND_PADDING + BAND_GAP;
+  // The faults before a block stand at its beginning, since all its rounds came after them.
+  const scale = band.kind === 'block' ? Math.min(1, innerWidth / x) : innerWidth / x;
+  const shares = new Map([...xs].map(([step, at]) => [step, (BAND_PADDING + at * scale) / width]));
+  return { band, notes, markers, width, shares };
+}

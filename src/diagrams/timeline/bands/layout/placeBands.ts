@@ -1,0 +1,175 @@
+/* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
+
+import type { Box } from '../../../../lib/geometry';
+import type { StepScale } from '../../labels/labelCandidates';
+import { getLabelRequests, type LabelRequest } from '../../labels/labelRequests';
+import {
+  findPosition,
+  type Obstacles,
+  type PlacedLabel,
+  STRONG_ARROW_COST,
+} from '../../labels/placement';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../../layout/geometry';
+import { getPhaseRows, type PlacedPhase, placePhases } from '../../layout/placePhases';
+import type { Label, TimelineModel } from '../../types';
+import { joinRows, type TimelineBand } from '../types';
+import type { FittedBand, StoryFit } from './fitStory';
+import { BAND_GAP } from './packClosedBands';
+
+export interface PlacedText {
+  readonly rows: readonly Label[];
+  readonly box: Box;
+}
+
+export interface PlacedBand {
+  readonly band: TimelineBand;
+  readonly isOpen: boolean;
+  readonly ground: Box;
+  readonly title: PlacedText;
+  /** Null if the band has none yet, or if its tallies tell it. */
+  readonly result: PlacedText | null;
+}
+
+interface Extent {
+  readonly x1: number;
+  readonly x2: number;
+}
+
+const TEXT_MARGIN = 0.2;
+export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
+/** With so much room above the first lane, the phases' headings get a row of their own under the title. */
+const TWO_ROW_HEADER = 2 * LINE_HEIGHT + 3 * TEXT_MARGIN;
+
+const MAX_HEADING_Y = 1.8;
+
+export function placeBands(
+  { fit, closed, left, right }: StoryFit,
+  lanes: LaneLayout,
+): { readonly bands: readonly PlacedBand[]; readonly phases: readonly PlacedPhase[] } {
+  const { story, plan } = fit.model;
+  const extent = { x1: left, x2: right };
+  if (!story) return { bands: [], phases: placePhases(fit, lanes, extent) };
+  const room = { x1: left + TEXT_MARGIN, x2: right - TEXT_MARGIN };
+  const open = placeBand(story.open, extent, lanes, true);
+  const hasTwoRows = (lanes.ys[0] ?? 0) >= TWO_ROW_HEADER;
+  // In one row with the headings, which name the value, the title is only the band's name.
+  const getName = ({ titles }: TimelineBand): Label => titles[0]?.slice(0, 1) ?? [];
+  const nameWidth = getLabelWidth(getName((plan?.story ?? story).open));
+  const headings = hasTwoRows
+    ? {
+        x1: room.x1,
+        y: Math.min(MAX_HEADING_Y, (lanes.ys[0] ?? 0) - LINE_HEIGHT - 2 * TEXT_MARGIN),
+      }
+    : { x1: room.x1 + nameWidth + TEXT_MARGIN, y: open.title.box.y };
+  const phases = placePhases(fit, lanes, room, { ...headings, isBelowTitle: hasTwoRows });
+  const name = {
+    rows: [getName(story.open)],
+    box: { ...open.title.box, x: room.x1, width: nameWidth },
+  };
+  // In the middle, the title would be read as the first row of the heading below it.
+  const title = { ...open.title, box: { ...open.title.box, x: room.x1 + TEXT_MARGIN } };
+  const withPhases = { ...open, title: hasTwoRows ? title : name, result: null };
+  const withoutPhases = story.open.kind === 'catchUp' ? open : { ...open, title };
+  const bands = closed.map((one) => placeBand(one.band, one, lanes, false));
+  const all = [...bands, phases.length > 0 ? withPhases : withoutPhases];
+  return { bands: all.sort((a, b) => a.ground.x - b.ground.x), phases };
+}
+
+function placeBand(
+  band: TimelineBand,
+  { x1, x2 }: Extent,
+  lanes: LaneLayout,
+  isOpen: boolean,
+): PlacedBand {
+  const fits = (label: Label): boolean => getLabelWidth(label) <= x2 - x1 - 2 * TEXT_MARGIN;
+  function center(rows: readonly Label[], y: number): PlacedText {
+    const width = Math.max(...rows.map(getLabelWidth));
+    return { rows, box: { x: (x1 + x2 - width) / 2, y, width, height: rows.length * LINE_HEIGHT } };
+  }
+  const resultY = getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
+  const joined = joinRows(band.result);
+  const result = fits(joined) ? [joined] : band.result;
+  const height = Math.min(
+    resultY + LINE_HEIGHT + 2 * TEXT_MARGIN,
+    lanes.bottom + LINE_HEIGHT - 0.1,
+  );
+  return {
+    band,
+    isOpen,
+    ground: { x: x1, y: 0, width: x2 - x1, height },
+    title: center([band.titles.find(fits) ?? band.titles.at(-1) ?? []], TEXT_MARGIN),
+    result:
+      band.result.length > 0 ? center(result, resultY - (result.length - 1) * LINE_HEIGHT) : null,
+  };
+}
+
+/** A label stays in its band if it finds a clear place there, and may otherwise reach into a neighbour. */
+export function placeClosedLabels(
+  closed: readonly FittedBand[],
+  model: TimelineModel,
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+): readonly PlacedLabel[] {
+  const labels = [...area.labels];
+  for (const { band, notes, markers, x1, x2 } of closed) {
+    const content = {
+      ...model,
+      arrows: band.arrows,
+      notes,
+      markers,
+      waits: [],
+      namesPhases: false,
+    };
+    const blocked = [...(area.blocked ?? []), getBoxLeftOf(x1, lanes)];
+    function place(request: LabelRequest): PlacedLabel | null {
+      const anywhere = { ...area, labels, avoidsNeighbours: false };
+      const inside = { ...anywhere, blocked, width: x2 };
+      return (
+        findPosition(endBefore(x2, request), xOf, inside, STRONG_ARROW_COST) ??
+        findPosition(request, xOf, anywhere)
+      );
+    }
+    for (const request of getLabelRequests(content, lanes, 'narrow')) {
+      const position = place(request.shorter?.at(-1) ?? request);
+      if (position) labels.push(position);
+    }
+  }
+  return labels.slice(area.labels.length);
+}
+
+/** A label beyond an end of its arrow can move along the lane, and so stay in its band. */
+function endBefore(edge: number, request: LabelRequest): LabelRequest {
+  return {
+    ...request,
+    getCandidates: (xOf) =>
+      request
+        .getCandidates(xOf)
+        .map((box) =>
+          box.isAtEnd ? { ...box, x: Math.min(box.x, edge - box.width - BAND_GAP) } : box,
+        ),
+  };
+}
+
+export const getBoxLeftOf = (x: number, { bottom }: LaneLayout): Box => ({
+  x: -2,
+  y: 0,
+  width: x + 1.99,
+  height: bottom,
+});
+
+/** The band on its way from where it was drawn before. */
+export function moveBand(placed: PlacedBand, x1: number, x2: number): PlacedBand {
+  const { ground, title, result } = placed;
+  const shift = (x1 + x2) / 2 - (ground.x + ground.width / 2);
+  const move = (text: PlacedText): PlacedText => ({
+    ...text,
+    box: { ...text.box, x: text.box.x + shift },
+  });
+  return {
+    ...placed,
+    ground: { ...ground, x: x1, width: x2 - x1 },
+    title: move(title),
+    result: result && move(result),
+  };
+}

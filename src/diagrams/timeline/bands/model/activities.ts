@@ -1,0 +1,224 @@
+/* What a band can be about, and from when until when it lasts. */
+
+import { groups, max, min, sort } from 'd3-array';
+import { getMessageBallot, getMessageCategory } from '../../../../cluster/messages';
+import { isRoutineMessage } from '../../../../cluster/presenters';
+import { isSameBallot } from '../../../../paxos/ballot';
+import type { ClusterMessage } from '../../../../protocol-api/world';
+import { getStanding } from '../../../../session/facts/busyRunQueries';
+import { isLongCatchUp } from '../../../../session/facts/catchUps';
+import { countRequests } from '../../../../session/facts/openRound';
+import { type Attempt, getAttemptAt } from '../../../../session/history/attemptTrace';
+import { type Lag, type LearnedSlot, listLagsBetween } from '../../../../session/history/lagTrace';
+import type { RunTrace, TracedRequest } from '../../../../session/history/runTrace';
+import {
+  listBetween,
+  listFaultsBetween,
+  type Position,
+  sliceBetween,
+} from '../../../../session/history/traceQueries';
+import { getMessageSlot } from '../../../../session/snapshot/messageTitles';
+
+interface Period {
+  readonly start: number;
+  readonly end: number;
+  /** It has messages in flight, so it goes on beyond the cursor. */
+  readonly isRunning?: boolean;
+}
+
+export interface AttemptActivity extends Period {
+  readonly kind: 'attempt';
+  readonly attempt: Attempt;
+}
+
+export interface CatchUpActivity extends Period {
+  readonly kind: 'catchUp';
+  readonly lag: Lag;
+  /** Empty while the server is back, but has learned nothing yet. */
+  readonly learned: readonly LearnedSlot[];
+  /** The server's own rounds in slots that it has missed. */
+  readonly rounds: readonly Attempt[];
+}
+
+/** A request that has not led to an attempt yet. */
+interface RequestActivity extends Period {
+  readonly kind: 'request';
+  readonly request: TracedRequest;
+}
+
+export type Activity = AttemptActivity | CatchUpActivity | RequestActivity;
+
+/** Bounds the work in a story of any length. */
+const MAX_ATTEMPTS = 300;
+/** So many simultaneous rounds in decided slots only repeat what the log shows. */
+const MIN_REPEATING_ROUNDS = 3;
+const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
+
+/** One activity may begin with the event that ends another. */
+const beginsDuring = (a: Period, b: Period): boolean =>
+  a.start >= b.start && (a.start < b.end || b.isRunning === true);
+
+export const overlap = (a: Period, b: Period): boolean =>
+  a.start === b.start || beginsDuring(a, b) || beginsDuring(b, a);
+
+export const hasSucceeded = ({ succeededAt }: Attempt): boolean => Number.isFinite(succeededAt);
+
+/** Whether this is a prepare or an accept of the attempt, or a reply to one. */
+export const isMessageOf = ({ slot, ballot }: Attempt, message: ClusterMessage): boolean =>
+  isSameBallot(getMessageBallot(message), ballot) &&
+  getMessageSlot(message) === slot &&
+  PHASE_MESSAGES.includes(getMessageCategory(message));
+
+/** The first event from which no more attempts follow than a story can hold. */
+export function findOldestFollowedEvent({ trace, eventIndex }: Position): number {
+  const latest = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    0,
+    eventIndex,
+    MAX_ATTEMPTS,
+  );
+  return latest.length < MAX_ATTEMPTS ? 0 : (latest[0] as Attempt).startedAt;
+}
+
+/** The attempts and catch-ups since an event that deserve a band, in the order in which they began. */
+export function listActivities(position: Position, since: number): readonly Activity[] {
+  const { trace, eventIndex } = position;
+  const all = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, since, eventIndex).map(
+    (attempt) => toActivity(position, getAttemptAt(attempt, eventIndex)),
+  );
+  const redundant = all.filter(({ attempt }) => attempt.isRedundant && !isFutile(trace, attempt));
+  const repeating = new Set(
+    redundant.filter(
+      (one) => redundant.filter((other) => overlap(one, other)).length >= MIN_REPEATING_ROUNDS,
+    ),
+  );
+  const lags = listLagsBetween(trace, since, eventIndex);
+  const catchUps = lags.flatMap((lag) =>
+    listCatchUpActivities(position, since, lag, redundant, repeating),
+  );
+  const inCatchUps = new Set(catchUps.flatMap(({ rounds }) => rounds));
+  const attempts = all.filter(
+    (one) =>
+      !repeating.has(one) &&
+      !inCatchUps.has(one.attempt) &&
+      !isFurtherTry(trace, one, all) &&
+      !isNeedless(one.attempt, lags),
+  );
+  return sort(
+    [...attempts, ...catchUps.flatMap((one) => splitAtElection(one, attempts))],
+    ({ start }) => start,
+  );
+}
+
+/** A catch-up shares the band of an election that it overlaps, but what follows that election gets its own. */
+function splitAtElection(
+  catchUp: CatchUpActivity,
+  attempts: readonly AttemptActivity[],
+): readonly CatchUpActivity[] {
+  const election = attempts.findLast(
+    (one) => one.attempt.slot === null && hasSucceeded(one.attempt) && overlap(one, catchUp),
+  );
+  if (!election || election.end >= catchUp.end) return [catchUp];
+  const early = catchUp.learned.filter(({ eventIndex }) => eventIndex < election.end);
+  const rest = { ...catchUp, start: election.end, learned: catchUp.learned.slice(early.length) };
+  return early.length > 0
+    ? [{ ...catchUp, end: election.end, learned: early, rounds: [] }, rest]
+    : [rest];
+}
+
+/** An attempt lasts until its proposer has a majority, or else until its first messages land. */
+function toActivity(
+  { trace, snapshot: { world }, eventIndex }: Position,
+  attempt: Attempt,
+): AttemptActivity {
+  const { startedAt: start, proposedAt, landings, succeededAt } = attempt;
+  if (hasSucceeded(attempt)) return { kind: 'attempt', attempt, start, end: succeededAt };
+  const isOnTime = (id: number): boolean => (trace.messages[id - 1]?.dueAt ?? 0) >= world.now;
+  const isRunning =
+    world.delivery !== 'manual' &&
+    world.wires.some(
+      ({ id, message }) =>
+        isOnTime(id) && isMessageOf(attempt, message) && !isRoutineMessage(message),
+    );
+  const lastSentAt = Number.isFinite(proposedAt) ? proposedAt : start;
+  const end = isRunning ? eventIndex : Math.max(lastSentAt, ...landings);
+  return { kind: 'attempt', attempt, start, end, isRunning };
+}
+
+/** A server may time out on a slot just before its decision arrives as usual. */
+function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
+  if (!attempt.isRedundant || !attempt.followsTimeout || hasSucceeded(attempt)) return false;
+  return !lags.some(
+    ({ server, missed }) =>
+      server === attempt.server && missed.some(({ slot }) => slot === attempt.slot),
+  );
+}
+
+const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
+  !hasSucceeded(attempt) &&
+  getStanding({ trace }, attempt.startedAt).servers[attempt.server - 1]?.isCutOff === true;
+
+/** A server that is cut off campaigns or proposes for as long as the partition lasts. One failed round shows that. */
+function isFurtherTry(
+  trace: RunTrace,
+  { attempt }: AttemptActivity,
+  all: readonly AttemptActivity[],
+): boolean {
+  if (!isFutile(trace, attempt)) return false;
+  if (attempt.slot === null || attempt.followsTimeout) return true;
+  const previous = all.findLast(
+    (one) => one.start < attempt.startedAt && one.attempt.server === attempt.server,
+  );
+  return previous !== undefined && !hasSucceeded(previous.attempt);
+}
+
+/**
+ * A few slots that a server asks for one by one are told by those rounds, and a decision that is
+ * simply sent again belongs to the band in which it arrives. All else that it learns is a catch-up.
+ */
+function listCatchUpActivities(
+  { trace, eventIndex }: Position,
+  since: number,
+  lag: Lag,
+  redundant: readonly AttemptActivity[],
+  repeating: ReadonlySet<AttemptActivity>,
+): readonly CatchUpActivity[] {
+  const isLong = isLongCatchUp(lag.missed.length);
+  const own = redundant.filter(
+    ({ attempt, start }) =>
+      attempt.server === lag.server &&
+      start <= (lag.closedAt ?? eventIndex) &&
+      lag.missed.some(({ slot }) => slot === attempt.slot),
+  );
+  const isSimultaneous = (one: AttemptActivity): boolean =>
+    redundant.some((other) => other.attempt.slot !== one.attempt.slot && overlap(one, other));
+  const joining = own.filter((one) => isLong || repeating.has(one) || isSimultaneous(one));
+  const toldByRounds = own
+    .filter((one) => !joining.includes(one))
+    .map(({ attempt }) => attempt.succeededAt);
+  const repairs = listFaultsBetween(trace, lag.openedAt, eventIndex)
+    .filter((event) => event.kind === 'network' || event.server === lag.server)
+    .map((event) => event.eventIndex);
+  const findRepairBefore = (at: number): number | undefined => repairs.findLast((one) => one <= at);
+  const arrivals = listBetween(lag.learned, since, eventIndex).flatMap((learned) => {
+    const end = learned.eventIndex;
+    const repairedAt = findRepairBefore(end);
+    if (toldByRounds.includes(end) || (repairedAt === undefined && !isLong)) return [];
+    const sentAt = trace.messages[(learned.causeId ?? 0) - 1]?.sentEventIndex ?? end;
+    return { learned, start: Math.max(since, sentAt, repairedAt ?? 0), end };
+  });
+  // A lag may last for many requests, and one band must not swallow them all.
+  const pieces = groups(
+    [...arrivals, ...joining],
+    ({ start }) => `${countRequests(trace, start)} ${findRepairBefore(start)}`,
+  );
+  return pieces.map(([, parts]) => ({
+    kind: 'catchUp',
+    lag,
+    learned: parts.flatMap((part) => ('learned' in part ? part.learned : [])),
+    rounds: parts.flatMap((part) => ('attempt' in part ? part.attempt : [])),
+    start: min(parts, ({ start }) => start) as number,
+    end: max(parts, ({ end }) => end) as number,
+  }));
+}

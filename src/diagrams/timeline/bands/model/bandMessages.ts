@@ -1,0 +1,255 @@
+/* Which messages a band draws. Open and closed bands share this, so a band keeps its arrows when it narrows. */
+
+import { groups, max } from 'd3-array';
+import {
+  getMessageCategory,
+  getMessageSlots,
+  isMessageAboutSlot,
+  isRejection,
+} from '../../../../cluster/messages';
+import { pluralize } from '../../../../paxos/ruleText';
+import { getProtocol } from '../../../../protocols/registry';
+import { getStanding } from '../../../../session/facts/busyRunQueries';
+import { isLongCatchUp } from '../../../../session/facts/catchUps';
+import { getCause } from '../../../../session/facts/recentEvents';
+import { isRoutine } from '../../../../session/facts/traceSelections';
+import type { Attempt } from '../../../../session/history/attemptTrace';
+import { listLackingSlots, listLagsBetween } from '../../../../session/history/lagTrace';
+import {
+  getMessageFateAt,
+  type NotableEvent,
+  type TracedMessage,
+} from '../../../../session/history/runTrace';
+import {
+  listActionsBetween,
+  listBetween,
+  listSentBetween,
+} from '../../../../session/history/traceQueries';
+import type { TimelineSource } from '../../model/buildTimelineModel';
+import { type CatchUpActivity, hasSucceeded, isMessageOf } from './activities';
+import { getResultStep } from './bandResult';
+import { type Band, listBandCatchUps } from './divideIntoBands';
+
+/**
+ * A message is the subject's `own`, or came too `late` to count. It is `beside` the subject in another
+ * attempt, is the `carrier` of a missed decision, or was `touched` by the user.
+ */
+type MessageRole = 'own' | 'late' | 'beside' | 'carrier' | 'touched';
+
+export interface BandMessages {
+  /** By the id of the message. */
+  readonly roles: ReadonlyMap<number, MessageRole>;
+  /** The rows of the labels of the messages that stand for many others in a long catch-up. */
+  readonly bundles: ReadonlyMap<number, readonly string[]>;
+}
+
+/** Of a longer band, only so many events at either end are searched. What lies between them repeats. */
+const SEARCHED_EVENTS = 200;
+/** More attempts than this beside the subject would make a tangle, so each shows only how it began. */
+const MAX_WHOLE_RIVALS = 1;
+
+export function selectBandMessages(source: TimelineSource, band: Band): BandMessages {
+  const { trace, records } = source;
+  const { subject, firstStep, lastStep } = band;
+  const roles = new Map<number, MessageRole>();
+  const others = band.others.flatMap((one) => (one.kind === 'attempt' ? one.attempt : []));
+  const attempt = subject.kind === 'attempt' ? subject.attempt : null;
+  const rivals = others.filter(({ slot }) => slot === null || slot === attempt?.slot);
+  function isBeside({ message, sentEventIndex }: TracedMessage): boolean {
+    const other = others.find((one) => isMessageOf(one, message));
+    if (!other) return false;
+    const isInTangle = rivals.length > MAX_WHOLE_RIVALS && rivals.includes(other);
+    return !isInTangle || sentEventIndex === other.startedAt;
+  }
+  for (const one of listCandidates(source, band)) {
+    const role = attempt && findOwnRole(source, attempt, one);
+    if (role) roles.set(one.id, role);
+    else if (isBeside(one) && !isRoutine(one)) roles.set(one.id, 'beside');
+    else if (isAnswer(source, one))
+      roles.set(one.id, subject.kind === 'catchUp' ? 'beside' : 'own');
+  }
+  const catchUps = listBandCatchUps(band);
+  const attempts = [
+    ...(attempt ? [attempt] : []),
+    ...others,
+    ...catchUps.flatMap(({ rounds }) => rounds),
+  ];
+  for (const id of attempts.flatMap(({ triggerIds }) => triggerIds)) roles.set(id, 'own');
+
+  const bundles = new Map(catchUps.flatMap((one) => listBundles(source, one)));
+  const carriers = listCarriers(source, band);
+  for (const id of [...carriers, ...bundles.keys()]) roles.set(id, 'carrier');
+  for (const catchUp of catchUps) {
+    const trigger = findTrigger(source, catchUp);
+    if (trigger && !roles.has(trigger.id)) roles.set(trigger.id, 'own');
+  }
+  for (const { id } of listDepositions(source, band)) roles.set(id, 'own');
+  for (const at of listActionsBetween(trace, firstStep, lastStep)) {
+    const event = records.eventAt(at);
+    if (event && 'wire' in event) roles.set(event.wire, 'touched');
+  }
+  return { roles, bundles };
+}
+
+function listCandidates({ trace }: TimelineSource, band: Band): readonly TracedMessage[] {
+  const lastStep = getResultStep(band);
+  const { start, end } = band.subject;
+  const listAround = (at: number): readonly TracedMessage[] =>
+    listSentBetween(
+      trace,
+      Math.max(band.firstStep, at - SEARCHED_EVENTS),
+      Math.min(lastStep, at + SEARCHED_EVENTS),
+      Infinity,
+    );
+  return [...new Set([...listAround(start), ...listAround(end)])];
+}
+
+function findOwnRole(
+  source: TimelineSource,
+  attempt: Attempt,
+  traced: TracedMessage,
+): MessageRole | null {
+  const { message, from, sentEventIndex } = traced;
+  const { slot, server, proposedAt, succeededAt } = attempt;
+  const category = getMessageCategory(message);
+  const fate = getMessageFateAt(traced, source.eventIndex);
+  const isDecision = category === 'decided' && from === server && sentEventIndex === succeededAt;
+  const isOwn = isDecision
+    ? isMessageAboutSlot(message, slot ?? -1)
+    : isMessageOf(attempt, message);
+  if (!isOwn) return null;
+  const isPhase1 = category === 'prepare' || category === 'promise';
+  const countedUntil = isPhase1 ? Math.min(proposedAt, succeededAt) : succeededAt;
+  // A resend matters only if it has got through in time.
+  if (isRoutine(traced) && (fate !== 'received' || sentEventIndex > countedUntil)) return null;
+  // A broadcast that reaches nobody is all that there is to see of its attempt.
+  const reachesAnyone = (): boolean =>
+    listSentBetween(source.trace, sentEventIndex, sentEventIndex, Infinity).some(
+      (one) => !isSentToAbsentServer(source, one),
+    );
+  if (from === server && isSentToAbsentServer(source, traced) && reachesAnyone()) return 'late';
+  if (isDecision || category === 'prepare' || category === 'accept') return 'own';
+  if (category === 'reject') return hasSucceeded(attempt) ? 'late' : 'own';
+  return (traced.endEventIndex ?? Infinity) > countedUntil ? 'late' : 'own';
+}
+
+export function isSentToAbsentServer(source: TimelineSource, traced: TracedMessage): boolean {
+  const fate = getMessageFateAt(traced, source.eventIndex);
+  const getServer = (address: number, at: number) => getStanding(source, at).servers[address - 1];
+  const isDownAt = (at: number): boolean => getServer(traced.to, at)?.status === 'crashed';
+  if (fate === 'cut') return getServer(traced.from, traced.sentEventIndex)?.isCutOff === false;
+  const willBeLost = fate === 'underWay' ? isDownAt(source.eventIndex) : fate !== 'received';
+  return isDownAt(traced.sentEventIndex) && willBeLost;
+}
+
+/** Several replicas may reply, but only one reply ends the client's call. */
+function isAnswer(
+  { snapshot }: TimelineSource,
+  { message, to, fate, endedAt }: TracedMessage,
+): boolean {
+  if (message.kind !== 'reply' || fate !== 'received') return false;
+  const call = snapshot.facts.calls.findLast(({ clerk, id }) => clerk === to && id === message.id);
+  return call?.returnedAt === endedAt;
+}
+
+/** Where servers that led have stepped down. A candidate that gives up is not among them. */
+export function listStepDowns(
+  source: TimelineSource,
+  { firstStep, lastStep }: Band,
+): readonly NotableEvent[] {
+  return listBetween(source.trace.notables, firstStep, lastStep, SEARCHED_EVENTS).filter(
+    ({ kind, server, eventIndex }) =>
+      kind === 'stepDown' && getStanding(source, eventIndex - 1).servers[server - 1]?.isLeader,
+  );
+}
+
+/** The messages from which leaders have learned of a higher ballot. A rejection comes with what it rejects. */
+function listDepositions(source: TimelineSource, band: Band): readonly TracedMessage[] {
+  return listStepDowns(source, band).flatMap(({ eventIndex }) => {
+    const cause = getCause(source, eventIndex);
+    const rejected =
+      cause && isRejection(cause.message) ? getCause(source, cause.sentEventIndex) : undefined;
+    return [rejected ?? [], cause ?? []].flat();
+  });
+}
+
+const isVote = ({ message }: TracedMessage): boolean => getMessageCategory(message) === 'accepted';
+
+/** The messages that bring a few missed decisions. A vote would make no sense without the rest of its round. */
+function listCarriers(source: TimelineSource, band: Band): readonly number[] {
+  const { trace } = source;
+  const arrived = listLagsBetween(trace, band.firstStep, band.lastStep)
+    .filter(({ missed }) => !isLongCatchUp(missed.length))
+    .flatMap(({ learned }) => listBetween(learned, band.firstStep, band.lastStep))
+    .flatMap(({ causeId }) => trace.messages[(causeId ?? 0) - 1] ?? [])
+    .filter((one) => !isVote(one));
+  const coming = listBandCatchUps(band)
+    .filter(({ lag }) => !isLongCatchUp(lag.missed.length))
+    .flatMap((catchUp) => listComingDecisions(source, catchUp));
+  return [...arrived, ...coming].map(({ id }) => id);
+}
+
+function listComingDecisions(
+  { trace, snapshot }: TimelineSource,
+  { lag }: CatchUpActivity,
+): readonly TracedMessage[] {
+  const lacking = listLackingSlots(lag);
+  return snapshot.world.wires
+    .filter(({ to, message }) => to === lag.server && getMessageCategory(message) === 'decided')
+    .filter(({ message }) => lacking.some((slot) => isMessageAboutSlot(message, slot)))
+    .flatMap(({ id }) => trace.messages[id - 1] ?? []);
+}
+
+/** A long catch-up has one arrow from each sender, and one out and back for the server's own rounds. */
+function listBundles(
+  source: TimelineSource,
+  catchUp: CatchUpActivity,
+): readonly (readonly [number, readonly string[]])[] {
+  const { trace, eventIndex } = source;
+  const { lag, learned, rounds } = catchUp;
+  const causes = learned.flatMap(({ causeId }) => trace.messages[(causeId ?? 0) - 1] ?? []);
+  const bundles: [number, readonly string[]][] = [];
+  if (isLongCatchUp(lag.missed.length)) {
+    const arrived = causes.filter((one) => !isVote(one));
+    const sent = arrived.length > 0 ? arrived : listComingDecisions(source, catchUp).slice(0, 1);
+    for (const [, same] of groups(sent, ({ from }) => from)) {
+      const first = same[0] as TracedMessage;
+      const [firstSlot = 0, lastSlot = 0] = getMessageSlots(first.message) ?? [];
+      const count = arrived.length > 0 ? same.length : lastSlot - firstSlot + 1;
+      bundles.push([first.id, [pluralize(count, 'decision')]]);
+    }
+  }
+  const [firstRound] = rounds;
+  if (!firstRound) return bundles;
+  const votes = causes.filter(isVote);
+  const answer = trace.messages[(max(votes, ({ id }) => id) ?? 0) - 1];
+  const questions = listSentBetween(
+    trace,
+    firstRound.startedAt,
+    firstRound.startedAt,
+    Infinity,
+  ).filter((one) => isMessageOf(firstRound, one.message) && !isSentToAbsentServer(source, one));
+  const question = questions.find(({ to }) => to === answer?.from) ?? questions[0];
+  const askedCount = new Set(rounds.map(({ slot }) => slot)).size;
+  // Rounds that the decisions have overtaken taught the server nothing.
+  const isAsking = lag.closedAt === null && catchUp.end === eventIndex;
+  if (question && (answer || isAsking))
+    bundles.push([
+      question.id,
+      [
+        'asks again',
+        `for ${pluralize(askedCount, getProtocol(source.snapshot.protocol).slotName)}`,
+      ],
+    ]);
+  if (answer) bundles.push([answer.id, [pluralize(votes.length, 'value')]]);
+  return bundles;
+}
+
+/** The message with which the server has shown that it is behind, if one led to the first decision. */
+function findTrigger(source: TimelineSource, catchUp: CatchUpActivity): TracedMessage | undefined {
+  const first =
+    source.trace.messages[(catchUp.learned[0]?.causeId ?? 0) - 1] ??
+    listComingDecisions(source, catchUp)[0];
+  const cause = first && !isVote(first) ? getCause(source, first.sentEventIndex) : undefined;
+  return cause?.from === catchUp.lag.server ? cause : undefined;
+}

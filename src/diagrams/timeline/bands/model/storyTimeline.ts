@@ -1,0 +1,133 @@
+import { getProtocol } from '../../../../protocols/registry';
+import { getStanding } from '../../../../session/facts/busyRunQueries';
+import type { TracedMessage } from '../../../../session/history/runTrace';
+import type { ServerStanding } from '../../../../session/history/slotTrace';
+import { listActionsBetween } from '../../../../session/history/traceQueries';
+import { type ColumnSource, goBackTo } from '../../columns/model/columnParts';
+import { describeHoles } from '../../columns/model/instanceColumns';
+import { buildTimelineModel, type TimelineSource } from '../../model/buildTimelineModel';
+import { toColumnSource } from '../../model/columnTimeline';
+import type { TimelineModel, TimelinePhase, TimelineSpan } from '../../types';
+import { type ClosedBand, joinRows, type TimelineBand } from '../types';
+import { describeBand } from './bandTexts';
+import { buildClosedBands } from './closedBands';
+import { type Band, divideIntoBands, getBandSlot, isRecovering } from './divideIntoBands';
+import { getFaultMarks, getLaneSpans } from './laneMarks';
+import { buildOpenBand, type CaptionedOptions } from './openBand';
+
+interface StoryOptions {
+  /** The slot that the caption is about; null while a request has not been given one. */
+  readonly slot: number | null;
+  /** The user or a script has picked that slot, so its band is open even if others follow it. */
+  readonly isPicked: boolean;
+  /** Whether Keep sending is on. */
+  readonly isBusy: boolean;
+  /** The ids of the messages that the caption rests on. */
+  readonly cited: ReadonlySet<number>;
+}
+
+/** So many bands after a picked one show what came of it. */
+const MAX_LATER_BANDS = 2;
+
+/** *Messages*: the story as arrows, in a band for each round. */
+export function buildStoryTimeline(
+  source: TimelineSource,
+  options: CaptionedOptions,
+  { slot, isPicked, isBusy, cited }: StoryOptions,
+): TimelineModel {
+  const { trace } = source;
+  const { lastStep } = options;
+  const seen = toColumnSource(goBackTo(source, lastStep));
+  const { bands, isCut } = divideIntoBands(seen, slot);
+  const picked = isPicked ? bands.findLast((one) => getBandSlot(one) === slot) : undefined;
+  const band = picked ?? bands.at(-1);
+  // The election that opens a new run stays plain, because the experiments' cards stand above it.
+  const isOpening = !isPicked && trace.requests.length + trace.actions.length === 0;
+  if (!band || isOpening) {
+    const style = { ...options.style, hasFootnote: false };
+    return {
+      ...buildTimelineModel(source, { ...options, firstStep: 0, style }),
+      namesPhases: true,
+      phases: [],
+      openSlot: null,
+    };
+  }
+
+  // Under Keep sending, closed bands that come and go would push each routine round to another place.
+  const standsAlone = isBusy && !isRecovering(seen, bands);
+  const earlier = standsAlone ? [] : bands.slice(0, bands.indexOf(band));
+  const isCited = ({ id }: TracedMessage): boolean => cited.has(id);
+  const closed = buildClosedBands(seen, earlier, isCited);
+  const following = bands.slice(bands.indexOf(band) + 1).slice(0, MAX_LATER_BANDS);
+  const closedArrows = closed.flatMap(({ arrows }) => arrows);
+  // The reply that ends an election may begin a round, and stays the election's.
+  const stragglers = closedArrows.filter(({ end }) => end.step > band.firstStep);
+  const openSlot = band.subject.kind === 'request' ? slot : getBandSlot(band);
+  const model = buildOpenBand(
+    source,
+    seen,
+    { ...options, lastStep: band.lastStep },
+    {
+      band,
+      slot: openSlot,
+      closedArrows,
+      stragglers,
+    },
+  );
+  const openIds = new Set([...model.arrows, ...stragglers].map(({ id }) => id));
+  const omitOpenArrows = (one: ClosedBand): ClosedBand => ({
+    ...one,
+    arrows: one.arrows.filter(({ id }) => !openIds.has(id)),
+  });
+  const open = describeBand(seen, band);
+  const { firstStep } = earlier[0] ?? band;
+  const spans = getLaneSpans(seen, firstStep);
+  // The closed bands show who leads, and since when a client has waited.
+  const ownSpans = model.spans.filter(
+    ({ kind }) => closed.length === 0 || (kind !== 'leading' && kind !== 'calling'),
+  );
+  const electedAt = closed.findLast(({ kind }) => kind === 'election')?.resultStep;
+  return {
+    ...model,
+    notes: model.notes.filter(({ at }) => at.step !== electedAt),
+    spans: [...ownSpans, ...nameHole(seen, band, spans)],
+    phases: model.phases?.map((phase) => concludePhase(phase, open)),
+    openSlot,
+    story: {
+      open,
+      closed: closed.map(omitOpenArrows),
+      later: buildClosedBands(seen, following, isCited).map(omitOpenArrows),
+      firstStep,
+      isCut: isCut && !standsAlone,
+      faultStep: listActionsBetween(trace, firstStep, lastStep)[0] ?? firstStep,
+      hasBothPhases: !getProtocol(seen.snapshot.protocol).hasLeader,
+      spans,
+      ...getFaultMarks(seen, firstStep, lastStep),
+    },
+  };
+}
+
+/** Several lanes may be red, but one label says why. */
+function nameHole(
+  source: ColumnSource,
+  band: Band,
+  spans: readonly TimelineSpan[],
+): readonly TimelineSpan[] {
+  const hole = spans.findLast(
+    ({ kind, to }) => kind === 'hole' && (to?.step ?? Infinity) > band.firstStep,
+  );
+  if (!hole || band.subject.kind === 'catchUp') return [];
+  const { servers } = getStanding(source, Math.max(band.firstStep, hole.from.step));
+  return [{ ...hole, label: describeHoles(servers[hole.lane - 1] as ServerStanding) ?? '' }];
+}
+
+/** The tally that ends the attempt carries the band's result. */
+function concludePhase(
+  phase: TimelinePhase,
+  { kind, result, hasFailed }: TimelineBand,
+): TimelinePhase {
+  const { steps, majority, value } = phase.tally;
+  const isLast = kind === 'election' || value !== undefined;
+  const concludes = isLast && steps.length >= majority && result.length > 0 && !hasFailed;
+  return concludes ? { ...phase, result: joinRows(result) } : phase;
+}

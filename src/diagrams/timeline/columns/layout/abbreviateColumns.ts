@@ -1,0 +1,55 @@
+/*
+ * A fold hides what happened, so columns that do not fit first get shorter wording:
+ *
+ *   full             wide plot        narrow plot
+ *   prepare 1.S3     prepare          prepare
+ *   wants Y          1.S3             1.S3
+ *   [promised]       [yes]            [yes]
+ *   [has X 1.S1]     [has X 1.S1]     [has X]
+ */
+
+import type { Column, ColumnMark, ColumnsModel } from '../types';
+import { measureColumns } from './layoutColumns';
+
+/** In em. Tablets and phones have narrower plots than this. */
+export const THREE_ROW_PLOT = 38;
+
+/** Columns that fit, or have no brief wording, are returned as they are. */
+export function abbreviateColumns(model: ColumnsModel, width: number): ColumnsModel {
+  const isNarrow = width < THREE_ROW_PLOT;
+  // A wide plot would rather fold the minor columns, which explain nothing.
+  const needed = model.columns.filter(({ importance }) => isNarrow || importance !== 'minor');
+  const earlierCount = model.earlierCount + model.columns.length - needed.length;
+  const hasBriefWording = model.columns.some(({ brief }) => brief);
+  if (!hasBriefWording || measureColumns({ ...model, columns: needed, earlierCount }) <= width)
+    return model;
+  const abbreviate = isNarrow ? toNarrowColumn : toBriefColumn;
+  return { ...model, columns: model.columns.map(abbreviate), isAbbreviated: true };
+}
+
+function toBriefColumn(column: Column): Column {
+  const { heading, footer } = column.brief ?? column;
+  const [first, ...rest] = heading;
+  const hasValue = ({ label }: ColumnMark): boolean =>
+    label?.some(({ kind }) => kind === 'value') ?? false;
+  return {
+    ...column,
+    heading: first && rest.length > 1 ? [first, rest.flat()] : heading,
+    footer,
+    marks: column.marks.map((mark) => (hasValue(mark) ? mark : abbreviateMark(mark))),
+    minWidth: undefined,
+  };
+}
+
+/** A fault keeps its symbol, and the lane after it shows what it did. */
+const toNarrowColumn = (column: Column): Column => ({
+  ...column,
+  ...column.brief,
+  marks: column.marks.map((mark) => ({ ...abbreviateMark(mark), word: undefined })),
+  minWidth: undefined,
+});
+
+const abbreviateMark = (mark: ColumnMark): ColumnMark => ({
+  ...mark,
+  label: mark.briefLabel ?? mark.label,
+});

@@ -1,0 +1,579 @@
+import { describeMessage } from '../../../../cluster/presenters';
+import { compareBallots, formatBallot } from '../../../../paxos/ballot';
+import { NO_OP } from '../../../../paxos/value';
+import type { Contest, ContestBallot } from '../../../../session/facts/contest';
+import { wasDelayed } from '../../../../session/facts/delayedMessages';
+import type { AcceptorResponse, BallotPhase } from '../../../../session/facts/phases';
+import { formatValueLabel } from '../../../../session/facts/valueBadges';
+import { getMessageFateAt, type TracedMessage } from '../../../../session/history/runTrace';
+import { isUnscripted } from '../../../../session/history/slides';
+import { countSlotEvents, type DecisionEvent } from '../../../../session/history/slotTrace';
+import { formatAddress } from '../../../../sim/address';
+import { countMissing, describeBriefShortfall, describeShortfall } from '../../layout/tally';
+import { getJourney } from '../../model/timelineArrows';
+import { getText, type Label, type LabelPart, type Tally, type Tone } from '../../types';
+import type { Column, ColumnMark, ColumnsModel, Delay, Stretch } from '../types';
+import {
+  announcesDecision,
+  type ColumnSource,
+  getChip,
+  getColumnMessage,
+  getStatusColumn,
+  getStatusStretches,
+  listAnnouncements,
+} from './columnParts';
+import {
+  type DecisionsEntry,
+  getPhaseHistory,
+  type PhaseEntry,
+  type PhaseHistoryEntry,
+} from './phaseHistory';
+import {
+  agrees,
+  describeFailure,
+  explainBallotName,
+  findHigherBallot,
+  getPhaseTally,
+} from './phaseTally';
+import { wasIgnored } from './rejections';
+
+export interface BallotOptions {
+  readonly pannedBy?: number | undefined;
+  /** The slot is one of several, so the key names it. */
+  readonly namesSlot: boolean;
+  /** A slide that asks whether a value is chosen must not give the answer away. */
+  readonly hidesChosen?: boolean;
+  /** Leaves out where each value comes from. */
+  readonly hidesOrigins?: boolean;
+  /** Marks a proposal that is the first departure from the protocol. A slide's caption tells that itself. */
+  readonly marksBrokenRule?: boolean;
+  /** The phase that this event belongs to is tinted, instead of those in progress. */
+  readonly describedEvent?: number | undefined;
+  isHidden?(message: TracedMessage): boolean;
+}
+
+interface Context extends ColumnSource, BallotOptions {
+  readonly contest: Contest;
+  readonly entries: readonly PhaseHistoryEntry[];
+}
+
+const TONES: Readonly<Record<BallotPhase['kind'], Tone>> = {
+  prepare: 'phase-1',
+  accept: 'phase-2',
+};
+/** The widest footer, "needs 2 more", fits in this, so a column keeps its width as it fills. */
+const PHASE_WIDTH = 6.92;
+
+/** A column for each phase of each ballot in one slot, for its decision, and for each fault. */
+export function buildBallotColumns(
+  source: ColumnSource,
+  contest: Contest,
+  options: BallotOptions,
+): ColumnsModel {
+  const { entries, start, changes } = getPhaseHistory(source, contest);
+  const context = { ...source, ...options, contest, entries };
+  const latestFault = entries.findLast(({ kind }) => kind === 'status');
+  const all = entries.map((entry, position) => {
+    if (entry.kind === 'status') {
+      const full = getStatusColumn(source, entry.event);
+      // The lanes show who is cut off, so a crowded picture need not list a partition's sides.
+      const column: Column = { ...full, brief: { heading: full.heading.slice(0, 1) } };
+      // The user's latest click stays in sight.
+      return entry === latestFault ? { ...column, importance: 'kept' as const } : column;
+    }
+    return entry.kind === 'phase'
+      ? getPhaseColumn(context, entry, position)
+      : getDecisionColumn(context, entry);
+  });
+  const described = all[entries.findLastIndex((entry) => hasEvent(entry, options.describedEvent))];
+  const columns = all
+    .filter((column) => column !== null)
+    .map((column) => (described ? { ...column, isTinted: column === described } : column));
+  /** A slide may hide a whole column, which moves those after it. */
+  const move = (position: number): number =>
+    position - all.filter((column, at) => column === null && at <= position).length;
+  const moved = changes.map((change) => ({ ...change, position: move(change.position) }));
+  const delays = entries.flatMap((entry, position): Delay[] => {
+    if (entry.kind !== 'phase' || entry.origin === null) return [];
+    const [first] = entry.responses;
+    const isDrawn = all[position] && all[entry.origin] && first && !first.lostRequest;
+    const tone = TONES[entry.phase.kind];
+    return isDrawn
+      ? [{ lane: first.acceptor, from: move(entry.origin), to: move(position), tone }]
+      : [];
+  });
+  const stretches = getStatusStretches(start, moved);
+  return {
+    columns,
+    stretches,
+    delays,
+    unit: 'ballot',
+    earlierCount: 0,
+    pannedBy: options.pannedBy,
+    key: getKey(context, columns, stretches),
+  };
+}
+
+function hasEvent(entry: PhaseHistoryEntry, at: number | undefined): boolean {
+  if (entry.kind !== 'phase' || at === undefined) return false;
+  const isStart = entry.origin === null && entry.phase.startedAt === at;
+  return (
+    isStart ||
+    entry.responses.some(
+      ({ eventIndex, reply }) => eventIndex === at || reply?.endEventIndex === at,
+    )
+  );
+}
+
+/** Names only the symbols that are in the picture. */
+function getKey(
+  { terms, contest, namesSlot }: Context,
+  columns: readonly Column[],
+  stretches: readonly Stretch[],
+): string[] {
+  const marks = columns.flatMap((column) => column.marks);
+  const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
+    [namesSlot, `${terms.position} ${contest.slot}`],
+    [true, '▸ proposer'],
+    [marks.some(({ kind }) => kind === 'accepted'), `outlined value: ${terms.accepted}`],
+    [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
+    [marks.some(({ kind }) => kind === 'lost'), '✕ lost'],
+    [marks.some(({ reply }) => reply === 'lost'), 'small ✕: only the reply was lost'],
+    [
+      marks.some(({ kind, reply }) => kind === 'pending' || reply === 'inFlight'),
+      'dotted: in flight',
+    ],
+    [stretches.some(({ kind }) => kind === 'leading'), 'thick lane: thinks it leads'],
+  ];
+  return parts.flatMap(([isNeeded, text]) => (isNeeded ? text : []));
+}
+
+/** Null if a slide hides all its messages. */
+function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): Column | null {
+  const { phase, origin, responses, delayed } = entry;
+  const { kind, ballot, startedAt } = phase;
+  const isShown = ({ request }: AcceptorResponse): boolean =>
+    !request || !context.isHidden?.(request);
+  const sent = [...responses, ...delayed].filter(({ request }) => request !== null);
+  if (sent.length > 0 && !sent.some(isShown)) return null;
+
+  const ballotName = formatBallot(ballot.ballot);
+  const tone = TONES[kind];
+  const title: Label = [
+    { text: kind, tone },
+    { text: ballotName, tone: 'strong' },
+  ];
+  const value =
+    kind === 'accept' && ballot.proposal ? [getChip(context, ballot.proposal.value)] : [];
+  const detail: Detail =
+    origin === null
+      ? describeValue(context, phase)
+      : { ...describeArrival(context, responses), value };
+  const detailLabel = formatDetail(detail);
+  const [violation] = context.snapshot.violations;
+  const isBlamed =
+    context.marksBrokenRule &&
+    origin === null &&
+    kind === 'accept' &&
+    ignoresVote(ballot) &&
+    violation?.step === startedAt;
+  const responsesSoFar = context.entries
+    .slice(0, position + 1)
+    .flatMap((one) => (one.kind === 'phase' && one.phase === phase ? one.responses : []));
+  const tally = getPhaseTally(context, context.contest, phase, responsesSoFar);
+  const {
+    footer,
+    briefFooter = footer,
+    isCited,
+  } = describeResult(context, entry, responsesSoFar, tally);
+  const marks = [
+    ...responses.filter(isShown).flatMap((one) => getMark(context, entry, one) ?? []),
+    ...delayed.filter(isShown).map((one) => getDelayedMark(context, one)),
+  ];
+  const steps = responses.map(({ eventIndex }) => eventIndex);
+  const firstStep = origin === null ? startedAt : Math.min(...steps);
+  // What arrives after the decision does not explain it, so it must not fold the columns that do.
+  const followsDecision = context.entries
+    .slice(0, position)
+    .some((one) => one.kind === 'decisions');
+  const isTooLate = origin !== null && followsDecision;
+  return {
+    key: `${kind} ${ballotName} ${firstStep}`,
+    name: [title, detailLabel, footer]
+      .map((label) => getText([label]))
+      .filter(Boolean)
+      .join(', '),
+    firstStep,
+    lastStep: Math.max(firstStep, ...steps),
+    heading: [
+      title,
+      isBlamed ? [{ text: '⚠ rule broken', tone: 'warning' }, ...value] : detailLabel,
+    ],
+    reason: explainBallotName(ballot.ballot),
+    marks: marks.sort((a, b) => a.lane - b.lane),
+    footer: footer.length > 0 ? footer : undefined,
+    tally: footer.length > 0 ? tally : undefined,
+    brief: abbreviate(title, detail, briefFooter),
+    line: { kind: 'solid', tone, ...(value[0] && { styleIndex: value[0].styleIndex ?? null }) },
+    proposer: origin === null ? ballot.proposer : undefined,
+    repliesTo: ballot.proposer,
+    isLate: origin !== null,
+    group: ballotName,
+    importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase),
+    minWidth: PHASE_WIDTH,
+  };
+}
+
+/** Why these responses have a column of their own. A punctual message may need one too, to keep a lane in order. */
+function describeArrival(
+  context: Context,
+  responses: readonly AcceptorResponse[],
+): Omit<Detail, 'value'> {
+  if (responses.every(({ lostRequest }) => lostRequest)) return { word: 'resent', isKeyWord: true };
+  const isDelayed = ({ request }: AcceptorResponse): boolean =>
+    request !== null && wasDelayed(context, request);
+  // A script delays a message by delivering others first.
+  const isLate = !isUnscripted(context.scenario) || responses.some(isDelayed);
+  return isLate ? { word: 'late', isKeyWord: true } : { word: 'arrives' };
+}
+
+function ignoresVote({ proposal }: ContestBallot): boolean {
+  const reported = proposal?.highest?.value;
+  return reported !== undefined && reported !== proposal?.value;
+}
+
+/** The second row of a heading. */
+interface Detail {
+  readonly word?: string;
+  /** The word matters more than the phase, as "adopts" does. */
+  readonly isKeyWord?: boolean;
+  /** No other column shows the value, so even a brief heading must. */
+  readonly isOnlyMention?: boolean;
+  readonly value: Label;
+}
+
+function formatDetail({ word, isKeyWord, value }: Detail): Label {
+  if (!word) return value;
+  return [isKeyWord ? { text: word, tone: 'strong' } : { text: word }, ...value];
+}
+
+/** One part to a row. A key word takes the place of the phase. */
+function abbreviate(title: Label, detail: Detail, footer: Label): Column['brief'] {
+  const [phase, ballot] = title as [LabelPart, LabelPart];
+  const text = (detail.isKeyWord && detail.word) || phase.text;
+  // Without its word, the value that a proposer wants would seem to travel with the prepare.
+  const wanted = detail.isOnlyMention ? formatDetail(detail) : [];
+  const value = detail.word === 'wants' ? wanted : detail.value;
+  const rows = [[{ ...phase, text }], [ballot], value];
+  return {
+    heading: rows.filter((row) => row.length > 0),
+    footer: footer.length > 0 ? footer : undefined,
+  };
+}
+
+function getImportance(
+  { contest, entries }: Context,
+  { kind, ballot }: BallotPhase,
+): Column['importance'] {
+  // The user may still want to release an accept that is held.
+  const hasPendingAccept = entries.some(
+    (entry) =>
+      entry.kind === 'phase' &&
+      entry.phase.kind === 'accept' &&
+      entry.phase.ballot === ballot &&
+      entry.responses.some(({ result }) => result === 'inFlight'),
+  );
+  // A value's first votes are what later promises report.
+  const value = kind === 'accept' ? ballot.proposal?.value : NO_OP;
+  const hasFirstVotes =
+    value !== NO_OP && contest.ballots.find(({ proposal }) => proposal?.value === value) === ballot;
+  if (hasPendingAccept || hasFirstVotes || isDecisive(contest, ballot)) return 'kept';
+  // A ballot that ended in phase 1 has left no vote that anyone could adopt.
+  const hasEnded = ballot.supersededAt !== null || contest.choices.length > 0;
+  if (!hasEnded || ballot.proposal) return undefined;
+  if (!isUnansweredFirstTry(contest, ballot)) return 'minor';
+  // The closing caption says why a value has lost.
+  return contest.choices.some(({ value }) => value !== ballot.ownValue) ? 'cited' : 'kept';
+}
+
+/** Whether a user's value first failed because too few acceptors answered, which its later ballots only repeat. */
+function isUnansweredFirstTry({ ballots }: Contest, ballot: ContestBallot): boolean {
+  const { ownValue, supersededAt, messages } = ballot;
+  const isFirstTry = ballots.find((one) => one.ownValue === ownValue) === ballot;
+  const wasRejected = messages.some(
+    ({ message }) => describeMessage(message).category === 'reject',
+  );
+  return (
+    ownValue !== null && ownValue !== NO_OP && isFirstTry && supersededAt !== null && !wasRejected
+  );
+}
+
+/** Whether a ballot chose the value, or cast the vote that the choosing or the latest ballot adopted. */
+function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: ContestBallot): boolean {
+  const chooser = ballots.find((one) => choice && compareBallots(one.ballot, choice.ballot) === 0);
+  const decisive = chooser ?? ballots.findLast(({ proposal }) => proposal);
+  return [chooser?.ballot, decisive?.proposal?.highest?.ballot].some(
+    (one) => one !== undefined && compareBallots(one, ballot) === 0,
+  );
+}
+
+/** Whether this is the first ballot to adopt a value in place of one that no ballot proposes. */
+function givesUpValue({ ballots }: Contest, ballot: ContestBallot): boolean {
+  const { ownValue } = ballot;
+  const isProposed = ballots.some(({ proposal }) => proposal?.value === ownValue);
+  return !isProposed && ballots.find((one) => one.ownValue === ownValue && one.proposal) === ballot;
+}
+
+/** The value, with where it comes from. */
+function describeValue(context: Context, { kind, ballot }: BallotPhase): Detail {
+  const { ownValue, proposal } = ballot;
+  if (kind === 'prepare') {
+    if (context.hidesOrigins) return { value: [] };
+    if (ownValue === null) return { word: 'election', value: [] };
+    // A slide's caption says what its proposer wants.
+    const isOnlyMention = isUnscripted(context.scenario) && givesUpValue(context.contest, ballot);
+    return { word: 'wants', isOnlyMention, value: [getChip(context, ownValue)] };
+  }
+  if (!proposal) return { value: [] };
+  const value = [getChip(context, proposal.value)];
+  if (context.hidesOrigins) return { value };
+  if (proposal.highest?.value === proposal.value) return { word: 'adopts', isKeyWord: true, value };
+  if (ownValue === proposal.value) return { word: 'own', value };
+  if (ownValue !== null || proposal.value === NO_OP) return { value };
+  // Without this, a command that has reached two leaders would look adopted.
+  const wasProposedBefore = context.contest.ballots.some(
+    (other) =>
+      other.proposal?.value === proposal.value && other.proposal.eventIndex < proposal.eventIndex,
+  );
+  return { word: wasProposedBefore ? 'from client' : 'new', value };
+}
+
+/** What the phase has achieved in this column and those before it. */
+function describeResult(
+  context: Context,
+  { phase, responses }: PhaseEntry,
+  responsesSoFar: readonly AcceptorResponse[],
+  tally: Tally,
+): { readonly footer: Label; readonly briefFooter?: Label; readonly isCited?: boolean } {
+  const { kind, majority } = phase;
+  const agreed = responsesSoFar.filter((one) => agrees(phase, one));
+  const agreedBefore = agreed.length - responses.filter((one) => agrees(phase, one)).length;
+  const count: Label = [{ text: `${agreed.length} of ${tally.size}` }];
+  if (agreedBefore >= majority) return { footer: [] };
+  if (agreed.length >= majority) {
+    const { ballot, proposal } = phase.ballot;
+    const { choices, ballots } = context.contest;
+    const isChoice = choices.some(
+      (choice) => compareBallots(choice.ballot, ballot) === 0 && choice.value === proposal?.value,
+    );
+    // The winner's promises are why the ballots before it lost, unless a rejection shows that better.
+    const hasRejection = context.entries.some(
+      (one) => one.kind === 'phase' && one.responses.some(({ result }) => result === 'rejected'),
+    );
+    const isCited = isChoice && phase.ballot !== ballots[0] && !hasRejection;
+    if (kind === 'prepare') return { ...describeMajority(context, tally), isCited };
+    if (context.hidesChosen) return { footer: count };
+    const star = isChoice ? `★ ${context.terms.chosen}` : '★ again';
+    const footer = describeChoice(star, agreedBefore > 0 ? agreed : []);
+    return { footer, briefFooter: [{ text: '★', tone: 'chosen' }], isCited: isChoice };
+  }
+  if (tally.isInProgress && !context.hidesChosen) {
+    const missing = countMissing(tally);
+    return { footer: describeShortfall(missing), briefFooter: describeBriefShortfall(missing) };
+  }
+  const highest = findHigherBallot(phase, responses);
+  if (!highest) return { footer: describeFailure(context, phase, count), briefFooter: count };
+  return {
+    footer: [{ text: `${formatBallot(highest)} is higher`, tone: 'fault' }],
+    briefFooter: [{ text: 'too low', tone: 'fault' }],
+  };
+}
+
+/** An election has no column for its new leader, so the footer names it. */
+function describeMajority(
+  { trace }: Context,
+  { steps, majority }: Tally,
+): { readonly footer: Label; readonly briefFooter?: Label } {
+  const step = steps[majority - 1] as number;
+  const { slotEvents } = trace;
+  const event = slotEvents
+    .slice(countSlotEvents(slotEvents, step - 1), countSlotEvents(slotEvents, step))
+    .find(({ kind }) => kind === 'lead');
+  if (event?.kind !== 'lead') return { footer: [{ text: 'majority', tone: 'phase-1' }] };
+  return {
+    footer: [{ text: `${formatAddress(event.server)} is leader`, tone: 'strong' }],
+    briefFooter: [{ text: 'leader', tone: 'strong' }],
+  };
+}
+
+/** @param voters are named if their votes are spread over several columns */
+function describeChoice(star: string, voters: readonly AcceptorResponse[]): Label {
+  const names = voters
+    .map(({ acceptor }) => acceptor)
+    .sort((a, b) => a - b)
+    .map(formatAddress);
+  return [{ text: names.length > 0 ? `${star}: ${names.join(' ')}` : star, tone: 'chosen' }];
+}
+
+function getMark(
+  context: Context,
+  entry: PhaseEntry,
+  response: AcceptorResponse,
+): ColumnMark | null {
+  const { phase } = entry;
+  const look = getLook(context, entry, response);
+  if (!look) return null;
+  const { acceptor: lane, request, eventIndex, result, vote } = response;
+  const report = vote
+    ? `, and reports ${formatValueLabel(vote.value)} at ${formatBallot(vote.ballot)}`
+    : '';
+  const reply = look.reply ? `; ${REPLY_FATES[look.reply]}` : '';
+  const hasAnswered = result === 'promised' || result === 'accepted' || result === 'rejected';
+  const verb = result === 'promised' || result === 'accepted' ? context.terms[result] : result;
+  const deed = `${formatAddress(lane)} ${verb}`;
+  if (request) {
+    const description = hasAnswered ? `${deed}${report}${reply}` : '';
+    const message = getColumnMessage(context, request, description);
+    const answer =
+      response.reply && !context.isHidden?.(response.reply)
+        ? getJourney(response.reply, context)
+        : undefined;
+    return { ...look, lane, message, request: getJourney(request, context), answer };
+  }
+  const name = `${deed} its own ${phase.kind} ${formatBallot(phase.ballot.ballot)}${report}`;
+  return { ...look, lane, own: { name, step: eventIndex } };
+}
+
+const REPLY_FATES: Readonly<Record<NonNullable<ColumnMark['reply']>, string>> = {
+  inFlight: 'the reply is in flight',
+  late: 'the reply came too late to count',
+  lost: 'the reply was lost',
+};
+
+/** Null for an acceptor that was down, which its lane already says. */
+function getLook(
+  context: Context,
+  { phase, origin, laterRejections }: PhaseEntry,
+  response: AcceptorResponse,
+): Pick<ColumnMark, 'kind' | 'label' | 'briefLabel' | 'reply'> | null {
+  const { request, result, vote, replyFate, keptValue } = response;
+  const { proposal } = phase.ballot;
+  const reply = replyFate === 'counted' ? undefined : replyFate;
+  switch (result) {
+    case 'promised': {
+      // A promise that is still in flight when phase 2 begins will not count either.
+      const fate = reply === 'inFlight' && proposal ? 'late' : reply;
+      if (!vote)
+        return {
+          kind: 'promised',
+          label: [{ text: context.terms.promised }],
+          briefLabel: [{ text: 'yes' }],
+          reply: fate,
+        };
+      const chip = getChip(context, vote.value);
+      // A class would otherwise think that the proposer has broken the rule.
+      const wasMissed = fate === 'late' && proposal !== null && vote.value !== proposal.value;
+      const label = wasMissed
+        ? [chip, { text: 'too late' }]
+        : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
+      return { kind: 'promised', label, briefLabel: [{ text: 'has' }, chip], reply: fate };
+    }
+    case 'accepted': {
+      const chip = getChip(context, keptValue ?? proposal?.value ?? '');
+      const label = keptValue === undefined ? [chip] : [{ text: 'keeps' }, chip];
+      return { kind: 'accepted', label, reply };
+    }
+    case 'rejected': {
+      // A column of its own is there to show that the acceptor refused, whoever still listened.
+      const isPale = origin === null && response.reply && wasIgnored(context, response.reply);
+      // Its cause stands further right, so the lane alone does not explain it.
+      const cause = laterRejections.includes(response) ? response.higherBallot : null;
+      return {
+        kind: 'rejected',
+        label: [{ text: cause ? `rejects after ${formatBallot(cause)}` : 'rejects' }],
+        briefLabel: [{ text: cause ? 'late' : 'no' }],
+        reply: isPale ? 'late' : reply,
+      };
+    }
+    case 'ignored':
+      return { kind: 'ignored', label: [{ text: 'no reply' }] };
+    case 'inFlight':
+      return { kind: 'pending' };
+    case 'lost':
+      return { kind: 'lost' };
+    case 'unreachable': {
+      // The user can still restart the server in time. A script leaves such messages undelivered.
+      const isInFlight = request && getMessageFateAt(request, context.eventIndex) === 'underWay';
+      return isInFlight && isUnscripted(context.scenario) ? { kind: 'pending' } : null;
+    }
+  }
+}
+
+/** What a request leaves in the column of its phase when it takes effect in a later one. */
+function getDelayedMark(
+  context: Context,
+  { acceptor: lane, lostRequest }: AcceptorResponse,
+): ColumnMark {
+  if (!lostRequest) return { lane, kind: 'pending' };
+  return { lane, kind: 'lost', message: getColumnMessage(context, lostRequest) };
+}
+
+function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | null {
+  const { decisions } = entry;
+  const { terms, trace, eventIndex, contest } = context;
+  const first = decisions[0] as DecisionEvent;
+  const announcements = listAnnouncements(context, first);
+  if (announcements.length > 0 && announcements.every((one) => context.isHidden?.(one)))
+    return null;
+
+  const label = [{ text: '✓' }];
+  const learned = decisions.map(({ server: lane, causeId, eventIndex: step }): ColumnMark => {
+    const cause = trace.messages[(causeId ?? 0) - 1];
+    if (cause && announcesDecision(cause, contest.slot))
+      return {
+        lane,
+        kind: 'learned',
+        label,
+        message: getColumnMessage(context, cause),
+        request: getJourney(cause, context),
+      };
+    return {
+      lane,
+      kind: 'learned',
+      label,
+      own: { name: `${formatAddress(lane)} ${terms.decided}`, step },
+    };
+  });
+  const missing = announcements.flatMap((one): ColumnMark | [] => {
+    const fate = getMessageFateAt(one, eventIndex);
+    const isDown = context.snapshot.world.nodes[one.to - 1]?.status === 'crashed';
+    const hasMark = learned.some(({ lane }) => lane === one.to);
+    if (hasMark || isDown || fate === 'received' || fate === 'crashed') return [];
+    return {
+      lane: one.to,
+      kind: fate === 'underWay' ? 'pending' : 'lost',
+      message: getColumnMessage(context, one),
+      request: getJourney(one, context),
+    };
+  });
+  const marks = [...learned, ...missing].filter(
+    (mark, i, all) => all.findIndex(({ lane }) => lane === mark.lane) === i,
+  );
+  // A server that catches up later must not fold the ballots that explain the choice.
+  const isFirst = context.entries.find(({ kind }) => kind === 'decisions') === entry;
+  return {
+    key: `decided ${first.eventIndex}`,
+    name: `${terms.decided} ${formatValueLabel(first.value)}`,
+    firstStep: first.eventIndex,
+    lastStep: decisions.at(-1)?.eventIndex ?? first.eventIndex,
+    heading: [[{ text: terms.decided, tone: 'decided' }], [getChip(context, first.value)]],
+    marks: marks.sort((a, b) => a.lane - b.lane),
+    line: {
+      kind: 'solid',
+      tone: 'decided',
+      styleIndex: getChip(context, first.value).styleIndex ?? null,
+    },
+    importance: isFirst ? 'kept' : 'minor',
+    proposer: announcements[0]?.from,
+  };
+}

@@ -1,0 +1,159 @@
+import { describeMessage } from '../../../../cluster/presenters';
+import type { ProtocolLabels } from '../../../../paxos/protocolLabels';
+import type { Value } from '../../../../paxos/value';
+import type { StandingChange } from '../../../../session/facts/slotHistory';
+import { listMessagesSentAt } from '../../../../session/facts/traceSelections';
+import type { TracedMessage } from '../../../../session/history/runTrace';
+import type {
+  ClusterStanding,
+  DecisionEvent,
+  NetworkEvent,
+  ServerStanding,
+  StatusEvent,
+} from '../../../../session/history/slotTrace';
+import { formatAddress } from '../../../../sim/address';
+import type { TimelineSource } from '../../model/buildTimelineModel';
+import { getValuePart } from '../../model/labelParts';
+import { getArrowName } from '../../model/timelineArrows';
+import { describeNetworkChange } from '../../model/timelineSpans';
+import type { LabelPart } from '../../types';
+import type { Column, ColumnMark, ColumnMessage, Stretch } from '../types';
+
+// What the columns of instances and those of ballots have in common.
+
+export interface ColumnSource extends TimelineSource {
+  readonly terms: ProtocolLabels;
+}
+
+/** The run as it was at an event up to the cursor. */
+export function goBackTo<T extends TimelineSource>(source: T, eventIndex: number): T {
+  const earlier = eventIndex < source.eventIndex && source.records.snapshotAt(eventIndex);
+  return { ...source, eventIndex, snapshot: earlier || source.snapshot };
+}
+
+export const getChip = (source: ColumnSource, value: Value): LabelPart =>
+  getValuePart(value, source);
+
+/** A mark has the name of its message's arrow. */
+export function getColumnMessage(
+  source: ColumnSource,
+  traced: TracedMessage,
+  description = '',
+): ColumnMessage {
+  return { id: traced.id, name: getArrowName(traced, source), description };
+}
+
+export function announcesDecision({ message }: TracedMessage, slot: number): boolean {
+  const { category, values } = describeMessage(message);
+  return category === 'decided' && values.some((one) => one.slot === slot);
+}
+
+/** The messages with which a server passed a decision on as soon as it had learned it. */
+export const listAnnouncements = (
+  { trace }: ColumnSource,
+  { eventIndex, slot }: DecisionEvent,
+): readonly TracedMessage[] =>
+  listMessagesSentAt(trace, eventIndex).filter((one) => announcesDecision(one, slot));
+
+const STATUS_MARKS: Readonly<Record<StatusEvent['kind'], Pick<ColumnMark, 'kind' | 'word'>>> = {
+  crash: { kind: 'fault', word: 'crashed' },
+  pause: { kind: 'fault', word: 'suspended' },
+  restart: { kind: 'repair', word: 'restarted' },
+  resume: { kind: 'repair', word: 'resumed' },
+  lead: { kind: 'leader', word: 'leader' },
+};
+
+/** The column of a fault, a repair or a new leader. */
+export function getStatusColumn(
+  { records }: ColumnSource,
+  event: StatusEvent | NetworkEvent,
+): Column {
+  const { kind, eventIndex } = event;
+  const about = { key: `${kind} ${eventIndex}`, firstStep: eventIndex, lastStep: eventIndex };
+  if (kind === 'network') {
+    const change = records.eventAt(eventIndex);
+    const text = describeNetworkChange(change);
+    const isRepair = change === undefined || ['heal', 'mend', 'hear'].includes(change.type);
+    const tone = isRepair ? 'strong' : 'fault';
+    const rows =
+      change?.type === 'partition' ? ['partition', text.slice('partition '.length)] : [text];
+    const heading = rows.map((row) => [{ text: row, tone } as const]);
+    return {
+      ...about,
+      name: `Network: ${text}`,
+      heading,
+      marks: [],
+      line: { kind: 'divider', tone },
+    };
+  }
+  const mark = STATUS_MARKS[kind];
+  const name = `${formatAddress(event.server)} ${kind === 'lead' ? 'became leader' : mark.word}`;
+  const column: Column = { ...about, name, heading: [], marks: [{ ...mark, lane: event.server }] };
+  if (!event.hasLostDisk) return column;
+  return {
+    ...column,
+    name: `${name} with an empty disk`,
+    // In the heading, this would be read as a label on the first lane.
+    marks: [{ ...mark, word: 'disk lost', lane: event.server }],
+  };
+}
+
+/** What a stretch of this kind says about a server; null if the server has none. */
+type ReadStretch = (server: ServerStanding) => string | null;
+
+const readStatus =
+  (status: ServerStanding['status']): ReadStretch =>
+  (server) =>
+    server.status === status ? '' : null;
+
+const LANE_STRETCHES: readonly (readonly [Stretch['kind'], ReadStretch])[] = [
+  ['cut-off', ({ isCutOff }) => (isCutOff ? '' : null)],
+  ['leading', ({ isLeader }) => (isLeader ? '' : null)],
+  ['crashed', readStatus('crashed')],
+  ['paused', readStatus('paused')],
+];
+
+/** Where servers are down, cut off or leading. */
+export const getStatusStretches = (
+  start: ClusterStanding,
+  changes: readonly StandingChange[],
+): readonly Stretch[] =>
+  LANE_STRETCHES.flatMap(([kind, read]) => getStretches(kind, read, start, changes));
+
+/** A stretch lasts for as long as its text stays the same. One that ends where it began is left out. */
+export function getStretches(
+  kind: Stretch['kind'],
+  read: ReadStretch,
+  start: ClusterStanding,
+  changes: readonly StandingChange[],
+): readonly Stretch[] {
+  return start.servers.flatMap((_, index) => {
+    const readServer = (standing: ClusterStanding): string | null =>
+      read(standing.servers[index] as ServerStanding);
+    return getPeriods(readServer, start, changes).map((period) => ({
+      ...period,
+      lane: index + 1,
+      kind,
+    }));
+  });
+}
+
+export function getPeriods(
+  read: (standing: ClusterStanding) => string | null,
+  start: ClusterStanding,
+  changes: readonly StandingChange[],
+): readonly Pick<Stretch, 'from' | 'to' | 'label'>[] {
+  const periods: Pick<Stretch, 'from' | 'to' | 'label'>[] = [];
+  let label = read(start);
+  let from = -1;
+  for (const { position, after } of changes) {
+    const next = read(after);
+    if (next === label) continue;
+    if (label !== null && position > from) periods.push({ from, to: position, label });
+    // A decision may join an earlier column, but periods follow each other.
+    from = label === null ? position : Math.max(from, position);
+    label = next;
+  }
+  if (label !== null) periods.push({ from, to: null, label });
+  return periods;
+}

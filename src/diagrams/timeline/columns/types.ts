@@ -1,0 +1,141 @@
+import type { Journey, Label, Tally, Tone } from '../types';
+
+/**
+ * Columns on a timeline's lanes, as plain data. A column has a heading, at most one mark on each
+ * lane, and a footer. It stands for an instance, for one phase of a ballot, or for a fault.
+ */
+export interface ColumnsModel {
+  /** In the order of events. A position below is an index of this list, or lies between two. */
+  readonly columns: readonly Column[];
+  readonly stretches: readonly Stretch[];
+  readonly delays?: readonly Delay[];
+  readonly row?: ValueRow | undefined;
+  /** What a fold counts, such as "instance", and how many of those precede the first column. */
+  readonly unit: string;
+  readonly earlierCount: number;
+  /** So many of the last columns are out of view, because the user has panned back. */
+  readonly pannedBy?: number | undefined;
+  /** The columns have their short wording, so a fold has only its count as well. */
+  readonly isAbbreviated?: boolean;
+  /** Explains the symbols. Where there is no room for all parts, the last ones are left out. */
+  readonly key: readonly string[];
+}
+
+export interface Column {
+  /** Stays the same while the column grows. */
+  readonly key: string;
+  /** A running proposal shares this with its decision, so that one column slides on as the other. */
+  readonly roundKey?: string | undefined;
+  /** The lane to which replies travel in a late column, which has no proposer's mark. */
+  readonly repliesTo?: number | undefined;
+  /** The accessible name. */
+  readonly name: string;
+  /** The first and the last event that it shows. A click on a lane to its right acts after the last. */
+  readonly firstStep: number;
+  readonly lastStep: number;
+  /** At most two rows. */
+  readonly heading: readonly Label[];
+  /** Explains the heading to whoever points at it. */
+  readonly reason?: string | undefined;
+  readonly marks: readonly ColumnMark[];
+  readonly footer?: Label | undefined;
+  /** Its dots stand above the footer, where there is room. */
+  readonly tally?: Tally | undefined;
+  /** By default, a phase is tinted while it is in progress. */
+  readonly isTinted?: boolean;
+  /** For a picture in which not all columns fit. This heading may have three rows. */
+  readonly brief?: Pick<Column, 'heading' | 'footer'> | undefined;
+  readonly line?: ColumnLine | undefined;
+  /** Its messages were sent in an earlier column, so its line joins only their arrivals. */
+  readonly isLate?: boolean;
+  /** The lane that gets the proposer's arrowhead. */
+  readonly proposer?: number | undefined;
+  /** A click on it shows the messages of this slot. */
+  readonly slot?: number | undefined;
+  /** The instance or ballot that it belongs to. Such columns are folded and counted together. */
+  readonly group?: string | undefined;
+  /**
+   * In the order of folding, with ordinary columns after `minor`. A closing caption rests on a
+   * `cited` column, and a slide points at a `pointed` one.
+   */
+  readonly importance?: 'minor' | 'kept' | 'cited' | 'pointed' | undefined;
+  /** Room for marks that may still come, in em, so that later columns need not move. */
+  readonly minWidth?: number | undefined;
+  /** The lanes of a quorum, which are framed. */
+  readonly quorum?: readonly number[] | undefined;
+}
+
+/** Joins a column's marks. A `divider` crosses all lanes instead. */
+export interface ColumnLine {
+  readonly kind: 'solid' | 'dashed' | 'divider';
+  readonly tone?: Tone;
+  /** The colour of a value, in place of a tone; null for the no-op. */
+  readonly styleIndex?: number | null;
+}
+
+export type MarkKind =
+  | 'decided' // Its label is a row of numbered squares.
+  | 'proposed'
+  | 'promised'
+  | 'accepted'
+  | 'rejected'
+  | 'ignored'
+  | 'learned'
+  | 'pending' // The request has not arrived, or it arrives in a later column.
+  | 'lost'
+  | 'fault'
+  | 'repair'
+  | 'leader';
+
+export interface ColumnMark {
+  readonly lane: number;
+  readonly kind: MarkKind;
+  /** Inside the mark. Without it, the mark is a symbol. */
+  readonly label?: Label | undefined;
+  readonly briefLabel?: Label | undefined;
+  /** Just above a symbol. */
+  readonly word?: string | undefined;
+  /** What became of the reply, unless the proposer has counted it. */
+  readonly reply?: 'inFlight' | 'late' | 'lost' | undefined;
+  /** A click on the mark acts on this message. */
+  readonly message?: ColumnMessage | undefined;
+  /** The message that travels from the proposer to this lane, and the reply that travels back. */
+  readonly request?: Journey | undefined;
+  readonly answer?: Journey | undefined;
+  /** For what a proposer did without a message: the accessible name, and the event. */
+  readonly own?: { readonly name: string; readonly step: number } | undefined;
+  readonly isEmphasized?: boolean | undefined;
+}
+
+export interface ColumnMessage {
+  readonly id: number;
+  /** The accessible name and description. */
+  readonly name: string;
+  readonly description: string;
+}
+
+/** A period on one lane. A position of -1 is before the first column, and `to` is null while it lasts. */
+export interface Stretch {
+  readonly lane: number;
+  readonly kind: 'crashed' | 'paused' | 'leading' | 'cut-off' | 'hole';
+  readonly from: number;
+  readonly to: number | null;
+  /** Stands above its beginning, where the columns leave room for it. */
+  readonly label?: string | undefined;
+}
+
+/** A request that was sent in one column and arrived in a later one. */
+export interface Delay {
+  readonly lane: number;
+  readonly from: number;
+  readonly to: number;
+  readonly tone: Tone;
+}
+
+/** A number that changes from column to column, in a row below the footers. */
+export interface ValueRow {
+  readonly name: string;
+  readonly values: readonly { readonly position: number; readonly text: string }[];
+  /** Where it stands still, and why. */
+  readonly holds: readonly Pick<Stretch, 'from' | 'to' | 'label'>[];
+}

@@ -1,0 +1,87 @@
+/*
+ * Keeps arrows still while a run plays. Fitting each frame by itself would move all arrows whenever
+ * one is added. So the plan, which is the picture that the run will grow into, is fitted once, and
+ * each frame takes its positions from it:
+ *
+ *   plan     request   prepare   promise   accept   accepted
+ *   frame    request   prepare   promise
+ */
+
+import { createLinearScale } from '../../../lib/linearScale';
+import { type Fit, fitToLabels, type Room } from '../labels/fitToLabels';
+import { getLabelRequests } from '../labels/labelRequests';
+import type { TimelineModel } from '../types';
+import type { LaneLayout } from './geometry';
+import type { LayoutOptions } from './layout';
+import { cutBefore, getMoments } from './window';
+
+/** The width in em of a message or timer that has no place in the plan. */
+const UNPLANNED_WIDTH = 3;
+
+/** A plan is fitted once for each size of the picture. */
+const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
+
+/** Puts each step where it will be in the model's plan, or fits the model itself if it is not in that view yet. */
+export function fitToPlan(
+  whole: TimelineModel,
+  lanes: LaneLayout,
+  room: Room & LayoutOptions,
+): Fit {
+  const plan = whole.plan && fitOnce(whole.plan, lanes, room);
+  if (!plan || getMoments(plan.model).length < 2 || whole.currentStep < plan.model.firstStep)
+    return whole.fitToPage?.(whole, lanes, room) ?? fitToLabels(whole, lanes, room);
+  return followPlan(whole, plan, lanes, room.width);
+}
+
+/** Puts each step where it is in a plan that has been fitted. */
+export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
+  const steps = getMoments(plan.model).map(({ step }) => step);
+  const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
+  const scale = createLinearScale(
+    [plan.model.firstStep - 1, ...steps],
+    [0, ...steps.map(plan.xOf)],
+  );
+  const getEnd = (start: number, planned: number | undefined): number =>
+    planned === undefined ? Math.min(width, scale(start) + UNPLANNED_WIDTH) : scale(planned);
+  const ends = new Map<number, number>();
+  for (const { id, sent, end, status } of model.arrows) {
+    const planned = plan.model.arrows.find((one) => one.id === id)?.end.step;
+    // The step of a lost message's cross depends on the focus, so it may differ from the plan's.
+    const isPlannedLoss = status === 'dropped' && planned !== undefined;
+    if (status === 'pending' || isPlannedLoss) ends.set(end.step, getEnd(sent.step, planned));
+  }
+  for (const { lane, from, to, status } of model.waits ?? []) {
+    const planned = plan.model.waits?.find(
+      (one) => one.lane === lane && one.from.step === from.step,
+    );
+    // A timer may have been set after the last thing that is drawn.
+    const start = Math.max(model.currentStep, from.step);
+    if (status === 'running') ends.set(to.step, getEnd(start, planned?.to.step));
+  }
+
+  const { form, omitted } = plan.detail;
+  const requests = getLabelRequests(model, lanes, form).map((request) =>
+    omitted?.has(request.key) ? { ...request, isOptional: true } : request,
+  );
+  const reserved = plan.reserved.flatMap((label) => {
+    const request = requests.find(({ key }) => key === label.request.key);
+    return request ? { ...label, request } : [];
+  });
+  return {
+    ...plan,
+    model,
+    requests,
+    reserved,
+    plannedArrows: plan.model.arrows,
+    xOf: (step) => ends.get(step) ?? scale(step),
+  };
+}
+
+function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
+  const key = [room.width, room.zoom, room.isBesideBands, lanes.gap, lanes.bottom].join();
+  const known = FITS.get(plan) ?? new Map<string, Fit>();
+  const fit = known.get(key) ?? fitToLabels(plan, lanes, room);
+  known.set(key, fit);
+  FITS.set(plan, known);
+  return fit;
+}

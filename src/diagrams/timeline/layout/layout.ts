@@ -1,0 +1,301 @@
+/*
+ * Turns a timeline's model into positions, all in em. First each step gets its place, and then each label:
+ *
+ *   names | closed bands             | the open band, or all arrows of a slide
+ *         | bands/packClosedBands.ts | fitToPlan.ts, fitToLabels.ts, placement.ts
+ *
+ * Ballots and Instances have columns instead, which `columns/layoutColumns.ts` places.
+ */
+
+import { bisectLeft, sort, ticks } from 'd3-array';
+import type { ScaleBand } from 'd3-scale';
+import { createLinearScale, type LinearScale } from '../../../lib/linearScale';
+import { getTextWidth } from '../../textWidth';
+import { fitStory, type StoryFit } from '../bands/layout/fitStory';
+import {
+  getBoxLeftOf,
+  type PlacedBand,
+  placeBands,
+  placeClosedLabels,
+  TITLE_ROW,
+} from '../bands/layout/placeBands';
+import { abbreviateColumns, THREE_ROW_PLOT } from '../columns/layout/abbreviateColumns';
+import { createColumnLaneScale } from '../columns/layout/columnLanes';
+import { findColumnStepAt } from '../columns/layout/findColumnTarget';
+import { type ColumnsLayout, layoutColumns } from '../columns/layout/layoutColumns';
+import type { StepScale } from '../labels/labelCandidates';
+import { getArrowRequest, getLabelRequests } from '../labels/labelRequests';
+import {
+  findPosition,
+  type PlacedArrow,
+  type PlacedLabel,
+  placeArrow,
+  placeLabels,
+} from '../labels/placement';
+import type { TimelineModel } from '../types';
+import { fitToPlan } from './fitToPlan';
+import { createLaneScale, type LaneLayout, layoutLanes } from './geometry';
+import { moveCrosses } from './moveCrosses';
+import { omitRepeatedLabels, type PlacedPhase } from './placePhases';
+import { placeStub } from './placeStubs';
+import { cutBefore, getAllMoments, getMoments } from './window';
+
+/** `even` gives each event the room that its labels need; `time` is to scale. */
+export type Spacing = 'even' | 'time';
+
+export interface LayoutOptions {
+  /** The size of the plot, in em. */
+  readonly width: number;
+  readonly height: number;
+  readonly spacing: Spacing;
+  /** Below 1, more events fit than have room for their labels. */
+  readonly zoom: number;
+  /** How far a few events may be spread to fill the width. */
+  readonly maxStretch: number;
+  /** Puts the lanes where another diagram has its rows. */
+  readonly laneScale?: ScaleBand<number> | undefined;
+  /** A switch leads to the other pictures, so columns fill the width and use a round's rows. */
+  readonly isSwitchable?: boolean;
+  /** The room left of the plot, where the lanes have their names. */
+  readonly nameWidth?: number;
+  /** Fixes the axis of `time` spacing. */
+  readonly timeRange?: readonly [from: number, to: number] | undefined;
+}
+
+export interface TimelineLayout {
+  /** The part of the model that is in view. */
+  readonly model: TimelineModel;
+  readonly lanes: LaneLayout;
+  readonly arrows: readonly PlacedArrow[];
+  readonly labels: readonly PlacedLabel[];
+  readonly ticks: readonly Tick[];
+  /** Empty if the round has no headings. */
+  readonly phases: readonly PlacedPhase[];
+  /** The width of the plot. */
+  readonly width: number;
+  readonly columns: ColumnsLayout | null;
+  readonly bands: readonly PlacedBand[];
+  /** Where the open band begins. */
+  readonly left: number;
+  /** The steps in view, in order. */
+  readonly steps: readonly number[];
+  readonly xOf: StepScale;
+  /** Where the steps up to this one end. */
+  getEdgeAfter(step: number): number;
+  /** The labels of arrows that have none, as far as they find a free place. */
+  placeExtraLabels(ids: readonly number[]): readonly PlacedLabel[];
+  /** The last step at or left of `x`. */
+  findStepAt(x: number): number | null;
+}
+
+interface Tick {
+  readonly x: number;
+  readonly text: string;
+}
+
+/** With more steps than this, labels of messages would be unreadable. */
+const MAX_LABELLED_STEPS = 250;
+const DOT_ROOM = 0.5;
+
+export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
+  const worded = abbreviateIfCrowded(given, options.width);
+  const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
+  const scale = options.laneScale ?? createOwnLaneScale(whole, options);
+  const lanes = layoutLanes(whole.lanes, options.height, scale);
+  const columns = placeColumns(whole, lanes, options);
+  const storyFit = fitArrows(whole, lanes, options);
+  const { fit, closed, left } = storyFit;
+  const { model, xOf } = fit;
+  const drawnXOf = options.spacing === 'even' ? moveCrosses(fit, lanes, options.width) : xOf;
+  const arrows = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
+  const { bands, phases } = placeBands(storyFit, lanes);
+  const texts = [
+    ...phases.flatMap(({ heading, tally }) => [heading, tally]),
+    ...bands.flatMap(({ title, result }) => (result ? [title.box, result.box] : title.box)),
+  ];
+  const area = {
+    arrows,
+    markerXs: model.markers.map(({ at }) => xOf(at.step)),
+    blocked: texts,
+    width: options.width + 0.01,
+    height: lanes.bottom,
+    avoidsNeighbours: true,
+    hasFocus: model.focusStep !== undefined,
+  };
+  const { requests, reserved } = omitRepeatedLabels(fit, phases, lanes);
+  // A label between the phases' headings would be read as one of them.
+  const headingRows = phases.map(({ heading }) => ({ ...heading, x: left, width: options.width }));
+  const outsideBand = bands.length > 0 ? [...headingRows, getBoxLeftOf(left, lanes)] : [];
+  const stubs = (bands.length > 0 && model.stubs) || [];
+  const openArea = {
+    ...area,
+    stubs: stubs.map((stub) => placeStub({ lanes, xOf }, stub)),
+    blocked: [...texts, ...outsideBand],
+  };
+  const openLabels = placeLabels(requests, reserved, drawnXOf, openArea);
+  const closedLabels = placeClosedLabels(closed, model, lanes, drawnXOf, {
+    ...area,
+    labels: openLabels,
+  });
+  const labels = [...closedLabels, ...openLabels];
+  const firstStep = bands[0]?.band.firstStep ?? model.firstStep;
+  const edges = bands.map(({ band }) => band.firstStep - 1);
+  const steps = sort(
+    new Set([...edges, ...getMoments({ ...model, firstStep }).map(({ step }) => step)]),
+  );
+  return {
+    model,
+    lanes,
+    arrows,
+    labels,
+    ticks: options.spacing === 'time' ? getTimeTicks(model, options) : getStepTicks(model, xOf),
+    phases,
+    width: options.width,
+    columns,
+    bands,
+    left,
+    steps,
+    xOf,
+    getEdgeAfter(step) {
+      const last = steps.findLast((one) => one <= step);
+      if (last !== undefined) return xOf(last) + DOT_ROOM;
+      return columns?.columns.findLast(({ column }) => column.firstStep <= step)?.x2 ?? 0;
+    },
+    placeExtraLabels(ids) {
+      const all = [...labels];
+      for (const arrow of model.arrows.filter(({ id }) => ids.includes(id))) {
+        const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
+        const position = findPosition(request, drawnXOf, { ...area, labels: all });
+        if (position) all.push(position);
+      }
+      return all.slice(labels.length);
+    },
+    findStepAt(x) {
+      if (!columns) return steps.findLast((step) => xOf(step) <= x) ?? null;
+      // Right of everything that has happened is the present.
+      const isPresent = x > (columns.columns.at(-1)?.x ?? 0) && !model.columns?.pannedBy;
+      return isPresent ? model.currentStep : findColumnStepAt(columns, x);
+    },
+  };
+}
+
+function abbreviateIfCrowded(model: TimelineModel, width: number): TimelineModel {
+  const { columns } = model;
+  return columns ? { ...model, columns: abbreviateColumns(columns, width) } : model;
+}
+
+function createOwnLaneScale(
+  { columns, lanes, hasOnlyColumns, story }: TimelineModel,
+  { width, height }: LayoutOptions,
+): ScaleBand<number> {
+  if (hasOnlyColumns)
+    return createColumnLaneScale(
+      lanes.map(({ id }) => id),
+      height,
+      columns,
+      width < THREE_ROW_PLOT,
+    );
+  // A band's title may stand above a client's lane, but a server needs that room for its notes.
+  const needsTitleRow = story !== undefined && !lanes.some(({ isClient }) => isClient);
+  return createLaneScale(lanes, height, needsTitleRow ? TITLE_ROW : 0);
+}
+
+function placeColumns(
+  model: TimelineModel,
+  lanes: LaneLayout,
+  options: LayoutOptions,
+): ColumnsLayout | null {
+  if (!model.columns) return null;
+  const { width, height, nameWidth = 0, isSwitchable = false } = options;
+  const servers = model.lanes.flatMap(({ id, isClient }) => (isClient ? [] : id));
+  return layoutColumns(model.columns, lanes, {
+    width,
+    height,
+    nameWidth,
+    servers,
+    fillsPlot: isSwitchable,
+  });
+}
+
+type ArrowsFit = StoryFit['fit'];
+
+function fitArrows(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions): StoryFit {
+  const alone = (fit: ArrowsFit): StoryFit => ({ fit, closed: [], left: 0, right: options.width });
+  if (whole.hasOnlyColumns)
+    return alone({ model: whole, requests: [], reserved: [], xOf: () => options.width });
+  const isPacked =
+    options.spacing === 'even' &&
+    options.zoom > 0 &&
+    getMoments(whole).length <= MAX_LABELLED_STEPS;
+  if (!isPacked) return alone(fitLinearly(whole, lanes, options));
+  return whole.story
+    ? fitStory(whole, whole.story, lanes, options)
+    : alone(fitToPlan(whole, lanes, options));
+}
+
+/** Shows the whole model, and only those labels that find room. */
+function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions): ArrowsFit {
+  const model = cutBefore(whole, whole.firstStep);
+  const moments = getMoments(model);
+  const steps = moments.map(({ step }) => step);
+  const times = new Map(getAllMoments(model).map(({ step, time }) => [step, time]));
+  const timeScale = getTimeScale(model, options);
+  const stepScale = createLinearScale([-1, steps.length], [0, options.width]);
+  const xOf: StepScale =
+    options.spacing === 'time'
+      ? (step) => timeScale(times.get(step) ?? 0)
+      : (step) => stepScale(bisectLeft(steps, step));
+  const requests = getLabelRequests({ ...model, slotNaming: undefined }, lanes, 'inline').filter(
+    ({ arrow }) => !arrow || arrow.focus === 'evidence' || steps.length <= MAX_LABELLED_STEPS,
+  );
+  return { model, requests, xOf, reserved: [] };
+}
+
+function moveCursorToFootnote(model: TimelineModel): TimelineModel {
+  const markers = model.markers.filter(({ kind }) => kind !== 'cursor');
+  if (model.labelsSteps || markers.length === model.markers.length) return model;
+  const hasHeld = model.arrows.some(({ awaitsRelease }) => awaitsRelease);
+  const key = hasHeld ? 'dotted: in flight or held' : 'dotted: in flight';
+  const footnote = [key, model.footnote].filter(Boolean).join(' · ');
+  return { ...model, markers, footnote };
+}
+
+function getTimeDomain(model: TimelineModel, { timeRange }: LayoutOptions): [number, number] {
+  const times = getMoments(model)
+    .map(({ time }) => time)
+    .filter(Number.isFinite);
+  const [from, to] = timeRange ?? [times[0] ?? 0, Math.max(0, ...times)];
+  return [from, Math.max(to, from + 1)];
+}
+
+function getTimeScale(model: TimelineModel, options: LayoutOptions): LinearScale {
+  return createLinearScale(getTimeDomain(model, options), [1, options.width - 1]);
+}
+
+const TICK_GAP = 7;
+
+const formatTime = (ms: number): string =>
+  ms >= 10_000
+    ? `${Math.round(ms / 10) / 100} s`
+    : `${ms >= 100 ? Math.round(ms) : Math.round(ms * 10) / 10} ms`;
+
+function getTimeTicks(model: TimelineModel, options: LayoutOptions): Tick[] {
+  const scale = getTimeScale(model, options);
+  const times = ticks(...getTimeDomain(model, options), options.width / TICK_GAP);
+  return times.map((ms) => ({ x: scale(ms), text: `${ms} ms` }));
+}
+
+/** Labels the steps at which time has advanced, as far as there is room. */
+function getStepTicks(model: TimelineModel, xOf: StepScale): Tick[] {
+  if (!model.labelsSteps) return [];
+  const beginsEarlier = model.arrows.some(({ sent }) => sent.step < model.firstStep);
+  const ticks: Tick[] = beginsEarlier ? [{ x: 0.3, text: 'earlier' }] : [];
+  for (const { step, time, label = formatTime(time) } of getMoments(model)) {
+    const last = ticks.at(-1);
+    const x = xOf(step);
+    const hasRoom = !last || x > last.x + getTextWidth(last.text) + 2;
+    if (label && label !== last?.text && hasRoom) ticks.push({ x, text: label });
+  }
+  // In a run that is stepped by hand, time may stand still.
+  return ticks.length > 1 || beginsEarlier ? ticks : [];
+}

@@ -1,0 +1,52 @@
+import { type Box, boxesOverlap } from '../../../lib/geometry';
+import { getTextWidth } from '../../textWidth';
+import type { TimelineStub } from '../types';
+import { type Segment, segmentCrossesBox } from './geometry';
+import type { TimelineLayout } from './layout';
+
+/** A stub goes this share of the way to the next lane, and is steeper than any arrow. */
+const STUB_SHARE = 0.42;
+const STUB_WIDTH = 0.15;
+/** In em. */
+const LABEL = { gap: 0.4, height: 1 };
+
+export function placeStub(
+  { lanes, xOf }: Pick<TimelineLayout, 'lanes' | 'xOf'>,
+  { from, to, sent }: TimelineStub,
+): Segment {
+  const x1 = xOf(sent.step);
+  const y1 = lanes.yOf(from);
+  const length = Math.sign(lanes.yOf(to) - y1) * STUB_SHARE * lanes.gap;
+  return { x1, y1, x2: x1 + STUB_WIDTH, y2: y1 + length };
+}
+
+interface StubLabel {
+  readonly id: number;
+  readonly text: string;
+  readonly box: Box;
+}
+
+/** A stub seems to point at the next lane, so the first one that has room names its receivers. */
+export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
+  const { model, labels, arrows, left, width } = layout;
+  const stubs = (model.namesFirstStub && model.stubs) || [];
+  const candidates = stubs.flatMap((stub) => {
+    const { x2, y2 } = placeStub(layout, stub);
+    const alike = stubs.filter(
+      (one) => one.sent.step === stub.sent.step && placeStub(layout, one).y2 === y2,
+    );
+    const receivers = model.lanes.filter(({ id }) => alike.some(({ to }) => to === id));
+    const text = `to ${receivers.map(({ name }) => name).join(' ')}`;
+    const box = { y: y2 - LABEL.height / 2, width: getTextWidth(text), height: LABEL.height };
+    return [x2 - LABEL.gap - box.width, x2 + LABEL.gap].map((x) => ({
+      id: stub.id,
+      text,
+      box: { ...box, x },
+    }));
+  });
+  return candidates.find(({ box }) => {
+    const isInPlot = box.x >= left && box.x + box.width <= width;
+    const coversLabel = labels.some((label) => boxesOverlap(label.box, box));
+    return isInPlot && !coversLabel && !arrows.some((arrow) => segmentCrossesBox(arrow, box));
+  });
+}

@@ -1,0 +1,101 @@
+import {
+  findContest,
+  findContestWithElections,
+  listDecisions,
+} from '../../../session/facts/contest';
+import { findRoundEnd } from '../../../session/facts/openRound';
+import type { SlotEvent } from '../../../session/history/slotTrace';
+import { getHighestSlot } from '../../../session/snapshot/logCells';
+import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
+import { formatAddress } from '../../../sim/address';
+import { type BallotOptions, buildBallotColumns } from '../columns/model/ballotColumns';
+import { type ColumnSource, goBackTo } from '../columns/model/columnParts';
+import { buildInstanceColumns, type InstanceOptions } from '../columns/model/instanceColumns';
+import { addMovedColumns } from '../columns/model/movedColumns';
+import type { ColumnsModel } from '../columns/types';
+import type { TimelineModel } from '../types';
+import type { TimelineSource } from './buildTimelineModel';
+import { getLaneState } from './laneState';
+
+// The two pictures that consist of columns alone.
+
+/** More than the widest window has room for. */
+const MAX_COLUMNS_IN_VIEW = 48;
+
+export const toColumnSource = (source: TimelineSource): ColumnSource => ({
+  ...source,
+  terms: getProtocolLabels(source.snapshot.protocol, source.vocabulary),
+});
+
+/** *Instances*: the whole run. */
+export function buildInstancesTimeline(
+  source: TimelineSource,
+  options: Omit<InstanceOptions, 'minEntries'> = {},
+): TimelineModel {
+  const minEntries = MAX_COLUMNS_IN_VIEW + (options.pannedBy ?? 0);
+  return toTimeline(
+    source,
+    buildInstanceColumns(toColumnSource(source), { ...options, minEntries }),
+  );
+}
+
+interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
+  /** Adds a column for each request that lost this slot and moved to another. */
+  readonly followsLosers?: boolean;
+  /** Begins with the run's first election, instead of the first that the slot had to wait for. */
+  readonly showsElections?: boolean;
+}
+
+/** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
+export function buildBallotsTimeline(
+  source: TimelineSource,
+  slot: number,
+  options: ContestOptions = {},
+): TimelineModel {
+  // A single server sends no messages, so its ballots leave nothing to draw but their result.
+  const isInOtherSlot = (event: SlotEvent): boolean => 'slot' in event && event.slot !== slot;
+  const isDecidedAlone =
+    source.snapshot.world.nodes.length === 1 && listDecisions(source, slot).length > 0;
+  if (isDecidedAlone && !findContest(source, slot, 1))
+    return buildInstancesTimeline(source, { isLeftOut: isInOtherSlot, showsMin: false });
+  const seen = toColumnSource(
+    findContest(source, slot, 1) ? source : goBackToDecision(source, slot),
+  );
+  const contest = options.showsElections
+    ? findContestWithElections(seen, Math.max(slot, seen.terms.first))
+    : findContest(seen, slot, 1);
+  const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
+  if (!contest) return toTimeline(source, undefined);
+  const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
+  return toTimeline(
+    source,
+    options.followsLosers ? addMovedColumns(seen, contest, columns) : columns,
+  );
+}
+
+/** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */
+function goBackToDecision(source: TimelineSource, slot: number): TimelineSource {
+  const [decision] = listDecisions(source, slot);
+  return decision ? goBackTo(source, findRoundEnd(source, slot, decision.eventIndex)) : source;
+}
+
+function toTimeline(
+  { snapshot, eventIndex }: TimelineSource,
+  columns: ColumnsModel | undefined,
+): TimelineModel {
+  return {
+    lanes: snapshot.world.nodes.map(({ address }) => ({
+      id: address,
+      name: formatAddress(address),
+      state: getLaneState(snapshot, address),
+    })),
+    arrows: [],
+    notes: [],
+    spans: [],
+    markers: [],
+    firstStep: eventIndex + 1,
+    currentStep: eventIndex,
+    columns,
+    hasOnlyColumns: true,
+  };
+}

@@ -1,0 +1,74 @@
+import { bisector } from 'd3-array';
+import { getMessageCategory } from '../../../cluster/messages';
+import { describeMessage } from '../../../cluster/presenters';
+import { getMessageEndedAt } from '../../../session/facts/traceSelections';
+import type { NotableEvent } from '../../../session/history/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../../../session/history/runTrace';
+import { listSentBetween } from '../../../session/history/traceQueries';
+import { getLogProgress } from '../../../session/snapshot/logMarkers';
+import { type CarriedDone, findCarriedDone } from '../../../session/snapshot/minStanding';
+import type { MilestonePart } from '../../../session/stops/milestoneParts';
+import type { TimelineSource } from './buildTimelineModel';
+
+/** Bounds the search for what a server has heard. */
+const MAX_EARLIER_MESSAGES = 200;
+const MARK_BISECTOR = bisector((notable: NotableEvent) => notable.eventIndex);
+
+/**
+ * The messages whose labels say which Done they carried: those that the caption is about, or else
+ * the one that last moved the proposer's Min in this round.
+ * @param focus the ids of the round's messages
+ */
+export function findDoneCarriers(
+  source: TimelineSource,
+  parts: readonly MilestonePart[],
+  focus: ReadonlySet<number>,
+): ReadonlyMap<number, CarriedDone> {
+  const { trace, records, eventIndex, snapshot } = source;
+  const told = parts.flatMap(({ kind, step }) =>
+    kind === 'min' && step.eventIndex <= eventIndex ? step.eventIndex : [],
+  );
+  const carriers = new Map<number, CarriedDone>();
+  for (const movedAt of told.length > 0 ? told : findProposersMove(source, focus)) {
+    const cause = getMessageEndedAt(trace, records.eventAt, movedAt);
+    const done =
+      cause && findCarriedDone(cause.message, getLogProgress(snapshot, cause.to).firstKept);
+    if (done) carriers.set(cause.id, done);
+  }
+  return carriers;
+}
+
+function findProposersMove(
+  { trace, eventIndex }: TimelineSource,
+  focus: ReadonlySet<number>,
+): readonly number[] {
+  const prepare = [...focus]
+    .sort((a, b) => b - a)
+    .map((id) => trace.messages[id - 1])
+    .find((one) => one && getMessageCategory(one.message) === 'prepare');
+  if (!prepare) return [];
+  const { notables } = trace;
+  const move = notables
+    .slice(
+      MARK_BISECTOR.right(notables, prepare.sentEventIndex),
+      MARK_BISECTOR.right(notables, eventIndex),
+    )
+    .findLast(({ kind, server }) => kind === 'forget' && server === prepare.from);
+  return move ? [move.eventIndex] : [];
+}
+
+/** The Done of a dropped message, if no message before it had brought that to its receiver. */
+export function findLostDone({ trace }: TimelineSource, dropped: TracedMessage): number | null {
+  const readOwn = ({ message }: TracedMessage): number => describeMessage(message).done ?? -1;
+  const readRelayed = ({ message }: TracedMessage): number =>
+    'allDone' in message ? (message.allDone ?? -1) : -1;
+  const droppedAt = dropped.endEventIndex ?? 0;
+  const received = listSentBetween(trace, 0, droppedAt, MAX_EARLIER_MESSAGES).filter(
+    (one) => one.to === dropped.to && getMessageFateAt(one, droppedAt) === 'received',
+  );
+  const relayed = readRelayed(dropped);
+  if (relayed >= 0 && received.every((one) => readRelayed(one) < relayed)) return relayed;
+  const own = readOwn(dropped);
+  const isNews = received.every((one) => one.from !== dropped.from || readOwn(one) < own);
+  return own >= 0 && isNews ? own : null;
+}

@@ -1,0 +1,330 @@
+import { isClerk } from '../../../protocol-api/clerkCalls';
+import type { ScriptHighlightTarget } from '../../../scenario/format';
+import { listDelayedMessages } from '../../../session/facts/delayedMessages';
+import { explainRun, type RunExplanation } from '../../../session/facts/explainRun';
+import { isNotableForgetting } from '../../../session/facts/minFacts';
+import { findLaterSlot } from '../../../session/facts/openRound';
+import { prefer } from '../../../session/facts/rounds';
+import { resolveSlideHighlight } from '../../../session/facts/slideHighlight';
+import { getMessageEndedAt, type TimelineFilter } from '../../../session/facts/traceSelections';
+import { getMessageFateAt, type TracedMessage } from '../../../session/history/runTrace';
+import {
+  comparesRequests,
+  isExperiment,
+  isManualExperiment,
+  isUnscripted,
+} from '../../../session/history/slides';
+import { isRunning } from '../../../session/history/visibleChanges';
+import { getHighestSlot } from '../../../session/snapshot/logCells';
+import { getMessageSlot, isHeartbeat } from '../../../session/snapshot/messageTitles';
+import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
+import type { MilestonePart } from '../../../session/stops/milestoneParts';
+import type { Milestone } from '../../../session/stops/milestones';
+import type { Address } from '../../../sim/address';
+import { divideIntoBands } from '../bands/model/divideIntoBands';
+import { buildStoryTimeline } from '../bands/model/storyTimeline';
+import type { Label, NoteKind, TimelineModel } from '../types';
+import {
+  buildTimelineModel,
+  getAllLanes,
+  type TimelineOptions,
+  type TimelineSource,
+} from './buildTimelineModel';
+import { findDoneCarriers } from './doneCarriers';
+import { getAccepts } from './focusLabels';
+
+import type { TimelineStyle } from './timelineStyle';
+import { findAwaitedTimeout } from './timelineWaits';
+import { countMessages } from './visibleEvents';
+
+export interface FocusedTimelineOptions {
+  readonly filter: TimelineFilter;
+  /** The last event in view. Defaults to the cursor. */
+  readonly lastStep?: number | undefined;
+  readonly zoom?: number | undefined;
+  /** Earlier messages fill the view up to this number. */
+  readonly minMessages?: number | undefined;
+  /** Leaves out the footnote and the marks of messages in flight. */
+  readonly isBare?: boolean | undefined;
+  /** Messages to draw whatever the filter says. */
+  readonly pinned?: Iterable<number>;
+  /** What the script's current slide points at, and the event at which it does. */
+  readonly slide?: { readonly point: readonly ScriptHighlightTarget[]; readonly at: number } | null;
+  /** Labels the message of the event at the cursor, whether it mattered or not. */
+  readonly isStepping?: boolean;
+  /** What the caption tells is drawn and labelled, whether it matters in the end or not. */
+  readonly milestone?: Milestone | undefined;
+  /** Draws the story in bands. Unless `openSlot` picks another, the latest is open. */
+  readonly drawsBands?: boolean | undefined;
+  readonly openSlot?: number | undefined;
+  /** Whether Keep sending is on. */
+  readonly isBusy?: boolean | undefined;
+}
+
+/** The story in bands, for the screens that have no filters. */
+export const ROUND_OPTIONS: FocusedTimelineOptions = {
+  filter: { slot: null, showsRoutine: false, showsPolls: false },
+  isBare: true,
+  drawsBands: true,
+};
+
+/** A request that takes more messages than this loses its beginning. */
+const MAX_MESSAGES_PER_SERVER = { plain: 14, withFault: 20 };
+
+/** More labels than this would find no room. */
+const MAX_LANDMARKS = 30;
+
+/** The log beside the timeline shows the rest. */
+const NOTE_KINDS: readonly NoteKind[] = ['crash', 'status', 'decision', 'chosen'];
+
+const STYLE: Partial<TimelineStyle> = {
+  markers: 'first violation',
+  labels: 'by round',
+  timers: 'brief',
+  isBesideLog: true,
+  notesEverything: false,
+};
+
+/** The timeline of the sandbox and Home: what mattered is labelled, and the rest is pale. */
+export function buildFocusedTimeline(
+  source: TimelineSource,
+  options: FocusedTimelineOptions,
+): TimelineModel {
+  const { trace, records, snapshot, eventIndex } = source;
+  const { filter, lastStep = eventIndex, zoom = 1, minMessages = 0, pinned = [] } = options;
+  const seen = {
+    ...source,
+    eventIndex: lastStep,
+    snapshot: records.snapshotAt(lastStep) ?? snapshot,
+  };
+  const whole = explainRun(seen, filter.slot);
+  const followsRun = options.drawsBands && filter.slot === null;
+  const laterSlot = followsRun ? findLaterSlot(seen, whole.slot) : undefined;
+  const openSlot = options.openSlot ?? laterSlot;
+  const isOtherSlot = openSlot !== undefined && openSlot !== whole.slot;
+  const explanation = isOtherSlot ? explainRun(seen, openSlot) : whole;
+  const scripted = applySlide(seen, explanation, options);
+  const focus = scripted ?? explanation;
+  const { actions, choices, evidence } = explanation;
+  const parts = (filter.slot === null && !scripted && options.milestone?.parts) || [];
+  const told = parts.flatMap((part) => findToldMessages(seen, part)).map(({ id }) => id);
+  // Several bands can spare no width for a label that no caption asks for.
+  const isRoomy = options.drawsBands && divideIntoBands(seen).bands.length <= 1;
+  const doneCarriers = findDoneCarriers(seen, parts, focus.messages);
+  const isAboutMin = parts.some(
+    ({ kind, step, slot = 0 }) => kind === 'min' && isNotableForgetting(step, slot),
+  );
+  const strongCarriers = isRoomy || isAboutMin ? [...doneCarriers.keys()] : [];
+  const strong = [...new Set([...focus.messages, ...told, ...strongCarriers])].flatMap(
+    (id) => trace.messages[id - 1] ?? [],
+  );
+  const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
+  const sends = strong.map(({ sentEventIndex }) => sentEventIndex);
+  const clicks = scripted ? [] : actions.map((action) => action.eventIndex);
+  const focusStep = Math.min(...sends, ...clicks, stepped?.sentEventIndex ?? lastStep);
+  // The wait before a timeout is part of what the timeout starts.
+  const isTimeout = records.eventAt(focusStep)?.type === 'fire';
+  const firstStep = Math.min(focus.firstStep, isTimeout ? focusStep - 1 : focusStep);
+  const span = countMessages(trace, filter, firstStep, lastStep);
+  const limit =
+    MAX_MESSAGES_PER_SERVER[clicks.length > 0 ? 'withFault' : 'plain'] *
+    snapshot.world.nodes.length;
+  const landmarks = new Set(zoom === 0 ? findLandmarks(seen) : []);
+  const hasNewLeader = explanation.notables.some(({ kind }) => kind === 'lead');
+  const awaited = findAwaitedTimeout(source);
+  const { delivered, untouched } = findScriptedFates(source, options);
+  const showsDelays = followsRun && options.openSlot === undefined && isUnscripted(source.scenario);
+  const { held, released } = showsDelays
+    ? listDelayedMessages(seen, whole.actions)
+    : { held: [], released: [] };
+  const timeline = {
+    filter,
+    lastStep,
+    ...(zoom === 1 && span >= minMessages && span <= limit
+      ? { firstStep, messageCount: 2 * limit }
+      : { messageCount: Math.ceil(Math.max(1, minMessages, Math.min(span, limit)) / zoom) }),
+    pinned: [
+      ...pinned,
+      // What a script delivers is part of its point, even a routine message such as the grant of a lease.
+      ...delivered,
+      ...held,
+      ...released,
+      ...landmarks,
+      ...focus.messages,
+      ...told,
+      ...(stepped ? [stepped.id] : []),
+    ],
+    focusStep,
+    keptStep:
+      scripted || zoom > 1
+        ? undefined
+        : Math.min(
+            lastStep,
+            ...clicks,
+            ...choices.map(({ accepts }) => accepts[0]?.sentEventIndex ?? lastStep),
+          ),
+    getEmphasis({ id }) {
+      if (id === stepped?.id) return 'pointed';
+      // It causes nothing, and its arrow would cross all later requests.
+      if (untouched.includes(id) && !filter.showsRoutine) return 'absent';
+      if (isAboutMin && doneCarriers.has(id)) return 'pointed';
+      if (landmarks.has(id) || told.includes(id) || released.includes(id)) return 'evidence';
+      if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
+      if (!scripted && evidence.has(id)) return 'evidence';
+      // The lines that mark a violation must not displace the labels of its evidence.
+      return options.slide && snapshot.violations.length > 0 ? 'pointed' : 'strong';
+    },
+    style: {
+      ...STYLE,
+      ...(options.isBare && { markers: 'network', hasFootnote: false }),
+      doneCarriers,
+      unabridged: stepped?.id ?? null,
+      // A script's caption says it instead.
+      explainsChoices: !options.slide,
+      chosenSlots:
+        scripted || choices.length === 0
+          ? 'all'
+          : [...choices, ...parts.filter(({ kind }) => kind === 'chosen')].flatMap(
+              ({ slot }) => slot ?? [],
+            ),
+      idleClients: getIdleClients(source),
+      noteKinds: [
+        ...NOTE_KINDS,
+        ...(getAccepts(strong).length > 0 ? [] : ['proposal' as const]),
+        ...(filter.showsPolls ? ['progress' as const] : []),
+      ],
+    },
+    showsWait({ node, timer, setEventIndex, endEventIndex }, kind, matters) {
+      const isAwaited = endEventIndex === null && node === awaited?.node && timer === awaited.timer;
+      if (isAwaited) return true;
+      if (endEventIndex === null)
+        return (
+          matters && (kind === 'backoff' || (setEventIndex >= Math.max(...sends) && !hasNewLeader))
+        );
+      return matters && sends.includes(endEventIndex);
+    },
+  } satisfies TimelineOptions;
+  if (!options.drawsBands) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
+  const pointedSlot = scripted && findPointedSlot(strong);
+  const model = buildStoryTimeline(source, timeline, {
+    slot: openSlot ?? pointedSlot ?? explanation.slot,
+    isPicked: (options.openSlot ?? filter.slot ?? pointedSlot) !== null,
+    isBusy: options.isBusy ?? false,
+    cited: new Set([...whole.evidence, ...evidence, ...told]),
+  });
+  return nameOwnVote(model, explanation);
+}
+
+/** The ids of the messages that a manual script will have delivered when it ends, and of those that it never touches. */
+function findScriptedFates(
+  { scenario, futureTrace, snapshot }: TimelineSource,
+  { slide }: FocusedTimelineOptions,
+): Record<'delivered' | 'untouched', readonly number[]> {
+  const isKnown =
+    slide && futureTrace && isManualExperiment(scenario) && comparesRequests(scenario);
+  const sent = isKnown ? futureTrace.messages.slice(0, snapshot.world.sent) : [];
+  return {
+    delivered: sent.filter(({ fate }) => fate === 'received').map(({ id }) => id),
+    untouched: sent.filter(({ fate }) => fate === 'underWay').map(({ id }) => id),
+  };
+}
+
+/** A script points at a round by its accepts or, before there are any, by a replica's proposal. */
+function findPointedSlot(pointed: readonly TracedMessage[]): number | null {
+  const last =
+    getAccepts(pointed).at(-1) ?? pointed.findLast(({ message }) => message.kind === 'propose');
+  return last ? getMessageSlot(last.message) : null;
+}
+
+/** No promise shows why a proposer that adopts its own vote had to, so its accepts say it. */
+function nameOwnVote(model: TimelineModel, { adoption }: RunExplanation): TimelineModel {
+  if (!adoption || adoption.promise) return model;
+  const addReason = (line: Label): Label =>
+    line.flatMap(
+      (part): Label =>
+        part.kind === 'value' ? [{ text: 'own vote', kind: 'term' }, part] : [part],
+    );
+  const arrows = model.arrows.map((arrow) =>
+    adoption.accepts.some(({ id }) => id === arrow.id)
+      ? { ...arrow, lines: arrow.lines.map(addReason) }
+      : arrow,
+  );
+  return { ...model, arrows };
+}
+
+/** The messages that retell a whole run: each request, and each message that the user acted on. */
+function findLandmarks({ trace, records, eventIndex }: TimelineSource): readonly number[] {
+  const requests = trace.requests
+    .filter((one) => one.eventIndex <= eventIndex)
+    .slice(-MAX_LANDMARKS);
+  const actions = trace.actions
+    .filter((at) => at <= eventIndex)
+    .slice(-MAX_LANDMARKS)
+    .map(records.eventAt);
+  return [
+    ...requests.flatMap(({ messageId }) => messageId ?? []),
+    ...actions.flatMap((event) => (event && 'wire' in event ? event.wire : [])),
+  ].filter((id) => !isHeartbeat((trace.messages[id - 1] as TracedMessage).message));
+}
+
+type LaneSource = Pick<TimelineSource, 'scenario' | 'snapshot'>;
+
+/** Once a run has begun, a client that has sent nothing needs no lane. A script's clients appear together. */
+function getIdleClients({ scenario, snapshot }: LaneSource): readonly Address[] {
+  const { facts, world, protocol } = snapshot;
+  const idle = world.clerks
+    .filter(({ state }) => !state?.context.calls)
+    .map(({ address }) => address);
+  // An experiment's servers would otherwise move down at its first request.
+  if (isExperiment(scenario) && scenario.script.some(({ verb }) => verb === 'call')) return [];
+  if (scenario.script.length > 0) return facts.calls.length === 0 ? idle : [];
+  const hasProposal = getHighestSlot(snapshot) >= getProtocolLabels(protocol).first;
+  return hasProposal || facts.calls.length > 0 ? idle : [];
+}
+
+/** The lanes that `buildFocusedTimeline` will draw. */
+export const getFocusedLanes = (source: LaneSource): readonly Address[] =>
+  getAllLanes(source.snapshot).filter((id) => !getIdleClients(source).includes(id));
+
+/** The messages that a slide points at replace the focus, up to the slide's own event. */
+function applySlide(
+  { trace, records, eventIndex }: TimelineSource,
+  focus: RunExplanation,
+  { slide, filter }: FocusedTimelineOptions,
+): Pick<RunExplanation, 'messages' | 'firstStep'> | null {
+  if (!slide || slide.at > eventIndex || filter.slot !== null) return null;
+  const snapshot = records.snapshotAt(slide.at);
+  const ids = snapshot && resolveSlideHighlight(snapshot, slide.point, trace.messages)?.messages;
+  if (!ids?.size) return null;
+  const lookUp = (id: number): TracedMessage | [] => trace.messages[id - 1] ?? [];
+  const messages = [
+    ...prefer([...ids].flatMap(lookUp), (one) => getMessageFateAt(one, eventIndex) !== 'crashed'),
+    ...[...focus.messages].flatMap(lookUp).filter((one) => one.sentEventIndex > slide.at),
+  ];
+  return {
+    messages: new Set(messages.map(({ id }) => id)),
+    firstStep: Math.min(focus.firstStep, ...messages.map((one) => one.sentEventIndex)),
+  };
+}
+
+/** The message that the event at the cursor delivered or dropped, or else one that it sent. */
+function findSteppedMessage(source: TimelineSource): TracedMessage | undefined {
+  const { trace, records, eventIndex, snapshot } = source;
+  const latest = trace.messages[snapshot.world.sent - 1];
+  const sent = latest?.sentEventIndex === eventIndex ? latest : undefined;
+  return getMessageEndedAt(trace, records.eventAt, eventIndex) ?? sent;
+}
+
+/** The messages that a part of a milestone sent, or the one whose arrival brought it about. */
+function findToldMessages(
+  { trace, records, eventIndex }: TimelineSource,
+  { kind, step, sent }: MilestonePart,
+): readonly TracedMessage[] {
+  if (step.eventIndex > eventIndex) return [];
+  if (kind === 'catchUp' || kind === 'min')
+    return [getMessageEndedAt(trace, records.eventAt, step.eventIndex) ?? []].flat();
+  const alike = step.outcome.posted
+    .filter(({ wire }) => wire.message.kind === sent?.message.kind)
+    .flatMap(({ wire }) => trace.messages[wire.id - 1] ?? []);
+  return prefer(alike, ({ to }) => isClerk(to) || isRunning(step.after.world, to));
+}

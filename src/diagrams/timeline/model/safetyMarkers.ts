@@ -1,0 +1,52 @@
+import { getMainViolationPerStep } from '../../../check/mainViolation';
+import { renderPhrase } from '../../../paxos/phrase';
+import { VIOLATION_TITLES } from '../../../protocol-api/properties/property';
+import { describeBugChange } from '../../../session/sentences/bugLabels';
+import { summarizeViolation } from '../../../session/sentences/violationSummaries';
+import { getPropertyStatement } from '../../../session/snapshot/violations';
+import type { Moment, TimelineMarker } from '../types';
+import type { TimelineSource } from './buildTimelineModel';
+
+/** Where bugs were switched on or off, and where a rule was broken or safety violated. */
+export function getSafetyMarkers(
+  { trace, snapshot, vocabulary }: TimelineSource,
+  getMoment: (step: number) => Moment,
+): TimelineMarker[] {
+  const violations = getMainViolationPerStep(snapshot.violations).map(
+    (main): TimelineMarker => ({
+      kind: main.kind === 'outcome' ? 'violation' : 'rule',
+      at: getMoment(main.step),
+      label: `⚠ ${VIOLATION_TITLES[main.kind].toLowerCase()}`,
+      detail: renderPhrase(summarizeViolation(main), vocabulary),
+      tooltip: snapshot.violations
+        .filter(({ step }) => step === main.step)
+        .map(
+          ({ property }) =>
+            `${property}: ${renderPhrase(getPropertyStatement(property), vocabulary)}`,
+        )
+        .join('\n'),
+    }),
+  );
+  const toggles = trace.rules.map(({ eventIndex, broken }, i) => ({
+    kind: 'bug' as const,
+    at: getMoment(eventIndex),
+    label: broken.length > 0 ? 'bug on' : 'bugs off',
+    tooltip: renderPhrase(
+      describeBugChange(snapshot.protocol, trace.rules[i - 1]?.broken ?? [], broken),
+      vocabulary,
+    ),
+  }));
+  return [...violations, ...toggles];
+}
+
+/** Later violations follow from the first, so only that is explained. The others keep their tooltips. */
+export function labelFirstViolations(
+  markers: readonly TimelineMarker[],
+): readonly TimelineMarker[] {
+  const violations = markers.filter(({ detail }) => detail !== undefined);
+  return markers.map((marker) => {
+    if (violations.indexOf(marker) <= 0) return marker;
+    const isFirstOfKind = violations.find(({ kind }) => kind === marker.kind) === marker;
+    return { ...marker, label: isFirstOfKind ? marker.label : '', detail: '' };
+  });
+}

@@ -1,0 +1,281 @@
+import type { MessageCategory, MessageLabelPart } from '../../paxos/viewModels';
+import type { TimelineStory } from './bands/types';
+import type { ColumnsModel } from './columns/types';
+import type { Fit } from './labels/fitToLabels';
+import type { LaneLayout } from './layout/geometry';
+import type { LayoutOptions } from './layout/layout';
+
+/** A sequence diagram as plain data. Items are listed in the order in which they begin. */
+export interface TimelineModel {
+  readonly lanes: readonly TimelineLane[];
+  readonly arrows: readonly TimelineArrow[];
+  readonly notes: readonly TimelineNote[];
+  readonly spans: readonly TimelineSpan[];
+  readonly waits?: readonly TimelineWait[];
+  readonly markers: readonly TimelineMarker[];
+  /** Earlier steps are outside the diagram. Arrows and spans may still begin there. */
+  readonly firstStep: number;
+  /** If not everything fits, the oldest steps are cut off, but never this one. */
+  readonly currentStep: number;
+  /** This step and all after it are never cut off either. */
+  readonly keptStep?: number | undefined;
+  /** However much the arrows are squeezed, a label on the right of the last one keeps its whole width. */
+  readonly keepsRoomForLastLabel?: boolean;
+  /**
+   * The steps from this one on are in focus: they give up labels rather than be cut off. Earlier
+   * ones are shown as far as there is room. Without it, everything in view has its label.
+   */
+  readonly focusStep?: number;
+  /** Labels the steps on an axis that is not to scale, so that they can be found in a log. */
+  readonly labelsSteps?: boolean;
+  /**
+   * Labels name their slot `once`, where it changes, or `always`. Without this, the footnote names it
+   * instead if there is only one in view.
+   */
+  readonly slotNaming?: 'once' | 'always' | undefined;
+  /** Where the run's first message was sent. If the arrows begin later, the lanes show the cut. */
+  readonly runStart?: number | undefined;
+  /** If labels have to go, each phase keeps its name for as long as possible. */
+  readonly namesPhases?: boolean;
+  /** Several servers propose, so a label keeps its ballot when it is shortened. */
+  readonly hasRivals?: boolean;
+  /** What the diagram will grow into. Only its positions are used, so that nothing has to move. */
+  readonly plan?: TimelineModel;
+  /** Gives the positions that a slide shares with its neighbours, or null if it is fitted by itself. */
+  readonly fitToPage?:
+    | ((model: TimelineModel, lanes: LaneLayout, room: LayoutOptions) => Fit | null)
+    | undefined;
+  /** Says what the diagram leaves out. */
+  readonly footnote?: string;
+  /** Missing if a picture of columns has none yet. */
+  readonly columns?: ColumnsModel | undefined;
+  /** The picture is *Ballots* or *Instances*, which have no arrows. */
+  readonly hasOnlyColumns?: boolean;
+  readonly story?: TimelineStory;
+  /** The slot of the open band. */
+  readonly openSlot?: number | null;
+  readonly stubs?: readonly TimelineStub[];
+  readonly namesFirstStub?: boolean;
+  /** The phases of a round that has one proposer. They get headings if there is room for all. */
+  readonly phases?: readonly TimelinePhase[] | undefined;
+}
+
+/** One broadcast of a ballot, with its resends and replies. */
+export interface TimelinePhase {
+  /** Stays the same while the phase goes on. */
+  readonly key: string;
+  readonly firstStep: number;
+  readonly broadcastIds: readonly number[];
+  /** The broadcast's ids too. */
+  readonly messageIds: readonly number[];
+  readonly heading: Label;
+  /** Explains the ballot's name. */
+  readonly reason: string;
+  /** Without what the proposer wants, and then also without its ballot. */
+  readonly plainHeading: Label;
+  readonly briefHeading: Label;
+  readonly tally: Tally;
+  /** What the tally comes to, such as "majority". */
+  readonly result: Label;
+  readonly briefResult: Label;
+}
+
+export interface TallyDot {
+  /** The position of its acceptor among all acceptors. */
+  readonly place: number;
+  readonly step: number;
+  /** It came too late to be part of the majority. */
+  readonly isLate: boolean;
+}
+
+/** A dot for each acceptor, which is filled once its promise or vote counts. */
+export interface Tally {
+  readonly size: number;
+  readonly majority: number;
+  /** The step at which each promise or vote was counted, in order. */
+  readonly steps: readonly number[];
+  /** The dots that are not empty. */
+  readonly dots: readonly TallyDot[];
+  /** The value that the votes are for. Promises have none. */
+  readonly value: LabelPart | undefined;
+  /** Its proposer is still waiting for a majority. */
+  readonly isInProgress: boolean;
+}
+
+/** When a message is on its way, and what it carries. */
+export interface Journey {
+  readonly id: number;
+  readonly sent: Moment;
+  /** When it arrived, was dropped or is expected. */
+  readonly end: Moment;
+  /** `pending` is in flight or, in an imported trace, logged at one end only. */
+  readonly status: 'delivered' | 'dropped' | 'pending';
+  readonly category: MessageCategory;
+  /** The value that it carries, or that it is a vote for. */
+  readonly value?: LabelPart | undefined;
+  /** It waits for the user or the script, so time does not bring it any closer. */
+  readonly isHeld?: boolean | undefined;
+  /** The user holds it, which its token says. */
+  readonly awaitsRelease?: boolean | undefined;
+}
+
+/** A message to a server that was already down. It takes no room, and stops short of the next lane. */
+export type TimelineStub = Pick<TimelineArrow, 'id' | 'from' | 'to' | 'sent' | 'category' | 'name'>;
+
+export interface Moment {
+  /** Orders the events. It may be fractional. */
+  readonly step: number;
+  /** In milliseconds. */
+  readonly time: number;
+  /** Shown on the axis instead of the time. */
+  readonly label?: string;
+}
+
+export interface TimelineLane {
+  readonly id: number;
+  readonly name: string;
+  /** Follows the name, where servers have different roles. */
+  readonly roles?: string;
+  readonly isClient?: boolean;
+  /** An `active` server proposes or leads. */
+  readonly state?: 'active' | 'crashed' | undefined;
+}
+
+export type Tone =
+  | 'plain'
+  | 'strong'
+  | 'phase-1'
+  | 'phase-2'
+  | 'decided'
+  | 'chosen'
+  | 'warning'
+  | 'fault'
+  | 'cursor';
+
+export interface LabelPart extends Partial<MessageLabelPart> {
+  readonly text: string;
+  readonly tone?: Tone;
+  /** What a `slot` part names, if its text says more. */
+  readonly slots?: string;
+  /** Replaces a note's text in a round on a phone, or where it would hide an arrow. */
+  readonly narrowText?: string;
+}
+
+export type Label = readonly LabelPart[];
+
+export interface TimelineArrow extends Journey {
+  /** The Done that it carried has moved Min, so even a pale arrow is labelled where there is room. */
+  readonly movedMin?: boolean;
+  readonly from: number;
+  readonly to: number;
+  /** Its lines, which share a row if there is room. */
+  readonly lines: readonly Label[];
+  /** It is a promise that reports at least one vote. */
+  readonly reportsVotes?: boolean;
+  /** Why it was dropped. */
+  readonly dropLabel?: string;
+  /** The same without the message's name, if the label has that. */
+  readonly briefDropLabel?: string | undefined;
+  /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
+  readonly focus?: 'past' | 'evidence' | 'pointed' | undefined;
+  /** It has no label, but is not pale: it has completed a majority, or is a closed band's own. */
+  readonly keepsColor?: boolean;
+  /** It stands for many messages, and is thick. */
+  readonly isBundle?: boolean;
+  /** The accessible name. */
+  readonly name: string;
+  readonly tooltip?: string;
+}
+
+/** `evidence` is what the picture is there to show. It is placed before any other label. */
+export type Importance = 'minor' | 'normal' | 'essential' | 'evidence';
+
+export type NoteKind =
+  | 'crash' // It is drawn as a cross instead of a dot.
+  | 'status' // The server restarts, pauses, leads or is cut off.
+  | 'decision' // It decides what to do next, as after a timeout.
+  | 'proposal'
+  | 'chosen'
+  | 'slot' // It promises, votes or learns a value.
+  | 'progress'; // It applies a slot, or its Done or Min moves.
+
+/** A change of state, written beside the lane. Without lines it is only a dot. */
+export interface TimelineNote {
+  readonly lane: number;
+  readonly at: Moment;
+  readonly lines: readonly Label[];
+  /** One event may change several things. */
+  readonly kinds: readonly NoteKind[];
+  /** The span that it names. It then has no dot. */
+  readonly span?: TimelineSpan;
+  /** Which labels go first if there is no room for all. */
+  readonly importance?: Importance;
+}
+
+/** A period in the life of a server or client. `to` is null while it lasts. */
+export interface TimelineSpan {
+  readonly lane: number;
+  readonly kind: 'crashed' | 'paused' | 'leading' | 'cut-off' | 'calling' | 'hole';
+  readonly from: Moment;
+  readonly to: Moment | null;
+  /** Shown if the span began before the visible part. */
+  readonly label: string;
+}
+
+/** A timer, drawn as a bar on the lane from when it is set until it ends or is due. */
+export interface TimelineWait {
+  readonly lane: number;
+  readonly from: Moment;
+  readonly to: Moment;
+  readonly status: 'running' | 'cancelled' | 'expired';
+  /** A past wait is pale and has no label. */
+  readonly isPast?: boolean;
+  readonly label: string;
+  /** Replaces the label if the bar begins before the visible part. */
+  readonly endLabel?: string;
+  /** Its length, if the label states it. A longer wait then gets a longer bar. */
+  readonly ms?: number;
+}
+
+/** A line across all lanes. */
+export interface TimelineMarker {
+  readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation';
+  readonly at: Moment;
+  readonly label: string;
+  readonly importance?: Importance;
+  /** A second line below the label. */
+  readonly detail?: string;
+  readonly tooltip?: string;
+}
+
+const CATEGORY_TONES: Partial<Record<MessageCategory, Tone>> = {
+  prepare: 'phase-1',
+  promise: 'phase-1',
+  accept: 'phase-2',
+  accepted: 'phase-2',
+  decided: 'decided',
+  ack: 'decided',
+  reject: 'fault',
+  request: 'strong',
+  reply: 'strong',
+};
+
+/** The value of `data-look` that selects a value's colour. */
+export const getLook = (value: LabelPart | undefined): number | 'none' | undefined =>
+  value && (value.styleIndex ?? 'none');
+
+/** Phase 2 and decisions have the colour of their value. All other messages are grey or ink. */
+export function getArrowLook({ category, value }: Journey): ReturnType<typeof getLook> {
+  return category === 'request' ? undefined : getLook(value);
+}
+
+export const getArrowTone = ({ category }: Pick<TimelineArrow, 'category'>): Tone =>
+  CATEGORY_TONES[category] ?? 'plain';
+
+/** The same as `flat`, which is too slow for the layout. */
+export const getParts = (lines: readonly Label[]): Label => ([] as LabelPart[]).concat(...lines);
+
+export const getText = (lines: readonly Label[]): string =>
+  getParts(lines)
+    .map(({ text }) => text)
+    .join(' ');

@@ -1,0 +1,82 @@
+import { Fragment } from 'react';
+import { memoByValue } from '../../../ui/memoByValue';
+import {
+  getLabelWidth,
+  getPartWidth,
+  LABEL_PADDING,
+  LINE_HEIGHT,
+  PART_GAP,
+} from '../layout/geometry';
+import type { Label } from '../types';
+
+/** Converts em to pixels. */
+export type ToPixels = (em: number) => number;
+
+export const createToPixels =
+  (fontSize: number): ToPixels =>
+  (em) =>
+    Math.round(em * fontSize * 10) / 10;
+
+/** The shape of `.value-chip`. */
+const CHIP_HEIGHT = 1.24;
+const CHIP_RADIUS = 0.4;
+/** From the middle of a line down to its baseline. */
+export const BASELINE = 0.35;
+
+interface LabelTextProps {
+  readonly rows: readonly Label[];
+  /** Where shorter rows go, from 0 for the left to 1 for the right. */
+  readonly align: number;
+  readonly fontSize: number;
+  /** In em. The rows share it equally. */
+  readonly height?: number;
+}
+
+/** A label's background, text and value chips, relative to its top left corner. */
+export const LabelText = memoByValue(function LabelText({
+  rows,
+  align,
+  fontSize,
+  height = rows.length * LINE_HEIGHT,
+}: LabelTextProps) {
+  const px = createToPixels(fontSize);
+  const boxWidth = Math.max(...rows.map(getLabelWidth));
+  const parts = rows.flatMap((row, i) => {
+    let left = (boxWidth - getLabelWidth(row)) * align + LABEL_PADDING;
+    return row.map((part) => {
+      const width = getPartWidth(part);
+      const x = left + width / 2;
+      left += width + PART_GAP;
+      return { part, width, x, y: ((i + 0.5) * height) / rows.length };
+    });
+  });
+  return (
+    <>
+      <rect width={px(boxWidth)} height={px(height)} rx={px(0.3)} />
+      {parts.map(({ part, x, y, width }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity
+        <Fragment key={i}>
+          {part.kind === 'value' && (
+            <rect
+              className="timeline-chip"
+              data-look={part.styleIndex ?? 'none'}
+              x={px(x - width / 2)}
+              y={px(y - CHIP_HEIGHT / 2)}
+              width={px(width)}
+              height={px(CHIP_HEIGHT)}
+              rx={px(CHIP_RADIUS)}
+            />
+          )}
+          <text
+            x={px(x)}
+            y={px(y + BASELINE)}
+            data-look={part.kind === 'value' ? (part.styleIndex ?? 'none') : undefined}
+            data-tone={part.kind === 'value' ? 'value' : part.tone}
+          >
+            {part.text}
+          </text>
+        </Fragment>
+      ))}
+    </>
+  );
+});

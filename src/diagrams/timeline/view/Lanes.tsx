@@ -1,0 +1,226 @@
+import { getTextWidth } from '../../textWidth';
+import type { TimelineLayout } from '../layout/layout';
+import { getCrossPoints } from '../layout/paths';
+import { placeStub, placeStubLabel } from '../layout/placeStubs';
+import type { TimelineLane, TimelineSpan, TimelineWait } from '../types';
+import { BASELINE, createToPixels } from './LabelText';
+import { LaneName } from './LaneName';
+
+interface LanesProps {
+  readonly layout: TimelineLayout;
+  /** The widths of the plot and of the names left of it, in em. */
+  readonly width: number;
+  readonly nameWidth: number;
+  /** A transition holds back what comes after this step. */
+  readonly shownStep: number;
+  readonly fontSize: number;
+}
+
+/** Without a label, a shorter bar would not be recognized. */
+const MIN_PAST_WAIT_WIDTH = 2;
+const CUT_WIDTH = 1.9;
+const WAIT_HEIGHT = 0.45;
+/** Separates one wait from the next. */
+const WAIT_INSET = 0.08;
+const STUB_CROSS = 0.17;
+
+const isDown = (kind: TimelineSpan['kind']): boolean => kind === 'crashed' || kind === 'paused';
+
+/** Everything behind the messages: lanes, spans, stubs, waits, markers and the axis. */
+export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesProps) {
+  const px = createToPixels(fontSize);
+  const getWaiting = (step: number) => ({
+    'data-waiting': Math.floor(step) > shownStep || undefined,
+  });
+  const { model, lanes, ticks, columns, bands, left, xOf } = layout;
+  const line = (lane: number, from: number, to: number) =>
+    `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
+  const labelledNotes = new Set(layout.labels.map(({ request }) => request.note));
+  const waits = model.waits?.filter(
+    ({ from, to, isPast }) => !isPast || xOf(to.step) - xOf(from.step) >= MIN_PAST_WAIT_WIDTH,
+  );
+  const axisY = px(lanes.bottom + 0.6 + BASELINE);
+  const hasTicks = ticks.length > 0;
+  const axisName = hasTicks || model.hasOnlyColumns ? '' : 'time →';
+  const isAxisCovered =
+    bands.some(({ ground }) => ground.height > lanes.bottom + 0.1) ||
+    layout.phases.some(({ tally }) => tally.y + tally.height > lanes.bottom);
+  const caption = isAxisCovered ? '' : [axisName, model.footnote].filter(Boolean).join(' · ');
+  const shownEdge = Number.isFinite(shownStep) ? layout.getEdgeAfter(shownStep) : width;
+  const spans = [
+    ...(columns?.stretches ?? []).map((stretch) => ({
+      ...stretch,
+      isWaiting: stretch.x1 > shownEdge,
+    })),
+    ...model.spans.map(({ lane, kind, from, to }) => ({
+      lane,
+      kind,
+      x1: xOf(from.step),
+      x2: to ? xOf(to.step) : width,
+      isWaiting: from.step > shownStep,
+    })),
+  ];
+  const firstDrawn = Math.min(model.currentStep, ...model.arrows.map(({ sent }) => sent.step));
+  const isCut =
+    model.runStart !== undefined && model.runStart < Math.max(firstDrawn, model.firstStep);
+  const getWaitStart = ({ from }: TimelineWait): number => Math.max(left, xOf(from.step));
+  /** The solid line is left out where the server is down, since the ground behind it may have any tint. */
+  function getSolidLine({ id }: TimelineLane): string {
+    const gaps = spans.filter(
+      ({ lane, kind, isWaiting }) => lane === id && isDown(kind) && !isWaiting,
+    );
+    const ordered = gaps.toSorted((a, b) => a.x1 - b.x1);
+    const starts = [0, ...ordered.map(({ x2 }) => x2)];
+    return starts.map((x, i) => line(id, x, ordered[i]?.x1 ?? width)).join('');
+  }
+  const markerTop = bands.length > 0 ? (lanes.ys[0] ?? 0) - 0.3 : 0;
+  const stubLabel = placeStubLabel(layout);
+  const axisEnd = width - getTextWidth(caption) - 1;
+  return (
+    <>
+      <path className="timeline-lane" d={model.lanes.map(getSolidLine).join('')} />
+      {spans.map(({ lane, kind, x1, x2, isWaiting }, i) => (
+        <g
+          // biome-ignore lint/suspicious/noArrayIndexKey: spans have no identity
+          key={i}
+          className="timeline-span"
+          data-kind={kind}
+          data-waiting={isWaiting || undefined}
+        >
+          <path d={line(lane, x1, x2)} />
+        </g>
+      ))}
+      {model.stubs?.map((stub) => {
+        const { x1, y1, x2, y2 } = placeStub(layout, stub);
+        return (
+          <g
+            key={stub.id}
+            className="timeline-stub"
+            {...getWaiting(stub.sent.step)}
+            {...{ role: 'img', 'aria-label': stub.name }}
+          >
+            <path d={`M${px(x1)} ${px(y1)}L${px(x2)} ${px(y2)}`} />
+            <polyline points={getCrossPoints(px(x2), px(y2), px(STUB_CROSS))} />
+            {stubLabel?.id === stub.id && (
+              <text x={px(stubLabel.box.x)} y={px(y2 + BASELINE)}>
+                {stubLabel.text}
+              </text>
+            )}
+          </g>
+        );
+      })}
+      {waits?.map((wait, i) => (
+        <rect
+          // biome-ignore lint/suspicious/noArrayIndexKey: waits have no identity
+          key={i}
+          className="timeline-wait"
+          data-status={wait.to.step > shownStep ? 'running' : wait.status}
+          data-past={wait.isPast || undefined}
+          {...getWaiting(wait.from.step)}
+          x={px(getWaitStart(wait) + WAIT_INSET)}
+          y={px(lanes.yOf(wait.lane) - WAIT_HEIGHT / 2)}
+          width={px(Math.max(0, xOf(wait.to.step) - getWaitStart(wait) - 2 * WAIT_INSET))}
+          height={px(WAIT_HEIGHT)}
+          rx={px(WAIT_HEIGHT / 2)}
+        />
+      ))}
+      {/* Dashes show that a bar began earlier. */}
+      <path
+        className="timeline-break"
+        d={waits
+          ?.map(({ lane, from }) =>
+            from.step < model.firstStep && bands.length === 0
+              ? line(lane, left + 0.3, left + 2.3)
+              : '',
+          )
+          .join('')}
+      />
+      {/* They also show that the run began before the picture. */}
+      {isCut && (
+        <path
+          className="timeline-break"
+          data-cut
+          d={model.lanes.map(({ id }) => line(id, 0.25, CUT_WIDTH)).join('')}
+        />
+      )}
+      {model.lanes.map((lane) => (
+        <LaneName
+          key={lane.id}
+          lane={lane}
+          x={-nameWidth}
+          y={lanes.yOf(lane.id)}
+          width={nameWidth}
+          gap={lanes.gap}
+          fontSize={fontSize}
+        />
+      ))}
+      {model.markers.map(({ kind, at, tooltip }) => (
+        <path
+          key={`${kind} ${at.step}`}
+          className="timeline-marker"
+          data-kind={kind}
+          data-step={at.step}
+          {...getWaiting(at.step)}
+          d={`M${px(xOf(at.step))} ${px(markerTop)}V${px(Math.max(...lanes.ys) + 1)}`}
+        >
+          {tooltip && <title>{tooltip}</title>}
+        </path>
+      ))}
+      {model.notes.map((note, i) => {
+        const { lane, at, kinds, span } = note;
+        const isCrash = kinds.includes('crash');
+        const [x, y] = [px(xOf(at.step)), px(lanes.yOf(lane))];
+        const key = `note ${i}`;
+        // In a diagram with a focus, a dot without its label would only puzzle.
+        const isUnlabelled = model.focusStep !== undefined && !labelledNotes.has(note);
+        if (span || (isUnlabelled && !isCrash)) return null;
+        // In a narrow band, a cross could not be told from those of the messages that the crash has cost.
+        if (isCrash && bands.length > 0)
+          return (
+            <g
+              key={key}
+              className="timeline-crash"
+              data-step={at.step}
+              {...getWaiting(at.step)}
+              transform={`translate(${x} ${y})`}
+            >
+              <circle r={px(0.46)} />
+              <rect x={px(-0.26)} y={px(-0.07)} width={px(0.52)} height={px(0.14)} />
+            </g>
+          );
+        return isCrash ? (
+          <polyline
+            key={key}
+            className="timeline-cross"
+            data-step={at.step}
+            {...getWaiting(at.step)}
+            points={getCrossPoints(x, y, px(0.42))}
+          />
+        ) : (
+          <circle
+            key={key}
+            className="timeline-dot"
+            data-step={at.step}
+            {...getWaiting(at.step)}
+            cx={x}
+            cy={y}
+            r={px(0.22)}
+          />
+        );
+      })}
+      <g className="timeline-axis">
+        {ticks
+          .filter(({ x, text }) => x + getTextWidth(text) < axisEnd)
+          .map(({ x, text }, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: ticks have no identity
+            <text key={i} transform={`translate(${px(x - 0.3)})`} y={axisY}>
+              {text}
+            </text>
+          ))}
+        <text x={hasTicks ? px(width) : 0} y={axisY} textAnchor={hasTicks ? 'end' : 'start'}>
+          {caption}
+        </text>
+      </g>
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+import { range } from 'd3-array';
+import type { ReactElement } from 'react';
+import { getLook, type Tally } from '../types';
+import type { ToPixels } from './LabelText';
+
+interface TallyDotsProps {
+  readonly tally: Tally;
+  /** The middle of the row, and the distance between its dots. All in em. */
+  readonly x: number;
+  readonly y: number;
+  readonly spacing: number;
+  readonly px: ToPixels;
+}
+
+export function TallyDots({ tally, x, y, spacing, px }: TallyDotsProps): ReactElement {
+  const { size, dots, value } = tally;
+  const fills = new Map(dots.map(({ place, isLate }) => [place, isLate ? 'late' : 'counted']));
+  return (
+    <g className="timeline-tally" data-look={getLook(value)}>
+      {range(size).map((i) => (
+        <circle
+          key={i}
+          cx={px(x + (i - (size - 1) / 2) * spacing)}
+          cy={px(y)}
+          r={px(0.35 * spacing)}
+          data-filled={fills.get(i)}
+        />
+      ))}
+    </g>
+  );
+}
