@@ -6,13 +6,13 @@ import {
 } from '../src/diagrams/timeline/model/columnTimeline';
 import { buildFocusedTimeline } from '../src/diagrams/timeline/model/focusedTimeline';
 import type { TimelineModel } from '../src/diagrams/timeline/types';
+import { choosePicture } from '../src/narration/facts/choosePicture';
 import type { ProtocolName } from '../src/protocol-api/settings';
 import { PROTOCOL_NAMES } from '../src/protocols/registry';
+import { type Branch, createBranch } from '../src/run/history/branch';
+import { getHighestSlot } from '../src/run/snapshot/logCells';
 import { decodeScenario } from '../src/scenario/format';
 import { createRun } from '../src/scenario/run';
-import { choosePicture } from '../src/session/facts/choosePicture';
-import { type Branch, createBranch } from '../src/session/history/branch';
-import { getHighestSlot } from '../src/session/snapshot/logCells';
 import { getCpuTimeMs } from './cpu';
 import { type Measurement, printReport } from './report';
 

@@ -1,6 +1,6 @@
 import { describeMessage } from '../src/cluster/presenters';
 import { openSessionLink } from '../src/page/url/sessionLink';
-import { describeRun, digestOfLiveRun } from '../src/session/history/liveRun.testkit';
+import { describeRun, digestOfLiveRun } from '../src/run/history/liveRun.testkit';
 import { createSandboxScenario } from '../src/session/sandbox/newRun';
 import { createTestSession } from '../src/session/session.testkit';
 import { Paxoscope } from './paxoscope';

@@ -15,21 +15,9 @@ const LAYERS = [
   ['export'],
   ['trace-import'],
   ['cli'],
-  [
-    'session',
-    'snapshot',
-    'history',
-    'facts',
-    'stops',
-    'sentences',
-    'state',
-    'views',
-    'playback',
-    'lesson',
-    'drafts',
-    'sandbox',
-    'experiments',
-  ],
+  ['run', 'snapshot', 'history'],
+  ['narration', 'facts', 'stops', 'sentences'],
+  ['session', 'state', 'views', 'playback', 'lesson', 'drafts', 'sandbox', 'experiments'],
   ['ui'],
   ['diagrams'],
   ['page'],
@@ -52,7 +40,7 @@ const LAYERS = [
 ];
 
 const FOLDERS = LAYERS.map(([folder = '']) => folder);
-const RUN_FOLDERS = ['protocols', 'session'];
+const RUN_FOLDERS = ['protocols', 'run', 'narration', 'session'];
 const REACT = ['react', 'react-dom/**'];
 const NO_TESTS = ['!**/*.test.*', '!**/*.testkit.*'];
 const HIGHER_LAYER = 'This imports a higher layer: see ARCHITECTURE.md.';

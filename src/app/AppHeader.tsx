@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { WayBackButton } from '../page/course/WayBackButton';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { createHash } from '../page/url/urlOptions';
-import { isOwnRun } from '../session/history/slides';
+import { isOwnRun } from '../run/history/slides';
 import { onPlainClick } from '../ui/onPlainClick';
 import { type ScreenName, useScreenName } from './Screen';
 import './appHeader.css';

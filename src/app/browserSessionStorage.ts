@@ -1,11 +1,16 @@
 import { isJsonEqual } from '../lib/json';
+import {
+  type Drawing,
+  formatRound,
+  parsePictureName,
+  parseRound,
+} from '../narration/facts/pictures';
 import { randomId } from '../page/browser';
 import type { PlaylistStorage, SavedSessionStorage, SessionLifetime } from '../page/pageSession';
 import { UNKNOWN_RUN_ID } from '../page/saving/runIds';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
 import type { RunPosition, SavedRunDetails } from '../page/url/place';
-import { type Drawing, formatRound, parsePictureName, parseRound } from '../session/facts/pictures';
 import { parseSavedPlaylist } from '../session/lesson/savedPlaylist';
 
 /**

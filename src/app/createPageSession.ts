@@ -43,9 +43,9 @@ import {
 import { createRunLinks } from '../page/url/runLinks';
 import type { UrlOptions } from '../page/url/urlHash';
 import { showsRun } from '../page/url/urlOptions';
+import { isOwnRun } from '../run/history/slides';
 import type { ClusterSettings, Scenario } from '../scenario/format';
 import { hasDraftEdits, type LessonDraft } from '../session/drafts/lessonDraft';
-import { isOwnRun } from '../session/history/slides';
 import { toSavedPlaylist } from '../session/lesson/savedPlaylist';
 import { createSandboxScenario } from '../session/sandbox/newRun';
 import { createSession, type Session } from '../session/session';

@@ -1,4 +1,4 @@
-import type { Slide } from '../session/history/slides';
+import type { Slide } from '../run/history/slides';
 
 /** Several texts are measured, because line breaks decide which one is tallest. */
 const MAX_SIZING_CANDIDATES = 12;

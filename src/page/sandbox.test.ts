@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../app/createPageSession.testkit';
 import { getSlotStatus } from '../cluster/serverQueries';
+import { getValueBadge } from '../narration/facts/valueBadges';
 import { addClient } from '../panels/key-value/addClient';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
-import { getValueBadge } from '../session/facts/valueBadges';
-import { getActiveLeaders } from '../session/snapshot/leaderView';
+import { getActiveLeaders } from '../run/snapshot/leaderView';
 import { getPageCommand } from './commands/pageCommands';
 import { showDetailsTab, showPanel } from './layout';
 import { parseUrlOptions } from './url/urlHash';

@@ -1,5 +1,5 @@
+import { isLesson, isOwnRun } from '../run/history/slides';
 import type { Run } from '../scenario/run';
-import { isLesson, isOwnRun } from '../session/history/slides';
 import type { Session } from '../session/session';
 import { DEFAULT_POLICY, type PlaybackPolicy } from '../session/state/playerMachine';
 import { SANDBOX_SPEED } from '../session/state/speed';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import { getMessageLabel } from '../narration/sentences/messageLabel';
 import { ballot } from '../paxos/ballot.testkit';
 import { log } from '../protocols/multi/multi.testkit';
 import { multiPresenter } from '../protocols/multi/presenter';
 import { decodeScenario } from '../scenario/format';
 import { encodeScenario } from '../scenario/format/encode';
 import { createNewRun, createSandboxScenario } from './sandbox/newRun';
-import { getMessageLabel } from './sentences/messageLabel';
 
 test.each([
   ['multi', 'gossip', 'expected "heartbeats" or "logs"'],

@@ -5,20 +5,20 @@ import type { DrawnMessage } from '../diagrams/cluster/model/messageModels';
 import type { ClusterTarget, MessageMotion } from '../diagrams/cluster/types';
 import { ClusterDiagram } from '../diagrams/cluster/view/ClusterDiagram';
 import { interpolateNumber } from '../lib/linearScale';
+import {
+  emphasizeOverlap,
+  resolveSlideHighlight,
+  type SlideHighlight,
+} from '../narration/facts/slideHighlight';
 import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useClusterReasons } from '../page/clicks/useClusterReasons';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
+import { getMessageFateAt } from '../run/history/runTrace';
 import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
-import {
-  emphasizeOverlap,
-  resolveSlideHighlight,
-  type SlideHighlight,
-} from '../session/facts/slideHighlight';
-import { getMessageFateAt } from '../session/history/runTrace';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import {
   getCurrentPhase,

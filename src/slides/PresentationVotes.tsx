@@ -1,11 +1,11 @@
 import { type ReactNode, useMemo } from 'react';
 import { buildSlotVotesModel } from '../diagrams/votes/model/slotVotesModel';
 import { VotesDiagram } from '../diagrams/votes/view/VotesDiagram';
+import { getSlotVotes } from '../narration/facts/slotVotes';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
-import { getSlotVotes } from '../session/facts/slotVotes';
+import { getProtocolLabels } from '../run/snapshot/protocolLabels';
 import { showsChosen } from '../session/lesson/slideOptions';
-import { getProtocolLabels } from '../session/snapshot/protocolLabels';
 import type { SlideDisplay } from './useSlideDisplay';
 
 /** There is room for them from the start, so that no cell moves when a ballot begins. */

@@ -2,7 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
-import { getSlides } from '../session/history/slides';
+import { getSlides } from '../run/history/slides';
 import { pointsAtLogPart, type SlideOptions } from '../session/lesson/slideOptions';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import { useMediaQuery } from '../ui/useMediaQuery';

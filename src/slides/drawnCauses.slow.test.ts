@@ -2,8 +2,8 @@ import { pairs, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { isLeading } from '../cluster/serverQueries';
 import { isClerk } from '../protocol-api/clerkCalls';
+import { getHighestSlot, getLogCell, getServerData } from '../run/snapshot/logCells';
 import { matchesMessage } from '../scenario/stepEvents';
-import { getHighestSlot, getLogCell, getServerData } from '../session/snapshot/logCells';
 import { formatAddress } from '../sim/address';
 import { RUNS } from './courseTimelines.testkit';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { getQuestions, getQuestionsBetween } from '../run/history/questions';
+import { getSlides } from '../run/history/slides';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS, getTextsAfter, type NumberedLesson } from '../scenario/course/course';
-import { getQuestions, getQuestionsBetween } from '../session/history/questions';
-import { getSlides } from '../session/history/slides';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 
 const MAX_CHANGES = 40;

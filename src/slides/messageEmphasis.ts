@@ -1,13 +1,13 @@
 import { describeMessage } from '../cluster/presenters';
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
 import type { Emphasis } from '../diagrams/timeline/model/timelineStyle';
+import { isRoutine } from '../narration/facts/traceSelections';
 import { isClerk } from '../protocol-api/clerkCalls';
+import { getMessageFateAt, type TracedMessage } from '../run/history/runTrace';
+import { getMessageSlot } from '../run/snapshot/messageTitles';
 import type { MessagePattern } from '../scenario/format';
 import { matchesMessage } from '../scenario/stepEvents';
-import { isRoutine } from '../session/facts/traceSelections';
-import { getMessageFateAt, type TracedMessage } from '../session/history/runTrace';
 import { hidesCalls, type SlideOptions } from '../session/lesson/slideOptions';
-import { getMessageSlot } from '../session/snapshot/messageTitles';
 
 export interface TimelineSlide extends TimelineSource {
   readonly options: SlideOptions;

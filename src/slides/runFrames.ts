@@ -1,8 +1,8 @@
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import { resolveSlideHighlight, type SlideHighlight } from '../narration/facts/slideHighlight';
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
-import { resolveSlideHighlight, type SlideHighlight } from '../session/facts/slideHighlight';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
 import {
   resolveSlideOptions,

@@ -1,15 +1,18 @@
 import { getMainViolation } from '../check/mainViolation';
+import { getValueBadge } from '../narration/facts/valueBadges';
+import {
+  nameConflictingValues,
+  summarizeViolation,
+} from '../narration/sentences/violationSummaries';
 import { renderPhrase } from '../paxos/phrase';
 import { capitalize } from '../paxos/protocolLabels';
 import type { Value } from '../paxos/value';
 import { VIOLATION_TITLES, type Violation } from '../protocol-api/properties/property';
+import { getProtocolLabels } from '../run/snapshot/protocolLabels';
 import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
-import { getValueBadge } from '../session/facts/valueBadges';
 import { getRunOutline } from '../session/lesson/runOutline';
-import { nameConflictingValues, summarizeViolation } from '../session/sentences/violationSummaries';
-import { getProtocolLabels } from '../session/snapshot/protocolLabels';
 import type { Preferences } from '../session/state/preferences';
 
 export interface SlideBanner {

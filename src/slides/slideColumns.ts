@@ -6,14 +6,14 @@ import {
   buildInstancesTimeline,
 } from '../diagrams/timeline/model/columnTimeline';
 import type { TimelineModel } from '../diagrams/timeline/types';
+import { choosePicture } from '../narration/facts/choosePicture';
+import { findLatestContest, findReply } from '../narration/facts/contest';
+import type { SlideHighlight } from '../narration/facts/slideHighlight';
+import { getMessageFateAt, type TracedMessage } from '../run/history/runTrace';
+import { getHighestSlot } from '../run/snapshot/logCells';
 import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import { matchesMessage } from '../scenario/stepEvents';
-import { choosePicture } from '../session/facts/choosePicture';
-import { findLatestContest, findReply } from '../session/facts/contest';
-import type { SlideHighlight } from '../session/facts/slideHighlight';
-import { getMessageFateAt, type TracedMessage } from '../session/history/runTrace';
 import { type SlideOptions, showsChosen } from '../session/lesson/slideOptions';
-import { getHighestSlot } from '../session/snapshot/logCells';
 import type { Address } from '../sim/address';
 import { listViewerDrops } from './whatIfMessages';
 

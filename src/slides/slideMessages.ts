@@ -1,11 +1,11 @@
 import { groups, sort } from 'd3-array';
 import { getMessageCategory } from '../cluster/messages';
 import { type DrawnMessage, getPendingMessages } from '../diagrams/cluster/model/messageModels';
+import type { RunTrace, TracedMessage } from '../run/history/runTrace';
+import { isHeartbeat } from '../run/snapshot/messageTitles';
 import type { Snapshot } from '../scenario/run';
 import { matchesMessage } from '../scenario/stepEvents';
-import type { RunTrace, TracedMessage } from '../session/history/runTrace';
 import type { SlideOptions } from '../session/lesson/slideOptions';
-import { isHeartbeat } from '../session/snapshot/messageTitles';
 import type { Address } from '../sim/address';
 import { findEnvelope, findServer } from '../sim/world';
 

@@ -1,11 +1,11 @@
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
 import type { TimelineModel } from '../diagrams/timeline/types';
+import { resolveSlideHighlight, type SlideHighlight } from '../narration/facts/slideHighlight';
 import type { VocabularyName } from '../paxos/vocabulary';
+import type { Branch } from '../run/history/branch';
+import { getSlides, type Slide } from '../run/history/slides';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
-import { resolveSlideHighlight, type SlideHighlight } from '../session/facts/slideHighlight';
-import type { Branch } from '../session/history/branch';
-import { getSlides, type Slide } from '../session/history/slides';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import { buildSlideTimeline } from './slideTimeline';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { getText } from '../diagrams/timeline/types';
+import { resolveSlideHighlight } from '../narration/facts/slideHighlight';
 import { decodeScenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
-import { resolveSlideHighlight } from '../session/facts/slideHighlight';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';

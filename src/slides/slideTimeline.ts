@@ -18,19 +18,19 @@ import type {
   TimelineSpan,
 } from '../diagrams/timeline/types';
 import { isJsonEqual } from '../lib/json';
+import type { SlideHighlight } from '../narration/facts/slideHighlight';
+import { isRoutine } from '../narration/facts/traceSelections';
 import { isRoutineKind } from '../paxos/presenter';
 import type { LogCellState } from '../paxos/viewModels';
 import { isClerk } from '../protocol-api/clerkCalls';
+import type { TracedMessage } from '../run/history/runTrace';
+import { getHighestSlot, getLogCell } from '../run/snapshot/logCells';
+import { getMessageSlot } from '../run/snapshot/messageTitles';
+import { getProtocolLabels } from '../run/snapshot/protocolLabels';
 import type { Snapshot } from '../scenario/run';
 import { matchesMessage } from '../scenario/stepEvents';
-import type { SlideHighlight } from '../session/facts/slideHighlight';
-import { isRoutine } from '../session/facts/traceSelections';
-import type { TracedMessage } from '../session/history/runTrace';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { hidesCalls, showsChosen } from '../session/lesson/slideOptions';
-import { getHighestSlot, getLogCell } from '../session/snapshot/logCells';
-import { getMessageSlot } from '../session/snapshot/messageTitles';
-import { getProtocolLabels } from '../session/snapshot/protocolLabels';
 import type { SessionState } from '../session/state/state';
 import { findEnvelope, findServer } from '../sim/world';
 import { labelAsAnswer } from './answerWords';

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { resolveSlideHighlight } from '../narration/facts/slideHighlight';
 import type { useLessonDraft } from '../page/hooks/useLessonDraft';
 import { usePageSession, useSession } from '../page/hooks/useSession';
 import { truncatePath } from '../scenario/exercise/homework';
@@ -7,7 +8,6 @@ import { recordAsScenario } from '../scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '../scenario/sharing/replay';
 import { type EditedLesson, resolveDraftOptions } from '../session/drafts/draftDrawing';
 import { type DraftStop, isSameSlidePosition } from '../session/drafts/lessonDraft';
-import { resolveSlideHighlight } from '../session/facts/slideHighlight';
 import { getRunOutline, type RunOutline } from '../session/lesson/runOutline';
 import type { SlideDisplay } from './useSlideDisplay';
 

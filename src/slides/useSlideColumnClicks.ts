@@ -3,10 +3,10 @@ import type { TimelineTarget } from '../diagrams/timeline/layout/findTarget';
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
 import type { TimelineModel } from '../diagrams/timeline/types';
 import type { TimelineAction } from '../diagrams/timeline/view/useTimelinePointer';
+import { findRoundEnd } from '../narration/facts/openRound';
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useDownload } from '../page/hooks/useDownload';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
-import { findRoundEnd } from '../session/facts/openRound';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 
 /** A slide's timeline, as the viewer's clicks on its columns have left it. */

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
+import { resolveSlideHighlight, type SlideHighlight } from '../narration/facts/slideHighlight';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
-import { resolveSlideHighlight, type SlideHighlight } from '../session/facts/slideHighlight';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import { getWhatIfHighlight } from './whatIfMessages';
 

@@ -1,9 +1,9 @@
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
-import type { SlideHighlight } from '../session/facts/slideHighlight';
-import type { TracedMessage } from '../session/history/runTrace';
-import { listFaults } from '../session/history/whatIf';
+import type { SlideHighlight } from '../narration/facts/slideHighlight';
+import type { TracedMessage } from '../run/history/runTrace';
+import { listFaults } from '../run/history/whatIf';
+import { isHeartbeat } from '../run/snapshot/messageTitles';
 import { omitKeptFaults } from '../session/lesson/keptFaults';
-import { isHeartbeat } from '../session/snapshot/messageTitles';
 
 type WhatIfSource = Omit<TimelineSource, 'vocabulary'>;
 

@@ -4,13 +4,13 @@ import { getSlotFacts } from '../check/recordFacts';
 import { sampleCases } from '../lib/scale.testkit';
 import { SLIDE_CLICKS } from '../page/clicks/clickActions';
 import { formatValue } from '../paxos/ruleText';
+import { getMessageKey } from '../run/history/whatIf';
+import { getHighestSlot, getLogCell } from '../run/snapshot/logCells';
+import { getMessageSlot } from '../run/snapshot/messageTitles';
 import { COURSE_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { TOUR } from '../scenario/course/tour';
-import { getMessageKey } from '../session/history/whatIf';
 import { createLessonFixture } from '../session/lesson/lessonPlayer.testkit';
 import { hidesCalls } from '../session/lesson/slideOptions';
-import { getHighestSlot, getLogCell } from '../session/snapshot/logCells';
-import { getMessageSlot } from '../session/snapshot/messageTitles';
 import { tryEveryDrop } from './whatIfs.testkit';
 
 function describeRow(snapshot, server, lastSlot) {

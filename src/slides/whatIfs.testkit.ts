@@ -1,8 +1,8 @@
 import { layoutTimeline } from '../diagrams/timeline/layout/layout';
+import { resolveSlideHighlight } from '../narration/facts/slideHighlight';
 import { SLIDE_CLICKS } from '../page/clicks/clickActions';
+import { getMessageFateAt } from '../run/history/runTrace';
 import { loadBundled } from '../scenario/catalogue.testkit';
-import { resolveSlideHighlight } from '../session/facts/slideHighlight';
-import { getMessageFateAt } from '../session/history/runTrace';
 import { createLessonFixture } from '../session/lesson/lessonPlayer.testkit';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { selectSlideMessages } from './slideMessages';

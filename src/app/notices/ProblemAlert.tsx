@@ -3,7 +3,7 @@ import { SaveRunButton } from '../../page/components/SaveRunButton';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import { isPageReachable } from '../../page/scenarios/bundledFiles';
-import { findViolation } from '../../session/snapshot/violations';
+import { findViolation } from '../../run/snapshot/violations';
 import type { Problem as Trouble } from '../../session/state/state';
 import './notices.css';
 

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
+import { messagesPerCommand } from '../../narration/facts/counters';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { formatThousands } from '../../paxos/ruleText';
-import { messagesPerCommand } from '../../session/facts/counters';
 import { Counter } from './Counter';
 import { formatDuration, formatOneDecimal, NO_VALUE_PLACEHOLDER } from './formatCounters';
 import { MessageCountsPopover } from './MessageCountsPopover';

@@ -1,16 +1,16 @@
 import type { ReactElement } from 'react';
 import { getInspector } from '../../cluster/inspectors';
-import { useSession } from '../../page/hooks/useSession';
-import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { toPhrase } from '../../paxos/phrase';
-import { formatThousands } from '../../paxos/ruleText';
-import type { MessageCategory } from '../../paxos/viewModels';
 import {
   getMessagePurpose,
   type MessageKind,
   type MessagePurpose,
   type RunCounters,
-} from '../../session/facts/counters';
+} from '../../narration/facts/counters';
+import { useSession } from '../../page/hooks/useSession';
+import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
+import { formatThousands } from '../../paxos/ruleText';
+import type { MessageCategory } from '../../paxos/viewModels';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
 
 const PURPOSES: readonly { readonly purpose: MessagePurpose; readonly title: string }[] = [

@@ -1,8 +1,8 @@
 import { Popover } from 'radix-ui';
 import { useState } from 'react';
+import type { RunCounters } from '../../narration/facts/counters';
 import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { formatThousands } from '../../paxos/ruleText';
-import type { RunCounters } from '../../session/facts/counters';
 import { Counter } from './Counter';
 import '../../ui/menu.css';
 import './messageCountsPopover.css';

@@ -1,9 +1,9 @@
 import { getChipWidth } from '../../diagrams/log/layout/fitCell';
 import type { LogCell, LogGridModel } from '../../diagrams/log/types';
 import { LogGrid } from '../../diagrams/log/view/LogGrid';
+import { getValueBadge } from '../../narration/facts/valueBadges';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { getValueBadge } from '../../session/facts/valueBadges';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,

@@ -1,9 +1,9 @@
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { pluralize } from '../../paxos/ruleText';
+import { getProtocol } from '../../run/snapshot/protocolLabels';
 import type { ComparedVariant, ComparisonResult } from '../../session/sandbox/compareProtocols';
 import { canRunWithProtocol } from '../../session/sandbox/switchProtocol';
-import { getProtocol } from '../../session/snapshot/protocolLabels';
 import { formatMs } from '../../ui/formatMs';
 import type { BarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';

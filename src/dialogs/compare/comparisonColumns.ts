@@ -1,6 +1,6 @@
+import { messagesPerCommand } from '../../narration/facts/counters';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatThousands } from '../../paxos/ruleText';
-import { messagesPerCommand } from '../../session/facts/counters';
 import type { ComparisonResult } from '../../session/sandbox/compareProtocols';
 import { formatDuration, formatOneDecimal } from './formatCounters';
 

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
+import { createCounterReader, type RunCounters } from '../../narration/facts/counters';
 import { useSession } from '../../page/hooks/useSession';
-import { createCounterReader, type RunCounters } from '../../session/facts/counters';
 
 /** The run's costs up to the cursor. */
 export function useRunCounters(): RunCounters {

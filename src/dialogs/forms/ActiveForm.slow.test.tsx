@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { useSession } from '../../page/hooks/useSession';
 import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
-import { getPartitionGroups } from '../../session/snapshot/partitionGroups';
+import { getPartitionGroups } from '../../run/snapshot/partitionGroups';
 import type { OpenDialog } from '../../session/state/state';
 import { ActiveForm } from './ActiveForm';
 

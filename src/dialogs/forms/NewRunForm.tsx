@@ -3,9 +3,9 @@ import { getInspector } from '../../cluster/inspectors';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { ClusterSettings, ProtocolName } from '../../protocol-api/settings';
+import { getProtocol } from '../../run/snapshot/protocolLabels';
 import { getNewRunOptions, openNewRun, SERVER_COUNTS } from '../../session/sandbox/newRun';
 import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
-import { getProtocol } from '../../session/snapshot/protocolLabels';
 import { ActionFormDialog } from './ActionFormDialog';
 
 const CLIENT_COUNTS = [0, 1, 2, 3];

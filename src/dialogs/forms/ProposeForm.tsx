@@ -2,7 +2,7 @@ import { type ReactElement, useState } from 'react';
 import { withPerform } from '../../page/clicks/clickActions';
 import { usePageSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
-import { getActiveLeaders } from '../../session/snapshot/leaderView';
+import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import type { ProposalDialog } from '../../session/state/state';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';

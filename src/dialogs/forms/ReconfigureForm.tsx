@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { getLatestConfiguration } from '../../session/snapshot/configurations';
+import { getLatestConfiguration } from '../../run/snapshot/configurations';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { pickCommandServer } from './commandServer';

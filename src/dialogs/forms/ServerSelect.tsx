@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { formatStatus } from '../../session/snapshot/statusLabel';
+import { formatStatus } from '../../run/snapshot/statusLabel';
 import { formatAddress } from '../../sim/address';
 import { acceptsCommands } from './commandServer';
 import { useSnapshotAt } from './useSnapshotAt';

@@ -1,5 +1,5 @@
+import { getServerRoles } from '../../run/snapshot/serverRoles';
 import type { Snapshot } from '../../scenario/run';
-import { getServerRoles } from '../../session/snapshot/serverRoles';
 import type { Address } from '../../sim/address';
 
 /** When roles are on separate servers, only replicas accept commands. */

@@ -2,9 +2,9 @@ import { getSlotStatus, isProposingInSlot } from '../../cluster/serverQueries';
 import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import type { MembershipConfiguration } from '../../protocol-api/protocol';
 import type { ClusterEvent } from '../../protocol-api/world';
+import { getHighestSlot } from '../../run/snapshot/logCells';
 import type { Snapshot } from '../../scenario/run';
 import type { Session } from '../../session/session';
-import { getHighestSlot } from '../../session/snapshot/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 
 /** The same limit as in scenario files. */

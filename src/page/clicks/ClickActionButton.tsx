@@ -1,8 +1,8 @@
 import type { MouseEvent, PointerEvent, ReactNode } from 'react';
 import { memo, useContext, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
-import { isSameTarget } from '../../session/snapshot/selectionTarget';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
+import { isSameTarget } from '../../run/snapshot/selectionTarget';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { isFocusedByPointer } from '../../ui/focusTracking';

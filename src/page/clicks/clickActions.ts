@@ -1,10 +1,10 @@
 import { createContext } from 'react';
 import { phrase } from '../../paxos/phrase';
+import type { TracedMessage } from '../../run/history/runTrace';
+import { formatRoute, getPlainMessageTitle } from '../../run/snapshot/messageTitles';
 import type { Snapshot } from '../../scenario/run';
-import type { TracedMessage } from '../../session/history/runTrace';
 import type { PerformAction } from '../../session/playback/userActions';
 import type { Session } from '../../session/session';
-import { formatRoute, getPlainMessageTitle } from '../../session/snapshot/messageTitles';
 import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';

@@ -1,5 +1,5 @@
-import { isVisibleChange, MAX_ROUTINE_EVENTS } from '../../session/history/visibleChanges';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
+import { isVisibleChange, MAX_ROUTINE_EVENTS } from '../../run/history/visibleChanges';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import { findActor } from '../../session/views/eventServer';
 import type { Address } from '../../sim/address';

@@ -1,9 +1,9 @@
 import { useCallback } from 'react';
 import { explainServer } from '../../diagrams/cluster/model/serverReason';
 import type { ClusterTarget } from '../../diagrams/cluster/types';
-import { explainMessage } from '../../session/sentences/pointingReasons';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
-import { getServerView } from '../../session/snapshot/serverView';
+import { explainMessage } from '../../narration/sentences/pointingReasons';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
+import { getServerView } from '../../run/snapshot/serverView';
 import { useSession, useSessionPart } from '../hooks/useSession';
 
 /** What pointing at a message or server says in a cluster whose cards show `slot`. */

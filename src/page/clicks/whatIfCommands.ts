@@ -1,4 +1,4 @@
-import type { TracedMessage } from '../../session/history/runTrace';
+import type { TracedMessage } from '../../run/history/runTrace';
 import type { Session } from '../../session/session';
 import { getEventServer } from '../../session/views/eventServer';
 import { type Address, formatAddress } from '../../sim/address';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { callPropose } from '../../dialogs/forms/serverCalls';
+import { openRun } from '../../narration/facts/clicks.testkit';
+import { playToEnd } from '../../run/history/branch.testkit';
+import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import { decodeScenario } from '../../scenario/format';
-import { openRun } from '../../session/facts/clicks.testkit';
-import { playToEnd } from '../../session/history/branch.testkit';
 import { createTestSession } from '../../session/session.testkit';
-import { getActiveLeaders } from '../../session/snapshot/leaderView';
 import { SANDBOX_CLICKS } from '../clicks/clickActions';
 import { SERVER_COMMANDS } from './clusterCommands';
 

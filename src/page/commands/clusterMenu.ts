@@ -1,7 +1,7 @@
 import type { ClusterMenuTarget } from '../../diagrams/cluster/view/menuTarget';
 import type { PhraseOrString } from '../../paxos/phrase';
+import { getMessageTitleWithRoute } from '../../run/snapshot/messageTitles';
 import type { Snapshot } from '../../scenario/run';
-import { getMessageTitleWithRoute } from '../../session/snapshot/messageTitles';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';

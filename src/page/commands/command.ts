@@ -1,5 +1,5 @@
+import type { SteppingMode } from '../../run/history/slides';
 import type { Snapshot } from '../../scenario/run';
-import type { SteppingMode } from '../../session/history/slides';
 import type { Session } from '../../session/session';
 
 /**

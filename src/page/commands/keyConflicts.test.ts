@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { playToEnd } from '../../run/history/branch.testkit';
+import type { SteppingMode } from '../../run/history/slides';
 import { scenario } from '../../scenario/cluster.testkit';
-import { playToEnd } from '../../session/history/branch.testkit';
-import type { SteppingMode } from '../../session/history/slides';
 import type { Session } from '../../session/session';
 import { createTestSession } from '../../session/session.testkit';
 import { createLayoutStore, setMaximizedPanel } from '../layout';

@@ -1,5 +1,5 @@
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { Session } from '../../session/session';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import {
   type Command,

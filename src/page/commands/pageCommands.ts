@@ -1,11 +1,11 @@
-import { isLesson } from '../../session/history/slides';
+import { isLesson } from '../../run/history/slides';
+import { getProtocol } from '../../run/snapshot/protocolLabels';
 import { NOTHING_WILL_CHANGE } from '../../session/playback/playback';
 import {
   canExpandRoles,
   getDefaultServer,
   getExpandedServer,
 } from '../../session/sandbox/expandRoles';
-import { getProtocol } from '../../session/snapshot/protocolLabels';
 import type { SessionState } from '../../session/state/state';
 import {
   type LayoutStore,

@@ -1,4 +1,4 @@
-import type { SteppingMode } from '../../session/history/slides';
+import type { SteppingMode } from '../../run/history/slides';
 import type { Preferences } from '../../session/state/preferences';
 import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import type { Command } from './command';

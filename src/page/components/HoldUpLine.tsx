@@ -1,7 +1,7 @@
 import { type ReactElement, useMemo } from 'react';
+import { findHoldUp, findWipedServers } from '../../narration/sentences/holdUp';
 import { applyRemedy } from '../../session/playback/userActions';
 import { openNewRun } from '../../session/sandbox/newRun';
-import { findHoldUp, findWipedServers } from '../../session/sentences/holdUp';
 import { usePageSession, useSession } from '../hooks/useSession';
 import './holdUpLine.css';
 

@@ -1,4 +1,4 @@
-import type { ValueBadge } from '../../session/facts/valueBadges';
+import type { ValueBadge } from '../../narration/facts/valueBadges';
 import { ValueChip } from '../../ui/ValueChip';
 
 export function StyledValueBadge({ face }: { readonly face: ValueBadge }) {

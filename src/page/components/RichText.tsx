@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { isolateNames, isRightToLeft } from '../../lib/textDirection';
-import { findBadgeForWord } from '../../session/facts/valueBadges';
+import { findBadgeForWord } from '../../narration/facts/valueBadges';
 import { ValueChip } from '../../ui/ValueChip';
 import { useSession } from '../hooks/useSession';
 import { StyledValueBadge } from './InlineValueBadge';

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getSlotFacts } from '../../check/recordFacts';
-import { countRequests } from '../../session/facts/openRound';
+import { countRequests } from '../../narration/facts/openRound';
 import { useSession } from '../hooks/useSession';
 import { ValueText } from './ValueText';
 

@@ -7,7 +7,7 @@ import {
   listOutages,
   listSegments,
 } from '../../diagrams/map/model/segments';
-import { getValueBadge } from '../../session/facts/valueBadges';
+import { getValueBadge } from '../../narration/facts/valueBadges';
 import { useElementSize } from '../../ui/useElementSize';
 import { usePageSession, useSession } from '../hooks/useSession';
 import { useProtocolTerms } from '../hooks/useVocabulary';

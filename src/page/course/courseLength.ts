@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
+import { getQuestionsBetween, getQuestionsToAsk } from '../../run/history/questions';
+import { getSlides } from '../../run/history/slides';
 import { listTexts, type NumberedLesson } from '../../scenario/course/course';
-import { getQuestionsBetween, getQuestionsToAsk } from '../../session/history/questions';
-import { getSlides } from '../../session/history/slides';
 import {
   countFigureSteps,
   isRunSlide,

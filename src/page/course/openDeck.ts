@@ -1,8 +1,8 @@
+import { getDefaultSteppingMode } from '../../run/history/slides';
 import { findNamedVersion } from '../../scenario/course/course';
 import { decodePlaylist } from '../../scenario/format/playlist';
 import { digestScenario } from '../../scenario/sharing/digests';
 import { decodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
-import { getDefaultSteppingMode } from '../../session/history/slides';
 import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
 import { getRunSlideAt, isRunSlide } from '../../session/lesson/playlistSlides';
 import type { SavedPlaylist } from '../../session/lesson/savedPlaylist';

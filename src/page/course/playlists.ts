@@ -1,3 +1,4 @@
+import { getDefaultSteppingMode } from '../../run/history/slides';
 import { COURSE_LESSONS, findLesson, findNamedVersion } from '../../scenario/course/course';
 import type { Scenario } from '../../scenario/format';
 import { ParseError } from '../../scenario/format/parseError';
@@ -10,7 +11,6 @@ import {
 } from '../../scenario/format/playlist';
 import { findScenarioError } from '../../scenario/run';
 import { digestScenario } from '../../scenario/sharing/digests';
-import { getDefaultSteppingMode } from '../../session/history/slides';
 import type { ActivePlaylist, LoadedPlaylist } from '../../session/lesson/playlistPlayer';
 import {
   getLessonRecapSlide,

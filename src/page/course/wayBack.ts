@@ -1,5 +1,5 @@
+import { isOwnRun } from '../../run/history/slides';
 import { findLesson } from '../../scenario/course/course';
-import { isOwnRun } from '../../session/history/slides';
 import { isRunSlide } from '../../session/lesson/playlistSlides';
 import type { LivePlace, StoredPlace } from '../url/place';
 

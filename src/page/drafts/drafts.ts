@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { getSlides } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
 import { formatParseError } from '../../scenario/format/parseError';
 import type { Recording } from '../../scenario/sharing/record/recordAsScenario';
 import { runGeneratorSteps, runGeneratorToEnd } from '../../scenario/sharing/replay';
 import { getDraftSlides, hasDraftEdits, type LessonDraft } from '../../session/drafts/lessonDraft';
-import { getSlides } from '../../session/history/slides';
 import type { ActivePlaylist } from '../../session/lesson/playlistPlayer';
 import type { Session } from '../../session/session';
 import { loadScenarioFromText } from '../scenarios/loadScenario';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { getHighlight, type Highlight } from '../../session/facts/highlight';
+import { getHighlight, type Highlight } from '../../narration/facts/highlight';
 import { useSession, useSessionPart } from './useSession';
 
 /** The items that all views highlight for the current hover and selection. */

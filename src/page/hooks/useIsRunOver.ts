@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { findNextStop } from '../../session/stops/stops';
+import { findNextStop } from '../../narration/stops/stops';
 import { usePageSession, useSession } from './useSession';
 
 /** Whether the run is at its last stop, so that there is no next phase. */

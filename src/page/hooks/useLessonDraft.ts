@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import type { DraftQuestion, DraftSlide } from '../../run/history/captionedBranch';
 import type { Run } from '../../scenario/run';
 import {
   createEmptyQuestion,
@@ -21,7 +22,6 @@ import {
   isDraftQuestion,
   isSameSlidePosition,
 } from '../../session/drafts/lessonDraft';
-import type { DraftQuestion, DraftSlide } from '../../session/history/captionedBranch';
 import { removeStaleHighlights } from '../../session/views/editHighlights';
 import { usePageSession, useSession } from './useSession';
 

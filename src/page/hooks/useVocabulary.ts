@@ -2,7 +2,7 @@ import type { PhraseOrString } from '../../paxos/phrase';
 import { renderPhrase } from '../../paxos/phrase';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { ProtocolTraits } from '../../protocol-api/protocol';
-import { getProtocol, getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocol, getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import { useSession, useSessionPart } from './useSession';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
-import { getSlides } from '../../session/history/slides';
+import { getSlides } from '../../run/history/slides';
 import { createPlace } from '../url/place';
 import { parseUrlOptions } from '../url/urlHash';
 

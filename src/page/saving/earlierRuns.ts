@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { isJsonEqual } from '../../lib/json';
+import type { EarlierRun } from '../../run/history/branchManager';
 import type { Deviation } from '../../scenario/sharing/deviations';
 import { readDeviations, writeDeviations } from '../../scenario/sharing/link/linkBody';
 import type { RunPath } from '../../scenario/sharing/replay';
-import type { EarlierRun } from '../../session/history/branchManager';
 
 // A saved session holds only the current branch. The run before each action is stored beside it,
 // so that Undo still takes back one action at a time after a reload.

@@ -1,6 +1,7 @@
 import type { ExportResult } from '../../export/boundedBuffer';
 import type { RecordedRun, RecordedStep } from '../../export/recordedRun';
 import type { Writer } from '../../export/writers';
+import { narrateEvent } from '../../narration/sentences/narrator';
 import {
   type Recording,
   type RecordingOptions,
@@ -8,7 +9,6 @@ import {
 } from '../../scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '../../scenario/sharing/replay';
 import { getDraftNarration, type LessonDraft } from '../../session/drafts/lessonDraft';
-import { narrateEvent } from '../../session/sentences/narrator';
 import type { Session } from '../../session/session';
 
 type RecordingMetadata = Omit<RecordingOptions, 'narration' | 'replacesNarration'>;

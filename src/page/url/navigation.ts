@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { isOwnRun } from '../../run/history/slides';
 import type { ClusterSettings } from '../../scenario/format';
-import { isOwnRun } from '../../session/history/slides';
 import { type SavedPlaylist, toSavedPlaylist } from '../../session/lesson/savedPlaylist';
 import { getDrawing } from '../../session/state/lookBack';
 import { afterLeaving, type WayBack } from '../course/wayBack';

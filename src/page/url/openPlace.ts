@@ -1,6 +1,6 @@
 import { isJsonEqual } from '../../lib/json';
+import { isOwnRun } from '../../run/history/slides';
 import type { Run } from '../../scenario/run';
-import { isOwnRun } from '../../session/history/slides';
 import type { Session } from '../../session/session';
 import type { Preferences } from '../../session/state/preferences';
 import { isScriptCaption } from '../../session/views/caption';

@@ -1,8 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla';
+import type { Drawing } from '../../narration/facts/pictures';
 import type { Scenario } from '../../scenario/format';
 import type { Run } from '../../scenario/run';
 import type { RunPath } from '../../scenario/sharing/replay';
-import type { Drawing } from '../../session/facts/pictures';
 import type { ActivePlaylist, PlaylistStore } from '../../session/lesson/playlistPlayer';
 import type { SavedPlaylist } from '../../session/lesson/savedPlaylist';
 import type { Session } from '../../session/session';

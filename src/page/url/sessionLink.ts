@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { Scenario } from '../../scenario/format';
 import { formatParseError } from '../../scenario/format/parseError';
 import { decodeRunLink, type EncodedLink, type LinkError } from '../../scenario/sharing/link/codec';
@@ -11,7 +12,6 @@ import {
 } from '../../scenario/sharing/link/sharedRun';
 import { MAX_RUN_EVENTS } from '../../scenario/sharing/replay';
 import type { Session } from '../../session/session';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 import type { Problem } from '../../session/state/state';
 import { decodeEarlierRuns } from '../saving/earlierRuns';
 import { setRunId } from '../saving/runIds';

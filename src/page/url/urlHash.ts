@@ -1,12 +1,12 @@
-import type { PreemptionPolicy } from '../../paxos/preemption';
-import type { ProtocolName } from '../../protocol-api/settings';
-import { repairHash } from '../../scenario/sharing/link/repairHash';
 import {
   type PictureName,
   parsePictureName,
   parseRound,
   type ShownRound,
-} from '../../session/facts/pictures';
+} from '../../narration/facts/pictures';
+import type { PreemptionPolicy } from '../../paxos/preemption';
+import type { ProtocolName } from '../../protocol-api/settings';
+import { repairHash } from '../../scenario/sharing/link/repairHash';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
 import type { DetailsSettings } from '../details';
 import { parseDetails } from '../details';

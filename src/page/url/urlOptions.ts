@@ -1,7 +1,7 @@
 import { isJsonEqual } from '../../lib/json';
+import { type Drawing, formatRound } from '../../narration/facts/pictures';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings } from '../../scenario/format';
-import { type Drawing, formatRound } from '../../session/facts/pictures';
 import type { DetailsSettings } from '../details';
 import { FULL_DETAILS, formatDetails } from '../details';
 import type { PageLayout, PageView } from '../layout';

@@ -12,14 +12,10 @@ import {
   getMessageSlot,
   getMessageTitle,
   getMessageTitleWithRoute,
-} from '../../session/snapshot/messageTitles';
-import type { MessageInFlight } from '../../session/snapshot/pendingEvents';
-import {
-  findNextTimer,
-  formatTimer,
-  listMessagesInFlight,
-} from '../../session/snapshot/pendingEvents';
-import { isSameTarget } from '../../session/snapshot/selectionTarget';
+} from '../../run/snapshot/messageTitles';
+import type { MessageInFlight } from '../../run/snapshot/pendingEvents';
+import { findNextTimer, formatTimer, listMessagesInFlight } from '../../run/snapshot/pendingEvents';
+import { isSameTarget } from '../../run/snapshot/selectionTarget';
 import { formatAddress } from '../../sim/address';
 import type { PendingTimer } from '../../sim/world';
 import { isInside } from '../../ui/useWindowKeys';

@@ -1,5 +1,5 @@
+import type { EventLookup } from '../../narration/facts/highlight';
 import type { ClusterMessage, ClusterWorld } from '../../protocol-api/world';
-import type { EventLookup } from '../../session/facts/highlight';
 import type { Micros } from '../../sim/time';
 import type { Envelope } from '../../sim/world';
 

@@ -2,8 +2,8 @@ import { type DOMAttributes, type PointerEvent, useRef, useState } from 'react';
 import { distance } from '../../diagrams/cluster/layout/geometry';
 import type { Point } from '../../lib/geometry';
 import { usePageSession } from '../../page/hooks/useSession';
+import { getPartitionGroups } from '../../run/snapshot/partitionGroups';
 import { partitionNetwork } from '../../session/sandbox/partitionActions';
-import { getPartitionGroups } from '../../session/snapshot/partitionGroups';
 import { type Address, formatAddress } from '../../sim/address';
 import { type DragZone, getDragZone, getPartitionAfterDrag } from './dragPartition';
 

@@ -7,15 +7,15 @@ import {
   getPendingMessages,
 } from '../../diagrams/cluster/model/messageModels';
 import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types';
+import { explainRun } from '../../narration/facts/explainRun';
 import { useRenderClock, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { decodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
+import { isCrashed } from '../../run/history/visibleChanges';
+import { getLogProgress } from '../../run/snapshot/logMarkers';
+import { getMessageAccessibleName, isHeartbeat } from '../../run/snapshot/messageTitles';
+import { getServerRoles } from '../../run/snapshot/serverRoles';
 import type { Snapshot } from '../../scenario/run';
-import { explainRun } from '../../session/facts/explainRun';
-import { isCrashed } from '../../session/history/visibleChanges';
-import { getLogProgress } from '../../session/snapshot/logMarkers';
-import { getMessageAccessibleName, isHeartbeat } from '../../session/snapshot/messageTitles';
-import { getServerRoles } from '../../session/snapshot/serverRoles';
 import type { SessionState } from '../../session/state/state';
 import { createProgressAtTime } from './messageProgress';
 

@@ -4,7 +4,7 @@ import { type KeyboardEvent, type MouseEvent, useId, useLayoutEffect } from 'rea
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useNarrationLookup } from '../../page/hooks/useVocabulary';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import { EventRow } from './EventRow';
 import type { EventRows } from './eventRows';
 import { FoldedHeartbeatsRow } from './FoldedHeartbeatsRow';

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
+import type { EventNarration } from '../../narration/sentences/narrator';
 import { useSession } from '../../page/hooks/useSession';
 import type { ClusterEvent } from '../../protocol-api/world';
-import type { EventNarration } from '../../session/sentences/narrator';
 import { EventIcon } from './EventIcon';
 import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame';
 import { type EventIconSpec, getEventIconSpec } from './eventIconSpec';

@@ -1,7 +1,7 @@
 import { getMessageCategory as signOfMessage } from '../../cluster/messages';
 import type { MessageCategory } from '../../paxos/viewModels';
 import type { ClusterCall, ClusterEvent } from '../../protocol-api/world';
-import type { RunTrace } from '../../session/history/runTrace';
+import type { RunTrace } from '../../run/history/runTrace';
 
 /**
  * The icon of an event row: a message icon plus the action applied to the message, or a named icon.

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
+import { getBugTitles } from '../../narration/sentences/bugLabels';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
-import { getBugTitles } from '../../session/sentences/bugLabels';
 import { describeProofSize } from './describeSearch';
 import { SearchButton } from './SearchButton';
 import { SearchOutcome } from './SearchOutcome';

@@ -1,9 +1,9 @@
 import { GitBranch } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { narrateSummary } from '../../narration/sentences/narrator';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { ClusterEvent } from '../../protocol-api/world';
-import { narrateSummary } from '../../session/sentences/narrator';
 import type { OpenedRun, SearchQuery } from './exploreController';
 import { getExploreController } from './getExploreController';
 import { useExplorer } from './useExplorer';

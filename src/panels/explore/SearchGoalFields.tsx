@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
-import { getProtocol, getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocol, getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import {
   type ExploreFormValues,
   formatGoalCondition,

@@ -1,6 +1,8 @@
 import { SAFETY_PROPERTIES } from '../../check/properties/all';
 import { findPropertyById, propertyHasName } from '../../check/properties/lookup';
 import { getInspector } from '../../cluster/inspectors';
+import { formatQuotedBugTitles } from '../../narration/sentences/bugLabels';
+import { summarizeViolation } from '../../narration/sentences/violationSummaries';
 import { type PhraseOrString, phrase, renderPhrase, toPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatThousands } from '../../paxos/ruleText';
@@ -19,8 +21,6 @@ import {
 } from '../../scenario/explore/scope';
 import { foundNoTransitions, isSearchableEvent } from '../../scenario/explore/startingPoints';
 import type { SearchProgress, SearchResult } from '../../scenario/explore/types';
-import { formatQuotedBugTitles } from '../../session/sentences/bugLabels';
-import { summarizeViolation } from '../../session/sentences/violationSummaries';
 import type { AlternativeSearch, SearchQuery } from './exploreController';
 
 /** A search result as shown to the user. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { narrateSummary } from '../../narration/sentences/narrator';
 import type { ClusterEvent } from '../../protocol-api/world';
 import { scenario } from '../../scenario/cluster.testkit';
-import { narrateSummary } from '../../session/sentences/narrator';
 import { createTestSession } from '../../session/session.testkit';
 import { type BugLessons, createExploreController } from './exploreController';
 import {

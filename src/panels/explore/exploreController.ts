@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { SAFETY_PROPERTIES } from '../../check/properties/all';
 import { propertyHasName } from '../../check/properties/lookup';
+import type { EventSummary } from '../../narration/sentences/eventSummary';
 import type { Violation } from '../../protocol-api/properties/property';
 import { isViolationCondition } from '../../scenario/explore/parseCondition';
 import { createProofRequest, type ProofClusterSize } from '../../scenario/explore/proofs';
@@ -20,7 +21,6 @@ import type {
 } from '../../scenario/explore/types';
 import type { Condition } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import type { EventSummary } from '../../session/sentences/eventSummary';
 import type { Session } from '../../session/session';
 import { describeOpenedRun, getFoundBranchName } from './describeSearch';
 import {

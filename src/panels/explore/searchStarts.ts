@@ -1,14 +1,14 @@
 import { isProposing } from '../../cluster/serverQueries';
+import { countRequests } from '../../narration/facts/openRound';
 import type { ClusterEvent } from '../../protocol-api/world';
+import type { HistoryPoint } from '../../run/history/branchManager';
+import { hasBusyClient, hasMessageInFlight } from '../../run/history/visibleChanges';
 import {
   findOtherStartingPoints,
   findStartBeforeViolation,
 } from '../../scenario/explore/startingPoints';
 import type { ExploreRequest, SearchBounds } from '../../scenario/explore/types';
 import type { Run, Snapshot } from '../../scenario/run';
-import { countRequests } from '../../session/facts/openRound';
-import type { HistoryPoint } from '../../session/history/branchManager';
-import { hasBusyClient, hasMessageInFlight } from '../../session/history/visibleChanges';
 import type { Session } from '../../session/session';
 import type { SessionState } from '../../session/state/state';
 import { ROOT_SNAPSHOT_ID } from '../../sim/history';

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { DetailBlock, Fact, TableBlock, TextBlock } from '../../paxos/detailBlocks';
-import { getReplicaViews } from '../../session/snapshot/keyValue';
+import { getReplicaViews } from '../../run/snapshot/keyValue';
 import type { ServerSlot } from '../../session/views/inspector';
 import { type Address, formatAddress } from '../../sim/address';
 import { SlotLists } from './SlotLists';

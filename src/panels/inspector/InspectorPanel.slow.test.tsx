@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import {
   LATE_REJECTION_SCRIPT,
   STEP_S3_LEADS,
   STEP_SLOT_1_DECIDED,
   STEP_SLOT_2_DECIDED,
   TAKEOVER_SCRIPT,
-} from '../../session/facts/takeoverScripts.testkit';
+} from '../../narration/facts/takeoverScripts.testkit';
+import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import { InspectorPanel } from './InspectorPanel';
 
 const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });

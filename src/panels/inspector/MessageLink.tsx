@@ -1,11 +1,11 @@
 import { getMessageCategory } from '../../cluster/messages';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import type { TracedMessage } from '../../session/history/runTrace';
+import type { TracedMessage } from '../../run/history/runTrace';
 import {
   formatDistinguishingSlots,
   getMessageAccessibleName,
   getMessageTitle,
-} from '../../session/snapshot/messageTitles';
+} from '../../run/snapshot/messageTitles';
 import { formatAddress } from '../../sim/address';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
 import { SelectionLink } from './SelectionLink';

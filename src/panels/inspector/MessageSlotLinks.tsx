@@ -1,5 +1,5 @@
 import { getMessageSlots } from '../../cluster/messages';
-import type { TracedMessage } from '../../session/history/runTrace';
+import type { TracedMessage } from '../../run/history/runTrace';
 import { SelectionLink } from './SelectionLink';
 
 /** Links to a message's slot, or to the first and last of its slots. */

@@ -1,12 +1,12 @@
 import type { ReactElement, ReactNode } from 'react';
 import { Fragment, memo } from 'react';
 import { fitEntryLabel } from '../../diagrams/fitEntryLabel';
+import { getValueBadge } from '../../narration/facts/valueBadges';
+import { getMessageLabel } from '../../narration/sentences/messageLabel';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { Value } from '../../paxos/value';
 import type { ClusterMessage } from '../../protocol-api/world';
-import { getValueBadge } from '../../session/facts/valueBadges';
-import { getMessageLabel } from '../../session/sentences/messageLabel';
 import { ValueChip } from '../../ui/ValueChip';
 
 /** In em. A chip with this much text fits into a row of the messages in flight. */

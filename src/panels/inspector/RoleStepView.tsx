@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
-import type { BranchRecords } from '../../session/history/branchRecords';
-import { isCrashed } from '../../session/history/visibleChanges';
-import { formatTimer } from '../../session/snapshot/pendingEvents';
+import type { BranchRecords } from '../../run/history/branchRecords';
+import { isCrashed } from '../../run/history/visibleChanges';
+import { formatTimer } from '../../run/snapshot/pendingEvents';
 import { hasOnlyLearned } from '../../session/views/actingRoles';
 import type { RoleStep } from '../../session/views/roleStep';
 import { foldLines, getRoleStep } from '../../session/views/roleStep';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useSessionPart } from '../../page/hooks/useSession';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 
 /** Highlights its target in all views on hover, and selects it on click. */
 export function SelectionLink({

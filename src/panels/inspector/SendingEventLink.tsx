@@ -1,5 +1,5 @@
 import { useNarrationLookup } from '../../page/hooks/useVocabulary';
-import type { TracedMessage } from '../../session/history/runTrace';
+import type { TracedMessage } from '../../run/history/runTrace';
 import { SelectionLink } from './SelectionLink';
 
 /** The headline of the event that sent a message, linked to that event. */

@@ -16,7 +16,7 @@ import { majoritySize } from '../../paxos/quorum';
 import { pluralize } from '../../paxos/ruleText';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import { getServerState } from '../../protocol-api/world';
-import { getLeaderView } from '../../session/snapshot/leaderView';
+import { getLeaderView } from '../../run/snapshot/leaderView';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import './serverRolesView.css';

@@ -1,10 +1,10 @@
 import { type ReactElement, useMemo, useState } from 'react';
 import { buildSlotVotesModel } from '../../diagrams/votes/model/slotVotesModel';
 import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
+import { getSlotVotes } from '../../narration/facts/slotVotes';
+import { getValueBadge } from '../../narration/facts/valueBadges';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { formatBallot } from '../../paxos/ballot';
-import { getSlotVotes } from '../../session/facts/slotVotes';
-import { getValueBadge } from '../../session/facts/valueBadges';
 import { ValueChip } from '../../ui/ValueChip';
 import { describeBallot } from './describeBallot';
 import './slotVotesView.css';

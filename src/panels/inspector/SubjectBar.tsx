@@ -10,7 +10,7 @@ import { ContextMenuButton } from '../../page/components/ContextMenuButton';
 import { usePickServer } from '../../page/hooks/usePickServer';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { updateDetails } from '../../page/layout';
-import { isCrashed } from '../../session/history/visibleChanges';
+import { isCrashed } from '../../run/history/visibleChanges';
 import { getRoleCode } from '../../session/views/roleStep';
 import type { Subject } from '../../session/views/subject';
 import type { Address } from '../../sim/address';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { getWhatIfCommands } from '../../page/clicks/whatIfCommands';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import { ActionButtons } from './ActionButtons';
 
 /**

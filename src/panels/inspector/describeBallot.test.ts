@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { getSlotVotes } from '../../narration/facts/slotVotes';
 import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { getSlotVotes } from '../../session/facts/slotVotes';
 import { createTestSession } from '../../session/session.testkit';
 import { describeBallot } from './describeBallot';
 

@@ -1,7 +1,7 @@
+import type { BallotPromise, SlotBallot } from '../../narration/facts/slotVotes';
 import { formatBallot } from '../../paxos/ballot';
 import { formatServers } from '../../paxos/ruleText';
 import type { Value } from '../../paxos/value';
-import type { BallotPromise, SlotBallot } from '../../session/facts/slotVotes';
 
 /** Text, or a value that is drawn as a chip. */
 export type SentencePart = string | { readonly value: Value };

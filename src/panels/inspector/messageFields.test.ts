@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { IntMap } from '../../lib/intMap';
 import type { Vote } from '../../paxos/vote';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { describeFate, getMessageFields } from './messageFields';
 
 const ballot = { round: 2, server: 3 };

@@ -4,7 +4,7 @@ import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { MessageField } from '../../paxos/viewModels';
 import type { ClusterMessage } from '../../protocol-api/world';
-import type { TracedMessage } from '../../session/history/runTrace';
+import type { TracedMessage } from '../../run/history/runTrace';
 
 /** A message's ballot and payload. Long slot maps are cut to the slots around `currentSlot`. */
 export function getMessageFields(

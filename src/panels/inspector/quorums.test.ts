@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { renderPhrase } from '../../paxos/phrase';
-import type { QuorumMember } from '../../protocols/protocolInspector';
-import { decodeScenario } from '../../scenario/format';
-import { createRun } from '../../scenario/run';
-import { getHighlight } from '../../session/facts/highlight';
+import { getHighlight } from '../../narration/facts/highlight';
 import {
   CATCH_UP_SCRIPT,
   LATE_REJECTION_SCRIPT,
-} from '../../session/facts/takeoverScripts.testkit';
-import { type Branch, createBranch } from '../../session/history/branch';
-import type { TracedMessage } from '../../session/history/runTrace';
-import { getMessageAccessibleName } from '../../session/snapshot/messageTitles';
+} from '../../narration/facts/takeoverScripts.testkit';
+import { renderPhrase } from '../../paxos/phrase';
+import type { QuorumMember } from '../../protocols/protocolInspector';
+import { type Branch, createBranch } from '../../run/history/branch';
+import type { TracedMessage } from '../../run/history/runTrace';
+import { getMessageAccessibleName } from '../../run/snapshot/messageTitles';
+import { decodeScenario } from '../../scenario/format';
+import { createRun } from '../../scenario/run';
 import { getMessageEvidence } from './quorums';
 
 function played(cluster: object, script: readonly unknown[], max = 3000): Branch {

@@ -1,9 +1,9 @@
 import { getInspector } from '../../cluster/inspectors';
 import { isPaxosMessage } from '../../cluster/messages';
 import type { MessageEvidence } from '../../protocols/protocolInspector';
-import type { BranchRecords } from '../../session/history/branchRecords';
-import type { RunTrace, TracedMessage } from '../../session/history/runTrace';
-import { getServerContext } from '../../session/snapshot/serverView';
+import type { BranchRecords } from '../../run/history/branchRecords';
+import type { RunTrace, TracedMessage } from '../../run/history/runTrace';
+import { getServerContext } from '../../run/snapshot/serverView';
 
 /** @param causes ids of the messages that `sent` causally depends on */
 export function getMessageEvidence(

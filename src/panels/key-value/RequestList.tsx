@@ -1,11 +1,11 @@
 import { type ReactElement, useMemo } from 'react';
+import { getRequestedAt } from '../../narration/facts/openRound';
+import { getValueBadge } from '../../narration/facts/valueBadges';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { encodeOperation } from '../../paxos/kv/operation';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
+import { formatClerkCall } from '../../run/snapshot/keyValue';
 import type { Snapshot } from '../../scenario/run';
-import { getRequestedAt } from '../../session/facts/openRound';
-import { getValueBadge } from '../../session/facts/valueBadges';
-import { formatClerkCall } from '../../session/snapshot/keyValue';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import { ValueChip } from '../../ui/ValueChip';

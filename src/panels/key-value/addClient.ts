@@ -1,5 +1,5 @@
+import { inheritValueStyles } from '../../narration/facts/valueBadges';
 import { MAX_CLERKS } from '../../scenario/format/limits';
-import { inheritValueStyles } from '../../session/facts/valueBadges';
 import type { Session } from '../../session/session';
 import { getDrawing } from '../../session/state/lookBack';
 

@@ -2,9 +2,9 @@ import { getSlotFacts } from '../../check/recordFacts';
 import { isPaxosMessage } from '../../cluster/messages';
 import { decodeOperation, type KvOperation } from '../../paxos/kv';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
+import type { RunTrace } from '../../run/history/runTrace';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { Snapshot } from '../../scenario/run';
-import type { RunTrace } from '../../session/history/runTrace';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 
 interface RunContext {
   readonly snapshot: Snapshot;

@@ -1,10 +1,10 @@
 import { isProposingInSlot } from '../../cluster/serverQueries';
+import { findSlotDecision } from '../../narration/facts/firstDecisions';
 import { getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
+import { getHighestSlot, getLogCell } from '../../run/snapshot/logCells';
+import { isUp } from '../../run/snapshot/obstacles';
 import type { Snapshot } from '../../scenario/run';
-import { findSlotDecision } from '../../session/facts/firstDecisions';
-import { getHighestSlot, getLogCell } from '../../session/snapshot/logCells';
-import { isUp } from '../../session/snapshot/obstacles';
 import type { SessionState } from '../../session/state/state';
 import { canVisitSlot } from '../../session/state/visit';
 import type { Address } from '../../sim/address';

@@ -2,7 +2,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { LogFieldId } from '../../diagrams/log/model/logSource';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
-import { getConfigurationChanges } from '../../session/snapshot/configurations';
+import { getConfigurationChanges } from '../../run/snapshot/configurations';
 import type { SessionState } from '../../session/state/state';
 
 /** A cause comes before its result: Done, and then Min. */

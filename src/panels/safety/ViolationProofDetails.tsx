@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { getQuorumSizeAt } from '../../cluster/members';
+import { getProofView, type ProofQuorumView } from '../../narration/facts/violationProof';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import {
   useNarrationLookup,
@@ -7,8 +8,7 @@ import {
   useProtocolTerms,
 } from '../../page/hooks/useVocabulary';
 import { showShortestRun } from '../../page/safetyPanelStore';
-import { getProofView, type ProofQuorumView } from '../../session/facts/violationProof';
-import { findViolation } from '../../session/snapshot/violations';
+import { findViolation } from '../../run/snapshot/violations';
 import { formatAddress } from '../../sim/address';
 import { MessageLink } from '../inspector/MessageLink';
 import { SelectionLink } from '../inspector/SelectionLink';

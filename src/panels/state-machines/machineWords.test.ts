@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../session/facts/clicks.testkit';
+import { openRun } from '../../narration/facts/clicks.testkit';
 import { getStripRoles } from '../../session/views/stripRoles';
 import { getSubject } from '../../session/views/subject';
 import { describeAction } from './machineWords';

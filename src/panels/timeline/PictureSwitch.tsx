@@ -1,7 +1,7 @@
 import { type ReactElement, useId } from 'react';
+import { PICTURE_NAMES, type PictureName } from '../../narration/facts/pictures';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { capitalize } from '../../paxos/protocolLabels';
-import { PICTURE_NAMES, type PictureName } from '../../session/facts/pictures';
 import { useShownPicture } from './useShownPicture';
 import { useTimelineView } from './useTimelineView';
 import './pictureSwitch.css';

@@ -20,6 +20,7 @@ import {
   type TimelineAction,
 } from '../../diagrams/timeline/view/useTimelinePointer';
 import { clamp } from '../../lib/geometry';
+import type { PictureName } from '../../narration/facts/pictures';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { DETAILS_CLICKS } from '../../page/clicks/detailsClicks';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
@@ -35,9 +36,8 @@ import {
 } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
-import type { PictureName } from '../../session/facts/pictures';
-import { comparesRequests } from '../../session/history/slides';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
+import { comparesRequests } from '../../run/history/slides';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import { getSubject } from '../../session/views/subject';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';

@@ -1,5 +1,6 @@
 import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
 import { clamp } from '../../lib/geometry';
+import { findReply } from '../../narration/facts/contest';
 import type { ClickAction } from '../../page/clicks/clickActions';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { getWhatIfCommands } from '../../page/clicks/whatIfCommands';
@@ -13,11 +14,10 @@ import { getCommand } from '../../page/commands/command';
 import { renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { getProtocol } from '../../protocols/registry';
-import { findReply } from '../../session/facts/contest';
-import { getMessageFateAt, type TracedMessage } from '../../session/history/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../../run/history/runTrace';
+import { getMessageTitleWithRoute } from '../../run/snapshot/messageTitles';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { Session } from '../../session/session';
-import { getMessageTitleWithRoute } from '../../session/snapshot/messageTitles';
-import type { SelectionTarget } from '../../session/snapshot/selectionTarget';
 import type { Address } from '../../sim/address';
 import { CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 

@@ -1,8 +1,8 @@
 import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
 import type { TimelineAction } from '../../diagrams/timeline/view/useTimelinePointer';
+import type { PictureName } from '../../narration/facts/pictures';
 import { useHasDetails, usePageSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import type { PictureName } from '../../session/facts/pictures';
 import { canVisitSlot } from '../../session/state/visit';
 import type { TimelineView } from './useTimelineView';
 

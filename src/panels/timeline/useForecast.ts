@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { isExperiment } from '../../session/history/slides';
+import { isExperiment } from '../../run/history/slides';
 import { SANDBOX_SPEED } from '../../session/state/speed';
 import { type Forecast, getForecast } from '../../session/views/forecast';
 

@@ -1,5 +1,5 @@
+import type { PictureName } from '../../narration/facts/pictures';
 import { useSession, useShowsAllDetails } from '../../page/hooks/useSession';
-import type { PictureName } from '../../session/facts/pictures';
 import { getAskedPicture, getShownPicture } from '../../session/state/lookBack';
 
 /** The picture that the user chose, or else the product's choice. */

@@ -10,9 +10,9 @@ import {
   type FocusedTimelineOptions,
 } from '../../diagrams/timeline/model/focusedTimeline';
 import type { TimelineModel } from '../../diagrams/timeline/types';
-import { findCurrentSlot } from '../../session/facts/currentSlot';
-import type { PictureName } from '../../session/facts/pictures';
-import { isManualExperiment } from '../../session/history/slides';
+import { findCurrentSlot } from '../../narration/facts/currentSlot';
+import type { PictureName } from '../../narration/facts/pictures';
+import { isManualExperiment } from '../../run/history/slides';
 import { useForecast } from './useForecast';
 import { useTimelinePlan } from './useTimelinePlan';
 

@@ -8,8 +8,8 @@ import {
 } from '../../diagrams/timeline/model/focusedTimeline';
 import type { TimelineModel } from '../../diagrams/timeline/types';
 import { useSession } from '../../page/hooks/useSession';
+import { comparesRequests, getSlides } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';
-import { comparesRequests, getSlides } from '../../session/history/slides';
 import type { Forecast } from '../../session/views/forecast';
 
 /** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { Spacing } from '../../diagrams/timeline/layout/layout';
 import { findStepAfterMessages } from '../../diagrams/timeline/model/visibleEvents';
+import type { TimelineFilter } from '../../narration/facts/traceSelections';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import type { TimelineFilter } from '../../session/facts/traceSelections';
 import { FOLLOWING, isLookingBack } from '../../session/state/lookBack';
 
 interface ViewState {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getMainViolation } from '../../check/mainViolation';
+import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { renderPhrase } from '../../paxos/phrase';
-import { describeViolation } from '../../session/sentences/violationSummaries';
 import { getBundledScenarios } from '../bundledScenarios.testkit';
 import type { Snapshot } from '../run';
 import { runToVerdict } from '../verdict';

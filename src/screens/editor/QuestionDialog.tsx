@@ -1,7 +1,7 @@
 import { Plus, Trash2, X } from 'lucide-react';
 import { useId } from 'react';
+import type { DraftQuestion } from '../../run/history/captionedBranch';
 import { MAX_QUESTION_OPTIONS, MAX_TEXT_LENGTH } from '../../scenario/format/limits';
-import type { DraftQuestion } from '../../session/history/captionedBranch';
 import { Dialog } from '../../ui/Dialog';
 
 interface QuestionDialogProps {

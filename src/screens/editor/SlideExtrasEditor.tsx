@@ -1,8 +1,8 @@
 import { Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
+import type { DraftQuestion } from '../../run/history/captionedBranch';
 import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
-import type { DraftQuestion } from '../../session/history/captionedBranch';
 import { QuestionDialog } from './QuestionDialog';
 
 interface SlideExtrasEditorProps {

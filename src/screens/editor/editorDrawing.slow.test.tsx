@@ -5,10 +5,10 @@ import { encodeDraftLessonLink, recordDraftAsLesson } from '../../page/drafts/re
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import { selectionTargetSchema } from '../../page/url/sessionLink';
+import type { DraftQuestion } from '../../run/history/captionedBranch';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { decodeRunLink } from '../../scenario/sharing/link/codec';
 import { resolveLinkScenario } from '../../scenario/sharing/link/sharedRun';
-import type { DraftQuestion } from '../../session/history/captionedBranch';
 import { resolveSlideOptions } from '../../session/lesson/slideOptions';
 import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
 

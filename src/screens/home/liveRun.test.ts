@@ -7,9 +7,9 @@ import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimel
 import { getText } from '../../diagrams/timeline/types';
 import { keyedHash } from '../../lib/random';
 import { sampleCases } from '../../lib/scale.testkit';
+import { getLogCell } from '../../run/snapshot/logCells';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { createReader, getReadingMs } from '../../session/playback/readingTime';
-import { getLogCell } from '../../session/snapshot/logCells';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
 import { CHAPTERS, findFilmPosition } from './chapters';
 import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun';
 

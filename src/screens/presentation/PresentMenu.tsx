@@ -8,7 +8,7 @@ import {
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { openEditor } from '../../page/layout';
-import { getQuestionsToAsk } from '../../session/history/questions';
+import { getQuestionsToAsk } from '../../run/history/questions';
 import { Menu, MenuItem, type MenuOpener } from '../../ui/Menu';
 
 interface PresentMenuProps {

@@ -8,7 +8,7 @@ import {
   getAnsweredQuestionsAtSlide,
   type QuizAnswer,
   type QuizQuestion,
-} from '../../session/history/questions';
+} from '../../run/history/questions';
 import './presentationQuestion.css';
 
 /**

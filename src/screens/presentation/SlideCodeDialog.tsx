@@ -4,7 +4,7 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { CodeListing } from '../../panels/inspector/roles/CodeListing';
 import { useChartText } from '../../panels/inspector/roles/useChartText';
 import { capitalize } from '../../paxos/protocolLabels';
-import { getRoleInstance } from '../../session/history/branchRecords';
+import { getRoleInstance } from '../../run/history/branchRecords';
 import { type Address, formatAddress } from '../../sim/address';
 import { useSlideDisplay } from '../../slides/useSlideDisplay';
 import { Dialog } from '../../ui/Dialog';

@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useSession } from '../../page/hooks/useSession';
-import { getQuestionsToAsk } from '../../session/history/questions';
-import { getSlides } from '../../session/history/slides';
+import { getQuestionsToAsk } from '../../run/history/questions';
+import { getSlides } from '../../run/history/slides';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { getHeadingHeight } from './headingHeight';

@@ -1,5 +1,5 @@
-import type { QuizQuestion } from '../../session/history/questions';
-import type { Slide } from '../../session/history/slides';
+import type { QuizQuestion } from '../../run/history/questions';
+import type { Slide } from '../../run/history/slides';
 
 // Heights are in em of the caption's font.
 

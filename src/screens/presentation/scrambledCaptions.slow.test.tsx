@@ -5,10 +5,10 @@ import { act as actAsync } from 'react';
 import { expect, test, vi } from 'vitest';
 import { sampleCases } from '../../lib/scale.testkit';
 import { renderWithSession } from '../../page/renderPage.testkit';
+import { getQuestions } from '../../run/history/questions';
+import { getSlides } from '../../run/history/slides';
 import { COURSE_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import type { Scenario, Step } from '../../scenario/format';
-import { getQuestions } from '../../session/history/questions';
-import { getSlides } from '../../session/history/slides';
 import { Presentation } from './Presentation';
 
 const rot13 = (text: string): string =>

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { getExecutedLines, type RolePseudocode } from '../../paxos/pseudocode';
+import { getSlides } from '../../run/history/slides';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { ALGORITHM } from '../../scenario/course/paxosRules';
-import { getSlides } from '../../session/history/slides';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
 import { findLatestStep, getSlideCode, isRoutineStep } from './slideCode';
 

@@ -7,12 +7,12 @@ import {
   type RolePseudocode,
   showsAllBugs,
 } from '../../paxos/pseudocode';
+import { getFiredRules } from '../../run/history/branchRecords';
+import type { LessonPosition } from '../../run/history/slides';
+import { findLastChange } from '../../run/history/visibleChanges';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { getFiredRules } from '../../session/history/branchRecords';
-import type { LessonPosition } from '../../session/history/slides';
-import { findLastChange } from '../../session/history/visibleChanges';
 import { type LogPart, resolveSlideOptions } from '../../session/lesson/slideOptions';
 import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import type { Address } from '../../sim/address';

@@ -1,6 +1,6 @@
+import { describeLoneDecision } from '../../narration/sentences/describeLoneDecision';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import { describeLoneDecision } from '../../session/sentences/describeLoneDecision';
 import { narrateForPresentation } from '../../session/views/presentationViews';
 
 /** The last event, in the words of the course. */

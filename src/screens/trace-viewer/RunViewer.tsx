@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { getSourceLine, type ImportedContent, type OpenedTrace } from '../../page/trace/traceState';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import type { ImportedViolation } from '../../trace-import/properties/property';
 import { formatLineReference, type ImportedStep } from '../../trace-import/trace';
 import { getFinding, isAboutClients } from '../../trace-import/verdict/finding';

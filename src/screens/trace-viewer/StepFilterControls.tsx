@@ -1,5 +1,5 @@
 import { bisectLeft } from 'd3-array';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import type { ImportedViolation } from '../../trace-import/properties/property';
 import type { StepFilter, StepIndex } from './stepFilters';
 

@@ -3,7 +3,7 @@ import { LogGrid } from '../../diagrams/log/view/LogGrid';
 import { getTextWidth } from '../../diagrams/textWidth';
 import { useSession } from '../../page/hooks/useSession';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import {
   getImportedCellKey,
   getImportedLogCells,

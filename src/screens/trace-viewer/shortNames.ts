@@ -1,6 +1,6 @@
 import type { VoteValue } from '../../diagrams/votes/types';
+import { BADGE_STYLE_COUNT } from '../../narration/facts/valueBadges';
 import { compareBallots } from '../../paxos/ballot';
-import { BADGE_STYLE_COUNT } from '../../session/facts/valueBadges';
 import {
   formatImportedBallot,
   type ImportedBallot,

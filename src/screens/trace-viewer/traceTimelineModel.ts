@@ -10,7 +10,7 @@ import type {
 } from '../../diagrams/timeline/types';
 import { renderPhrase } from '../../paxos/phrase';
 import type { MessageCategory } from '../../paxos/viewModels';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import {
   ANONYMOUS_PROPOSER,
   formatLineReference,

@@ -1,7 +1,7 @@
 import { truncateLongValue } from '../../diagrams/log/model/truncateLongValue';
 import { isSameBallot } from '../../paxos/ballot';
 import { joinPhrases, type Phrase, type PhraseOrString, phrase } from '../../paxos/phrase';
-import { getProtocolLabels } from '../../session/snapshot/protocolLabels';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import {
   mentionBallot,
   mentionValue,

@@ -3,7 +3,7 @@ import type {
   DraftPosition,
   DraftQuestion,
   DraftSlide,
-} from '../history/captionedBranch';
+} from '../../run/history/captionedBranch';
 import {
   comparePositions,
   type Edit,

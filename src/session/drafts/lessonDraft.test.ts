@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { DraftSlide } from '../../run/history/captionedBranch';
 import { scenario } from '../../scenario/cluster.testkit';
-import type { DraftSlide } from '../history/captionedBranch';
 import { createTestSession } from '../session.testkit';
 import { createEmptySlide, moveDraftSlide, removeDraftSlide, setDraftSlide } from './editDraft';
 import { getDraftSlides, hasDraftEdits, type LessonDraft } from './lessonDraft';

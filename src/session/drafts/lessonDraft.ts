@@ -1,11 +1,11 @@
-import type { Run } from '../../scenario/run';
-import type { SnapshotId } from '../../sim/history';
 import type {
   CaptionedBranch,
   DraftPosition,
   DraftQuestion,
   DraftSlide,
-} from '../history/captionedBranch';
+} from '../../run/history/captionedBranch';
+import type { Run } from '../../scenario/run';
+import type { SnapshotId } from '../../sim/history';
 
 export type DraftStop = DraftSlide | DraftQuestion;
 

@@ -1,7 +1,7 @@
 import { getProtocol } from '../../protocols/registry';
+import { getLogProgress } from '../../run/snapshot/logMarkers';
 import type { ClusterSettings, Condition, PeerName } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
-import { getLogProgress } from '../snapshot/logMarkers';
 import { callTo, decidingRound, sent } from './points';
 import type { ScriptBuilder } from './scriptBuilder';
 

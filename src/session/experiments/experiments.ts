@@ -1,9 +1,9 @@
+import { formatQuotedBugTitles } from '../../narration/sentences/bugLabels';
 import { phrase } from '../../paxos/phrase';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
-import { formatQuotedBugTitles } from '../sentences/bugLabels';
 import type { Session } from '../session';
 import { SANDBOX_SPEED } from '../state/speed';
 import {

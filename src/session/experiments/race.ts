@@ -2,9 +2,9 @@ import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
+import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import type { Condition, PeerName, ScriptHighlightTarget } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
-import { getActiveLeaders } from '../snapshot/leaderView';
 import { decidingRound, sent } from './points';
 import { beginningWith, encodeFirstPut, type ScriptBuilder } from './scriptBuilder';
 

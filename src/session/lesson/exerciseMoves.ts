@@ -6,12 +6,12 @@ import {
   getSlotState,
 } from '../../cluster/serverQueries';
 import type { ClusterEvent, ClusterOutcome, ServerData } from '../../protocol-api/world';
+import type { Branch, BranchStep } from '../../run/history/branch';
+import { getStep, isCrashed } from '../../run/history/visibleChanges';
+import { isRoutineHeartbeat } from '../../run/snapshot/heartbeats';
+import { isHeartbeat } from '../../run/snapshot/messageTitles';
 import type { Snapshot } from '../../scenario/run';
 import { findEnvelope } from '../../sim/world';
-import type { Branch, BranchStep } from '../history/branch';
-import { getStep, isCrashed } from '../history/visibleChanges';
-import { isRoutineHeartbeat } from '../snapshot/heartbeats';
-import { isHeartbeat } from '../snapshot/messageTitles';
 
 /** Whether an exercise stops at this event. Retries that reach nobody go on forever, so it stops only at the first of a series. */
 export function isExerciseMove(branch: Branch, eventIndex: number): boolean {

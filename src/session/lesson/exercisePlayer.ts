@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClusterEvent } from '../../protocol-api/world';
+import type { Branch } from '../../run/history/branch';
 import {
   type AttemptProgress,
   advanceAttempt,
@@ -13,7 +14,6 @@ import type { Snapshot } from '../../scenario/run';
 import type { UntimedClusterEvent } from '../../scenario/sharing/deviations';
 import type { SnapshotId } from '../../sim/history';
 import { getManualEventTime } from '../../sim/manualEventTime';
-import type { Branch } from '../history/branch';
 import type { SessionCore } from '../playback/sessionCore';
 import { isExerciseMove } from './exerciseMoves';
 

@@ -3,9 +3,9 @@
  * viewer's own by comparing them with the script, so that a link needs to store nothing more.
  */
 
+import type { Action } from '../../run/history/externalEvents';
+import { getMessageKey, listFaults } from '../../run/history/whatIf';
 import type { Scenario } from '../../scenario/format';
-import type { Action } from '../history/externalEvents';
-import { getMessageKey, listFaults } from '../history/whatIf';
 import { getScriptedRun } from './scriptedRun';
 
 const getFaultKey = ({ event, message }: Action): string =>

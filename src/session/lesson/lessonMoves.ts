@@ -1,5 +1,5 @@
-import type { QuizQuestion } from '../history/questions';
-import type { LessonPosition } from '../history/slides';
+import type { QuizQuestion } from '../../run/history/questions';
+import type { LessonPosition } from '../../run/history/slides';
 import type { ExerciseUiState } from './exercisePlayer';
 
 /** Everything that decides what Next, Back and Escape do. */

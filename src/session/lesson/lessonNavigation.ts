@@ -1,6 +1,6 @@
+import type { QuizQuestion } from '../../run/history/questions';
+import { findPreviousSlide, type RequestedStop, type SteppingMode } from '../../run/history/slides';
 import type { Snapshot } from '../../scenario/run';
-import type { QuizQuestion } from '../history/questions';
-import { findPreviousSlide, type RequestedStop, type SteppingMode } from '../history/slides';
 import { playToEnd, playUntilReached } from '../playback/moves';
 import type { SessionCore } from '../playback/sessionCore';
 

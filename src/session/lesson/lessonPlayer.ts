@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../run/history/questions';
+import { isOwnRun } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';
-import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../history/questions';
-import { isOwnRun } from '../history/slides';
 import { playToEnd } from '../playback/moves';
 import type { PlaybackControls } from '../playback/playback';
 import type { SessionCore } from '../playback/sessionCore';

@@ -1,11 +1,11 @@
-import type { Branch } from '../history/branch';
+import type { Branch } from '../../run/history/branch';
 import {
   getQuestionsBetween,
   getQuestionsToAsk,
   type QuizAnswers,
   type QuizQuestion,
-} from '../history/questions';
-import { getSlides } from '../history/slides';
+} from '../../run/history/questions';
+import { getSlides } from '../../run/history/slides';
 import type { SessionState } from '../state/state';
 import type { ExercisePlayer } from './exercisePlayer';
 import type { LessonSituation } from './lessonMoves';

@@ -1,7 +1,7 @@
+import { getSlides } from '../../run/history/slides';
 import type { NumberedLesson } from '../../scenario/course/course';
 import type { FigureName } from '../../scenario/course/types';
 import type { Scenario } from '../../scenario/format';
-import { getSlides } from '../history/slides';
 
 /** A slide of a scenario that has been loaded. */
 export interface RunSlide {

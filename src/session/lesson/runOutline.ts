@@ -2,13 +2,13 @@ import { describeMessage } from '../../cluster/presenters';
 import { getNodeKvState } from '../../cluster/serverQueries';
 import type { KvState } from '../../paxos/kv/store';
 import { decodeReconfiguration } from '../../paxos/reconfiguration';
+import { getConfigurationChanges } from '../../run/snapshot/configurations';
+import { getHighestSlot, getLogCell } from '../../run/snapshot/logCells';
+import { getLogProgress, getProposalWindow } from '../../run/snapshot/logMarkers';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import type { Scenario, Step } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import { getConfigurationChanges } from '../snapshot/configurations';
-import { getHighestSlot, getLogCell } from '../snapshot/logCells';
-import { getLogProgress, getProposalWindow } from '../snapshot/logMarkers';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
 
 /** What happens in a run up to its last slide or question, so that its diagrams can keep one shape. */
 export interface RunOutline {

@@ -1,6 +1,6 @@
+import { type Branch, createBranch } from '../../run/history/branch';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { type Branch, createBranch } from '../history/branch';
 
 /** Looking further ahead would delay the first slide. */
 const MAX_EVENTS = 1000;

@@ -1,4 +1,7 @@
+import type { TimelinePicture } from '../../narration/facts/pictures';
 import { getProtocol } from '../../protocols/registry';
+import { getQuestions, type QuizQuestion } from '../../run/history/questions';
+import { getSlides, type Slide } from '../../run/history/slides';
 import type {
   DrawingKeys,
   DrawName,
@@ -9,9 +12,6 @@ import type {
   ScriptHighlightTarget,
 } from '../../scenario/format';
 import { LOG_PART_NAMES, type LogPartName } from '../../scenario/format/types';
-import type { TimelinePicture } from '../facts/pictures';
-import { getQuestions, type QuizQuestion } from '../history/questions';
-import { getSlides, type Slide } from '../history/slides';
 import { getRunOutline, type RunOutline } from './runOutline';
 
 export type SlideDiagram = 'cluster' | 'timeline' | 'log' | 'votes';

@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Branch } from '../history/branch';
-import type { LessonPosition } from '../history/slides';
+import type { Branch } from '../../run/history/branch';
+import type { LessonPosition } from '../../run/history/slides';
+import { isHeartbeat } from '../../run/snapshot/messageTitles';
 import type { SessionCore } from '../playback/sessionCore';
-import { isHeartbeat } from '../snapshot/messageTitles';
 
 /**
  * Half of one hop, which covers the events after `from` up to `to`. While `arriving`, the messages

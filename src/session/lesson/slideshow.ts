@@ -1,4 +1,4 @@
-import type { LessonPosition } from '../history/slides';
+import type { LessonPosition } from '../../run/history/slides';
 import type { SessionCore } from '../playback/sessionCore';
 import type { TransitionPlayer } from './slideTransition';
 

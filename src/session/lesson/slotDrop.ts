@@ -6,16 +6,16 @@ import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { Branch } from '../../run/history/branch';
+import type { Action } from '../../run/history/externalEvents';
+import type { TracedMessage } from '../../run/history/runTrace';
+import { hasBusyClient } from '../../run/history/visibleChanges';
+import { getMessageKey } from '../../run/history/whatIf';
+import { getHighestSlot } from '../../run/snapshot/logCells';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
-import type { Branch } from '../history/branch';
-import type { Action } from '../history/externalEvents';
-import type { TracedMessage } from '../history/runTrace';
-import { hasBusyClient } from '../history/visibleChanges';
-import { getMessageKey } from '../history/whatIf';
-import { getHighestSlot } from '../snapshot/logCells';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
 
 export interface SlotDrop {
   readonly eventIndex: number;

@@ -1,15 +1,15 @@
+import { describeLoneDecision } from '../../narration/sentences/describeLoneDecision';
+import { hasPart, isRetry } from '../../narration/stops/milestones';
+import { getStopsUntilRest } from '../../narration/stops/rest';
+import type { Stop } from '../../narration/stops/stops';
 import { decodeOperation } from '../../paxos/kv';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { Branch, BranchStep } from '../../run/history/branch';
+import { type Action, isAction } from '../../run/history/externalEvents';
+import { cursorAt, type RunCursor } from '../../run/history/visibleChanges';
+import { describeProgressObstacle } from '../../run/snapshot/obstacles';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import type { Branch, BranchStep } from '../history/branch';
-import { type Action, isAction } from '../history/externalEvents';
-import { cursorAt, type RunCursor } from '../history/visibleChanges';
-import { describeLoneDecision } from '../sentences/describeLoneDecision';
-import { describeProgressObstacle } from '../snapshot/obstacles';
-import { hasPart, isRetry } from '../stops/milestones';
-import { getStopsUntilRest } from '../stops/rest';
-import type { Stop } from '../stops/stops';
 import { isLeftover } from './exerciseMoves';
 import { findSlotDrop, type SlotDrop } from './slotDrop';
 

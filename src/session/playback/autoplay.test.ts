@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { isRoutineMessage } from '../../cluster/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
+import { getFollowedProposer } from '../../run/snapshot/followedProposer';
+import { getLogCell } from '../../run/snapshot/logCells';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
-import { getFollowedProposer } from '../snapshot/followedProposer';
-import { getLogCell } from '../snapshot/logCells';
 import { DEFAULT_POLICY } from '../state/playerMachine';
 import { createReader, getReadingMs } from './readingTime';
 

@@ -1,5 +1,5 @@
+import type { Branch } from '../../run/history/branch';
 import type { Micros } from '../../sim/time';
-import type { Branch } from '../history/branch';
 import type { CaptionTopic, SessionState } from '../state/state';
 import { type BusyPacer, createBusyPacer } from './busyPacer';
 import { createLegPlayer } from './legPlayer';

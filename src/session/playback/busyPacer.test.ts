@@ -1,12 +1,12 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { sampleCases } from '../../lib/scale.testkit';
+import { findFalseLastingClauses } from '../../narration/sentences/claims/busy.testkit';
+import { findFalseMilestoneSentences } from '../../narration/sentences/claims/milestones.testkit';
+import { findFalseSentences, observeRun } from '../../narration/sentences/claims/outcome.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { createFaults, createPicker } from '../../run/history/randomFaults.testkit';
 import { testSeeds } from '../../scenario/seeds.testkit';
-import { createFaults, createPicker } from '../history/randomFaults.testkit';
-import { findFalseLastingClauses } from '../sentences/claims/busy.testkit';
-import { findFalseMilestoneSentences } from '../sentences/claims/milestones.testkit';
-import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
 import { FRAMES_PER_SECOND, openBusySandbox } from './busySandbox.testkit';
 import { createReader } from './readingTime';
 

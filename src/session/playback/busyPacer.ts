@@ -1,10 +1,6 @@
-import { findLastAction } from '../facts/busyRunQueries';
-import { awaitsLongCatchUp } from '../facts/catchUps';
-import { getRequestedAt } from '../facts/openRound';
-import type { Branch, BranchStep } from '../history/branch';
-import { findIdleClient } from '../history/visibleChanges';
-import { SANDBOX_SPEED } from '../state/speed';
-import type { CaptionTopic, SessionState } from '../state/state';
+import { findLastAction } from '../../narration/facts/busyRunQueries';
+import { awaitsLongCatchUp } from '../../narration/facts/catchUps';
+import { getRequestedAt } from '../../narration/facts/openRound';
 import {
   type BusyState,
   type BusyStop,
@@ -13,9 +9,13 @@ import {
   passStop,
   ROUTINE_STATE,
   toActionStop,
-} from '../stops/busyStops';
-import { hasPart, resumeMilestones } from '../stops/milestones';
-import { findPreviousBusyStop } from '../stops/previousBusyStop';
+} from '../../narration/stops/busyStops';
+import { hasPart, resumeMilestones } from '../../narration/stops/milestones';
+import { findPreviousBusyStop } from '../../narration/stops/previousBusyStop';
+import type { Branch, BranchStep } from '../../run/history/branch';
+import { findIdleClient } from '../../run/history/visibleChanges';
+import { SANDBOX_SPEED } from '../state/speed';
+import type { CaptionTopic, SessionState } from '../state/state';
 import type { LegPlayer, Way } from './legPlayer';
 import { advanceTo } from './moves';
 import type { Pacer } from './pacer';

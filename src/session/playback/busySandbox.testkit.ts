@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { getMessageCategory } from '../../cluster/messages';
 import type { ClusterCall } from '../../protocol-api/world';
+import { getReplicaViews } from '../../run/snapshot/keyValue';
 import type { UntimedEvent } from '../../sim/events';
 import type { NewRunOptions } from '../sandbox/newRun';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
-import { getReplicaViews } from '../snapshot/keyValue';
 
 export const FRAMES_PER_SECOND = 20;
 

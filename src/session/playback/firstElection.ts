@@ -1,9 +1,9 @@
 import { greatest } from 'd3-array';
 import type { ClusterEvent } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
+import { hasMessageInFlight } from '../../run/history/visibleChanges';
+import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Run, Snapshot } from '../../scenario/run';
-import { hasMessageInFlight } from '../history/visibleChanges';
-import { getLeaders } from '../snapshot/requestOutlook';
 
 /** Nine PMMC servers need 144. */
 const MAX_EVENTS = 500;

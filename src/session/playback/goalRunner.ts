@@ -1,7 +1,7 @@
+import { getEventSummary } from '../../narration/sentences/eventSummary';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import type { Branch } from '../history/branch';
-import { getEventSummary } from '../sentences/eventSummary';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
+import type { Branch } from '../../run/history/branch';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { type Breakpoint, findMatchingBreakpoint, formatBreakpoint } from '../state/breakpoints';
 import { startTimeBudget } from './chunkedWork';
 import type { FrameScheduler } from './clock';

@@ -10,10 +10,10 @@ import { getMessageCategory } from '../../cluster/messages';
 import { isRoutineMessage } from '../../cluster/presenters';
 import { createLinearScale } from '../../lib/linearScale';
 import type { ClusterWorld } from '../../protocol-api/world';
+import type { BranchStep } from '../../run/history/branch';
+import { isNewsworthy } from '../../run/history/visibleChanges';
 import { type Micros, microsToMs } from '../../sim/time';
 import { findServer } from '../../sim/world';
-import type { BranchStep } from '../history/branch';
-import { isNewsworthy } from '../history/visibleChanges';
 import { SANDBOX_SPEED } from '../state/speed';
 
 /** How virtual time passes on the way to the next stop. */

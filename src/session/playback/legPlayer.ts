@@ -1,6 +1,6 @@
+import type { Branch, BranchStep } from '../../run/history/branch';
 import type { Run } from '../../scenario/run';
 import type { Micros } from '../../sim/time';
-import type { Branch, BranchStep } from '../history/branch';
 import { type Leg, planLeg } from './leg';
 import { createReader } from './readingTime';
 

@@ -1,10 +1,15 @@
+import type { Milestone, MilestoneFinder } from '../../narration/stops/milestones';
+import {
+  fallTogether,
+  hasPart,
+  isMilestone,
+  resumeMilestones,
+} from '../../narration/stops/milestones';
+import { findStopToPlay } from '../../narration/stops/rest';
+import type { Branch, BranchStep } from '../../run/history/branch';
+import { getStep } from '../../run/history/visibleChanges';
 import type { Micros } from '../../sim/time';
-import type { Branch, BranchStep } from '../history/branch';
-import { getStep } from '../history/visibleChanges';
 import type { CaptionTopic } from '../state/state';
-import type { Milestone, MilestoneFinder } from '../stops/milestones';
-import { fallTogether, hasPart, isMilestone, resumeMilestones } from '../stops/milestones';
-import { findStopToPlay } from '../stops/rest';
 import type { LegPlayer, Way } from './legPlayer';
 
 /** Follows the milestones that autoplay passes, and finds the way to the next. */

@@ -1,7 +1,7 @@
+import type { Stop } from '../../narration/stops/stops';
+import type { Branch } from '../../run/history/branch';
+import type { RequestedStop } from '../../run/history/slides';
 import type { Snapshot } from '../../scenario/run';
-import type { Branch } from '../history/branch';
-import type { RequestedStop } from '../history/slides';
-import type { Stop } from '../stops/stops';
 import { runInFrameChunks } from './chunkedWork';
 import { getRunLimitWarning } from './runLimits';
 import type { SessionCore } from './sessionCore';

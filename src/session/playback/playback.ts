@@ -1,8 +1,17 @@
 import { binarySearchFirst } from '../../lib/binarySearch';
+import { resumeMilestones } from '../../narration/stops/milestones';
+import { findStopToPlay, getStopsUntilRest } from '../../narration/stops/rest';
+import type { Stop } from '../../narration/stops/stops';
+import {
+  findCurrentStop,
+  findNextStop,
+  findPreviousStop,
+  getStops,
+} from '../../narration/stops/stops';
 import type { PhraseOrString } from '../../paxos/phrase';
+import type { TracedRequest } from '../../run/history/runTrace';
+import { cursorAt, findLastChange, findNextChange } from '../../run/history/visibleChanges';
 import { msToMicros } from '../../sim/time';
-import type { TracedRequest } from '../history/runTrace';
-import { cursorAt, findLastChange, findNextChange } from '../history/visibleChanges';
 import { type Breakpoint, isSameBreakpoint } from '../state/breakpoints';
 import {
   isAutoplayOn,
@@ -11,10 +20,6 @@ import {
   type PlayerState,
 } from '../state/playerMachine';
 import type { CaptionTopic } from '../state/state';
-import { resumeMilestones } from '../stops/milestones';
-import { findStopToPlay, getStopsUntilRest } from '../stops/rest';
-import type { Stop } from '../stops/stops';
-import { findCurrentStop, findNextStop, findPreviousStop, getStops } from '../stops/stops';
 import { createAutoplayPacer } from './autoplayPacer';
 import { runInFrameChunks, startTimeBudget } from './chunkedWork';
 import { simulateFirstElection } from './firstElection';

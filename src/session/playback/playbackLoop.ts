@@ -1,6 +1,6 @@
 import type { PhraseOrString } from '../../paxos/phrase';
+import type { Branch } from '../../run/history/branch';
 import type { Micros } from '../../sim/time';
-import type { Branch } from '../history/branch';
 import { PLAYBACK_CHUNK_MS, startTimeBudget } from './chunkedWork';
 import type { FrameScheduler, VirtualClock } from './clock';
 

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../diagrams/timeline/types';
 import { sampleCases } from '../../lib/scale.testkit';
+import { findConnectedLeader } from '../../narration/facts/busyRunQueries';
+import { listCatchUps } from '../../narration/facts/catchUps';
+import { layOut, listBandNames } from '../../narration/facts/clicks.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { findConnectedLeader } from '../facts/busyRunQueries';
-import { listCatchUps } from '../facts/catchUps';
-import { layOut, listBandNames } from '../facts/clicks.testkit';
 import { openBusySandbox } from './busySandbox.testkit';
 
 const OUTAGES = ['crash', 'partition'].flatMap((fault) =>

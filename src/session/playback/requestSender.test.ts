@@ -1,14 +1,14 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { sampleCases } from '../../lib/scale.testkit';
+import { getSlotHistory } from '../../narration/facts/slotHistory';
 import { addClient } from '../../panels/key-value/addClient';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { createFaults, createPicker } from '../../run/history/randomFaults.testkit';
+import { getReplicaViews } from '../../run/snapshot/keyValue';
+import { getHighestMin, getLogProgress } from '../../run/snapshot/logMarkers';
 import { testSeeds } from '../../scenario/seeds.testkit';
-import { getSlotHistory } from '../facts/slotHistory';
-import { createFaults, createPicker } from '../history/randomFaults.testkit';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
-import { getReplicaViews } from '../snapshot/keyValue';
-import { getHighestMin, getLogProgress } from '../snapshot/logMarkers';
 import { getShownPicture } from '../state/lookBack';
 import { getCaptionSubject } from '../views/subject';
 import { FRAMES_PER_SECOND, openBusySandbox } from './busySandbox.testkit';

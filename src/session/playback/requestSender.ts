@@ -1,5 +1,5 @@
+import { findIdleClient } from '../../run/history/visibleChanges';
 import type { Address } from '../../sim/address';
-import { findIdleClient } from '../history/visibleChanges';
 import { getPossibleOptions, listServersToTry } from '../state/requestOptions';
 import { generateRequest } from './generateRequest';
 import type { SessionCore } from './sessionCore';

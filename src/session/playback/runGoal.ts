@@ -1,12 +1,12 @@
 import { getMainViolation } from '../../check/mainViolation';
+import type { EventSummary } from '../../narration/sentences/eventSummary';
+import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import type { Snapshot } from '../../scenario/run';
 import { type Micros, microsToMs } from '../../sim/time';
-import type { EventSummary } from '../sentences/eventSummary';
-import { describeViolation } from '../sentences/violationSummaries';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
 
 /** One event with its outcome and the snapshots before and after. */
 export interface StopCheckContext {

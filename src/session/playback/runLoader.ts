@@ -1,8 +1,8 @@
+import type { Branch } from '../../run/history/branch';
+import type { EarlierRun } from '../../run/history/branchManager';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { Scenario } from '../../scenario/format/types';
 import { type ReplayEnd, type RunPath, replayRunPath } from '../../scenario/sharing/replay';
-import type { Branch } from '../history/branch';
-import type { EarlierRun } from '../history/branchManager';
-import type { SelectionTarget } from '../snapshot/selectionTarget';
 import { runInFrameChunks } from './chunkedWork';
 import type { SessionCore } from './sessionCore';
 

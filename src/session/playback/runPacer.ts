@@ -1,16 +1,16 @@
-import { type Micros, msToMicros } from '../../sim/time';
-import type { Branch } from '../history/branch';
+import { isMilestone, isScriptMilestone } from '../../narration/stops/milestones';
+import { findStopToPlay } from '../../narration/stops/rest';
+import type { Branch } from '../../run/history/branch';
 import {
   findNextChange,
   hasBusyClient,
   hasMessageInFlight,
   isRunning,
   type UpcomingChange,
-} from '../history/visibleChanges';
+} from '../../run/history/visibleChanges';
+import { type Micros, msToMicros } from '../../sim/time';
 import { endsEarly } from '../state/earlyEnd';
 import type { CaptionTopic, SessionState } from '../state/state';
-import { isMilestone, isScriptMilestone } from '../stops/milestones';
-import { findStopToPlay } from '../stops/rest';
 import { MAX_WAIT_MS } from './leg';
 import type { LegPlayer } from './legPlayer';
 import { createMilestonePacer } from './milestonePacer';

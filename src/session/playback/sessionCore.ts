@@ -1,29 +1,29 @@
 import { createStore } from 'zustand/vanilla';
 import { getMainViolation } from '../../check/mainViolation';
+import { choosePicture } from '../../narration/facts/choosePicture';
+import { getShownSlot } from '../../narration/facts/shownSlot';
+import { assignValueStyles } from '../../narration/facts/valueBadges';
+import { describeScriptRemark } from '../../narration/sentences/describeScriptRemark';
+import { getEventSummary } from '../../narration/sentences/eventSummary';
+import { type EventNarration, narrateSummary } from '../../narration/sentences/narrator';
+import { summarizeViolationWithSlot } from '../../narration/sentences/violationSummaries';
 import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { VIOLATION_TITLES } from '../../protocol-api/properties/property';
-import type { Scenario } from '../../scenario/format';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { choosePicture } from '../facts/choosePicture';
-import { getShownSlot } from '../facts/shownSlot';
-import { assignValueStyles } from '../facts/valueBadges';
-import { type Branch, createBranch } from '../history/branch';
-import { createBranchManager } from '../history/branchManager';
+import { type Branch, createBranch } from '../../run/history/branch';
+import { createBranchManager } from '../../run/history/branchManager';
 import {
   endsWithAction,
   getDefaultSteppingMode,
   getLessonPosition,
   type LessonPosition,
   type RequestedStop,
-} from '../history/slides';
-import { describeScriptRemark } from '../sentences/describeScriptRemark';
-import { getEventSummary } from '../sentences/eventSummary';
-import { type EventNarration, narrateSummary } from '../sentences/narrator';
-import { summarizeViolationWithSlot } from '../sentences/violationSummaries';
-import type { SelectionTarget } from '../snapshot/selectionTarget';
-import { getPropertyStatement } from '../snapshot/violations';
+} from '../../run/history/slides';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
+import { getPropertyStatement } from '../../run/snapshot/violations';
+import type { Scenario } from '../../scenario/format';
+import { createRun, type Snapshot } from '../../scenario/run';
 import { FOLLOWING, getRemainingLookBack } from '../state/lookBack';
 import { DEFAULT_PREFERENCES, type PreferenceStorage } from '../state/preferences';
 import { DEFAULT_REQUEST_OPTIONS } from '../state/requestOptions';

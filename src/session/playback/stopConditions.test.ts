@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
 import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
 import { createTestSession } from '../session.testkit';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { getBreakpointKinds } from '../state/breakpointKinds';
 import { formatBreakpoint } from '../state/breakpoints';
 import { parseJumpTarget } from './jumpTarget';

@@ -8,18 +8,18 @@ import {
   isHole,
   isLeading,
 } from '../../cluster/serverQueries';
+import { describeFact } from '../../narration/sentences/factWords';
+import { describeSummaryItem } from '../../narration/sentences/narrator';
+import { toSentence } from '../../narration/sentences/toSentence';
 import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getServerState } from '../../protocol-api/world';
 import { getProtocol, getProtocolOf } from '../../protocols/registry';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
-import { describeFact } from '../sentences/factWords';
-import { describeSummaryItem } from '../sentences/narrator';
-import { toSentence } from '../sentences/toSentence';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal';
 
 const always = () => true;

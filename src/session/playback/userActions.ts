@@ -1,19 +1,19 @@
 import type { Json } from '../../lib/json';
 import { isJsonEqual } from '../../lib/json';
+import { describeLeftBehind } from '../../narration/sentences/describeActions';
+import { isAtRest } from '../../narration/stops/rest';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { joinPhrases } from '../../paxos/phrase';
 import type { ClusterCall } from '../../protocol-api/world';
+import type { Branch } from '../../run/history/branch';
+import type { HistoryPoint, NewBranchOptions } from '../../run/history/branchManager';
+import { NETWORK_EVENTS } from '../../run/history/runTrace';
+import type { WhatIf } from '../../run/history/whatIf';
+import { createWhatIf } from '../../run/history/whatIf';
+import type { Remedy } from '../../run/snapshot/remedies';
 import type { Snapshot } from '../../scenario/run';
 import type { UntimedEvent } from '../../sim/events';
-import type { Branch } from '../history/branch';
-import type { HistoryPoint, NewBranchOptions } from '../history/branchManager';
-import { NETWORK_EVENTS } from '../history/runTrace';
-import type { WhatIf } from '../history/whatIf';
-import { createWhatIf } from '../history/whatIf';
-import { describeLeftBehind } from '../sentences/describeActions';
-import type { Remedy } from '../snapshot/remedies';
 import { isAutoplayOn } from '../state/playerMachine';
-import { isAtRest } from '../stops/rest';
 import type { PlaybackControls } from './playback';
 import type { SessionCore } from './sessionCore';
 

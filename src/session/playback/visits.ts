@@ -1,11 +1,11 @@
-import { findRequestDecision, findSlotDecision } from '../facts/firstDecisions';
-import { findRoundEnd } from '../facts/openRound';
-import type { OpenedRound } from '../facts/pictures';
-import type { TracedRequest } from '../history/runTrace';
+import { findRequestDecision, findSlotDecision } from '../../narration/facts/firstDecisions';
+import { findRoundEnd } from '../../narration/facts/openRound';
+import type { OpenedRound } from '../../narration/facts/pictures';
+import { findRoundRest } from '../../narration/stops/roundRest';
+import type { TracedRequest } from '../../run/history/runTrace';
 import { FOLLOWING } from '../state/lookBack';
 import type { VisitOrigin } from '../state/state';
 import { canVisitSlot } from '../state/visit';
-import { findRoundRest } from '../stops/roundRest';
 import type { PlaybackControls } from './playback';
 import type { SessionCore } from './sessionCore';
 

@@ -1,8 +1,8 @@
 import { getPresenter } from '../../cluster/presenters';
+import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { Session } from '../session';
-import { getActiveLeaders } from '../snapshot/leaderView';
 import type { SessionState } from '../state/state';
 
 export const canExpandRoles = ({ protocol }: Pick<Snapshot, 'protocol'>): boolean =>

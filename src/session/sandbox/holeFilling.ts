@@ -4,12 +4,12 @@ import { NO_OP } from '../../paxos/value';
 import type { ProtocolTraits } from '../../protocol-api/protocol';
 import type { ClusterCall, ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
+import { getLogCell } from '../../run/snapshot/logCells';
 import type { Run, Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { getManualEventTime } from '../../sim/manualEventTime';
 import type { Session } from '../session';
-import { getLogCell } from '../snapshot/logCells';
 
 export interface Hole {
   readonly server: Address;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import { decodeScenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
 import { createTestSession } from '../session.testkit';
-import { getActiveLeaders } from '../snapshot/leaderView';
 import { createEmptyScenario, createSandboxScenario, openNewRun } from './newRun';
 import { openTestSandbox } from './sandbox.testkit';
 

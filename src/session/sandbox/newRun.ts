@@ -1,13 +1,13 @@
 import { isJsonEqual } from '../../lib/json';
+import { describeCluster } from '../../narration/sentences/describeCluster';
 import { LATEST_EDITION } from '../../paxos/edition';
 import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
+import { isExperiment } from '../../run/history/slides';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { applyClusterDefaults, type RawCluster } from '../../scenario/format/clusterSchema';
 import { formatAddress } from '../../sim/address';
-import { isExperiment } from '../history/slides';
-import { describeCluster } from '../sentences/describeCluster';
 import type { Session } from '../session';
 import { SANDBOX_SPEED } from '../state/speed';
 

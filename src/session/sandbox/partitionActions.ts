@@ -1,9 +1,9 @@
 import { isLeading } from '../../cluster/serverQueries';
 import type { ClusterWorld } from '../../protocol-api/world';
+import { getPartitionGroups } from '../../run/snapshot/partitionGroups';
 import { type Address, formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
 import type { Session } from '../session';
-import { getPartitionGroups } from '../snapshot/partitionGroups';
 
 /** The side number of each server, in order; all 0 if there is no partition. */
 function getPartitionSides(world: ClusterWorld): readonly number[] {

@@ -1,9 +1,9 @@
 import { recordFacts } from '../../check/recordFacts';
 import { getClusterKernel } from '../../cluster/kernels';
 import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
+import { createRunTraceBuilder, type RunTrace } from '../../run/history/runTrace';
 import type { Run, Snapshot } from '../../scenario/run';
 import type { Micros } from '../../sim/time';
-import { createRunTraceBuilder, type RunTrace } from '../history/runTrace';
 
 export interface ReplayPosition {
   readonly snapshot: Snapshot;

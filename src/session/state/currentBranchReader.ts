@@ -1,9 +1,9 @@
+import type { EventSummary } from '../../narration/sentences/eventSummary';
+import type { EventNarration } from '../../narration/sentences/narrator';
+import type { Branch } from '../../run/history/branch';
+import type { CaptionedBranch } from '../../run/history/captionedBranch';
 import type { Run } from '../../scenario/run';
 import type { RunPath } from '../../scenario/sharing/replay';
-import type { Branch } from '../history/branch';
-import type { CaptionedBranch } from '../history/captionedBranch';
-import type { EventSummary } from '../sentences/eventSummary';
-import type { EventNarration } from '../sentences/narrator';
 
 export interface CurrentBranchReader
   extends Pick<

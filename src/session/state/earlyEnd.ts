@@ -1,7 +1,7 @@
+import type { Branch } from '../../run/history/branch';
+import { isExperiment } from '../../run/history/slides';
+import { hasBusyClient } from '../../run/history/visibleChanges';
 import type { Scenario } from '../../scenario/format';
-import type { Branch } from '../history/branch';
-import { isExperiment } from '../history/slides';
-import { hasBusyClient } from '../history/visibleChanges';
 
 /**
  * Whether an experiment has made its point while a client still waits, as the race has. Playing halts there, and

@@ -1,15 +1,15 @@
 import { bisector, bisectRight } from 'd3-array';
 import { getMessageBallot, getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
+import type { EventSummary } from '../../narration/sentences/eventSummary';
+import { getEventSummary } from '../../narration/sentences/eventSummary';
+import { narrateSummary } from '../../narration/sentences/narrator';
 import { formatBallot } from '../../paxos/ballot';
 import { translateVocabulary } from '../../paxos/translateVocabulary';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import type { ClusterEvent } from '../../protocol-api/world';
+import type { BranchRecords } from '../../run/history/branchRecords';
+import type { NotableEvent, RunTrace, TracedMessage } from '../../run/history/runTrace';
 import { type Address, parseAddress } from '../../sim/address';
-import type { BranchRecords } from '../history/branchRecords';
-import type { NotableEvent, RunTrace, TracedMessage } from '../history/runTrace';
-import type { EventSummary } from '../sentences/eventSummary';
-import { getEventSummary } from '../sentences/eventSummary';
-import { narrateSummary } from '../sentences/narrator';
 
 /** An event must match all filters. */
 export interface EventQuery {

@@ -1,10 +1,10 @@
+import { choosePicture } from '../../narration/facts/choosePicture';
+import { getExperimentPicture } from '../../narration/facts/experimentPicture';
+import { getRequestedAt } from '../../narration/facts/openRound';
+import type { Drawing, OpenedRound, PictureName } from '../../narration/facts/pictures';
 import { getProtocol } from '../../protocols/registry';
-import { choosePicture } from '../facts/choosePicture';
-import { getExperimentPicture } from '../facts/experimentPicture';
-import { getRequestedAt } from '../facts/openRound';
-import type { Drawing, OpenedRound, PictureName } from '../facts/pictures';
-import { isExperiment, isManualExperiment } from '../history/slides';
-import { getHighestSlot } from '../snapshot/logCells';
+import { isExperiment, isManualExperiment } from '../../run/history/slides';
+import { getHighestSlot } from '../../run/snapshot/logCells';
 import type { SessionState } from './state';
 
 /** Where the user has taken the timeline without moving the run. */

@@ -1,19 +1,19 @@
 import { getSlotFacts } from '../../check/recordFacts';
 import { findHeadlineRule } from '../../cluster/describeRule';
 import { getPresenter, isRoutineMessage } from '../../cluster/presenters';
+import type { MilestoneKind } from '../../narration/stops/milestoneParts';
 import type { RolePseudocode } from '../../paxos/pseudocode';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterOutcome } from '../../protocol-api/world';
 import type { ProtocolName } from '../../protocols/protocolTypes';
-import type { Snapshot } from '../../scenario/run';
 import {
   type BranchRecords,
   getFiredRules,
   getRuleRole,
   type RoleScope,
-} from '../history/branchRecords';
-import { getNotableKind, isNewsworthy } from '../history/visibleChanges';
-import type { MilestoneKind } from '../stops/milestoneParts';
+} from '../../run/history/branchRecords';
+import { getNotableKind, isNewsworthy } from '../../run/history/visibleChanges';
+import type { Snapshot } from '../../scenario/run';
 import type { ServerSlot } from './inspector';
 
 /**

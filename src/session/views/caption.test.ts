@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { phrase } from '../../paxos/phrase';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { getActiveLeaders } from '../../run/snapshot/leaderView';
+import { getHighestSlot } from '../../run/snapshot/logCells';
 import { loadBundled } from '../../scenario/catalogue.testkit';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
 import { createTestSession } from '../session.testkit';
-import { getActiveLeaders } from '../snapshot/leaderView';
-import { getHighestSlot } from '../snapshot/logCells';
 import { getCaption } from './caption';
 
 function openSandbox(protocol: ProtocolName = 'basic') {

@@ -1,25 +1,28 @@
+import { listCatchUps } from '../../narration/facts/catchUps';
+import { describeBusyCluster } from '../../narration/sentences/describeBusyCluster';
+import { describeCluster } from '../../narration/sentences/describeCluster';
+import { describeFold } from '../../narration/sentences/describeFold';
+import {
+  describeHighestVote,
+  describeMilestone,
+} from '../../narration/sentences/describeMilestone';
+import { describeOpenedRound } from '../../narration/sentences/describeOpenedRound';
+import { hasPart, isScriptMilestone } from '../../narration/stops/milestones';
+import { findNextStop } from '../../narration/stops/stops';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
+import { isExperiment } from '../../run/history/slides';
+import { countSlotEvents } from '../../run/history/slotTrace';
+import { findLastChange } from '../../run/history/visibleChanges';
+import { getFollowedProposer } from '../../run/snapshot/followedProposer';
+import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
-import { listCatchUps } from '../facts/catchUps';
-import { isExperiment } from '../history/slides';
-import { countSlotEvents } from '../history/slotTrace';
-import { findLastChange } from '../history/visibleChanges';
-import { describeBusyCluster } from '../sentences/describeBusyCluster';
-import { describeCluster } from '../sentences/describeCluster';
-import { describeFold } from '../sentences/describeFold';
-import { describeHighestVote, describeMilestone } from '../sentences/describeMilestone';
-import { describeOpenedRound } from '../sentences/describeOpenedRound';
-import { getFollowedProposer } from '../snapshot/followedProposer';
-import { getLeaders } from '../snapshot/requestOutlook';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import { endsEarly } from '../state/earlyEnd';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
-import { hasPart, isScriptMilestone } from '../stops/milestones';
-import { findNextStop } from '../stops/stops';
 import { findOutcome } from './findOutcome';
 
 /** Bounds the work for a caption that stays through a long run. */

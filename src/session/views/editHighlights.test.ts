@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { resolveSlideHighlight } from '../../narration/facts/slideHighlight';
 import { scenario } from '../../scenario/cluster.testkit';
-import { resolveSlideHighlight } from '../facts/slideHighlight';
 import { createTestSession } from '../session.testkit';
 import {
   type HighlightableTarget,

@@ -1,3 +1,6 @@
+import { groupSent, resolveSlideHighlight } from '../../narration/facts/slideHighlight';
+import type { TracedMessage } from '../../run/history/runTrace';
+import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import {
@@ -6,9 +9,6 @@ import {
 } from '../../scenario/sharing/record/eventToStep';
 import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
-import { groupSent, resolveSlideHighlight } from '../facts/slideHighlight';
-import type { TracedMessage } from '../history/runTrace';
-import type { SelectionTarget } from '../snapshot/selectionTarget';
 
 export type HighlightableTarget = Extract<SelectionTarget, { kind: 'server' | 'message' | 'cell' }>;
 

@@ -1,6 +1,6 @@
+import type { BranchRecords } from '../../run/history/branchRecords';
+import type { RunTrace } from '../../run/history/runTrace';
 import { type Address, CLERK_ADDRESS_BASE } from '../../sim/address';
-import type { BranchRecords } from '../history/branchRecords';
-import type { RunTrace } from '../history/runTrace';
 
 /** For a message that did not arrive, its intended receiver. */
 export function getEventServer(

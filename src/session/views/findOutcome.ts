@@ -1,25 +1,25 @@
 import { getMainViolation } from '../../check/mainViolation';
+import { isInProgress, listCatchUps } from '../../narration/facts/catchUps';
+import { explainRun } from '../../narration/facts/explainRun';
+import { findIgnoredProposal } from '../../narration/facts/openRound';
+import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcomeScope';
+import { describeHarm } from '../../narration/sentences/describeHarm';
+import { describeOutcome } from '../../narration/sentences/outcome';
+import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
+import { describeViolation } from '../../narration/sentences/violationSummaries';
+import { hasPart } from '../../narration/stops/milestones';
+import { isAtRest } from '../../narration/stops/rest';
 import type { PhraseOrString } from '../../paxos/phrase';
-import type { Snapshot } from '../../scenario/run';
-import { isInProgress, listCatchUps } from '../facts/catchUps';
-import { explainRun } from '../facts/explainRun';
-import { findIgnoredProposal } from '../facts/openRound';
-import { getOutcomeScope, type OutcomeScope } from '../facts/outcomeScope';
 import {
   endsWithCollection,
   findLastChange,
   hasBusyClient,
   hasMessageInFlight,
   isRunning,
-} from '../history/visibleChanges';
-import { describeHarm } from '../sentences/describeHarm';
-import { describeOutcome } from '../sentences/outcome';
-import { describeBallotReuse } from '../sentences/outcomes/answers';
-import { describeViolation } from '../sentences/violationSummaries';
+} from '../../run/history/visibleChanges';
+import type { Snapshot } from '../../scenario/run';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import type { SessionState } from '../state/state';
-import { hasPart } from '../stops/milestones';
-import { isAtRest } from '../stops/rest';
 
 /** The caption is read on every change of the session's state. */
 const OUTCOMES = new WeakMap<

@@ -1,11 +1,11 @@
 import { isJsonEqual } from '../../lib/json';
-import type { RunSource } from '../facts/recentEvents';
-import type { BranchStep } from '../history/branch';
-import type { BranchRecords } from '../history/branchRecords';
-import { isAction } from '../history/externalEvents';
-import { createRunTraceBuilder } from '../history/runTrace';
+import type { RunSource } from '../../narration/facts/recentEvents';
+import { getStopsUntilRest } from '../../narration/stops/rest';
+import type { BranchStep } from '../../run/history/branch';
+import type { BranchRecords } from '../../run/history/branchRecords';
+import { isAction } from '../../run/history/externalEvents';
+import { createRunTraceBuilder } from '../../run/history/runTrace';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
-import { getStopsUntilRest } from '../stops/rest';
 
 /** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
 export interface Forecast extends RunSource {

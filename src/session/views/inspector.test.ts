@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { getHighlight } from '../../narration/facts/highlight';
 import { getMessageEvidence } from '../../panels/inspector/quorums';
 import { renderPhrase } from '../../paxos/phrase';
+import { type Branch, createBranch } from '../../run/history/branch';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { getHighlight } from '../facts/highlight';
-import { type Branch, createBranch } from '../history/branch';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
 import { inspectServer } from './inspector';
 
 function branchOf(cluster: object, script: readonly unknown[], max = 400): Branch {

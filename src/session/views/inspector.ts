@@ -2,9 +2,9 @@ import { getSlotFacts } from '../../check/recordFacts';
 import { getInspector } from '../../cluster/inspectors';
 import type { Vocabulary } from '../../paxos/vocabulary';
 import type { ServerInspection } from '../../protocols/protocolInspector';
+import { getServerContext } from '../../run/snapshot/serverView';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import { getServerContext } from '../snapshot/serverView';
 
 export type { BallotVotes, ChosenValue, SlotFacts } from '../../check/recordFacts';
 export { getSlotFacts } from '../../check/recordFacts';

@@ -4,10 +4,10 @@ import type { LineValueKind } from '../../paxos/pseudocode';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import type { ClusterSettings } from '../../protocol-api/settings';
+import { getServerContext, getServerView } from '../../run/snapshot/serverView';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
-import { getServerContext, getServerView } from '../snapshot/serverView';
 
 /** What the Inspector writes beside a line of pseudo-code. */
 export interface LineValue {

@@ -1,8 +1,8 @@
 import { shortenTextAtStart } from '../../lib/shortenText';
+import type { KeyHistory, LinearizedCall } from '../../narration/facts/keyHistories';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
+import { formatClerkCall } from '../../run/snapshot/keyValue';
 import { formatAddress } from '../../sim/address';
-import type { KeyHistory, LinearizedCall } from '../facts/keyHistories';
-import { formatClerkCall } from '../snapshot/keyValue';
 
 /** One call in the linearizability diagram. */
 export interface CallView {

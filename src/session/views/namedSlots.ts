@@ -1,5 +1,5 @@
-import { explainRun } from '../facts/explainRun';
-import type { BranchRecords } from '../history/branchRecords';
+import { explainRun } from '../../narration/facts/explainRun';
+import type { BranchRecords } from '../../run/history/branchRecords';
 import type { SessionState } from '../state/state';
 
 /** The slots that the caption is about, the most important first. */

@@ -1,15 +1,15 @@
 import { formatMessageSlots } from '../../cluster/messages';
 import { describeMessage, withMessageAsRead } from '../../cluster/presenters';
+import { describeHeadline, type Headline } from '../../narration/sentences/narrator';
 import { type PhraseOrString, renderPhrase } from '../../paxos/phrase';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import type { ClusterMessage } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
+import { getMessageTag } from '../../run/snapshot/messageTitles';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
-import { describeHeadline, type Headline } from '../sentences/narrator';
-import { getMessageTag } from '../snapshot/messageTitles';
 
 /** Without a leader, a single instance is plain single-decree Paxos and needs no label. */
 export const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>

@@ -7,10 +7,10 @@ import type { Value } from '../../paxos/value';
 import type { ServerRole } from '../../paxos/viewModels';
 import type { RoleActivity } from '../../protocols/protocolInspector';
 import { getProtocol } from '../../protocols/registry';
+import type { RunTrace } from '../../run/history/runTrace';
+import { getServerRoles } from '../../run/snapshot/serverRoles';
 import type { Snapshot } from '../../scenario/run';
 import type { Micros } from '../../sim/time';
-import type { RunTrace } from '../history/runTrace';
-import { getServerRoles } from '../snapshot/serverRoles';
 
 /** Counts up to `eventIndex`. */
 export function getRoleActivity(

@@ -4,6 +4,10 @@ import { describeMessage } from '../../cluster/presenters';
 import { getAt } from '../../lib/intMap';
 import { formatBallot } from '../../paxos/ballot';
 import { getProtocol } from '../../protocols/registry';
+import { getRuleRole } from '../../run/history/branchRecords';
+import { getLogCell, getServerData } from '../../run/snapshot/logCells';
+import { getLogProgress } from '../../run/snapshot/logMarkers';
+import { getServerView } from '../../run/snapshot/serverView';
 import {
   arbitraryTurn,
   COMMON_USER_VERBS,
@@ -11,11 +15,7 @@ import {
   pickItem,
   repeatVerb,
 } from '../../scenario/random/randomRun.testkit';
-import { getRuleRole } from '../history/branchRecords';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
-import { getLogCell, getServerData } from '../snapshot/logCells';
-import { getLogProgress } from '../snapshot/logMarkers';
-import { getServerView } from '../snapshot/serverView';
 import { getCaption } from './caption';
 import { foldLines, getRoleCode, getRoleStep } from './roleStep';
 import { getServerRows } from './serverRows';

@@ -8,14 +8,14 @@ import {
   showsAllBugs,
 } from '../../paxos/pseudocode';
 import type { ClusterSettings } from '../../protocol-api/settings';
-import type { Explanation } from '../../sim/actor';
-import type { BranchRecords } from '../history/branchRecords';
+import type { BranchRecords } from '../../run/history/branchRecords';
 import {
   getFiredRules,
   getRoleInstance,
   getRuleRole,
   getScopeExplanations,
-} from '../history/branchRecords';
+} from '../../run/history/branchRecords';
+import type { Explanation } from '../../sim/actor';
 import { findRoleEvent } from './actingRoles';
 import type { LineFacts, LineValue } from './lineValues';
 import { getLineValue } from './lineValues';

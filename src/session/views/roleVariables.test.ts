@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { DEFAULT_PREFERENCES } from '../state/preferences';
 import { describeRoleVariables } from './roleVariables';
 

@@ -1,9 +1,9 @@
+import { formatValueLabel } from '../../narration/facts/valueBadges';
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatList } from '../../paxos/ruleText';
 import type { ServerView } from '../../paxos/viewModels';
 import { type Address, formatAddress } from '../../sim/address';
-import { formatValueLabel } from '../facts/valueBadges';
 
 /** What an acceptor holds, such as "promised 2.S3, accepted a=x in 1.S1". Null if it holds nothing. */
 function describeAcceptor(server: ServerView, terms: ProtocolLabels): string | null {

@@ -4,10 +4,10 @@ import { getPresenter } from '../../cluster/presenters';
 import { getPseudocode } from '../../cluster/pseudocode';
 import { getExecutedLines } from '../../paxos/pseudocode';
 import { getServerState } from '../../protocol-api/world';
+import { type Branch, createBranch } from '../../run/history/branch';
+import { getRuleRole } from '../../run/history/branchRecords';
 import { decodeScenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
-import { type Branch, createBranch } from '../history/branch';
-import { getRuleRole } from '../history/branchRecords';
 import { getRoleViews, type RoleView } from './roleViews';
 
 /** A transition that XState selected while the run was played. */

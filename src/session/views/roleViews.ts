@@ -2,10 +2,10 @@ import { getPresenter } from '../../cluster/presenters';
 import { getRoleStatecharts } from '../../cluster/statecharts';
 import type { Ballot } from '../../paxos/ballot';
 import { getServerState, type ServerState } from '../../protocol-api/world';
+import type { BranchRecords } from '../../run/history/branchRecords';
 import type { Run } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { type ObservedTransition, observeTransitions } from '../../sim/stepper';
-import type { BranchRecords } from '../history/branchRecords';
 import type { ServerSlot } from './inspector';
 import {
   findChartTransition,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { getHighlight } from '../../narration/facts/highlight';
+import { getProofView } from '../../narration/facts/violationProof';
 import { renderPhrase } from '../../paxos/phrase';
-import { getHighlight } from '../facts/highlight';
-import { getProofView } from '../facts/violationProof';
-import { playToEnd } from '../history/branch.testkit';
+import { playToEnd } from '../../run/history/branch.testkit';
+import { findViolation } from '../../run/snapshot/violations';
 import { createTestSession } from '../session.testkit';
-import { findViolation } from '../snapshot/violations';
 import { getSafetyView } from './safety';
 import {
   LOCAL_READ_CLUSTER,

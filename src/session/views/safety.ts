@@ -2,8 +2,8 @@ import { getClusterProperties } from '../../check/properties/all';
 import { SOMETIMES_PROPERTIES } from '../../check/properties/sometimes';
 import { type PhraseOrString, toPhrase } from '../../paxos/phrase';
 import type { PropertyInfo, PropertyKind } from '../../protocol-api/properties/property';
+import { findViolation } from '../../run/snapshot/violations';
 import type { Snapshot } from '../../scenario/run';
-import { findViolation } from '../snapshot/violations';
 
 export interface PropertyView {
   readonly id: string;

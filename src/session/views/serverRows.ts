@@ -1,7 +1,7 @@
 import type { ServerView } from '../../paxos/viewModels';
+import type { BranchRecords } from '../../run/history/branchRecords';
+import { getServerView } from '../../run/snapshot/serverView';
 import type { Snapshot } from '../../scenario/run';
-import type { BranchRecords } from '../history/branchRecords';
-import { getServerView } from '../snapshot/serverView';
 import type { Subject } from './subject';
 export type ServerVariable = 'promised' | 'accepted' | 'decided';
 export const SERVER_VARIABLES: readonly ServerVariable[] = ['promised', 'accepted', 'decided'];

@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
 import {
+  LATE_REJECTION_SCRIPT,
+  STEP_S3_LEADS,
+  STEP_SLOT_1_DECIDED,
+  STEP_SLOT_2_DECIDED,
+  TAKEOVER_SCRIPT,
+} from '../../narration/facts/takeoverScripts.testkit';
+import {
   formatCourseProposal,
   formatCourseSlotMap,
   formatCourseVote,
@@ -9,19 +16,12 @@ import {
 import { getEntriesAroundSlot, getSlotEntries, type SlotList } from '../../paxos/slotLists';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import { getSlotLists } from '../../protocols/multi/inspector/slotLists';
+import { createBranch } from '../../run/history/branch';
+import { getLeaderView } from '../../run/snapshot/leaderView';
+import { getSlotView } from '../../run/snapshot/leaderView.testkit';
+import { getServerContext } from '../../run/snapshot/serverView';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import {
-  LATE_REJECTION_SCRIPT,
-  STEP_S3_LEADS,
-  STEP_SLOT_1_DECIDED,
-  STEP_SLOT_2_DECIDED,
-  TAKEOVER_SCRIPT,
-} from '../facts/takeoverScripts.testkit';
-import { createBranch } from '../history/branch';
-import { getLeaderView } from '../snapshot/leaderView';
-import { getSlotView } from '../snapshot/leaderView.testkit';
-import { getServerContext } from '../snapshot/serverView';
 
 function played(script: readonly unknown[], cluster: object = {}) {
   const settings = { protocol: 'multi', peers: 3, delivery: 'manual', ...cluster };

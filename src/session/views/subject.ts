@@ -1,23 +1,23 @@
 import { getPresenter } from '../../cluster/presenters';
+import { explainRun } from '../../narration/facts/explainRun';
+import { getRequestedAt } from '../../narration/facts/openRound';
+import { getOutcomeScope } from '../../narration/facts/outcomeScope';
+import { findMainPart } from '../../narration/sentences/describeMilestone';
+import { isAboutMin } from '../../narration/sentences/outcome';
+import type { MilestonePart } from '../../narration/stops/milestoneParts';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
+import { getRoleInstance } from '../../run/history/branchRecords';
+import { getMessageFateAt } from '../../run/history/runTrace';
+import { findLastChange } from '../../run/history/visibleChanges';
+import { getFollowedProposer } from '../../run/snapshot/followedProposer';
+import { findMinStanding } from '../../run/snapshot/minStanding';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
-import { explainRun } from '../facts/explainRun';
-import { getRequestedAt } from '../facts/openRound';
-import { getOutcomeScope } from '../facts/outcomeScope';
-import { getRoleInstance } from '../history/branchRecords';
-import { getMessageFateAt } from '../history/runTrace';
-import { findLastChange } from '../history/visibleChanges';
-import { findMainPart } from '../sentences/describeMilestone';
-import { isAboutMin } from '../sentences/outcome';
-import { getFollowedProposer } from '../snapshot/followedProposer';
-import { findMinStanding } from '../snapshot/minStanding';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
-import type { MilestonePart } from '../stops/milestoneParts';
 import {
   findEventRole,
   findHeadlineSlot,

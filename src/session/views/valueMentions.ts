@@ -1,8 +1,12 @@
+import {
+  findBadgeForWord,
+  getValueBadge,
+  type ValueBadge,
+} from '../../narration/facts/valueBadges';
 import { decodeOperation } from '../../paxos/kv';
 import type { Value } from '../../paxos/value';
 import { findTerms } from '../../scenario/course/findTerms';
 import type { Scenario } from '../../scenario/format';
-import { findBadgeForWord, getValueBadge, type ValueBadge } from '../facts/valueBadges';
 
 export interface ValueMention {
   readonly badge: ValueBadge;

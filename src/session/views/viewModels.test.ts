@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { getLogRow } from '../../diagrams/log/model/logRow';
 import { compareBallots } from '../../paxos/ballot';
+import { isHeartbeat } from '../../run/snapshot/messageTitles';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
+import { getServerView } from '../../run/snapshot/serverView';
 import { scenario } from '../../scenario/cluster.testkit';
 import { createTestSession } from '../session.testkit';
-import { isHeartbeat } from '../snapshot/messageTitles';
-import { getProtocolLabels } from '../snapshot/protocolLabels';
-import { getServerView } from '../snapshot/serverView';
 
 function play(cluster: object, script: readonly unknown[]) {
   const { session, state } = createTestSession(scenario(script, { delivery: 'auto', ...cluster }));

@@ -3,6 +3,12 @@ import { getSlotFacts } from '../../../check/recordFacts';
 import { getAcceptorsAt } from '../../../cluster/members';
 import { getMessageCategory } from '../../../cluster/messages';
 import { describeMessage, getPresenter, withMessageAsRead } from '../../../cluster/presenters';
+import { getValueBadge } from '../../../narration/facts/valueBadges';
+import { getMessageLabel } from '../../../narration/sentences/messageLabel';
+import {
+  nameConflictingValues,
+  summarizeViolation,
+} from '../../../narration/sentences/violationSummaries';
 import { isSameBallot } from '../../../paxos/ballot';
 import { renderPhrase } from '../../../paxos/phrase';
 import { capitalize } from '../../../paxos/protocolLabels';
@@ -11,20 +17,14 @@ import type { Value } from '../../../paxos/value';
 import type { MessageCategory, ServerView } from '../../../paxos/viewModels';
 import type { BallotVotes } from '../../../protocol-api/historyVariables';
 import { getProtocol } from '../../../protocols/registry';
+import { isOwnRun } from '../../../run/history/slides';
+import { sharesBallotAcrossSlots } from '../../../run/snapshot/messageTitles';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import { getServerView } from '../../../run/snapshot/serverView';
 import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
-import { getValueBadge } from '../../../session/facts/valueBadges';
-import { isOwnRun } from '../../../session/history/slides';
 import { type SlideOptions, showsChosen } from '../../../session/lesson/slideOptions';
-import { getMessageLabel } from '../../../session/sentences/messageLabel';
-import {
-  nameConflictingValues,
-  summarizeViolation,
-} from '../../../session/sentences/violationSummaries';
-import { sharesBallotAcrossSlots } from '../../../session/snapshot/messageTitles';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
-import { getServerView } from '../../../session/snapshot/serverView';
 import type { Preferences } from '../../../session/state/preferences';
 import { type Address, formatAddress } from '../../../sim/address';
 import { getLaneState } from '../../timeline/model/laneState';

@@ -1,8 +1,8 @@
 import { binarySearchFirst } from '../../../lib/binarySearch';
+import type { EventLookup } from '../../../narration/facts/highlight';
 import type { ClusterMessage } from '../../../protocol-api/world';
+import type { TracedMessage } from '../../../run/history/runTrace';
 import type { Snapshot } from '../../../scenario/run';
-import type { EventLookup } from '../../../session/facts/highlight';
-import type { TracedMessage } from '../../../session/history/runTrace';
 import { type Envelope, isHeld } from '../../../sim/world';
 import type { MessageModel } from '../types';
 

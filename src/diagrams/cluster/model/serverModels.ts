@@ -1,4 +1,6 @@
 import { greatest } from 'd3-array';
+import type { ValueBadge } from '../../../narration/facts/valueBadges';
+import { getNamedServer } from '../../../narration/sentences/violationSummaries';
 import { type Ballot, formatBallot, isSameBallot } from '../../../paxos/ballot';
 import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
@@ -11,9 +13,7 @@ import type {
 } from '../../../paxos/viewModels';
 import type { BallotVotes } from '../../../protocol-api/historyVariables';
 import type { Violation } from '../../../protocol-api/properties/property';
-import type { ValueBadge } from '../../../session/facts/valueBadges';
-import { getNamedServer } from '../../../session/sentences/violationSummaries';
-import { formatStatus } from '../../../session/snapshot/statusLabel';
+import { formatStatus } from '../../../run/snapshot/statusLabel';
 import { type Address, formatAddress } from '../../../sim/address';
 import type { CardRow, ServerModel, TextPart } from '../types';
 

@@ -1,8 +1,8 @@
+import { formatValueLabel } from '../../../narration/facts/valueBadges';
 import { formatBallot } from '../../../paxos/ballot';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import { formatList } from '../../../paxos/ruleText';
 import type { ServerView } from '../../../paxos/viewModels';
-import { formatValueLabel } from '../../../session/facts/valueBadges';
 import { formatAddress } from '../../../sim/address';
 
 /** What a server's card shows, in one sentence. A small card leaves some of it out. */

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { getSlides } from '../../../run/history/slides';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
 import { decodeScenario } from '../../../scenario/format/decode';
 import { encodeScenario } from '../../../scenario/format/encode';
 import { getSlideState } from '../../../screens/presentation/lecture/thumbnailSessions';
-import { getSlides } from '../../../session/history/slides';
 import {
   type LogPart,
   resolveSlideOptions,
   type SlideOptions,
 } from '../../../session/lesson/slideOptions';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
 import { measureLog } from '../layout/sizes';
 import { getCellText } from '../types';
 import { buildLessonLog } from './buildLessonLog';

@@ -2,6 +2,7 @@ import { getNodeKvState } from '../../../cluster/serverQueries';
 import { clamp } from '../../../lib/geometry';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import { getProtocol } from '../../../protocols/registry';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import type { Scenario, ScriptHighlightTarget } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
 import {
@@ -10,7 +11,6 @@ import {
   type SlideOptions,
   showsChosen,
 } from '../../../session/lesson/slideOptions';
-import { getLogProgress } from '../../../session/snapshot/logMarkers';
 import { type Address, formatAddress } from '../../../sim/address';
 import type { LogGridModel, LogHighlight } from '../types';
 import { buildLogModel } from './buildLogModel';

@@ -1,7 +1,7 @@
+import { formatValueLabel } from '../../../narration/facts/valueBadges';
 import { formatBallot } from '../../../paxos/ballot';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import type { LogCellState } from '../../../paxos/viewModels';
-import { formatValueLabel } from '../../../session/facts/valueBadges';
 import { formatAddress } from '../../../sim/address';
 import type { LogCell } from '../types';
 

@@ -1,14 +1,14 @@
 import { cross, pairs, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { sampleCases } from '../../../lib/scale.testkit';
-import { PROTOCOL_NAMES } from '../../../protocols/registry';
 import {
   buildPicture,
   layOut,
   listBandNames,
   openRun,
-} from '../../../session/facts/clicks.testkit';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
+} from '../../../narration/facts/clicks.testkit';
+import { PROTOCOL_NAMES } from '../../../protocols/registry';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { listNamedSlots } from '../../../session/views/namedSlots';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../rowScale';
 import { layoutSharedLog } from '../layout/layout';

@@ -7,7 +7,7 @@ import {
   formatLogMarkerLabel,
   getLogMarkers,
   getProposalWindow,
-} from '../../../session/snapshot/logMarkers';
+} from '../../../run/snapshot/logMarkers';
 import { formatAddress } from '../../../sim/address';
 import { getTextWidth } from '../../textWidth';
 import { SPACE } from '../layout/sizes';

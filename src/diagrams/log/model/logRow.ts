@@ -3,11 +3,11 @@ import { getNodeKvState } from '../../../cluster/serverQueries';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import type { LogRowView, ServerRole } from '../../../paxos/viewModels';
 import type { ClusterSettings } from '../../../protocol-api/settings';
+import { getLatestConfiguration } from '../../../run/snapshot/configurations';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
+import { getServerRoles } from '../../../run/snapshot/serverRoles';
+import { getServerContext } from '../../../run/snapshot/serverView';
 import type { Snapshot } from '../../../scenario/run';
-import { getLatestConfiguration } from '../../../session/snapshot/configurations';
-import { getLogProgress } from '../../../session/snapshot/logMarkers';
-import { getServerRoles } from '../../../session/snapshot/serverRoles';
-import { getServerContext } from '../../../session/snapshot/serverView';
 import type { Address } from '../../../sim/address';
 import { findServer } from '../../../sim/world';
 

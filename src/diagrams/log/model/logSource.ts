@@ -1,10 +1,10 @@
 import type { KvState } from '../../../paxos/kv/store';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import type { LogRowView } from '../../../paxos/viewModels';
+import type { MinStanding } from '../../../run/snapshot/minStanding';
 import type { Scenario } from '../../../scenario/format';
 import type { LogPartName } from '../../../scenario/format/types';
 import type { Snapshot } from '../../../scenario/run';
-import type { MinStanding } from '../../../session/snapshot/minStanding';
 import type { Address } from '../../../sim/address';
 import type { LogGridModel, LogHighlight, LogNote } from '../types';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../../../check/recordFacts';
+import { openRun } from '../../../narration/facts/clicks.testkit';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { loadBundled } from '../../../scenario/catalogue.testkit';
-import { openRun } from '../../../session/facts/clicks.testkit';
 import { createTestSession } from '../../../session/session.testkit';
-import { getLogProgress } from '../../../session/snapshot/logMarkers';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
 import { buildLogModel } from './buildLogModel';
 import { listStoreKeys } from './logStore';
 import { RUNNING_LOG_OPTIONS } from './runningLog';

@@ -2,6 +2,7 @@ import { getSlotFacts } from '../../../check/recordFacts';
 import { getNodeKvState } from '../../../cluster/serverQueries';
 import { isJsonEqual } from '../../../lib/json';
 import { shortenTextAtStart } from '../../../lib/shortenText';
+import { getValueBadge } from '../../../narration/facts/valueBadges';
 import { decodeOperation } from '../../../paxos/kv';
 import {
   applyOperation,
@@ -11,7 +12,6 @@ import {
 } from '../../../paxos/kv/store';
 import type { LogRowView } from '../../../paxos/viewModels';
 import type { ClerkCall } from '../../../protocol-api/clerkCalls';
-import { getValueBadge } from '../../../session/facts/valueBadges';
 import { formatAddress } from '../../../sim/address';
 import { getKeyWidth } from '../layout/storeField';
 import type { LogFieldEntry, LogFieldValue, LogSubcolumn } from '../types';

@@ -1,16 +1,16 @@
-import type { LogRowView } from '../../../paxos/viewModels';
-import { getProtocol } from '../../../protocols/registry';
 import {
   findHeldSlots,
   findHolderFact,
   findLowerMin,
   findMinReason,
-} from '../../../session/facts/minFacts';
-import { isExperiment } from '../../../session/history/slides';
-import { hasBusyClient } from '../../../session/history/visibleChanges';
-import { getHighestSlot, getLogCell } from '../../../session/snapshot/logCells';
-import { getLogProgress } from '../../../session/snapshot/logMarkers';
-import { findMinStanding, type MinStanding } from '../../../session/snapshot/minStanding';
+} from '../../../narration/facts/minFacts';
+import type { LogRowView } from '../../../paxos/viewModels';
+import { getProtocol } from '../../../protocols/registry';
+import { isExperiment } from '../../../run/history/slides';
+import { hasBusyClient } from '../../../run/history/visibleChanges';
+import { getHighestSlot, getLogCell } from '../../../run/snapshot/logCells';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
+import { findMinStanding, type MinStanding } from '../../../run/snapshot/minStanding';
 import type { Address } from '../../../sim/address';
 import type { LogNote } from '../types';
 import { formatFact, formatFactSentence } from './logNotes';

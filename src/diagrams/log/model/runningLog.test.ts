@@ -8,12 +8,12 @@ import {
   getSlotState,
 } from '../../../cluster/serverQueries';
 import { sampleCases } from '../../../lib/scale.testkit';
+import { buildPicture, FILTER, layOut, openRun } from '../../../narration/facts/clicks.testkit';
+import { formatValueLabel } from '../../../narration/facts/valueBadges';
 import { getProtocolOf, PROTOCOL_NAMES } from '../../../protocols/registry';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { loadBundled } from '../../../scenario/catalogue.testkit';
-import { buildPicture, FILTER, layOut, openRun } from '../../../session/facts/clicks.testkit';
-import { formatValueLabel } from '../../../session/facts/valueBadges';
 import { createTestSession } from '../../../session/session.testkit';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
 import { playUnsafeRun } from '../../timeline/columns/model/unsafeRuns.testkit';
 import { buildFocusedTimeline } from '../../timeline/model/focusedTimeline';
 import { getText } from '../../timeline/types';

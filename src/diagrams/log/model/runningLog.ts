@@ -1,11 +1,11 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
 import { min } from 'd3-array';
-import { getRequestedAt } from '../../../session/facts/openRound';
-import type { HistorySource } from '../../../session/facts/slotHistory';
-import { countSlotEvents, type SlotEvent } from '../../../session/history/slotTrace';
-import { listBetween, sliceBetween } from '../../../session/history/traceQueries';
-import { getHighestSlot } from '../../../session/snapshot/logCells';
+import { getRequestedAt } from '../../../narration/facts/openRound';
+import type { HistorySource } from '../../../narration/facts/slotHistory';
+import { countSlotEvents, type SlotEvent } from '../../../run/history/slotTrace';
+import { listBetween, sliceBetween } from '../../../run/history/traceQueries';
+import { getHighestSlot } from '../../../run/snapshot/logCells';
 import type { SessionState } from '../../../session/state/state';
 import { divideIntoBands, isRecovering } from '../../timeline/bands/model/divideIntoBands';
 import { USUAL_COLUMNS, USUAL_KEYS } from '../layout/layout';

@@ -9,16 +9,16 @@ import {
   isHole,
   isProposingInSlot,
 } from '../../../cluster/serverQueries';
+import { getValueBadge } from '../../../narration/facts/valueBadges';
 import { encodeOperation } from '../../../paxos/kv';
 import { formatList, formatValue } from '../../../paxos/ruleText';
 import { resemblesRequest } from '../../../paxos/valueLabels';
 import type { ClerkCall } from '../../../protocol-api/clerkCalls';
 import type { SlotFacts } from '../../../protocol-api/historyVariables';
+import { listLatestCalls } from '../../../run/snapshot/latestCalls';
+import { getHighestSlot, getServerData } from '../../../run/snapshot/logCells';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import type { Snapshot } from '../../../scenario/run';
-import { getValueBadge } from '../../../session/facts/valueBadges';
-import { listLatestCalls } from '../../../session/snapshot/latestCalls';
-import { getHighestSlot, getServerData } from '../../../session/snapshot/logCells';
-import { getLogProgress } from '../../../session/snapshot/logMarkers';
 import { type Address, formatAddress } from '../../../sim/address';
 import type { LogNote } from '../types';
 import { formatSession } from './logFields';

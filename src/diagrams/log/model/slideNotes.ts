@@ -1,8 +1,8 @@
 /* The notes under the log that only slides have. */
 
-import type { MinReason } from '../../../session/facts/facts';
-import { findMinFormula, findMinReason } from '../../../session/facts/minFacts';
-import { listHolders } from '../../../session/snapshot/minStanding';
+import type { MinReason } from '../../../narration/facts/facts';
+import { findMinFormula, findMinReason } from '../../../narration/facts/minFacts';
+import { listHolders } from '../../../run/snapshot/minStanding';
 import type { LogColumn, LogNote } from '../types';
 import { formatFact, formatFactSentence } from './logNotes';
 import type { NoteContext } from './logSource';

@@ -1,16 +1,16 @@
 /* The slider's track as a map of the run: a segment for each request, and a line under each outage. */
 
 import { greatest } from 'd3-array';
-import { findRequestDecision } from '../../../session/facts/firstDecisions';
-import { countRequests } from '../../../session/facts/openRound';
-import type { BranchRecords } from '../../../session/history/branchRecords';
-import type { RunTrace, TracedRequest } from '../../../session/history/runTrace';
+import { findRequestDecision } from '../../../narration/facts/firstDecisions';
+import { countRequests } from '../../../narration/facts/openRound';
+import type { BranchRecords } from '../../../run/history/branchRecords';
+import type { RunTrace, TracedRequest } from '../../../run/history/runTrace';
 import {
   type ClusterStanding,
   countSlotEvents,
   isPresent,
   type SlotEvent,
-} from '../../../session/history/slotTrace';
+} from '../../../run/history/slotTrace';
 
 export interface MapSource {
   readonly trace: RunTrace;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { createRunTraceBuilder } from '../../../run/history/runTrace';
 import { decodeScenario } from '../../../scenario/format';
 import { createRun, type Snapshot } from '../../../scenario/run';
-import { createRunTraceBuilder } from '../../../session/history/runTrace';
 import type { TimelineModel } from '../types';
 import { buildTimelineModel, type TimelineSource } from './buildTimelineModel';
 

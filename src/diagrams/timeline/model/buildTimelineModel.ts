@@ -1,19 +1,19 @@
 import { range } from 'd3-array';
 import { getMessageCategory } from '../../../cluster/messages';
 import { withMessageAsRead } from '../../../cluster/presenters';
-import type { VocabularyName } from '../../../paxos/vocabulary';
-import { isClerk } from '../../../protocol-api/clerkCalls';
-import type { Scenario } from '../../../scenario/format';
-import type { Snapshot } from '../../../scenario/run';
 import {
   listMessagesSentAt,
   matchesFilter,
   type TimelineFilter,
-} from '../../../session/facts/traceSelections';
-import type { BranchRecords } from '../../../session/history/branchRecords';
-import type { RunTrace, TracedMessage } from '../../../session/history/runTrace';
-import { getHighestSlot } from '../../../session/snapshot/logCells';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
+} from '../../../narration/facts/traceSelections';
+import type { VocabularyName } from '../../../paxos/vocabulary';
+import { isClerk } from '../../../protocol-api/clerkCalls';
+import type { BranchRecords } from '../../../run/history/branchRecords';
+import type { RunTrace, TracedMessage } from '../../../run/history/runTrace';
+import { getHighestSlot } from '../../../run/snapshot/logCells';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import type { Scenario } from '../../../scenario/format';
+import type { Snapshot } from '../../../scenario/run';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../../sim/address';
 import { microsToMs } from '../../../sim/time';
 import type {

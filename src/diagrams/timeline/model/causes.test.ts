@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { buildPicture, openRun } from '../../../session/facts/clicks.testkit';
-import { findFalseMilestoneSentences } from '../../../session/sentences/claims/milestones.testkit';
-import { observeRun } from '../../../session/sentences/claims/outcome.testkit';
+import { buildPicture, openRun } from '../../../narration/facts/clicks.testkit';
+import { findFalseMilestoneSentences } from '../../../narration/sentences/claims/milestones.testkit';
+import { observeRun } from '../../../narration/sentences/claims/outcome.testkit';
 import { placeStubLabel } from '../layout/placeStubs';
 import { getText } from '../types';
 

@@ -2,11 +2,11 @@ import {
   findContest,
   findContestWithElections,
   listDecisions,
-} from '../../../session/facts/contest';
-import { findRoundEnd } from '../../../session/facts/openRound';
-import type { SlotEvent } from '../../../session/history/slotTrace';
-import { getHighestSlot } from '../../../session/snapshot/logCells';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
+} from '../../../narration/facts/contest';
+import { findRoundEnd } from '../../../narration/facts/openRound';
+import type { SlotEvent } from '../../../run/history/slotTrace';
+import { getHighestSlot } from '../../../run/snapshot/logCells';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { formatAddress } from '../../../sim/address';
 import { type BallotOptions, buildBallotColumns } from '../columns/model/ballotColumns';
 import { type ColumnSource, goBackTo } from '../columns/model/columnParts';

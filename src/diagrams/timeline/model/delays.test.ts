@@ -1,14 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { sampleCases } from '../../../lib/scale.testkit';
-import { PROTOCOL_NAMES } from '../../../protocols/registry';
-import { start } from '../../../scenario/cluster.testkit';
 import {
   buildPicture,
   listClicks,
   openClickedRun,
   openRun,
-} from '../../../session/facts/clicks.testkit';
-import { findFalseSentences, observeRun } from '../../../session/sentences/claims/outcome.testkit';
+} from '../../../narration/facts/clicks.testkit';
+import {
+  findFalseSentences,
+  observeRun,
+} from '../../../narration/sentences/claims/outcome.testkit';
+import { PROTOCOL_NAMES } from '../../../protocols/registry';
+import { start } from '../../../scenario/cluster.testkit';
 import { placeTokens } from '../layout/placeTokens';
 
 describe.each(PROTOCOL_NAMES)('any message of a Put in %s', (protocol) => {

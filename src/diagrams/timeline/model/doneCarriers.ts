@@ -1,13 +1,13 @@
 import { bisector } from 'd3-array';
 import { getMessageCategory } from '../../../cluster/messages';
 import { describeMessage } from '../../../cluster/presenters';
-import { getMessageEndedAt } from '../../../session/facts/traceSelections';
-import type { NotableEvent } from '../../../session/history/runTrace';
-import { getMessageFateAt, type TracedMessage } from '../../../session/history/runTrace';
-import { listSentBetween } from '../../../session/history/traceQueries';
-import { getLogProgress } from '../../../session/snapshot/logMarkers';
-import { type CarriedDone, findCarriedDone } from '../../../session/snapshot/minStanding';
-import type { MilestonePart } from '../../../session/stops/milestoneParts';
+import { getMessageEndedAt } from '../../../narration/facts/traceSelections';
+import type { MilestonePart } from '../../../narration/stops/milestoneParts';
+import type { NotableEvent } from '../../../run/history/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
+import { listSentBetween } from '../../../run/history/traceQueries';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
+import { type CarriedDone, findCarriedDone } from '../../../run/snapshot/minStanding';
 import type { TimelineSource } from './buildTimelineModel';
 
 /** Bounds the search for what a server has heard. */

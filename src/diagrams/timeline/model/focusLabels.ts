@@ -2,8 +2,8 @@ import { getMessageBallot, getMessageCategory, getMessageSlots } from '../../../
 import { describeMessage } from '../../../cluster/presenters';
 import { isSameBallot } from '../../../paxos/ballot';
 import { NO_OP } from '../../../paxos/value';
+import type { TracedMessage } from '../../../run/history/runTrace';
 import type { Snapshot } from '../../../scenario/run';
-import type { TracedMessage } from '../../../session/history/runTrace';
 import { omitParts } from '../labels/labelRequests';
 import type { Label, TimelineArrow } from '../types';
 

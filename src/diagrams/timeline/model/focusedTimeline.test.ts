@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest';
+import { choosePicture } from '../../../narration/facts/choosePicture';
+import { explainRun } from '../../../narration/facts/explainRun';
+import { resolveSlideHighlight } from '../../../narration/facts/slideHighlight';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
 import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
 } from '../../../session/experiments/experiments';
-import { choosePicture } from '../../../session/facts/choosePicture';
-import { explainRun } from '../../../session/facts/explainRun';
-import { resolveSlideHighlight } from '../../../session/facts/slideHighlight';
 import { createSandboxScenario, openNewRun } from '../../../session/sandbox/newRun';
 import { createTestSession } from '../../../session/session.testkit';
 import { formatAddress } from '../../../sim/address';

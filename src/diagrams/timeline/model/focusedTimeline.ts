@@ -1,25 +1,25 @@
+import { listDelayedMessages } from '../../../narration/facts/delayedMessages';
+import { explainRun, type RunExplanation } from '../../../narration/facts/explainRun';
+import { isNotableForgetting } from '../../../narration/facts/minFacts';
+import { findLaterSlot } from '../../../narration/facts/openRound';
+import { prefer } from '../../../narration/facts/rounds';
+import { resolveSlideHighlight } from '../../../narration/facts/slideHighlight';
+import { getMessageEndedAt, type TimelineFilter } from '../../../narration/facts/traceSelections';
+import type { MilestonePart } from '../../../narration/stops/milestoneParts';
+import type { Milestone } from '../../../narration/stops/milestones';
 import { isClerk } from '../../../protocol-api/clerkCalls';
-import type { ScriptHighlightTarget } from '../../../scenario/format';
-import { listDelayedMessages } from '../../../session/facts/delayedMessages';
-import { explainRun, type RunExplanation } from '../../../session/facts/explainRun';
-import { isNotableForgetting } from '../../../session/facts/minFacts';
-import { findLaterSlot } from '../../../session/facts/openRound';
-import { prefer } from '../../../session/facts/rounds';
-import { resolveSlideHighlight } from '../../../session/facts/slideHighlight';
-import { getMessageEndedAt, type TimelineFilter } from '../../../session/facts/traceSelections';
-import { getMessageFateAt, type TracedMessage } from '../../../session/history/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
 import {
   comparesRequests,
   isExperiment,
   isManualExperiment,
   isUnscripted,
-} from '../../../session/history/slides';
-import { isRunning } from '../../../session/history/visibleChanges';
-import { getHighestSlot } from '../../../session/snapshot/logCells';
-import { getMessageSlot, isHeartbeat } from '../../../session/snapshot/messageTitles';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
-import type { MilestonePart } from '../../../session/stops/milestoneParts';
-import type { Milestone } from '../../../session/stops/milestones';
+} from '../../../run/history/slides';
+import { isRunning } from '../../../run/history/visibleChanges';
+import { getHighestSlot } from '../../../run/snapshot/logCells';
+import { getMessageSlot, isHeartbeat } from '../../../run/snapshot/messageTitles';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import type { ScriptHighlightTarget } from '../../../scenario/format';
 import type { Address } from '../../../sim/address';
 import { divideIntoBands } from '../bands/model/divideIntoBands';
 import { buildStoryTimeline } from '../bands/model/storyTimeline';

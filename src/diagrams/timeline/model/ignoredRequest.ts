@@ -1,6 +1,6 @@
 import { groups } from 'd3-array';
 import { isClerk } from '../../../protocol-api/clerkCalls';
-import { getNotableKind } from '../../../session/history/visibleChanges';
+import { getNotableKind } from '../../../run/history/visibleChanges';
 import type { TimelineArrow, TimelineNote } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
 

@@ -1,8 +1,8 @@
+import { getValueBadge, type ValueBadge } from '../../../narration/facts/valueBadges';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import type { Value } from '../../../paxos/value';
 import { shortenEntryLabel } from '../../../paxos/valueLabels';
 import type { Scenario } from '../../../scenario/format';
-import { getValueBadge, type ValueBadge } from '../../../session/facts/valueBadges';
 import type { Label, LabelPart, Moment } from '../types';
 import { DEFAULT_STYLE, type TimelineStyle } from './timelineStyle';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { buildPicture, layOut, openRun, visitStops } from '../../../narration/facts/clicks.testkit';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
-import { buildPicture, layOut, openRun, visitStops } from '../../../session/facts/clicks.testkit';
-import { getServerView } from '../../../session/snapshot/serverView';
+import { getServerView } from '../../../run/snapshot/serverView';
 import { placeTokens } from '../layout/placeTokens';
 import { getText } from '../types';
 import { checkPhases, findFalseTallies, PICTURES } from './roundPhases.testkit';

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { boxesOverlap } from '../../../lib/geometry';
+import { buildPicture, layOut } from '../../../narration/facts/clicks.testkit';
 import { formatBallot } from '../../../paxos/ballot';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
-import { buildPicture, layOut } from '../../../session/facts/clicks.testkit';
-import { getHighestSlot } from '../../../session/snapshot/logCells';
-import { getServerView } from '../../../session/snapshot/serverView';
+import { getHighestSlot } from '../../../run/snapshot/logCells';
+import { getServerView } from '../../../run/snapshot/serverView';
 import { getTokenBox, placeTokens } from '../layout/placeTokens';
 import { getText } from '../types';
 

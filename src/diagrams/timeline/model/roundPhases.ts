@@ -1,9 +1,9 @@
 import { getMessageCategory } from '../../../cluster/messages';
+import { type Contest, findContest, findElection } from '../../../narration/facts/contest';
+import { type BallotPhase, listPhases } from '../../../narration/facts/phases';
 import { formatBallot } from '../../../paxos/ballot';
 import { NO_OP } from '../../../paxos/value';
-import { type Contest, findContest, findElection } from '../../../session/facts/contest';
-import { type BallotPhase, listPhases } from '../../../session/facts/phases';
-import type { TracedMessage } from '../../../session/history/runTrace';
+import type { TracedMessage } from '../../../run/history/runTrace';
 import { type ColumnSource, getChip } from '../columns/model/columnParts';
 import {
   describeFailure,

@@ -1,9 +1,9 @@
 import { getMainViolationPerStep } from '../../../check/mainViolation';
+import { describeBugChange } from '../../../narration/sentences/bugLabels';
+import { summarizeViolation } from '../../../narration/sentences/violationSummaries';
 import { renderPhrase } from '../../../paxos/phrase';
 import { VIOLATION_TITLES } from '../../../protocol-api/properties/property';
-import { describeBugChange } from '../../../session/sentences/bugLabels';
-import { summarizeViolation } from '../../../session/sentences/violationSummaries';
-import { getPropertyStatement } from '../../../session/snapshot/violations';
+import { getPropertyStatement } from '../../../run/snapshot/violations';
 import type { Moment, TimelineMarker } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
 

@@ -1,7 +1,7 @@
 import { cross } from 'd3-array';
 import { expect, test } from 'vitest';
+import { buildPicture, layOut, openRun } from '../../../narration/facts/clicks.testkit';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
-import { buildPicture, layOut, openRun } from '../../../session/facts/clicks.testkit';
 import { getText } from '../types';
 import { checkRoundLabels, LAPTOP } from './singleRound.testkit';
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { buildPicture, layOut } from '../../../session/facts/clicks.testkit';
+import { buildPicture, layOut } from '../../../narration/facts/clicks.testkit';
 import {
   getBoxDistance,
   getPointDistance,

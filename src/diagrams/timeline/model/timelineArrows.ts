@@ -1,17 +1,17 @@
 import { getMessageCategory, isPaxosMessage } from '../../../cluster/messages';
 import { describeMessage, getPayloadFields } from '../../../cluster/presenters';
+import { getMessageEndedAt } from '../../../narration/facts/traceSelections';
+import { formatValueLabel } from '../../../narration/facts/valueBadges';
+import { getMessageLabel } from '../../../narration/sentences/messageLabel';
 import { encodeOperation } from '../../../paxos/kv';
 import { renderPhrase } from '../../../paxos/phrase';
 import type { Value } from '../../../paxos/value';
-import { getMessageEndedAt } from '../../../session/facts/traceSelections';
-import { formatValueLabel } from '../../../session/facts/valueBadges';
-import { getMessageFateAt, type TracedMessage } from '../../../session/history/runTrace';
-import { isUnscripted } from '../../../session/history/slides';
-import { getMessageLabel } from '../../../session/sentences/messageLabel';
+import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
+import { isUnscripted } from '../../../run/history/slides';
 import {
   getMessageAccessibleName,
   getMessageTitleWithRoute,
-} from '../../../session/snapshot/messageTitles';
+} from '../../../run/snapshot/messageTitles';
 import { formatAddress } from '../../../sim/address';
 import { microsToMs } from '../../../sim/time';
 import { omitParts } from '../labels/labelRequests';

@@ -1,8 +1,8 @@
 import { group } from 'd3-array';
 import { formatBallot } from '../../../paxos/ballot';
 import { isClerk } from '../../../protocol-api/clerkCalls';
-import type { BranchRecords } from '../../../session/history/branchRecords';
-import type { NotableEvent } from '../../../session/history/runTrace';
+import type { BranchRecords } from '../../../run/history/branchRecords';
+import type { NotableEvent } from '../../../run/history/runTrace';
 import type { Address } from '../../../sim/address';
 import type { Importance, Label, NoteKind, TimelineArrow, TimelineNote } from '../types';
 import { getText } from '../types';

@@ -1,10 +1,10 @@
 import { formatBallot } from '../../../paxos/ballot';
 import type { ClusterEvent } from '../../../protocol-api/world';
 import { getProtocolOf } from '../../../protocols/registry';
+import type { NotableEvent } from '../../../run/history/runTrace';
+import { getCutOffByPartition } from '../../../run/snapshot/cutOff';
+import { formatStatus } from '../../../run/snapshot/statusLabel';
 import type { Snapshot } from '../../../scenario/run';
-import type { NotableEvent } from '../../../session/history/runTrace';
-import { getCutOffByPartition } from '../../../session/snapshot/cutOff';
-import { formatStatus } from '../../../session/snapshot/statusLabel';
 import { type Address, formatAddress } from '../../../sim/address';
 import type { CutLink } from '../../../sim/world';
 import type { Moment, TimelineSpan } from '../types';

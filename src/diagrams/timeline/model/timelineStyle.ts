@@ -1,4 +1,4 @@
-import type { CarriedDone } from '../../../session/snapshot/minStanding';
+import type { CarriedDone } from '../../../run/snapshot/minStanding';
 import type { Address } from '../../../sim/address';
 import type { NoteKind } from '../types';
 

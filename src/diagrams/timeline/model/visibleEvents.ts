@@ -1,7 +1,6 @@
 import { getMessageCategory } from '../../../cluster/messages';
 import { binarySearchFirst } from '../../../lib/binarySearch';
-import { isClerk } from '../../../protocol-api/clerkCalls';
-import type { EventLookup } from '../../../session/facts/highlight';
+import type { EventLookup } from '../../../narration/facts/highlight';
 import {
   concernsSlot,
   getMessageEndedAt,
@@ -9,8 +8,9 @@ import {
   matchesFilter,
   select,
   type TimelineFilter,
-} from '../../../session/facts/traceSelections';
-import type { RunTrace, TracedMessage } from '../../../session/history/runTrace';
+} from '../../../narration/facts/traceSelections';
+import { isClerk } from '../../../protocol-api/clerkCalls';
+import type { RunTrace, TracedMessage } from '../../../run/history/runTrace';
 
 /** The event `count` matching messages after (or, if negative, before) `step`; null past the last. */
 export function findStepAfterMessages(

@@ -1,10 +1,10 @@
+import type { BallotProposal, SlotBallot, SlotVotes } from '../../../narration/facts/slotVotes';
+import { getValueBadge } from '../../../narration/facts/valueBadges';
 import { type Ballot, formatBallot, isSameBallot } from '../../../paxos/ballot';
 import { type Phrase, phrase, renderPhrase } from '../../../paxos/phrase';
 import type { VocabularyName } from '../../../paxos/vocabulary';
 import { isSameVote } from '../../../paxos/vote';
 import type { Scenario } from '../../../scenario/format';
-import type { BallotProposal, SlotBallot, SlotVotes } from '../../../session/facts/slotVotes';
-import { getValueBadge } from '../../../session/facts/valueBadges';
 import { formatAddress } from '../../../sim/address';
 import type { VoteCell, VoteRow, VotesModel } from '../types';
 

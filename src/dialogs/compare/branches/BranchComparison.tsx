@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
+import type { BranchView } from '../../../run/history/branchManager';
 import type { Snapshot } from '../../../scenario/run';
-import type { BranchView } from '../../../session/history/branchManager';
 import type { Session } from '../../../session/session';
 import { formatMs } from '../../../ui/formatMs';
 import { BranchCostTable } from './BranchCostTable';

@@ -1,5 +1,5 @@
 import { useSession } from '../../../page/hooks/useSession';
-import type { BranchView } from '../../../session/history/branchManager';
+import type { BranchView } from '../../../run/history/branchManager';
 import { BranchRow } from './BranchRow';
 
 interface BranchListProps {

@@ -2,7 +2,7 @@ import { Columns2, Pencil, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { formatThousands } from '../../../paxos/ruleText';
-import type { BranchView } from '../../../session/history/branchManager';
+import type { BranchView } from '../../../run/history/branchManager';
 import type { Session } from '../../../session/session';
 import { formatMs } from '../../../ui/formatMs';
 import { RenameField } from './RenameField';

@@ -3,7 +3,7 @@ import { buildTimelineModel } from '../../../diagrams/timeline/model/buildTimeli
 import type { TimelineMarker } from '../../../diagrams/timeline/types';
 import { Timeline } from '../../../diagrams/timeline/view/Timeline';
 import { useSession } from '../../../page/hooks/useSession';
-import type { TracedMessage } from '../../../session/history/runTrace';
+import type { TracedMessage } from '../../../run/history/runTrace';
 import { microsToMs } from '../../../sim/time';
 import type { ComparisonSide } from './BranchComparison';
 import type { ComparisonTimes } from './ComparisonTimeSlider';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { MAX_BRANCH_NAME_LENGTH } from '../../../session/history/branchTree';
+import { MAX_BRANCH_NAME_LENGTH } from '../../../run/history/branchTree';
 
 interface RenameFieldProps {
   readonly name: string;

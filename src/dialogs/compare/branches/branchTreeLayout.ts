@@ -1,4 +1,4 @@
-import type { BranchView } from '../../../session/history/branchManager';
+import type { BranchView } from '../../../run/history/branchManager';
 
 /** One branch in the tree drawing. `from` and `to` are fractions of the longest branch. */
 interface BranchLine {

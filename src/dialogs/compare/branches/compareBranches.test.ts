@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { TAKEOVER_SCRIPT } from '../../../narration/facts/takeoverScripts.testkit';
+import type { BranchReader } from '../../../run/history/branch';
+import { playToEnd } from '../../../run/history/branch.testkit';
 import { scenario } from '../../../scenario/cluster.testkit';
-import { TAKEOVER_SCRIPT } from '../../../session/facts/takeoverScripts.testkit';
-import type { BranchReader } from '../../../session/history/branch';
-import { playToEnd } from '../../../session/history/branch.testkit';
 import { createTestSession } from '../../../session/session.testkit';
 import {
   compareReplicas,

@@ -1,17 +1,17 @@
 import { getSlotFacts } from '../../../check/recordFacts';
 import { binarySearchFirst } from '../../../lib/binarySearch';
+import { getCountersAt } from '../../../narration/facts/counters';
 import type { Value } from '../../../paxos/value';
 import type { LogCellState } from '../../../paxos/viewModels';
 import type { ClusterEvent } from '../../../protocol-api/world';
+import type { BranchReader } from '../../../run/history/branch';
+import type { BranchRecords } from '../../../run/history/branchRecords';
+import type { RunTrace, TracedMessage } from '../../../run/history/runTrace';
+import { getReplicaViews } from '../../../run/snapshot/keyValue';
+import { formatLogCellLabel, getHighestSlot, getLogCell } from '../../../run/snapshot/logCells';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import type { Snapshot } from '../../../scenario/run';
-import { getCountersAt } from '../../../session/facts/counters';
-import type { BranchReader } from '../../../session/history/branch';
-import type { BranchRecords } from '../../../session/history/branchRecords';
-import type { RunTrace, TracedMessage } from '../../../session/history/runTrace';
 import { getClientWaitStats } from '../../../session/sandbox/compareProtocols';
-import { getReplicaViews } from '../../../session/snapshot/keyValue';
-import { formatLogCellLabel, getHighestSlot, getLogCell } from '../../../session/snapshot/logCells';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
 import type { Address } from '../../../sim/address';
 import type { Micros } from '../../../sim/time';
 

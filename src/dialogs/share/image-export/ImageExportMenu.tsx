@@ -5,7 +5,7 @@ import { parseRichText } from '../../../page/components/RichText';
 import { useDownload } from '../../../page/hooks/useDownload';
 import { useHasDetails, useSessionPart } from '../../../page/hooks/useSession';
 import { loadCode } from '../../../page/loadCode';
-import { getProtocol } from '../../../session/snapshot/protocolLabels';
+import { getProtocol } from '../../../run/snapshot/protocolLabels';
 import type { CurrentBranchReader } from '../../../session/state/currentBranchReader';
 import type { SessionState } from '../../../session/state/state';
 import { getCaption, isScriptCaption } from '../../../session/views/caption';

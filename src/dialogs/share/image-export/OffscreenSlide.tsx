@@ -6,7 +6,7 @@ import { RunCaption } from '../../../page/components/RunCaption';
 import { useLessonDraft } from '../../../page/hooks/useLessonDraft';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
-import { isOwnRun } from '../../../session/history/slides';
+import { isOwnRun } from '../../../run/history/slides';
 import { getCaption, isScriptCaption } from '../../../session/views/caption';
 import { SlideFigure } from '../../../slides/SlideFigure';
 import { useDraftDisplay } from '../../../slides/useDraftDisplay';

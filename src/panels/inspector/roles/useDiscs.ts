@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef } from 'react';
+import { getValueBadge } from '../../../narration/facts/valueBadges';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { useTransitionFrame } from '../../../page/hooks/useTransition';
 import { useProtocolTraits } from '../../../page/hooks/useVocabulary';
 import type { Snapshot } from '../../../scenario/run';
-import { getValueBadge } from '../../../session/facts/valueBadges';
 import { getRoleDiscs, type RoleDisc } from '../../../session/views/roleDiscs';
 import type { RoleView } from '../../../session/views/roleViews';
 import type { StripSubject } from '../../../session/views/subject';

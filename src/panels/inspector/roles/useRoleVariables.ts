@@ -1,6 +1,6 @@
 import { useSessionPart } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import { getServerView } from '../../../session/snapshot/serverView';
+import { getServerView } from '../../../run/snapshot/serverView';
 import type { ServerSlot } from '../../../session/views/inspector';
 import { describeRoleVariables } from '../../../session/views/roleVariables';
 

@@ -1,9 +1,9 @@
 import { Bug, X } from 'lucide-react';
+import { getBugTitles } from '../../../narration/sentences/bugLabels';
 import { usePageSession, useSession } from '../../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../../page/hooks/useVocabulary';
 import { showDetailsTab } from '../../../page/layout';
 import { toPhrase } from '../../../paxos/phrase';
-import { getBugTitles } from '../../../session/sentences/bugLabels';
 import { disableAllBugs, setBugEnabled } from './toggleBugs';
 import './activeBugsBanner.css';
 

@@ -1,5 +1,5 @@
+import { formatQuotedBugTitles } from '../../../narration/sentences/bugLabels';
 import { type PhraseOrString, phrase } from '../../../paxos/phrase';
-import { formatQuotedBugTitles } from '../../../session/sentences/bugLabels';
 import type { Session } from '../../../session/session';
 
 type SessionActions = Pick<Session, 'store' | 'actions'>;

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
+import { createKeyHistoryChecker, type KeyHistory } from '../../../narration/facts/keyHistories';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { createKeyHistoryChecker, type KeyHistory } from '../../../session/facts/keyHistories';
 import { type CallView, getLinearizabilityView } from '../../../session/views/linearizabilityView';
 import type { Address } from '../../../sim/address';
 import { useHighlightedCall } from '../../key-value/useHighlightedCall';

@@ -1,4 +1,4 @@
-import type { KeyHistory } from '../../../session/facts/keyHistories';
+import type { KeyHistory } from '../../../narration/facts/keyHistories';
 
 interface HistoryKeyFilterProps {
   readonly histories: readonly KeyHistory[];

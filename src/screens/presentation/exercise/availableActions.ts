@@ -3,12 +3,12 @@ import { describeMessage, withMessageAsRead } from '../../../cluster/presenters'
 import { formatShortValue } from '../../../paxos/ruleText';
 import { getLogEntryLabel } from '../../../paxos/valueLabels';
 import type { ClusterMessage } from '../../../protocol-api/world';
+import { getMessageTag } from '../../../run/snapshot/messageTitles';
 import { getOfferedTimers } from '../../../scenario/exercise/offeredTimers';
 import type { ActionVerb, Challenge } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
 import type { UntimedClusterEvent } from '../../../scenario/sharing/deviations';
 import { REQUIRED_SERVER_STATUS } from '../../../scenario/stepEvents';
-import { getMessageTag } from '../../../session/snapshot/messageTitles';
 import { hasSingleInstance } from '../../../session/views/presentationViews';
 import { type Address, formatAddress } from '../../../sim/address';
 import { isLinkCut } from '../../../sim/links';

@@ -1,9 +1,9 @@
 import { useDeferredValue, useMemo } from 'react';
 import { usePageSession } from '../../../page/hooks/useSession';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { type DeadEnd, findDeadEnd } from '../../../scenario/exercise/findDeadEnd';
 import type { Snapshot } from '../../../scenario/run';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
-import { getProtocolLabels } from '../../../session/snapshot/protocolLabels';
 
 /** Why the attempt can no longer be won. The click is drawn first, because a search can take a moment. */
 export function useDeadEnd(current: Attempt): DeadEnd | null {

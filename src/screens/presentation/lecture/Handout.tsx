@@ -1,7 +1,7 @@
 import { formatList } from '../../../paxos/ruleText';
+import type { QuizQuestion } from '../../../run/history/questions';
 import { formatActionCount } from '../../../scenario/exercise/attempt';
 import type { ActionVerb, Challenge } from '../../../scenario/format/types';
-import type { QuizQuestion } from '../../../session/history/questions';
 import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide, startsNewRun } from '../../../session/lesson/playlistSlides';
 import { LessonTextScope, SlideText, SlideThumbnail } from './SlideThumbnail';

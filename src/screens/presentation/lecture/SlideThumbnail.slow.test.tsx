@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { sampleCases } from '../../../lib/scale.testkit';
 import { renderWithSession } from '../../../page/renderPage.testkit';
+import { getSlides } from '../../../run/history/slides';
 import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
-import { getSlides } from '../../../session/history/slides';
 import { SlideThumbnail } from './SlideThumbnail';
 
 /** This run has all four diagrams, so every sample includes it. */

@@ -1,10 +1,10 @@
-import type { Challenge } from '../../../scenario/format/types';
 import {
   getQuestions,
   getQuestionsBetween,
   type QuizQuestion,
-} from '../../../session/history/questions';
-import { getSlides } from '../../../session/history/slides';
+} from '../../../run/history/questions';
+import { getSlides } from '../../../run/history/slides';
+import type { Challenge } from '../../../scenario/format/types';
 import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '../../../session/lesson/playlistSlides';
 

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
+import type { PictureName } from '../../../narration/facts/pictures';
 import { useShownPicture } from '../../../panels/timeline/useShownPicture';
-import type { PictureName } from '../../../session/facts/pictures';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 
 const HINTS: Readonly<Record<PictureName, string>> = {

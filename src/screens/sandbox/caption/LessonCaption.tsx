@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import { getCaptionSizeClass, getLongestCaptions } from '../../../page/captionSizing';
 import { RichText } from '../../../page/components/RichText';
 import { useSession } from '../../../page/hooks/useSession';
-import { getSlides } from '../../../session/history/slides';
+import { getSlides } from '../../../run/history/slides';
 import './lessonCaption.css';
 
 /** The author's text for a lesson's slide. Its space is reserved from the start, so that the layout does not shift. */

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { usePageSession, useSession } from '../../../page/hooks/useSession';
 import type { PreemptionPolicy } from '../../../paxos/preemption';
-import { getProtocol } from '../../../session/snapshot/protocolLabels';
+import { getProtocol } from '../../../run/snapshot/protocolLabels';
 import { switchVariant } from '../toolbar/experiments/ClusterPickers';
 import { ScenarioPicker } from './ScenarioPicker';
 

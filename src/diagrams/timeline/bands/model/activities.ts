@@ -3,21 +3,21 @@
 import { groups, max, min, sort } from 'd3-array';
 import { getMessageBallot, getMessageCategory } from '../../../../cluster/messages';
 import { isRoutineMessage } from '../../../../cluster/presenters';
+import { getStanding } from '../../../../narration/facts/busyRunQueries';
+import { isLongCatchUp } from '../../../../narration/facts/catchUps';
+import { countRequests } from '../../../../narration/facts/openRound';
 import { isSameBallot } from '../../../../paxos/ballot';
 import type { ClusterMessage } from '../../../../protocol-api/world';
-import { getStanding } from '../../../../session/facts/busyRunQueries';
-import { isLongCatchUp } from '../../../../session/facts/catchUps';
-import { countRequests } from '../../../../session/facts/openRound';
-import { type Attempt, getAttemptAt } from '../../../../session/history/attemptTrace';
-import { type Lag, type LearnedSlot, listLagsBetween } from '../../../../session/history/lagTrace';
-import type { RunTrace, TracedRequest } from '../../../../session/history/runTrace';
+import { type Attempt, getAttemptAt } from '../../../../run/history/attemptTrace';
+import { type Lag, type LearnedSlot, listLagsBetween } from '../../../../run/history/lagTrace';
+import type { RunTrace, TracedRequest } from '../../../../run/history/runTrace';
 import {
   listBetween,
   listFaultsBetween,
   type Position,
   sliceBetween,
-} from '../../../../session/history/traceQueries';
-import { getMessageSlot } from '../../../../session/snapshot/messageTitles';
+} from '../../../../run/history/traceQueries';
+import { getMessageSlot } from '../../../../run/snapshot/messageTitles';
 
 interface Period {
   readonly start: number;

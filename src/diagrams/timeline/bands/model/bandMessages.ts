@@ -7,24 +7,24 @@ import {
   isMessageAboutSlot,
   isRejection,
 } from '../../../../cluster/messages';
+import { getStanding } from '../../../../narration/facts/busyRunQueries';
+import { isLongCatchUp } from '../../../../narration/facts/catchUps';
+import { getCause } from '../../../../narration/facts/recentEvents';
+import { isRoutine } from '../../../../narration/facts/traceSelections';
 import { pluralize } from '../../../../paxos/ruleText';
 import { getProtocol } from '../../../../protocols/registry';
-import { getStanding } from '../../../../session/facts/busyRunQueries';
-import { isLongCatchUp } from '../../../../session/facts/catchUps';
-import { getCause } from '../../../../session/facts/recentEvents';
-import { isRoutine } from '../../../../session/facts/traceSelections';
-import type { Attempt } from '../../../../session/history/attemptTrace';
-import { listLackingSlots, listLagsBetween } from '../../../../session/history/lagTrace';
+import type { Attempt } from '../../../../run/history/attemptTrace';
+import { listLackingSlots, listLagsBetween } from '../../../../run/history/lagTrace';
 import {
   getMessageFateAt,
   type NotableEvent,
   type TracedMessage,
-} from '../../../../session/history/runTrace';
+} from '../../../../run/history/runTrace';
 import {
   listActionsBetween,
   listBetween,
   listSentBetween,
-} from '../../../../session/history/traceQueries';
+} from '../../../../run/history/traceQueries';
 import type { TimelineSource } from '../../model/buildTimelineModel';
 import { type CatchUpActivity, hasSucceeded, isMessageOf } from './activities';
 import { getResultStep } from './bandResult';

@@ -1,16 +1,16 @@
 /* What had come of a band's attempt when the band ended. */
 
+import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { compareBallots, isSameBallot } from '../../../../paxos/ballot';
-import { getStanding } from '../../../../session/facts/busyRunQueries';
-import { createAppendOnlyIndex, getItemsAt } from '../../../../session/history/appendOnlyIndex';
-import type { Attempt, TracedChoice } from '../../../../session/history/attemptTrace';
-import type { RunTrace } from '../../../../session/history/runTrace';
-import { isPresent, type SlotEvent } from '../../../../session/history/slotTrace';
+import { createAppendOnlyIndex, getItemsAt } from '../../../../run/history/appendOnlyIndex';
+import type { Attempt, TracedChoice } from '../../../../run/history/attemptTrace';
+import type { RunTrace } from '../../../../run/history/runTrace';
+import { isPresent, type SlotEvent } from '../../../../run/history/slotTrace';
 import {
   listBetween,
   listFaultsBetween,
   type Position,
-} from '../../../../session/history/traceQueries';
+} from '../../../../run/history/traceQueries';
 import type { Band } from './divideIntoBands';
 
 export type AttemptResult =

@@ -2,13 +2,13 @@
 
 import { pairs, range, sort } from 'd3-array';
 import { isHole, isLeading } from '../../../../cluster/serverQueries';
+import { listMessagesSentAt } from '../../../../narration/facts/traceSelections';
 import { compareBallots, isSameBallot } from '../../../../paxos/ballot';
 import { getSlotFacts } from '../../../../protocol-api/historyVariables';
-import { listMessagesSentAt } from '../../../../session/facts/traceSelections';
-import { listConnected } from '../../../../session/snapshot/connectedServers';
-import { getCutOffByPartition } from '../../../../session/snapshot/cutOff';
-import { getHighestSlot } from '../../../../session/snapshot/logCells';
-import { isMissing } from '../../../../session/snapshot/missingSlots';
+import { listConnected } from '../../../../run/snapshot/connectedServers';
+import { getCutOffByPartition } from '../../../../run/snapshot/cutOff';
+import { getHighestSlot } from '../../../../run/snapshot/logCells';
+import { isMissing } from '../../../../run/snapshot/missingSlots';
 import { getValuePart } from '../../model/labelParts';
 import { getText } from '../../types';
 import { getBandName } from '../types';

@@ -2,14 +2,14 @@
 
 import { getMessageCategory } from '../../../../cluster/messages';
 import { describeMessage } from '../../../../cluster/presenters';
+import { isRoutine } from '../../../../narration/facts/traceSelections';
 import { isClerk } from '../../../../protocol-api/clerkCalls';
-import { isRoutine } from '../../../../session/facts/traceSelections';
-import type { TracedMessage } from '../../../../session/history/runTrace';
+import type { TracedMessage } from '../../../../run/history/runTrace';
 import {
   listActionsBetween,
   listBetween,
   listFaultsBetween,
-} from '../../../../session/history/traceQueries';
+} from '../../../../run/history/traceQueries';
 import type { ColumnSource } from '../../columns/model/columnParts';
 import { omitParts } from '../../labels/labelRequests';
 import { getLaneOf } from '../../model/buildTimelineModel';

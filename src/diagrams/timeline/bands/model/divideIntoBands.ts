@@ -8,13 +8,12 @@
  */
 
 import { greatest, least, sort } from 'd3-array';
-import type { Snapshot } from '../../../../scenario/run';
-import { getStanding } from '../../../../session/facts/busyRunQueries';
-import { countRequests, getRequestedAt } from '../../../../session/facts/openRound';
-import { isRoutine } from '../../../../session/facts/traceSelections';
-import { listLagsBetween } from '../../../../session/history/lagTrace';
-import type { RunTrace } from '../../../../session/history/runTrace';
-import { isPresent } from '../../../../session/history/slotTrace';
+import { getStanding } from '../../../../narration/facts/busyRunQueries';
+import { countRequests, getRequestedAt } from '../../../../narration/facts/openRound';
+import { isRoutine } from '../../../../narration/facts/traceSelections';
+import { listLagsBetween } from '../../../../run/history/lagTrace';
+import type { RunTrace } from '../../../../run/history/runTrace';
+import { isPresent } from '../../../../run/history/slotTrace';
 import {
   type FaultOrRepair,
   listActionsBetween,
@@ -22,7 +21,8 @@ import {
   listFaultsBetween,
   listSentBetween,
   type Position,
-} from '../../../../session/history/traceQueries';
+} from '../../../../run/history/traceQueries';
+import type { Snapshot } from '../../../../scenario/run';
 import {
   type Activity,
   type CatchUpActivity,

@@ -8,12 +8,12 @@ import {
   isReplyMessage,
 } from '../../../../cluster/messages';
 import { describeMessage } from '../../../../cluster/presenters';
+import { findConnectedLeader } from '../../../../narration/facts/busyRunQueries';
+import { isRoutine } from '../../../../narration/facts/traceSelections';
 import { isClerk } from '../../../../protocol-api/clerkCalls';
-import { findConnectedLeader } from '../../../../session/facts/busyRunQueries';
-import { isRoutine } from '../../../../session/facts/traceSelections';
-import { getMessageFateAt, type TracedMessage } from '../../../../session/history/runTrace';
-import { isUnscripted } from '../../../../session/history/slides';
-import { listFaultsBetween, listSentBetween } from '../../../../session/history/traceQueries';
+import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
+import { isUnscripted } from '../../../../run/history/slides';
+import { listFaultsBetween, listSentBetween } from '../../../../run/history/traceQueries';
 import type { ColumnSource } from '../../columns/model/columnParts';
 import {
   buildTimelineModel,

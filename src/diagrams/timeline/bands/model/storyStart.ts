@@ -3,24 +3,24 @@
  * round that its first fault hit or followed, and lasts until the first request after the recovery.
  */
 
-import { getStanding } from '../../../../session/facts/busyRunQueries';
-import { getRequestedAt } from '../../../../session/facts/openRound';
-import { listLagsBetween } from '../../../../session/history/lagTrace';
+import { getStanding } from '../../../../narration/facts/busyRunQueries';
+import { getRequestedAt } from '../../../../narration/facts/openRound';
+import { listLagsBetween } from '../../../../run/history/lagTrace';
 import {
   getMessageFateAt,
   type RunTrace,
   type TracedMessage,
   type TracedRequest,
-} from '../../../../session/history/runTrace';
-import { isPresent } from '../../../../session/history/slotTrace';
+} from '../../../../run/history/runTrace';
+import { isPresent } from '../../../../run/history/slotTrace';
 import {
   listActionsBetween,
   listBetween,
   listSentBetween,
   type Position,
   sliceBetween,
-} from '../../../../session/history/traceQueries';
-import { getCutOffByPartition } from '../../../../session/snapshot/cutOff';
+} from '../../../../run/history/traceQueries';
+import { getCutOffByPartition } from '../../../../run/snapshot/cutOff';
 
 /** These bound the work in a run of any length. */
 const MAX_REQUESTS = 120;

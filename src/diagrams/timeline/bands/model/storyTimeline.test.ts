@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { choosePicture } from '../../../../session/facts/choosePicture';
-import { layOut, listBandNames } from '../../../../session/facts/clicks.testkit';
-import { OUTAGES, openBareRun, PROTOCOLS } from '../../../../session/history/faultyRuns.testkit';
+import { choosePicture } from '../../../../narration/facts/choosePicture';
+import { layOut, listBandNames } from '../../../../narration/facts/clicks.testkit';
+import { OUTAGES, openBareRun, PROTOCOLS } from '../../../../run/history/faultyRuns.testkit';
 import { findTarget } from '../../layout/findTarget';
 import { segmentCrossesBox } from '../../layout/geometry';
 import { layoutTimeline } from '../../layout/layout';

@@ -1,8 +1,8 @@
+import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { getProtocol } from '../../../../protocols/registry';
-import { getStanding } from '../../../../session/facts/busyRunQueries';
-import type { TracedMessage } from '../../../../session/history/runTrace';
-import type { ServerStanding } from '../../../../session/history/slotTrace';
-import { listActionsBetween } from '../../../../session/history/traceQueries';
+import type { TracedMessage } from '../../../../run/history/runTrace';
+import type { ServerStanding } from '../../../../run/history/slotTrace';
+import { listActionsBetween } from '../../../../run/history/traceQueries';
 import { type ColumnSource, goBackTo } from '../../columns/model/columnParts';
 import { describeHoles } from '../../columns/model/instanceColumns';
 import { buildTimelineModel, type TimelineSource } from '../../model/buildTimelineModel';

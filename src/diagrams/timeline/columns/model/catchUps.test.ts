@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../../../cluster/presenters';
+import { buildPicture, listBandNames, openRun } from '../../../../narration/facts/clicks.testkit';
 import { getSlotFacts } from '../../../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../../../protocols/registry';
-import { buildPicture, listBandNames, openRun } from '../../../../session/facts/clicks.testkit';
 import { openBusySandbox } from '../../../../session/playback/busySandbox.testkit';
 import { getText } from '../../types';
 

@@ -1,12 +1,12 @@
 import { deepStrictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { boxesOverlap } from '../../../../lib/geometry';
-import { layOut } from '../../../../session/facts/clicks.testkit';
-import { findFalseMilestoneSentences } from '../../../../session/sentences/claims/milestones.testkit';
+import { layOut } from '../../../../narration/facts/clicks.testkit';
+import { findFalseMilestoneSentences } from '../../../../narration/sentences/claims/milestones.testkit';
 import {
   findFalseSentences,
   observeRun,
-} from '../../../../session/sentences/claims/outcome.testkit';
+} from '../../../../narration/sentences/claims/outcome.testkit';
 import { findOutcome } from '../../../../session/views/findOutcome';
 import { findTarget } from '../../layout/findTarget';
 import { layoutTimeline } from '../../layout/layout';

@@ -1,6 +1,6 @@
+import type { HistoryEntry } from '../../../../narration/facts/slotHistory';
 import { decodeOperation } from '../../../../paxos/kv';
 import { NO_OP } from '../../../../paxos/value';
-import type { HistoryEntry } from '../../../../session/facts/slotHistory';
 import type { Column } from '../types';
 
 /** Folding spares what the user did and what came of it. A client's request that simply succeeded is routine. */

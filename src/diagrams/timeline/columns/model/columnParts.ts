@@ -1,16 +1,16 @@
 import { describeMessage } from '../../../../cluster/presenters';
+import type { StandingChange } from '../../../../narration/facts/slotHistory';
+import { listMessagesSentAt } from '../../../../narration/facts/traceSelections';
 import type { ProtocolLabels } from '../../../../paxos/protocolLabels';
 import type { Value } from '../../../../paxos/value';
-import type { StandingChange } from '../../../../session/facts/slotHistory';
-import { listMessagesSentAt } from '../../../../session/facts/traceSelections';
-import type { TracedMessage } from '../../../../session/history/runTrace';
+import type { TracedMessage } from '../../../../run/history/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
   NetworkEvent,
   ServerStanding,
   StatusEvent,
-} from '../../../../session/history/slotTrace';
+} from '../../../../run/history/slotTrace';
 import { formatAddress } from '../../../../sim/address';
 import type { TimelineSource } from '../../model/buildTimelineModel';
 import { getValuePart } from '../../model/labelParts';

@@ -1,8 +1,8 @@
 import { deepStrictEqual, strictEqual } from 'node:assert';
 import { expect } from 'vitest';
+import { getValueBadge } from '../../../../narration/facts/valueBadges';
 import { formatBallot } from '../../../../paxos/ballot';
 import { getSlotFacts } from '../../../../protocol-api/historyVariables';
-import { getValueBadge } from '../../../../session/facts/valueBadges';
 import { isLinkCut } from '../../../../sim/links';
 import { buildBallotsTimeline, toColumnSource } from '../../model/columnTimeline';
 import { getText } from '../../types';

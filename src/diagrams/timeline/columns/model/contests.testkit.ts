@@ -1,6 +1,6 @@
-import { openRun } from '../../../../session/facts/clicks.testkit';
-import { createFaults, createPicker } from '../../../../session/history/randomFaults.testkit';
-import { getLeaders } from '../../../../session/snapshot/requestOutlook';
+import { openRun } from '../../../../narration/facts/clicks.testkit';
+import { createFaults, createPicker } from '../../../../run/history/randomFaults.testkit';
+import { getLeaders } from '../../../../run/snapshot/requestOutlook';
 
 /**
  * Improvises a demo by phase: two or three proposers in one instance, or a leader that is replaced

@@ -1,21 +1,21 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { scaleCount } from '../../../../lib/scale.testkit';
-import { getSlotFacts } from '../../../../protocol-api/historyVariables';
-import { getProtocol, PROTOCOL_NAMES } from '../../../../protocols/registry';
-import { choosePicture } from '../../../../session/facts/choosePicture';
+import { choosePicture } from '../../../../narration/facts/choosePicture';
 import {
   buildPicture,
   FILTER,
   layOut,
   listBandNames,
   openRun,
-} from '../../../../session/facts/clicks.testkit';
-import { getValueBadge } from '../../../../session/facts/valueBadges';
-import { createFaults, createPicker } from '../../../../session/history/randomFaults.testkit';
-import { getHighestSlot, getLogCell } from '../../../../session/snapshot/logCells';
-import { getHighestMin } from '../../../../session/snapshot/logMarkers';
-import { getLeaders } from '../../../../session/snapshot/requestOutlook';
+} from '../../../../narration/facts/clicks.testkit';
+import { getValueBadge } from '../../../../narration/facts/valueBadges';
+import { getSlotFacts } from '../../../../protocol-api/historyVariables';
+import { getProtocol, PROTOCOL_NAMES } from '../../../../protocols/registry';
+import { createFaults, createPicker } from '../../../../run/history/randomFaults.testkit';
+import { getHighestSlot, getLogCell } from '../../../../run/snapshot/logCells';
+import { getHighestMin } from '../../../../run/snapshot/logMarkers';
+import { getLeaders } from '../../../../run/snapshot/requestOutlook';
 import { findBandProblems } from '../../bands/model/bandTruth.testkit';
 import { placeTokens } from '../../layout/placeTokens';
 import { buildInstancesTimeline, toColumnSource } from '../../model/columnTimeline';

@@ -2,19 +2,14 @@ import { bisector, greatest, groups } from 'd3-array';
 import { getFirstChosenSlot } from '../../../../check/recordFacts';
 import { getMessageCategory } from '../../../../cluster/messages';
 import { isLeading, isProposingInSlot } from '../../../../cluster/serverQueries';
-import { formatBallot } from '../../../../paxos/ballot';
-import { decodeOperation, type KvOperation } from '../../../../paxos/kv';
-import { formatList, formatServers } from '../../../../paxos/ruleText';
-import { NO_OP } from '../../../../paxos/value';
-import { getProtocol } from '../../../../protocols/registry';
-import { findLagOf } from '../../../../session/facts/catchUps';
-import { findContest, findReply } from '../../../../session/facts/contest';
-import { getRequestedAt } from '../../../../session/facts/openRound';
+import { findLagOf } from '../../../../narration/facts/catchUps';
+import { findContest, findReply } from '../../../../narration/facts/contest';
+import { getRequestedAt } from '../../../../narration/facts/openRound';
 import {
   type AcceptorResponse,
   findDecidingVote,
   listPhases,
-} from '../../../../session/facts/phases';
+} from '../../../../narration/facts/phases';
 import {
   type CatchUpEntry,
   type DecidedEntry,
@@ -24,23 +19,28 @@ import {
   type RefusedEntry,
   type SlotHistory,
   type UnfinishedEntry,
-} from '../../../../session/facts/slotHistory';
-import { formatValueLabel } from '../../../../session/facts/valueBadges';
-import { createAppendOnlyIndex, getItemsAt } from '../../../../session/history/appendOnlyIndex';
+} from '../../../../narration/facts/slotHistory';
+import { formatValueLabel } from '../../../../narration/facts/valueBadges';
+import { formatBallot } from '../../../../paxos/ballot';
+import { decodeOperation, type KvOperation } from '../../../../paxos/kv';
+import { formatList, formatServers } from '../../../../paxos/ruleText';
+import { NO_OP } from '../../../../paxos/value';
+import { getProtocol } from '../../../../protocols/registry';
+import { createAppendOnlyIndex, getItemsAt } from '../../../../run/history/appendOnlyIndex';
 import {
   getMessageFateAt,
   type NotableEvent,
   type TracedMessage,
-} from '../../../../session/history/runTrace';
+} from '../../../../run/history/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
   ProposalEvent,
   ServerStanding,
   SlotEvent,
-} from '../../../../session/history/slotTrace';
-import { isCrashed } from '../../../../session/history/visibleChanges';
-import { findLostSlot } from '../../../../session/snapshot/missingSlots';
+} from '../../../../run/history/slotTrace';
+import { isCrashed } from '../../../../run/history/visibleChanges';
+import { findLostSlot } from '../../../../run/snapshot/missingSlots';
 import { type Address, formatAddress } from '../../../../sim/address';
 import { getJourney } from '../../model/timelineArrows';
 import type { Label, LabelPart } from '../../types';

@@ -1,5 +1,5 @@
-import { type Contest, listLosers } from '../../../../session/facts/contest';
-import { getSlotHistory, type HistoryEntry } from '../../../../session/facts/slotHistory';
+import { type Contest, listLosers } from '../../../../narration/facts/contest';
+import { getSlotHistory, type HistoryEntry } from '../../../../narration/facts/slotHistory';
 import type { Column, ColumnsModel } from '../types';
 import type { ColumnSource } from './columnParts';
 import { getColumn } from './instanceColumns';

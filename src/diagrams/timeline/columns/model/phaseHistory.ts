@@ -11,26 +11,26 @@
  * Most rejections are not worth an entry. They stay with their phase, and name the ballot that caused them.
  */
 
-import type { Contest } from '../../../../session/facts/contest';
-import { createLaneOrder } from '../../../../session/facts/laneOrder';
-import { countRequests, getRequestedAt } from '../../../../session/facts/openRound';
+import type { Contest } from '../../../../narration/facts/contest';
+import { createLaneOrder } from '../../../../narration/facts/laneOrder';
+import { countRequests, getRequestedAt } from '../../../../narration/facts/openRound';
 import {
   type AcceptorResponse,
   type BallotPhase,
   findDecidingVote,
   listPhases,
-} from '../../../../session/facts/phases';
-import type { RunSource } from '../../../../session/facts/recentEvents';
+} from '../../../../narration/facts/phases';
+import type { RunSource } from '../../../../narration/facts/recentEvents';
 import type {
   SlotHistory,
   StandingChange,
   StatusEntry,
-} from '../../../../session/facts/slotHistory';
+} from '../../../../narration/facts/slotHistory';
 import {
   countSlotEvents,
   type DecisionEvent,
   type SlotEvent,
-} from '../../../../session/history/slotTrace';
+} from '../../../../run/history/slotTrace';
 import type { Address } from '../../../../sim/address';
 
 export type PhaseHistoryEntry = PhaseEntry | DecisionsEntry | StatusEntry;

@@ -1,17 +1,17 @@
 import { greatest, sort } from 'd3-array';
 import { isProposing, isProposingInSlot } from '../../../../cluster/serverQueries';
-import { type Ballot, compareBallots, formatBallot } from '../../../../paxos/ballot';
-import { getProtocol } from '../../../../protocols/registry';
-import { getStanding } from '../../../../session/facts/busyRunQueries';
-import type { Contest } from '../../../../session/facts/contest';
+import { getStanding } from '../../../../narration/facts/busyRunQueries';
+import type { Contest } from '../../../../narration/facts/contest';
 import {
   type AcceptorResponse,
   type BallotPhase,
   isCountedPromise,
   isVote,
-} from '../../../../session/facts/phases';
-import { isUnscripted } from '../../../../session/history/slides';
-import { countSlotEvents } from '../../../../session/history/slotTrace';
+} from '../../../../narration/facts/phases';
+import { type Ballot, compareBallots, formatBallot } from '../../../../paxos/ballot';
+import { getProtocol } from '../../../../protocols/registry';
+import { isUnscripted } from '../../../../run/history/slides';
+import { countSlotEvents } from '../../../../run/history/slotTrace';
 import { formatAddress } from '../../../../sim/address';
 import type { TimelineSource } from '../../model/buildTimelineModel';
 import { getValuePart } from '../../model/labelParts';

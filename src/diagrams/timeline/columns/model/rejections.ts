@@ -1,9 +1,9 @@
 /* What a proposer's machine did with the rejections that reached it. */
 
 import { getMessageCategory } from '../../../../cluster/messages';
-import type { ContestBallot } from '../../../../session/facts/contest';
-import type { RunSource } from '../../../../session/facts/recentEvents';
-import { getMessageFateAt, type TracedMessage } from '../../../../session/history/runTrace';
+import type { ContestBallot } from '../../../../narration/facts/contest';
+import type { RunSource } from '../../../../narration/facts/recentEvents';
+import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
 
 const ENDING_RULES = [
   'proposer.loseRound',

@@ -1,14 +1,14 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../../../cluster/presenters';
-import { choosePicture } from '../../../../session/facts/choosePicture';
+import { choosePicture } from '../../../../narration/facts/choosePicture';
 import {
   buildPicture,
   layOut,
   listBandNames,
   openRun,
-} from '../../../../session/facts/clicks.testkit';
-import { getLeaders } from '../../../../session/snapshot/requestOutlook';
+} from '../../../../narration/facts/clicks.testkit';
+import { getLeaders } from '../../../../run/snapshot/requestOutlook';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types';
 import { checkLayouts } from './columnChecks.testkit';

@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import type { QuizQuestion } from '../../../../session/history/questions';
+import type { QuizQuestion } from '../../../../run/history/questions';
 import type { LoadedSlide } from '../../../../session/lesson/playlistSlides';
 import { LessonTextScope } from '../SlideThumbnail';
 

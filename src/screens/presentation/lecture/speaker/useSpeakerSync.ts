@@ -6,7 +6,7 @@ import {
 import { getCurrentPlaylist } from '../../../../page/course/playlists';
 import { usePageSession } from '../../../../page/hooks/useSession';
 import type { PageSession } from '../../../../page/pageSession';
-import { isOwnRun } from '../../../../session/history/slides';
+import { isOwnRun } from '../../../../run/history/slides';
 import { getFigureStep } from '../../../../session/lesson/playlistPlayer';
 import { getCaption } from '../../../../session/views/caption';
 import type {

@@ -1,0 +1,66 @@
+/* What the captions of Keep sending need to know about the cluster and its recent past. */
+
+import { bisectRight, greatest } from 'd3-array';
+import { getAcceptorsAt } from '../../cluster/members';
+import { getPromises, getServerDataAt } from '../../cluster/serverQueries';
+import { type Ballot, compareBallots } from '../../paxos/ballot';
+import {
+  type ClusterStanding,
+  countSlotEvents,
+  type DecisionEvent,
+  type SlotEvent,
+} from '../../run/history/slotTrace';
+import { listConnected } from '../../run/snapshot/connectedServers';
+import { getHighestSlot } from '../../run/snapshot/logCells';
+import { getLeaders } from '../../run/snapshot/requestOutlook';
+import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+import type { RunSource } from './recentEvents';
+
+/** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
+export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
+  const connected = listConnected(snapshot);
+  const leaders = getLeaders(snapshot.world).filter((server) => connected.includes(server));
+  const getBallot = (server: Address): Ballot | null =>
+    snapshot.facts.campaigns[server - 1]?.ballot ?? null;
+  return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
+}
+
+/** The connected acceptors that have missed the leader's election. They vote only in the ballot that they have promised. */
+export function listNonVoters(snapshot: Snapshot, leader: Address): readonly Address[] {
+  const { world, facts } = snapshot;
+  const ballot = facts.campaigns[leader - 1]?.ballot ?? null;
+  const connected = listConnected(snapshot);
+  return getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((server) => {
+    const data = getServerDataAt(world, server);
+    const promised = (data && getPromises(data)[0]?.[1]) ?? null;
+    return connected.includes(server) && compareBallots(promised, ballot) < 0;
+  });
+}
+
+export const getStanding = (
+  { trace }: Pick<RunSource, 'trace'>,
+  eventIndex: number,
+): ClusterStanding =>
+  (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
+
+/** The event of the latest fault or repair, or 0. */
+export const findLastAction = ({
+  trace,
+  eventIndex,
+}: Pick<RunSource, 'trace' | 'eventIndex'>): number =>
+  trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
+
+export const losesMessages = ({ world }: Snapshot): boolean =>
+  world.weather.loss + world.weather.replyLoss > 0;
+
+export const hasAbsentServer = (snapshot: Snapshot): boolean =>
+  listConnected(snapshot).length < snapshot.world.nodes.length;
+
+export const listDecisionsSince = (
+  { trace, eventIndex }: RunSource,
+  since: number,
+): readonly DecisionEvent[] =>
+  trace.slotEvents
+    .slice(countSlotEvents(trace.slotEvents, since), countSlotEvents(trace.slotEvents, eventIndex))
+    .filter((event) => event.kind === 'decision');

@@ -1,0 +1,49 @@
+import { range } from 'd3-array';
+import type { Value } from '../../paxos/value';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getHighestMin, getLogProgress } from '../../run/snapshot/logMarkers';
+import type { Snapshot } from '../../scenario/run';
+import type { ExplainedRun } from './explainRun';
+
+/** Bounds the work for a decision far beyond the log's end. */
+const MAX_SLOTS_BACK = 1000;
+const MAX_RECENT_MESSAGES = 300;
+
+export const isUndecided = ({ facts }: Snapshot, slot: number): boolean =>
+  getSlotFacts(facts, slot).learned.length === 0;
+
+/** The slots below a decided one that no server has decided. */
+export function listHolesBelow(snapshot: Snapshot, decided: number): readonly number[] {
+  const start = Math.max(getHighestMin(snapshot), decided - MAX_SLOTS_BACK);
+  return range(start, decided).filter((slot) => isUndecided(snapshot, slot));
+}
+
+export const getDecidedValue = ({ facts }: Snapshot, slot: number): Value | undefined =>
+  getSlotFacts(facts, slot).learned[0]?.value;
+
+/** A bug can apply an operation twice, or not at all. */
+export function isAppliedOnce(snapshot: Snapshot, slot: number): boolean {
+  const { broken = [], nodes } = snapshot.world;
+  const isPassed = nodes.some(
+    ({ address }) => (getLogProgress(snapshot, address).applied ?? -1) >= slot,
+  );
+  return isPassed && broken.length === 0;
+}
+
+/** In PMMC, a replica's proposal may lose before any leader has taken it up, so the messages count too. */
+export function wasProposedIn(
+  { snapshot, trace }: ExplainedRun,
+  slot: number,
+  value: Value,
+): boolean {
+  const { sent } = snapshot.world;
+  return (
+    getSlotFacts(snapshot.facts, slot).proposed.includes(value) ||
+    trace.messages
+      .slice(Math.max(0, sent - MAX_RECENT_MESSAGES), sent)
+      .some(
+        ({ message }) =>
+          message.kind === 'propose' && message.slot === slot && message.value === value,
+      )
+  );
+}

@@ -1,0 +1,33 @@
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { formatValue } from '../../paxos/ruleText';
+import type { Value } from '../../paxos/value';
+import { VIOLATION_TITLES, type Violation } from '../../protocol-api/properties/property';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
+import type { Snapshot } from '../../scenario/run';
+import { describeGet } from './outcomes/answers';
+import { describeViolation, summarizeViolationWithSlot } from './violationSummaries';
+
+/** The closing caption of a run that has violated safety: the harm, and the first rule broken on the way to it. */
+export function describeHarm(harm: Violation, snapshot: Snapshot): PhraseOrString {
+  const verdict = phrase`${VIOLATION_TITLES.outcome}: ${nameHarm(harm, snapshot)}.`;
+  const slot = harm.proof.position;
+  const rule = snapshot.violations.find(
+    ({ kind, step, proof }) =>
+      kind === 'rule' && step <= harm.step && (slot === null || proof.position === slot),
+  );
+  return rule ? phrase`${verdict} ${describeViolation(rule, snapshot.protocol)}` : verdict;
+}
+
+/** A summary quotes no value, for it must fit in a diagram. A caption has room for them. */
+function nameHarm(harm: Violation, { protocol, facts }: Snapshot): PhraseOrString {
+  const { property, because, proof } = harm;
+  if (property === 'SD-agreement') {
+    const [first, second] = (because.values as readonly Value[]).map(formatValue);
+    const place = `${getProtocolLabels(protocol).position} ${proof.position}`;
+    if (first !== second) return `${place} has two values, ${first} and ${second}`;
+  }
+  const call = facts.calls.find(({ clerk, id }) => clerk === because.clerk && id === because.id);
+  return property === 'KV-linearizable' && call?.op === 'get'
+    ? `${describeGet(call)}, which is not linearizable`
+    : summarizeViolationWithSlot(harm, protocol);
+}

@@ -1,0 +1,30 @@
+import { isPaxosMessage } from '../../cluster/messages';
+import { getPresenterOf } from '../../cluster/presenters';
+import { getFirstRetainedSlot, getServerDataAt, getSlotState } from '../../cluster/serverQueries';
+import type { PhraseOrString } from '../../paxos/phrase';
+import { type ClusterMessage, type ClusterWorld, getServerState } from '../../protocol-api/world';
+import { getMessageSlot } from '../../run/snapshot/messageTitles';
+import type { Envelope } from '../../sim/world';
+
+type Lost = Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>;
+
+/**
+ * An extra sentence on what happens after a decision message is dropped. Empty for other messages,
+ * or if the receiver already knows.
+ */
+export function describeLostDecision(lost: Lost, world: ClusterWorld): PhraseOrString {
+  const { from, to, message } = lost;
+  const slot = getMessageSlot(message);
+  if (!isPaxosMessage(message) || slot === null || knows(world, to, slot)) return '';
+  const { events } = getPresenterOf(message);
+  return events.describeLostDecision?.(message, getServerState(world, from), to) ?? '';
+}
+
+function knows(world: ClusterWorld, server: number, seq: number): boolean {
+  const serverData = getServerDataAt(world, server);
+  if (!serverData) return false;
+  return (
+    seq < getFirstRetainedSlot(serverData) ||
+    (getSlotState(serverData, seq)?.decided ?? null) !== null
+  );
+}

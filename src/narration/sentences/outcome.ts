@@ -1,0 +1,149 @@
+/*
+ * An outcome is the first sentence of a ranked table that applies, and at most one more from a second
+ * table. It does not recount the faults, which the picture shows.
+ */
+
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { describeDownServers, describeNetworkFault } from '../../run/snapshot/obstacles';
+import type { OutcomeScope } from '../facts/outcomeScope';
+import {
+  describeAnswer,
+  describeGetResult,
+  describeProposalResult,
+  describeRetry,
+  describeWaitingClients,
+} from './outcomes/answers';
+import { describeScatteredVotes, describeWinner } from './outcomes/contests';
+import {
+  describeBlockedMin,
+  describeCollection,
+  describeDifferingMins,
+} from './outcomes/forgetting';
+import {
+  describeLostHeartbeat,
+  describeMajority,
+  describeMissedFault,
+  describeRegainedMajority,
+  describeSecondTry,
+} from './outcomes/harmlessFaults';
+import {
+  describeLateAccepts,
+  describeLatePromises,
+  describeRelease,
+} from './outcomes/lateMessages';
+import type { Sentence } from './outcomes/names';
+import { describeNoMajority, describeReadiness, describeStall } from './outcomes/readiness';
+import {
+  describeCatchUp,
+  describeDeposedLeader,
+  describeFreedSlots,
+  describeLags,
+  describeLaterLeader,
+  describeLostDisk,
+  describeNewLeader,
+  describeReturn,
+  describeStepDown,
+  describeTakeover,
+} from './outcomes/recoveries';
+import {
+  describeAdoption,
+  describeDisplacement,
+  describeDuplicate,
+  describeFilledHoles,
+  describeLogOrder,
+  describeOpenHoles,
+  describeReversedOrder,
+  describeUnknownChoice,
+} from './outcomes/slots';
+import { toSentence } from './toSentence';
+
+/** The second sentence is never on a topic that the first has covered. */
+type Topic = 'choice' | 'leader' | 'retry' | 'lag' | 'hole' | 'answer' | 'min' | 'collection';
+
+type Row = readonly [describe: (scope: OutcomeScope) => Sentence, ...topics: Topic[]];
+
+/** The most important first. */
+const EVENTS: readonly Row[] = [
+  [describeNoMajority, 'choice'],
+  [describeReturn, 'collection'],
+  [describeScatteredVotes, 'choice'],
+  [describeFilledHoles, 'choice', 'leader'],
+  [describeDisplacement, 'choice'],
+  [describeAdoption, 'leader'],
+  [describeLateAccepts],
+  [describeLatePromises],
+  [describeRelease],
+  [describeTakeover, 'choice', 'leader'],
+  [describeWinner, 'choice'],
+  [describeLostHeartbeat, 'lag'],
+  [describeRegainedMajority, 'choice'],
+  [describeCatchUp, 'choice'],
+  [describeFreedSlots, 'collection'],
+  [describeLostDisk, 'lag'],
+  [describeDuplicate, 'retry'],
+  [describeRetry, 'retry'],
+  [describeStall],
+  [describeStepDown],
+  [describeUnknownChoice, 'choice'],
+  [describeOpenHoles, 'choice', 'hole'],
+  [describeReversedOrder, 'choice'],
+  [describeDifferingMins, 'min', 'lag'],
+  [describeBlockedMin, 'min'],
+];
+
+/** A fault gets an answer even if nothing has come of it. */
+const NON_EVENTS: readonly Row[] = [
+  [describeLags, 'lag'],
+  [describeSecondTry, 'choice'],
+  [describeMissedFault, 'choice'],
+  [describeMajority, 'choice'],
+  [describeWaitingClients, 'answer'],
+  [describeProposalResult, 'choice'],
+  [describeAnswer],
+  [describeReadiness],
+];
+
+const CALM_RESULTS: readonly Row[] = [[describeLogOrder, 'choice']];
+
+/** What is still wrong, or else a result. */
+const SECOND_SENTENCES: readonly Row[] = [
+  [describeWaitingClients, 'answer'],
+  [describeGetResult],
+  [describeDuplicate, 'retry'],
+  [describeLostDisk, 'lag'],
+  [describeOpenHoles, 'hole'],
+  [describeLags, 'lag'],
+  [describeNewLeader, 'leader'],
+  [describeLaterLeader],
+  [describeDeposedLeader],
+  [describeProposalResult, 'choice'],
+  [describeCollection, 'collection'],
+];
+
+/** Null for a run without a fault, a race or anything else to remark on. */
+export function describeOutcome(scope: OutcomeScope): PhraseOrString | null {
+  const first = choose([...EVENTS, ...(isDisturbed(scope) ? NON_EVENTS : CALM_RESULTS)], scope);
+  if (!first) return null;
+  const untold = SECOND_SENTENCES.filter(([, topic]) => !topic || !first.topics.includes(topic));
+  const second = choose(untold, scope);
+  return second ? phrase`${first.text} ${second.text}` : first.text;
+}
+
+export const isAboutMin = (scope: OutcomeScope): boolean =>
+  choose(EVENTS, scope)?.topics.includes('min') ?? false;
+
+function isDisturbed({ actions, request, snapshot: { world } }: OutcomeScope): boolean {
+  const hasFault = (describeDownServers(world) ?? describeNetworkFault(world)) !== null;
+  return actions.length > 0 || (request !== undefined && hasFault);
+}
+
+function choose(
+  rows: readonly Row[],
+  scope: OutcomeScope,
+): { readonly text: PhraseOrString; readonly topics: readonly Topic[] } | null {
+  for (const [describe, ...topics] of rows) {
+    const sentence = describe(scope);
+    if (sentence !== null) return { text: toSentence(sentence), topics };
+  }
+  return null;
+}

@@ -1,0 +1,104 @@
+/* What a client or a proposer got in the end. */
+
+import { max } from 'd3-array';
+import { formatBallot, isSameBallot } from '../../../paxos/ballot';
+import { decodeOperation, encodeOperation } from '../../../paxos/kv';
+import { phrase } from '../../../paxos/phrase';
+import { formatServers, formatShortValue, formatValue } from '../../../paxos/ruleText';
+import type { ClerkCall } from '../../../protocol-api/clerkCalls';
+import { getSlotFacts } from '../../../protocol-api/historyVariables';
+import { getProtocol } from '../../../protocols/registry';
+import { listLatestCalls } from '../../../run/snapshot/latestCalls';
+import { isOrAre } from '../../../run/snapshot/obstacles';
+import { formatAddress } from '../../../sim/address';
+import type { OutcomeScope } from '../../facts/outcomeScope';
+import { nameValue } from '../nameValue';
+import type { Sentence } from './names';
+
+export function describeRetry(scope: OutcomeScope): Sentence {
+  const { records, snapshot, hasBug } = scope;
+  const request = [scope.request, ...scope.requests].find(
+    (one) => one?.retry && Number.isFinite(one.endedAt),
+  );
+  if (!request?.retry || !request.answer) return null;
+  const { retry, answer, attempts } = request;
+  const value = formatValue(request.value);
+  const client = formatAddress(retry.from);
+  const server = formatAddress(retry.to);
+  const isCached = records
+    .recordAt(answer.sentEventIndex)
+    ?.explanations.some(({ rule }) => rule.endsWith('.duplicate'));
+  const isFreshRead = !isCached && decodeOperation(request.value)?.op === 'get';
+  if (hasBug || isFreshRead) return `${client} retried, and ${server} answered`;
+  if (isCached)
+    return phrase`${client} retried, and ${server} answered from its duplicate table, so ${value} was applied only once`;
+  const heard = attempts.filter(({ fate, sentAt }) => fate === 'received' && sentAt < retry.sentAt);
+  const reachedOnlyFollowers =
+    getProtocol(snapshot.protocol).commandRole === 'leader' &&
+    heard.length > 0 &&
+    heard.every(({ to, hadEffect }) => to !== retry.to && !hadEffect);
+  return reachedOnlyFollowers
+    ? phrase`followers do not propose, so ${client} retried, and the leader ${server} applied ${value} once`
+    : phrase`${client} retried, and ${server} applied ${value} once`;
+}
+
+export function describeGet({ clerk, result }: ClerkCall): string {
+  const outcome = result === null ? 'found nothing' : `returned ${formatShortValue(result)}`;
+  return `${formatAddress(clerk)}’s Get ${outcome}`;
+}
+
+/** A Get that was answered at once, before a catch-up ended, would seem to have waited for it. */
+export function describeGetResult({ snapshot, requests, catchUps }: OutcomeScope): Sentence {
+  const recoveredAt = max(catchUps, ({ followsRepair, until }) => (followsRepair ? until : 0)) ?? 0;
+  const answered = requests
+    .filter(({ endedAt, retry }) => retry || endedAt >= recoveredAt)
+    .map(({ value }) => value);
+  const get = listLatestCalls(snapshot).findLast(
+    (call) =>
+      call.op === 'get' && call.returnedAt !== null && answered.includes(encodeOperation(call)),
+  );
+  return get ? describeGet(get) : null;
+}
+
+export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
+  const clients = listLatestCalls(snapshot).flatMap(({ clerk, returnedAt }) =>
+    returnedAt === null ? clerk : [],
+  );
+  return clients.length > 0
+    ? `${formatServers(clients)} ${isOrAre(clients.length)} still waiting`
+    : null;
+}
+
+/** What a slot holds is the result of a value that was proposed directly at a server. */
+export function describeProposalResult(scope: OutcomeScope): Sentence {
+  const { request, snapshot } = scope;
+  if (!request || request.attempts.length > 0) return null;
+  const { slot, value, first } = request;
+  const { chosen } = getSlotFacts(snapshot.facts, slot ?? -1);
+  const [choice, again] = chosen;
+  if (!choice) {
+    const hasCrashed = snapshot.world.nodes[first.from - 1]?.status === 'crashed';
+    const reason = hasCrashed ? `, and its proposer ${formatAddress(first.from)} is down` : '';
+    return phrase`${nameValue(value)} is not chosen${reason}`;
+  }
+  const ballots =
+    again?.value === choice.value
+      ? `in both ballots, ${formatBallot(choice.ballot)} and ${formatBallot(again.ballot)}`
+      : `in ballot ${formatBallot(choice.ballot)}`;
+  return phrase`${nameValue(choice.value)} is chosen ${ballots}`;
+}
+
+export function describeAnswer({ request }: OutcomeScope): Sentence {
+  if (!request?.answer || !Number.isFinite(request.endedAt)) return null;
+  const { from, to } = request.answer;
+  return `${formatAddress(from)} answered ${formatAddress(to)}’s request ${formatValue(request.value)}`;
+}
+
+/** What a leader saves shows only from its second slot on. */
+export function describeBallotReuse({ snapshot, request }: OutcomeScope): string | null {
+  if (!request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
+  const { slot, ballot } = request.choice;
+  const [previous] = getSlotFacts(snapshot.facts, slot - 1).chosen;
+  if (!previous || !isSameBallot(previous.ballot, ballot)) return null;
+  return `${formatAddress(ballot.server)} reused ballot ${formatBallot(ballot)} without another phase 1`;
+}

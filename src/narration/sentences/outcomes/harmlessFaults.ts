@@ -1,0 +1,132 @@
+/* Why a value was chosen in spite of the faults. */
+
+import { sort } from 'd3-array';
+import { getQuorumSizeAt } from '../../../cluster/members';
+import { getMessageBallot, getMessageCategory } from '../../../cluster/messages';
+import { describeMessage } from '../../../cluster/presenters';
+import { compareBallots, formatBallot } from '../../../paxos/ballot';
+import { phrase } from '../../../paxos/phrase';
+import { formatServers } from '../../../paxos/ruleText';
+import { getProtocol } from '../../../protocols/registry';
+import type { Action } from '../../../run/history/externalEvents';
+import { isHeartbeat } from '../../../run/snapshot/messageTitles';
+import { hasNoMajority } from '../../../run/snapshot/obstacles';
+import { type Address, formatAddress } from '../../../sim/address';
+import type { RequestRoute } from '../../facts/explainRequest';
+import type { OutcomeScope } from '../../facts/outcomeScope';
+import { isRepair } from '../../facts/recentEvents';
+import type { Phase } from '../../facts/rounds';
+import { nameValue } from '../nameValue';
+import { inSlotIfSeveral, type Sentence } from './names';
+
+/** The requests of a phase that were answered in time to count. */
+const getCounted = ({ requests, replies, completedAt }: Phase) =>
+  requests.filter((request) =>
+    replies.some(
+      ({ fate, sentEventIndex, endEventIndex }) =>
+        fate === 'received' &&
+        endEventIndex <= completedAt &&
+        sentEventIndex === request.endEventIndex,
+    ),
+  );
+
+export function describeRegainedMajority({ request, actions, records }: OutcomeScope): Sentence {
+  const choice = request?.choice;
+  const repair = choice && actions.findLast(({ eventIndex }) => eventIndex < choice.eventIndex);
+  const before = repair && isRepair(repair) && records.snapshotAt(repair.eventIndex - 1);
+  const after = before && records.snapshotAt(repair.eventIndex);
+  if (!after || !hasNoMajority(before) || hasNoMajority(after)) return null;
+  return phrase`once a majority was back, ballot ${formatBallot(choice.ballot)} got ${nameValue(choice.value)} chosen`;
+}
+
+export function describeSecondTry({ request }: OutcomeScope): Sentence {
+  if (!request?.round || !request.choice || !Number.isFinite(request.round.phase2.completedAt))
+    return null;
+  const { round, messages, choice } = request;
+  const { ballot, phase1, phase2 } = round;
+  // The request may have waited for a round in which another value needed the second try.
+  const isOwnRound = phase2.requests.some(({ view }) => view.values[0]?.value === choice.value);
+  if (!isOwnRound) return null;
+  const proposer = formatAddress(ballot.server);
+  const value = nameValue(choice.value);
+  if (getCounted(phase2).some(({ view }) => view.routine === 'retry'))
+    return phrase`${proposer} sent its accept again, and got ${value} decided`;
+  const [prepare] = phase1.requests;
+  const hasFailed = messages.some(
+    ({ from, to, message }) =>
+      [from, to].includes(ballot.server) &&
+      getMessageBallot(message)?.server === ballot.server &&
+      compareBallots(getMessageBallot(message), ballot) < 0,
+  );
+  if (!prepare || prepare.view.coversAllSlots || !hasFailed) return null;
+  return phrase`${proposer} tried again with ballot ${formatBallot(ballot)}, and got ${value} decided`;
+}
+
+/** A heartbeat carries no vote, so no majority explains why its loss did no harm. */
+export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
+  const lost = actions.flatMap(({ event, message }) =>
+    event.type === 'drop' && message && isHeartbeat(message.message)
+      ? describeMessage(message.message).name
+      : [],
+  );
+  if (lost.length === 0 || lost.length < actions.length) return null;
+  return phrase`a lost ${lost.at(-1) ?? ''} does no harm, because the next one repeats it`;
+}
+
+/** A single fault that took no vote away. */
+export function describeMissedFault({ actions, request, snapshot }: OutcomeScope): Sentence {
+  if (!request?.choice || !Number.isFinite(request.endedAt)) return null;
+  const { answer, choice } = request;
+  const [fault, other] = actions.filter(({ eventIndex }) => eventIndex <= request.endedAt);
+  if (!fault || other) return null;
+  const { event, message, eventIndex } = fault;
+  const value = nameValue(request.value);
+  if (event.type === 'crash') {
+    const name = formatAddress(event.node);
+    if (event.node === answer?.from)
+      return `${name}’s reply was already on its way, so ${formatAddress(answer.to)} got its answer`;
+    if (choice.acceptors.includes(event.node))
+      return phrase`${name} accepted ${value} before it crashed, so its vote still counts`;
+  }
+  const lost = event.type === 'drop' && message ? describeMessage(message.message) : null;
+  const isClientsCopy = request.attempts.some(({ id }) => id === message?.id);
+  const isReplicasCopy = lost?.values[0]?.value === request.value;
+  const isLostCopy = lost?.category === 'request' && (isClientsCopy || isReplicasCopy);
+  if (isLostCopy && getProtocol(snapshot.protocol).hasLeader)
+    return phrase`another copy of ${value} reached the leader ${formatAddress(choice.ballot.server)}, which got it chosen`;
+  if (lost?.category === 'reply' && answer && message?.to === answer.to)
+    return `${formatAddress(answer.from)} replied too, so ${formatAddress(answer.to)} got its answer`;
+  const cameTooLate = choice.eventIndex < eventIndex && !isRepair(fault);
+  return cameTooLate ? phrase`a majority had already accepted ${value}, so it stays chosen` : null;
+}
+
+/** The servers whose replies completed phase 1, or null if it is not complete. */
+function findPromisers(
+  { snapshot }: OutcomeScope,
+  { round, slot }: RequestRoute,
+): readonly Address[] | null {
+  if (!round || slot === null || !Number.isFinite(round.phase1.completedAt)) return null;
+  const others = new Set(getCounted(round.phase1).map(({ to }) => to));
+  const size = getQuorumSizeAt(snapshot.world, slot);
+  const members = others.size < size ? others.add(round.ballot.server) : others;
+  return members.size < size ? null : [...members].sort();
+}
+
+const isInPhase1 = ({ message }: Action): boolean =>
+  message !== undefined && ['prepare', 'promise'].includes(getMessageCategory(message.message));
+
+export function describeMajority(scope: OutcomeScope): Sentence {
+  const { request, actions } = scope;
+  const hasOnlyRepairs = actions.length > 0 && actions.every(isRepair);
+  if (!request?.choice || hasOnlyRepairs) return null;
+  const { acceptors, slot } = request.choice;
+  const voters = formatServers(sort(acceptors));
+  const chosen = phrase`${nameValue(request.value)} was chosen${scope.requests.length > 1 ? inSlotIfSeveral(scope, slot) : ''}`;
+  const promisers = actions.some(isInPhase1) ? findPromisers(scope, request) : null;
+  if (promisers && actions.every(isInPhase1))
+    return phrase`the promises of ${formatServers(promisers)} were still a majority, so ${chosen}`;
+  // Naming only one of them would suggest that both phases need the same majority.
+  if (promisers && formatServers(promisers) !== voters)
+    return phrase`one majority (${formatServers(promisers)}) promised and another (${voters}) accepted, so ${chosen}`;
+  return phrase`the votes of ${voters} were still a majority, so ${chosen}`;
+}

@@ -1,0 +1,130 @@
+/* What came of the messages that the user held back and released. */
+
+import { sort } from 'd3-array';
+import { getMessageBallot, getMessageCategory, getMessageSlots } from '../../../cluster/messages';
+import { describeMessage } from '../../../cluster/presenters';
+import { compareBallots, formatBallot, isSameBallot } from '../../../paxos/ballot';
+import { encodeOperation } from '../../../paxos/kv';
+import { phrase, toPhrase } from '../../../paxos/phrase';
+import { formatServers, formatValue } from '../../../paxos/ruleText';
+import { NO_OP } from '../../../paxos/value';
+import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
+import { getServerView } from '../../../run/snapshot/serverView';
+import { formatAddress } from '../../../sim/address';
+import { listDecisionsSince } from '../../facts/busyRunQueries';
+import { findReply } from '../../facts/contest';
+import { listReleased } from '../../facts/delayedMessages';
+import type { OutcomeScope } from '../../facts/outcomeScope';
+import { nameValue } from '../nameValue';
+import { inSlotIfSeveral, type Sentence } from './names';
+
+const listServerNames = (messages: readonly TracedMessage[]): string =>
+  formatServers(sort(new Set(messages.map(({ to }) => to))));
+
+const getSlot = ({ message }: TracedMessage): number | undefined => getMessageSlots(message)?.[0];
+
+/** The last released message that passes the test, with those of the same ballot and slot. With a bug, they may count. */
+function listLate(
+  scope: OutcomeScope,
+  isLate: (scope: OutcomeScope, one: TracedMessage) => boolean,
+): readonly TracedMessage[] {
+  const late = listReleased(scope.actions).filter((one) => !scope.hasBug && isLate(scope, one));
+  const getKey = (one: TracedMessage): string =>
+    `${formatBallot(getMessageBallot(one.message))} ${getSlot(one)}`;
+  return late.filter((one) => getKey(one) === getKey(late.at(-1) ?? one));
+}
+
+export function describeLateAccepts(scope: OutcomeScope): Sentence {
+  const accepts = listLate(scope, isRejectedAccept);
+  const [first] = accepts;
+  if (!first) return null;
+  const { ballot, values } = describeMessage(first.message);
+  const rejected = phrase`${listServerNames(accepts)} rejected the late accept of ${nameValue(values[0]?.value ?? NO_OP)} at ${formatBallot(ballot)}${inSlotIfSeveral(scope, getSlot(first))}`;
+  const [reason, other] = new Set(accepts.map((one) => explainRejection(scope, one)));
+  return reason && other === undefined ? phrase`${rejected}, ${toPhrase(reason)}` : rejected;
+}
+
+function explainRejection(scope: OutcomeScope, accept: TracedMessage): string | null {
+  if (wasForgotten(scope, accept)) return 'which was already garbage-collected';
+  const { higherBallot } = describeMessage((findReply(scope, accept) as TracedMessage).message);
+  if (compareBallots(higherBallot, getMessageBallot(accept.message)) <= 0) return null;
+  const promised = `having promised ${formatBallot(higherBallot)}`;
+  const crash = scope.events.findLast(
+    (one) =>
+      one.kind === 'crash' &&
+      one.server === accept.to &&
+      one.eventIndex < (accept.endEventIndex as number),
+  );
+  const beforeCrash = crash && scope.records.snapshotAt(crash.eventIndex - 1);
+  const onDisk = beforeCrash
+    ? getServerView(beforeCrash, accept.to, getSlot(accept) ?? 0).promised
+    : null;
+  return isSameBallot(onDisk, higherBallot) ? `${promised} before its crash` : promised;
+}
+
+export function describeLatePromises(scope: OutcomeScope): Sentence {
+  const promises = listLate(scope, isLatePromise);
+  const [first, second] = promises;
+  if (!first) return null;
+  const ballot = formatBallot(getMessageBallot(first.message));
+  return phrase`${listServerNames(promises)} had begun a higher ballot, so it ignored the late ${second ? 'promises' : 'promise'} for ${ballot}${inSlotIfSeveral(scope, getSlot(first))}`;
+}
+
+/** What the receiver did, if the user's last action released a message after the requests had ended. */
+export function describeRelease(scope: OutcomeScope): Sentence {
+  const { actions, records, eventIndex, hasBug, requests } = scope;
+  const releasedAt = actions.at(-1)?.eventIndex ?? 0;
+  if (requests.some(({ endedAt }) => endedAt > releasedAt)) return null;
+  const [released] = listReleased(actions.slice(-1));
+  if (!released || getMessageFateAt(released, eventIndex) !== 'received') return null;
+  const { id, to, message } = released;
+  const arrivedAt = released.endEventIndex as number;
+  const name = formatAddress(to);
+  const place = inSlotIfSeveral(scope, getSlot(released));
+  const { explanations = [], posted = [] } = records.recordAt(arrivedAt) ?? {};
+  const isDuplicate = explanations.some(({ rule }) => rule.endsWith('.duplicate'));
+  if (message.kind === 'request' && isDuplicate && !hasBug)
+    return phrase`${name} recognized the late request as a duplicate, and did not apply ${formatValue(encodeOperation(message.operation))} again`;
+  const reply = findReply(scope, released);
+  const ballot = formatBallot(getMessageBallot(message));
+  const answer = reply && getMessageCategory(reply.message);
+  if (answer === 'promise') return phrase`${name} still promised ${ballot}${place}`;
+  if (answer === 'accepted') return phrase`${name} still accepted ${ballot}${place}`;
+  if (answer === 'reject') return phrase`${name} rejected ${ballot}${place}`;
+  const hasLearned = listDecisionsSince(scope, arrivedAt - 1).some(({ causeId }) => causeId === id);
+  if (hasLearned) return phrase`${name} learned the decision${place}`;
+  const sendsDecision = posted.some(
+    ({ wire }) => wire.to === released.from && getMessageCategory(wire.message) === 'decided',
+  );
+  if (sendsDecision) return phrase`${name} answered with the decision${place}`;
+  const sendsNothingNew = posted.every(({ wire }) => getMessageCategory(wire.message) === 'ack');
+  return sendsNothingNew ? phrase`${name} no longer needed the late message${place}` : null;
+}
+
+function wasForgotten(
+  { records }: OutcomeScope,
+  { to, message, endEventIndex }: TracedMessage,
+): boolean {
+  const before = records.snapshotAt((endEventIndex as number) - 1);
+  const slot = getMessageSlots(message)?.[0] ?? Infinity;
+  return before !== undefined && slot < getLogProgress(before, to).firstKept;
+}
+
+function isRejectedAccept(scope: OutcomeScope, accept: TracedMessage): boolean {
+  const reply = getMessageCategory(accept.message) === 'accept' && findReply(scope, accept);
+  return reply ? getMessageCategory(reply.message) === 'reject' : false;
+}
+
+function isLatePromise({ trace, eventIndex }: OutcomeScope, promise: TracedMessage): boolean {
+  const hasArrived = getMessageFateAt(promise, eventIndex) === 'received';
+  if (!hasArrived || getMessageCategory(promise.message) !== 'promise') return false;
+  const slot = getMessageSlots(promise.message)?.[0];
+  const isHigherPrepare = ({ from, message, sentEventIndex }: TracedMessage): boolean =>
+    from === promise.to &&
+    sentEventIndex < (promise.endEventIndex as number) &&
+    getMessageCategory(message) === 'prepare' &&
+    getMessageSlots(message)?.[0] === slot &&
+    compareBallots(getMessageBallot(message), getMessageBallot(promise.message)) > 0;
+  return trace.messages.slice(promise.id).some(isHigherPrepare);
+}
