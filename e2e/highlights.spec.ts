@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { LIBRARY_LESSON_IDS, loadBundled } from '../src/scenario/catalogue.testkit';
 import { isTourScenario, TOUR_VERSIONS } from '../src/scenario/course/tour';
+import { LIBRARY_LESSON_IDS, loadBundled } from '../src/testing/scenario/catalogue.testkit';
 import { type DeckSlide, listSlides } from './courseDeck';
 import { createHighlightCheck } from './highlightCheck';
 import { expect, sharedPageTest, test } from './test';

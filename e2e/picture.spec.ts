@@ -1,8 +1,8 @@
 import { describeMessage } from '../src/cluster/presenters';
 import { openSessionLink } from '../src/page/url/sessionLink';
-import { describeRun, digestOfLiveRun } from '../src/run/history/liveRun.testkit';
 import { createSandboxScenario } from '../src/session/sandbox/newRun';
-import { createTestSession } from '../src/session/session.testkit';
+import { describeRun, digestOfLiveRun } from '../src/testing/run/liveRun.testkit';
+import { createTestSession } from '../src/testing/session/session.testkit';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 

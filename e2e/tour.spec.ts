@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { getSlides } from '../src/run/history/slides';
-import { loadBundled } from '../src/scenario/catalogue.testkit';
 import { TOUR } from '../src/scenario/course/tour';
+import { loadBundled } from '../src/testing/scenario/catalogue.testkit';
 import { axe } from './axe';
 import { findDrawnTexts, waitForLayout } from './drawnTexts';
 import { findLayoutProblems } from './layoutProblems';

@@ -1,6 +1,6 @@
 import { getSlides } from '../src/run/history/slides';
-import { loadBundled } from '../src/scenario/catalogue.testkit';
 import { COURSE_LESSONS } from '../src/scenario/course/course';
+import { loadBundled } from '../src/testing/scenario/catalogue.testkit';
 import { Lesson } from './lesson';
 import { expect, test } from './test';
 import { simulateBrowserTranslation } from './translate';

@@ -37,6 +37,8 @@ const LAYERS = [
   ['dialogs', 'help', 'forms', 'library', 'compare', 'share'],
   ['screens', 'presentation', 'editor', 'sandbox', 'trace-viewer', 'home', 'practice'],
   ['app'],
+  // Test kits come last, so no product code may import them.
+  ['testing'],
 ];
 
 const FOLDERS = LAYERS.map(([folder = '']) => folder);

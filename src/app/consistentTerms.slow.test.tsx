@@ -2,8 +2,6 @@
 import { pairs, range } from 'd3-array';
 import type { ReactElement } from 'react';
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../lib/scale.testkit';
-import { getAllPageText, renderWithSession, stepTimes } from '../page/renderPage.testkit';
 import { ClusterPanel } from '../panels/cluster/ClusterPanel';
 import { ClusterTable } from '../panels/cluster/ClusterTable';
 import { EventsPanel } from '../panels/events/EventsPanel';
@@ -14,6 +12,8 @@ import { BugList } from '../panels/safety/bugs/BugList';
 import { PropertyList } from '../panels/safety/PropertyList';
 import { TimelinePanel } from '../panels/timeline/TimelinePanel';
 import type { VocabularyName } from '../paxos/vocabulary';
+import { sampleCases } from '../testing/lib/scale.testkit';
+import { getAllPageText, renderWithSession, stepTimes } from '../testing/page/renderPage.testkit';
 
 const PANELS: readonly (readonly [string, ReactElement])[] = [
   ['Timeline', <TimelinePanel key="timeline" />],

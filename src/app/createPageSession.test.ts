@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { compareProtocolVariants } from '../dialogs/compare/runComparison';
 import { parseUrlOptions } from '../page/url/urlHash';
 import { COMPARED_VARIANTS, type ComparisonResult } from '../session/sandbox/compareProtocols';
-import { openTestPage } from './createPageSession.testkit';
+import { openTestPage } from '../testing/app/createPageSession.testkit';
 
 const variantOf = ({ cluster }: { cluster: { protocol: string; preemption: string } }) =>
   `${cluster.protocol} ${cluster.preemption}`;

@@ -3,7 +3,6 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import released from '../../fixtures/releases/0aefccf7/links.json';
 import { keyedHash, randomIntBetween } from '../lib/random';
-import { scaleCount } from '../lib/scale.testkit';
 import { SANDBOX_CLICKS } from '../page/clicks/clickActions';
 import { getPageCommand } from '../page/commands/pageCommands';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
@@ -11,8 +10,9 @@ import { TOUR_ID } from '../scenario/course/tour';
 import { openNewRun } from '../session/sandbox/newRun';
 import { SANDBOX_SPEED } from '../session/state/speed';
 import { getCaption } from '../session/views/caption';
-import { openTestPage } from './createPageSession.testkit';
-import { openTab, reload, reloadAtOnce, reloadSlowly, reopenTab } from './tab.testkit';
+import { openTestPage } from '../testing/app/createPageSession.testkit';
+import { openTab, reload, reloadAtOnce, reloadSlowly, reopenTab } from '../testing/app/tab.testkit';
+import { scaleCount } from '../testing/lib/scale.testkit';
 
 beforeEach(() => localStorage.clear());
 

@@ -2,7 +2,6 @@
 
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { sampleCases, scaleCount } from '../lib/scale.testkit';
 import { loadDraftSlides, updatePlaylist } from '../page/course/playlistEditing';
 import { findPlaylistToContinue } from '../page/course/playlistProgress';
 import { findWayToSlide } from '../page/course/wayBack';
@@ -15,7 +14,8 @@ import { setDraftSlide } from '../session/drafts/editDraft';
 import { getDraftSlides } from '../session/drafts/lessonDraft';
 import { openNewRun } from '../session/sandbox/newRun';
 import { getCaption } from '../session/views/caption';
-import { openTab, previewReload, reload, reopenTab } from './tab.testkit';
+import { openTab, previewReload, reload, reopenTab } from '../testing/app/tab.testkit';
+import { sampleCases, scaleCount } from '../testing/lib/scale.testkit';
 
 const LESSON = COURSE_LESSONS[5].id;
 const PLAYLISTS = COURSE_PARTS.map(({ playlist }) => playlist);

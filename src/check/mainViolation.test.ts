@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { testCases } from '../lib/cases.testkit';
-import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
-import { playUntil, scenario } from '../scenario/cluster.testkit';
 import { createRun } from '../scenario/run';
+import { testCases } from '../testing/lib/cases.testkit';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { playUntil, scenario } from '../testing/scenario/cluster.testkit';
 import { getMainViolation } from './mainViolation';
 
 test('an outcome takes over from an earlier broken rule, and a later rule does not take it back', () => {

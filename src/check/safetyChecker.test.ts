@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { getClusterProperties, SAFETY_PROPERTIES } from './properties/all';
 import {
   type BasicMutant,
   createFactsBefore,
   createMutantStep,
-} from './properties/basicMutants.testkit';
+} from '../testing/check/basicMutants.testkit';
+import { parseVote } from '../testing/check/mutants.testkit';
+import { getClusterProperties, SAFETY_PROPERTIES } from './properties/all';
 import { findPropertyById, propertyHasName } from './properties/lookup';
-import { parseVote } from './properties/mutants.testkit';
 import { recordFacts } from './recordFacts';
 import { type CheckState, createSafetyChecker } from './safetyChecker';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { decodeScenario } from '../scenario/format';
 import { runToVerdict } from '../scenario/verdict';
-import { type CliOutput, runCli } from './runCli.testkit';
+import { type CliOutput, runCli } from '../testing/cli/runCli.testkit';
 
 const explore = (...args: string[]): Promise<CliOutput> => runCli('explore', ...args);
 

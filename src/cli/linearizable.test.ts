@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runCliJson } from './runCli.testkit';
+import { runCliJson } from '../testing/cli/runCli.testkit';
 
 const folder = mkdtempSync(join(tmpdir(), 'histories-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,8 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
-import { type ChromeTraceEvent, writeChromeTrace } from './chromeTrace';
-import { getFinalSnapshot, type RecordedRun } from './recordedRun';
 import {
   anyRun,
   createKvRun,
@@ -11,7 +8,10 @@ import {
   groupBy,
   HOSTILE_TEXTS,
   roundTripUtf8,
-} from './runs.testkit';
+} from '../testing/export/runs.testkit';
+import { scaleCount, scaleMinimum } from '../testing/lib/scale.testkit';
+import { type ChromeTraceEvent, writeChromeTrace } from './chromeTrace';
+import { getFinalSnapshot, type RecordedRun } from './recordedRun';
 
 function eventsIn(text: string): readonly ChromeTraceEvent[] {
   const file = JSON.parse(roundTripUtf8(text)) as {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../scenario/cluster.testkit';
-import { writeEventLog } from './eventLog';
-import { getFinalSnapshot } from './recordedRun';
 import {
   createStartRun,
   describeByRuleIds,
   getByteSize,
   HOSTILE_TEXTS,
   recordRun,
-} from './runs.testkit';
+} from '../testing/export/runs.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
+import { writeEventLog } from './eventLog';
+import { getFinalSnapshot } from './recordedRun';
 
 test('one line per event, after the title', () => {
   const network = { delay: [10, 10] };

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../lib/scale.testkit';
 import { toLinearizabilityHistory } from '../protocol-api/clerkCalls';
-import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
+import { describeByRuleIds, getByteSize, recordRun } from '../testing/export/runs.testkit';
+import { sampleCases } from '../testing/lib/scale.testkit';
+import { LESSON_IDS, loadBundled } from '../testing/scenario/catalogue.testkit';
 import { parseHistory } from '../trace-import/histories/parseHistory';
 import { EXPORT_FORMATS } from './formats';
 import { digestItfStates } from './itf/digest.testkit';
@@ -11,7 +12,6 @@ import { writeItf } from './itf/write';
 import { digestHistory } from './jepsen/digest.testkit';
 import { writeJepsenJson } from './jepsen/write';
 import { getFinalSnapshot } from './recordedRun';
-import { describeByRuleIds, getByteSize, recordRun } from './runs.testkit';
 import { WRITERS } from './writers';
 
 test('no two formats share an id, a title or an extension', () => {

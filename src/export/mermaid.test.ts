@@ -1,8 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { testCases } from '../lib/cases.testkit';
-import { scenario } from '../scenario/cluster.testkit';
-import { MAX_MERMAID_BYTES, writeMermaid } from './mermaid';
 import {
   anyRun,
   createKvRun,
@@ -10,7 +7,10 @@ import {
   getByteSize,
   HOSTILE_TEXTS,
   recordRun,
-} from './runs.testkit';
+} from '../testing/export/runs.testkit';
+import { testCases } from '../testing/lib/cases.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
+import { MAX_MERMAID_BYTES, writeMermaid } from './mermaid';
 
 /** Every line of a diagram must match one of these, with no Mermaid syntax in its text. */
 const NODE = '[SC]\\d+';

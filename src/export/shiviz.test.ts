@@ -1,9 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
-import { scenario } from '../scenario/cluster.testkit';
 import { formatAddress } from '../sim/address';
-import { iterateSteps, type RecordedRun } from './recordedRun';
 import {
   anyRun,
   createStartRun,
@@ -12,7 +9,10 @@ import {
   HOSTILE_TEXTS,
   recordRun,
   roundTripUtf8,
-} from './runs.testkit';
+} from '../testing/export/runs.testkit';
+import { scaleCount, scaleMinimum } from '../testing/lib/scale.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
+import { iterateSteps, type RecordedRun } from './recordedRun';
 import { writeShiViz } from './shiviz';
 import { findShiVizErrors, happenedBefore, type LoggedEvent, parseShiViz } from './shiviz.testkit';
 

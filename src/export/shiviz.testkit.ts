@@ -1,4 +1,4 @@
-import { groupBy } from './runs.testkit';
+import { groupBy } from '../testing/export/runs.testkit';
 
 // A validator written from ShiViz's rules (DistributedClocks/shiviz: the parser, the timestamps and
 // the graph). It reports errors in the order ShiViz would find them.

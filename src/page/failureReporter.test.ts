@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openTestPage } from '../app/createPageSession.testkit';
+import { openTestPage } from '../testing/app/createPageSession.testkit';
 import { DownloadError } from './loadCode';
 
 test('an unexpected error pauses playback and keeps the run', async () => {

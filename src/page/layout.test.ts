@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeScenario } from '../scenario/format';
-import { createTestSession } from '../session/session.testkit';
+import { createTestSession } from '../testing/session/session.testkit';
 import { FULL_DETAILS, PANEL_TABS } from './details';
 import {
   createLayoutStore,

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { summarizeSearchResult } from '../panels/explore/describeSearch';
 import { createExploreController } from '../panels/explore/exploreController';
-import { createFakeExplorer } from '../panels/explore/fakeExplorer.testkit';
-import { runExploration } from '../scenario/explore/requests.testkit';
 import { decodeScenario } from '../scenario/format';
-import { createTestSession } from '../session/session.testkit';
+import { createFakeExplorer } from '../testing/panels/fakeExplorer.testkit';
+import { runExploration } from '../testing/scenario/requests.testkit';
+import { createTestSession } from '../testing/session/session.testkit';
 
 function atEndOf(id) {
   const { scenario } = decodeScenario(readFileSync(`public/scenarios/${id}.json`, 'utf8'));

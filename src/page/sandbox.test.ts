@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../app/createPageSession.testkit';
 import { getSlotStatus } from '../cluster/serverQueries';
 import { getValueBadge } from '../narration/facts/valueBadges';
 import { addClient } from '../panels/key-value/addClient';
 import { submitClerkCall } from '../panels/key-value/clerkCalls';
 import { getActiveLeaders } from '../run/snapshot/leaderView';
+import { openTestPage } from '../testing/app/createPageSession.testkit';
 import { getPageCommand } from './commands/pageCommands';
 import { showDetailsTab, showPanel } from './layout';
 import { parseUrlOptions } from './url/urlHash';

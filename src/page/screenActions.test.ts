@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../app/createPageSession.testkit';
 import { createSandboxScenario } from '../session/sandbox/newRun';
-import { fakeHistory } from './browser.testkit';
+import { openTestPage } from '../testing/app/createPageSession.testkit';
+import { fakeHistory } from '../testing/page/browser.testkit';
 import { FIRST_LESSON_ID } from './url/initialView';
 import { parseUrlOptions } from './url/urlHash';
 

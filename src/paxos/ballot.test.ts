@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { ballotOrNone } from '../testing/paxos/ballot.testkit';
 import {
   type Ballot,
   compareBallots,
@@ -8,7 +9,6 @@ import {
   maxBallot,
   nextBallot,
 } from './ballot';
-import { ballotOrNone } from './ballot.testkit';
 import { majoritySize } from './quorum';
 
 const someBallot = fc.record({

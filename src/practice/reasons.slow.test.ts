@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { scaleCount } from '../lib/scale.testkit';
+import { scaleCount } from '../testing/lib/scale.testkit';
 import { allTables, enumerate, highestOf, tables } from './histories.testkit';
 import { getLatestVotes, play, type Step } from './machines';
 import { searchMessages } from './messageSearch.testkit';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../lib/scale.testkit';
 import { renderPhrase } from '../paxos/phrase';
+import { scaleCount } from '../testing/lib/scale.testkit';
 import { type Answer, answerTable, describeChosen } from './answer';
 import { allTables, enumerate, highestOf, tables } from './histories.testkit';
 import { searchMessages } from './messageSearch.testkit';

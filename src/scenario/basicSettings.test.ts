@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from './cluster.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
 import { runToVerdict } from './verdict';
 
 // Each script passes with its basic Paxos setting and fails without it.

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
 import { getAvailableBugs } from './bugCatalogue';
 import { getBugLessonId } from './bugLesson';
-import { getBundledScenarios } from './bundledScenarios.testkit';
-import { scenario } from './cluster.testkit';
 import type { Scenario } from './format';
 import type { Snapshot } from './run';
 import { runToVerdict } from './verdict';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { SAFETY_PROPERTIES } from '../check/properties/all';
 import { PROTOCOL_NAMES } from '../protocols/registry';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
 import { type BugCard, findBug, getAvailableBugs } from './bugCatalogue';
 import { getBugLessonId } from './bugLesson';
-import { getBundledScenarios } from './bundledScenarios.testkit';
 import type { ClusterSettings, Scenario } from './format';
 import { createRun, type Snapshot } from './run';
 import { runToVerdict } from './verdict';

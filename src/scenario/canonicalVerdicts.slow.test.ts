@@ -4,7 +4,6 @@ import { canonicalizeFacts, getTimeAfterFacts } from '../check/canonicalFacts';
 import { getClusterProperties } from '../check/properties/all';
 import { KEY_VALUE_PROPERTIES } from '../check/properties/keyValue';
 import { type HistoryVariables, recordFacts } from '../check/recordFacts';
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import type { SafetyProperty } from '../protocol-api/properties/property';
 import { type ClusterWorld, getServerState, type ObservedStep } from '../protocol-api/world';
 import { BASIC_BUGS } from '../protocols/basic';
@@ -12,8 +11,8 @@ import { BASIC_KV_BUGS } from '../protocols/basic/kv/bugs';
 import { MULTI_BUGS } from '../protocols/multi';
 import { MULTI_KV_BUGS } from '../protocols/multi/kv/bugs';
 import { getProtocolOf } from '../protocols/registry';
-import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
-import { createUniqueCall } from './random/randomClerks.testkit';
+import { scaleCount, scaleMinimum } from '../testing/lib/scale.testkit';
+import { createUniqueCall } from '../testing/random/randomClerks.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -22,7 +21,14 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from './random/randomRun.testkit';
+} from '../testing/random/randomRun.testkit';
+import {
+  atCurrentTime,
+  done,
+  scenario,
+  start,
+  type UntimedClusterEvent,
+} from '../testing/scenario/cluster.testkit';
 import { createRun, type Snapshot } from './run';
 
 // In random runs with and without bugs, every step is checked again using only what the explorer

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { getLastExecutedSlot } from '../cluster/serverQueries';
 import { lastKey } from '../lib/intMap';
-import { getBundledScenarios } from './bundledScenarios.testkit';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { testSeeds } from '../testing/scenario/seeds.testkit';
 import type { Snapshot } from './run';
-import { testSeeds } from './seeds.testkit';
 
 // DSLabs' run tests, except the one about Java threads. Every property is checked at every event,
 // including LOGS_CONSISTENT and its markers. Each file ends with its own assertions on those and on

@@ -1,8 +1,8 @@
 import { describe, expect } from 'vitest';
 import { getLastExecutedSlot } from '../cluster/serverQueries';
-import { getBundledScenarios } from './bundledScenarios.testkit';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { testSeeds } from '../testing/scenario/seeds.testkit';
 import type { Snapshot } from './run';
-import { testSeeds } from './seeds.testkit';
 import { runToVerdict } from './verdict';
 
 // DSLabs' run tests require only replies and consistent logs, so PMMC must pass them unchanged.

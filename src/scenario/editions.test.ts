@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from './cluster.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
 import { runToVerdict } from './verdict';
 
 // Whole clusters under edition 2, and under edition 1, whose runs must replay unchanged.

@@ -1,16 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getSlotFacts, type HistoryVariables } from '../check/recordFacts';
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import { isSameBallot } from '../paxos/ballot';
 import type { ClusterEvent, ClusterMessage } from '../protocol-api/world';
-import { scenario } from './cluster.testkit';
-import {
-  createLateDecisionScript,
-  DEFAULT_LATE_DECISION_ROLES,
-  type LateDecisionRoles,
-  NINE_SERVER_CLUSTER,
-} from './lateDecision.testkit';
+import { scaleCount, scaleMinimum } from '../testing/lib/scale.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -18,7 +11,14 @@ import {
   COMMON_USER_VERBS,
   getUserAction,
   type StepResult,
-} from './random/randomRun.testkit';
+} from '../testing/random/randomRun.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
+import {
+  createLateDecisionScript,
+  DEFAULT_LATE_DECISION_ROLES,
+  type LateDecisionRoles,
+  NINE_SERVER_CLUSTER,
+} from './lateDecision.testkit';
 import { createRun, type Snapshot } from './run';
 import { runToVerdict } from './verdict';
 

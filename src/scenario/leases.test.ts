@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { PmmcServerState } from '../protocols/pmmc/adapter/types';
-import { playUntil, scenario } from './cluster.testkit';
+import { playUntil, scenario } from '../testing/scenario/cluster.testkit';
 import { createRun } from './run';
 import { runToVerdict } from './verdict';
 

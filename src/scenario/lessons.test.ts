@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { getBundledScenarios } from './bundledScenarios.testkit';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { testSeeds } from '../testing/scenario/seeds.testkit';
 import type { Snapshot } from './run';
-import { testSeeds } from './seeds.testkit';
 import { runToVerdict } from './verdict';
 
 // The bundled Multi-Paxos and PMMC lessons. Each has slides, passes with twenty seeds, and is

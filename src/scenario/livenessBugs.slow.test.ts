@@ -1,10 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
 import type { ClusterWorld } from '../protocol-api/world';
-import { getAvailableBugs } from './bugCatalogue';
-import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
-import { createUniqueCall } from './random/randomClerks.testkit';
+import { scaleCount, scaleMinimum } from '../testing/lib/scale.testkit';
+import { createUniqueCall } from '../testing/random/randomClerks.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -14,7 +12,15 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from './random/randomRun.testkit';
+} from '../testing/random/randomRun.testkit';
+import {
+  atCurrentTime,
+  done,
+  scenario,
+  start,
+  type UntimedClusterEvent,
+} from '../testing/scenario/cluster.testkit';
+import { getAvailableBugs } from './bugCatalogue';
 import { createRun, type Snapshot } from './run';
 
 // Bugs documented as only slowing or stalling a cluster must violate no property in random runs, with

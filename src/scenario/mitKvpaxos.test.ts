@@ -4,9 +4,9 @@ import { getKvState } from '../cluster/serverQueries';
 import { forEachEntry } from '../lib/intMap';
 import { lookUpKey, NO_OP } from '../paxos/kv';
 import { toLinearizabilityHistory } from '../protocol-api/clerkCalls';
-import { getBundledScenarios } from './bundledScenarios.testkit';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { testSeeds } from '../testing/scenario/seeds.testkit';
 import type { Snapshot } from './run';
-import { testSeeds } from './seeds.testkit';
 
 // Runs the MIT lab's key/value tests with several seeds, plus assertions that scenario files cannot
 // express.

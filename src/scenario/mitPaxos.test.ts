@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { getFirstRetainedSlot, getLastKnownSlot, getSlotStatus } from '../cluster/serverQueries';
+import { testSeeds } from '../testing/scenario/seeds.testkit';
 import { decodeScenario, type Scenario } from './format';
 import type { Snapshot } from './run';
-import { testSeeds } from './seeds.testkit';
 import { runToVerdict } from './verdict';
 
 // Runs the MIT lab's Paxos library tests with twenty seeds each, checking agreement at every

@@ -3,7 +3,7 @@ import { emptyIntMap, forEachEntry } from '../lib/intMap';
 import type { PmmcServerState } from '../protocols/pmmc/adapter/types';
 import type { Pvalue } from '../protocols/pmmc/messages';
 import type { PmmcImprovement } from '../protocols/pmmc/settings';
-import { scenario } from './cluster.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
 import type { Snapshot } from './run';
 import { runToVerdict } from './verdict';
 

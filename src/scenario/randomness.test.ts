@@ -9,7 +9,7 @@ import {
   scenario,
   start,
   type UntimedClusterEvent,
-} from './cluster.testkit';
+} from '../testing/scenario/cluster.testkit';
 import type { Scenario } from './format';
 import { createRun } from './run';
 import { getMessageIdentity, runToVerdict } from './verdict';

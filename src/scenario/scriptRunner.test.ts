@@ -6,7 +6,7 @@ import {
   scenario,
   start,
   type UntimedClusterEvent,
-} from './cluster.testkit';
+} from '../testing/scenario/cluster.testkit';
 import { createRun } from './run';
 import { createScriptRunner } from './scriptRunner';
 import { runToVerdict } from './verdict';

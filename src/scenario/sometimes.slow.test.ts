@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SOMETIMES_PROPERTIES } from '../check/properties/sometimes';
-import { getBundledScenarios } from './bundledScenarios.testkit';
-import { playUntil, scenario } from './cluster.testkit';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { playUntil, scenario } from '../testing/scenario/cluster.testkit';
 import { createRun, type Snapshot } from './run';
 
 // For each reachability property, one bundled scenario that reaches it and one that does not.

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { getMessageLabel } from '../narration/sentences/messageLabel';
-import { ballot } from '../paxos/ballot.testkit';
-import { log } from '../protocols/multi/multi.testkit';
 import { multiPresenter } from '../protocols/multi/presenter';
 import { decodeScenario } from '../scenario/format';
 import { encodeScenario } from '../scenario/format/encode';
+import { ballot } from '../testing/paxos/ballot.testkit';
+import { log } from '../testing/protocols/multi.testkit';
 import { createNewRun, createSandboxScenario } from './sandbox/newRun';
 
 test.each([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { findDifferingMessages } from '../dialogs/compare/branches/compareBranches';
-import { scenario } from '../scenario/cluster.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
+import { createTestSession } from '../testing/session/session.testkit';
 import type { Session } from './session';
-import { createTestSession } from './session.testkit';
 
 const ONE = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 2000 }], { seed: 3 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scenario } from '../scenario/cluster.testkit';
-import { createTestSession } from './session.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
+import { createTestSession } from '../testing/session/session.testkit';
 
 test('notices from one scenario are not shown in the next', () => {
   const { session, state } = createTestSession(scenario([]));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { phrase } from '../paxos/phrase';
-import { scenario } from '../scenario/cluster.testkit';
-import { createTestSession } from './session.testkit';
+import { scenario } from '../testing/scenario/cluster.testkit';
+import { createTestSession } from '../testing/session/session.testkit';
 
 const START = { start: { peer: 'S1', seq: 0, value: 'decided' } };
 

@@ -3,7 +3,6 @@ import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import { getPendingMessages } from '../diagrams/cluster/model/messageModels';
 import { toPlainText } from '../diagrams/cluster/view/Line';
 import { getText } from '../diagrams/timeline/types';
-import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import {
   createThumbnailSession,
   getSlideState,
@@ -11,6 +10,7 @@ import {
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { getPresentationMessageName } from '../session/views/presentationViews';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
 import { buildSlideTimeline } from './slideTimeline';
 
 /** How the cluster draws S3's late rejection and S4's vote. */

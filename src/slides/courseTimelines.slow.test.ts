@@ -2,8 +2,8 @@ import { pairs } from 'd3-array';
 import { expect, test } from 'vitest';
 import { segmentCrossesBox } from '../diagrams/timeline/layout/geometry';
 import { getText } from '../diagrams/timeline/types';
-import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { isTourScenario } from '../scenario/course/tour';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
 import { layoutRun, RUNS } from './courseTimelines.testkit';
 
 function findProblems({ slide, model, layout }) {

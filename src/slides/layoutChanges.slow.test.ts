@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { getQuestions, getQuestionsBetween } from '../run/history/questions';
 import { getSlides } from '../run/history/slides';
-import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS, getTextsAfter, type NumberedLesson } from '../scenario/course/course';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
 
 const MAX_CHANGES = 40;
 

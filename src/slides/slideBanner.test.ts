@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
 import type { Scenario } from '../scenario/format';
 import { createRun, type Snapshot } from '../scenario/run';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
 import { canViolate, getSlideBanner, type SlideBanner } from './slideBanner';
 
 const load = (id: string): Scenario => getBundledScenarios('.').load(`${id}.json`);

@@ -5,18 +5,18 @@ import { createCardShape, fitCardContent } from '../diagrams/cluster/layout/text
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import { explainServer } from '../diagrams/cluster/model/serverReason';
 import { toPlainText } from '../diagrams/cluster/view/Line';
-import { sampleCases } from '../lib/scale.testkit';
 import { emphasizeOverlap, resolveSlideHighlight } from '../narration/facts/slideHighlight';
 import { getSlides } from '../run/history/slides';
 import { getProtocolLabels } from '../run/snapshot/protocolLabels';
 import { getServerView } from '../run/snapshot/serverView';
-import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { COURSE_LESSONS } from '../scenario/course/course';
 import { decodeScenario, type Scenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { getPresentationMessageName } from '../session/views/presentationViews';
+import { sampleCases } from '../testing/lib/scale.testkit';
+import { LESSON_IDS, loadBundled } from '../testing/scenario/catalogue.testkit';
 import { getTimedOutNodes, selectMovingMessages, selectSlideMessages } from './slideMessages';
 
 /** `number` starts at 1. */

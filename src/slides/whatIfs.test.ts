@@ -1,16 +1,16 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../check/recordFacts';
-import { sampleCases } from '../lib/scale.testkit';
 import { SLIDE_CLICKS } from '../page/clicks/clickActions';
 import { formatValue } from '../paxos/ruleText';
 import { getMessageKey } from '../run/history/whatIf';
 import { getHighestSlot, getLogCell } from '../run/snapshot/logCells';
 import { getMessageSlot } from '../run/snapshot/messageTitles';
-import { COURSE_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { TOUR } from '../scenario/course/tour';
-import { createLessonFixture } from '../session/lesson/lessonPlayer.testkit';
 import { hidesCalls } from '../session/lesson/slideOptions';
+import { sampleCases } from '../testing/lib/scale.testkit';
+import { COURSE_IDS, loadBundled } from '../testing/scenario/catalogue.testkit';
+import { createLessonFixture } from '../testing/session/lessonPlayer.testkit';
 import { tryEveryDrop } from './whatIfs.testkit';
 
 function describeRow(snapshot, server, lastSlot) {

@@ -1,4 +1,3 @@
-import { createTestRandom, type TestRandom } from '../check/linearizability/histories.testkit';
 import {
   encodeItf,
   type ItfRecord,
@@ -7,6 +6,7 @@ import {
   itfRecord,
   itfSet,
 } from '../export/itf/values';
+import { createTestRandom, type TestRandom } from '../testing/check/histories.testkit';
 
 // Random walks of Lamport's abstract Paxos and its mutants, written as Apalache traces.
 

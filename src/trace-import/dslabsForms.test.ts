@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { testCases } from '../lib/cases.testkit';
+import { testCases } from '../testing/lib/cases.testkit';
 import { check, fixture, logged, outline } from './dslabsLogs.testkit';
 import { runDslabsSolution } from './dslabsSolution.testkit';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { testCases } from '../lib/cases.testkit';
+import { testCases } from '../testing/lib/cases.testkit';
 import { checkFiles } from './checkFiles';
 import { check, checkRuns, FIELDS, fixture, logged, outline, rename } from './dslabsLogs.testkit';
 import { type PlantedBug, runDslabsSolution } from './dslabsSolution.testkit';

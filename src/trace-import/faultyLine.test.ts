@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { toJsonLines } from '../testing/trace-import/logLines.testkit';
 import { checkFiles } from './checkFiles';
-import { toJsonLines } from './logLines.testkit';
 import { getAdvice, USUAL_CAUSES } from './verdict/advice';
 import { getFinding } from './verdict/finding';
 

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { toRecordedRun } from '../export/runs.testkit';
-import { testCases } from '../lib/cases.testkit';
-import { arbitraryNetwork } from '../scenario/random/randomRun.testkit';
+import { toRecordedRun } from '../testing/export/runs.testkit';
+import { testCases } from '../testing/lib/cases.testkit';
+import { arbitraryNetwork } from '../testing/random/randomRun.testkit';
 import {
   arbitraryDelayedTurns,
   playInteractiveRun,
   scenarioWithCluster,
-} from '../scenario/sharing/interactiveRuns.testkit';
+} from '../testing/scenario/interactiveRuns.testkit';
+import { runToLogLines, toJsonLines } from '../testing/trace-import/logLines.testkit';
 import { checkFiles } from './checkFiles';
-import { runToLogLines, toJsonLines } from './logLines.testkit';
 import { isNetworkMessage } from './studentLogs.testkit';
 
 // Correct runs of the simulator, written as different solutions would write them.

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeItf } from '../export/itf/write';
-import { anyRun, createStartRun } from '../export/runs.testkit';
-import { scaleCount, scaleMinimum } from '../lib/scale.testkit';
+import { anyRun, createStartRun } from '../testing/export/runs.testkit';
+import { scaleCount, scaleMinimum } from '../testing/lib/scale.testkit';
+import { expectSingleTrace, importTraceText } from '../testing/trace-import/logLines.testkit';
 import { randomWalk, toItf } from './abstractPaxos.testkit';
-import { expectSingleTrace, importTraceText } from './logLines.testkit';
 import { checkImportedTrace } from './properties/checkTrace';
 
 test('imports an implementation’s log', () => {

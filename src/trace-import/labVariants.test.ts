@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { testCases } from '../lib/cases.testkit';
+import { testCases } from '../testing/lib/cases.testkit';
 import { checkFiles } from './checkFiles';
 import { BALLOT_NAMES, LEADER_FORMS, playLab, SAFE_VARIANTS, STYLES } from './labVariants.testkit';
 import { getAdvice } from './verdict/advice';

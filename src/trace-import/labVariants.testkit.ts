@@ -1,4 +1,4 @@
-import { toJsonLines } from './logLines.testkit';
+import { toJsonLines } from '../testing/trace-import/logLines.testkit';
 
 // A small Paxos that shares no code with the simulator, with a switch for each way in which lab
 // solutions differ. Messages are lost, duplicated and reordered.

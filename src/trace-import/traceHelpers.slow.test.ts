@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectSingleTrace, parseLogText } from '../testing/trace-import/logLines.testkit';
 import { parseLogEntries } from './lines/logEntries';
-import { expectSingleTrace, parseLogText } from './logLines.testkit';
 import { checkLog } from './verdict/verdict';
 
 // Tests the tracing helpers that users copy into their servers. Each example beside this test uses

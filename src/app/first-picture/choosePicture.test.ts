@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { fakeHistory } from '../../page/browser.testkit';
 import { loadBundledScenario } from '../../page/scenarios/loadScenario';
 import { parseUrlOptions } from '../../page/url/urlHash';
-import { openTestPage } from '../createPageSession.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { fakeHistory } from '../../testing/page/browser.testkit';
 import { getPictureLink, getStartTheme, HOME_LINK, type StoredState } from './choosePicture';
 
 const LESSON = '#view=stage&scenario=course/02-two-phases';

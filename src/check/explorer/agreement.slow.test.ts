@@ -1,6 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '../../lib/json';
+import {
+  type NaiveWorld,
+  naiveModelSearch,
+  naiveSearch,
+  naiveSteps,
+  naiveWorld,
+} from '../../testing/check/naive.testkit';
+import {
+  getSearchCounts,
+  runModelSearch,
+  runSystemSearch,
+} from '../../testing/check/searches.testkit';
 import type { ActorSystem, SystemAction } from './actorSystem';
 import { createActorSystemSearch } from './explore';
 import type { SearchLimits } from './limits';
@@ -11,15 +23,7 @@ import { randomSystem } from './models/randomSystem.testkit';
 import { singleCopyRegister } from './models/singleCopyRegister.testkit';
 import { twoPhaseCommit } from './models/twoPhaseCommit.testkit';
 import { votingModel } from './models/voting.testkit';
-import {
-  type NaiveWorld,
-  naiveModelSearch,
-  naiveSearch,
-  naiveSteps,
-  naiveWorld,
-} from './naive.testkit';
 import type { RowModel } from './rowModel';
-import { getSearchCounts, runModelSearch, runSystemSearch } from './searches.testkit';
 
 const [BREADTH, DEPTH] = [{ order: 'breadth' }, { order: 'depth' }] as const;
 

@@ -1,4 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import {
+  getSearchCounts,
+  runModelSearch,
+  runSystemSearch,
+} from '../../testing/check/searches.testkit';
 import { abdRegister } from './models/abdRegister.testkit';
 import {
   type AbstractPaxosConfig,
@@ -11,7 +16,6 @@ import { singleCopyRegister } from './models/singleCopyRegister.testkit';
 import { twoPhaseCommit } from './models/twoPhaseCommit.testkit';
 import { votingModel } from './models/voting.testkit';
 import type { SearchResult } from './result';
-import { getSearchCounts, runModelSearch, runSystemSearch } from './searches.testkit';
 
 // Tests the explorer against state counts published by the TLA⁺ examples and Stateright, or agreed
 // on by independent programs.

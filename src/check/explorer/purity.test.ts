@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { withPurityChecked } from '../../testing/check/purity.testkit';
+import { getSearchCounts, runSystemSearch } from '../../testing/check/searches.testkit';
 import type { ActorSystem } from './actorSystem';
 import { withIgnoresChecked } from './ignoredMessages.testkit';
 import { abdRegister } from './models/abdRegister.testkit';
 import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
-import { withPurityChecked } from './purity.testkit';
-import { getSearchCounts, runSystemSearch } from './searches.testkit';
 
 interface Count {
   count: number;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runModelSearch, runSearch, runSystemSearch } from '../../testing/check/searches.testkit';
 import type { ActorSystem, SystemAction } from './actorSystem';
 import { createActorSpace } from './actors/actorSpace';
 import { getReadingOrder } from './causality';
@@ -12,7 +13,6 @@ import { singleCopyRegister } from './models/singleCopyRegister.testkit';
 import { createRandomWalks } from './randomWalks';
 import { replayLeniently } from './replay';
 import { createSearch, type SearchOptions } from './search';
-import { runModelSearch, runSearch, runSystemSearch } from './searches.testkit';
 import { createShrinker } from './shrink';
 import { createStateRow, type StateSpace } from './stateSpace';
 import type { SearchHit } from './sweep';

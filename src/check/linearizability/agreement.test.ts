@@ -1,14 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { testCases } from '../../lib/cases.testkit';
-import { scaleCount } from '../../lib/scale.testkit';
 import { type HistoryOperation, isFailedCas } from '../../protocol-api/callHistory';
-import {
-  findOrderError,
-  findPartialOrderError,
-  getRealTimeOrder,
-  isLinearizableByBruteForce,
-} from './bruteForce.testkit';
-import { checkLinearizability, type LinearizabilityResult } from './check';
 import {
   createTestRandom,
   generateHistory,
@@ -17,7 +8,16 @@ import {
   put,
   type TestRandom,
   tamperWithHistory,
-} from './histories.testkit';
+} from '../../testing/check/histories.testkit';
+import { testCases } from '../../testing/lib/cases.testkit';
+import { scaleCount } from '../../testing/lib/scale.testkit';
+import {
+  findOrderError,
+  findPartialOrderError,
+  getRealTimeOrder,
+  isLinearizableByBruteForce,
+} from './bruteForce.testkit';
+import { checkLinearizability, type LinearizabilityResult } from './check';
 
 const HISTORIES = scaleCount(20_000);
 

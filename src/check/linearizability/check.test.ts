@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation } from '../../protocol-api/callHistory';
+import { append, cas, get, put } from '../../testing/check/histories.testkit';
 import { findOrderError } from './bruteForce.testkit';
 import { checkLinearizability } from './check';
-import { append, cas, get, put } from './histories.testkit';
 
 function verdict(...history: HistoryOperation[]): string {
   const answer = checkLinearizability(history);

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type CliOutput, runCli } from '../../cli/runCli.testkit';
-import { append, cas, get, put } from './histories.testkit';
+import { append, cas, get, put } from '../../testing/check/histories.testkit';
+import { type CliOutput, runCli } from '../../testing/cli/runCli.testkit';
 
 const linearizable = (...args: string[]): Promise<CliOutput> => runCli('linearizable', ...args);
 

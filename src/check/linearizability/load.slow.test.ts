@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation } from '../../protocol-api/callHistory';
-import { findPartialOrderError } from './bruteForce.testkit';
-import { checkLinearizability } from './check';
 import {
   append,
   cas,
@@ -10,7 +8,9 @@ import {
   get,
   type HistoryShape,
   put,
-} from './histories.testkit';
+} from '../../testing/check/histories.testkit';
+import { findPartialOrderError } from './bruteForce.testkit';
+import { checkLinearizability } from './check';
 
 /** Checks with a small step budget, so a search that backtracks much gives "unknown". */
 function checkWithStepLimit(history: readonly HistoryOperation[]) {

@@ -1,8 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { ballot } from '../../paxos/ballot.testkit';
-import { createInitialFacts, type PromiseFact, recordFacts } from '../recordFacts';
-import { checkStep } from '../safetyChecker.testkit';
-import { SAFETY_PROPERTIES } from './all';
 import {
   accept,
   accepted,
@@ -11,8 +7,12 @@ import {
   createMutantStep,
   prepare,
   promise,
-} from './basicMutants.testkit';
-import { chosen, getViolationIds, parseVote, voted } from './mutants.testkit';
+} from '../../testing/check/basicMutants.testkit';
+import { chosen, getViolationIds, parseVote, voted } from '../../testing/check/mutants.testkit';
+import { checkStep } from '../../testing/check/safetyChecker.testkit';
+import { ballot } from '../../testing/paxos/ballot.testkit';
+import { createInitialFacts, type PromiseFact, recordFacts } from '../recordFacts';
+import { SAFETY_PROPERTIES } from './all';
 
 // No basic Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

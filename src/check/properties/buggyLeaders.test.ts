@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { testCases } from '../../lib/cases.testkit';
 import { emptyIntMap, forEachEntry, type IntMap, lastKey, setAt } from '../../lib/intMap';
 import type { Json } from '../../lib/json';
 import { keyedHash } from '../../lib/random';
 import type { Vote } from '../../paxos/vote';
 import { createMultiPeer, createMultiPeerWithBugs, MULTI_BUGS } from '../../protocols/multi';
 import { DEFAULT_MULTI_SETTINGS } from '../../protocols/multi/settings';
+import {
+  CheckedRun,
+  createLossyWorld,
+  createTestKernel,
+  getViolationIds,
+} from '../../testing/check/mutants.testkit';
+import { testCases } from '../../testing/lib/cases.testkit';
 import { MULTI_MESSAGE_TRAITS } from './multiMutants.testkit';
-import { CheckedRun, createLossyWorld, createTestKernel, getViolationIds } from './mutants.testkit';
 
 // Multi-Paxos servers with one bug each, and a correct one, on unreliable networks with changing
 // leaders.

@@ -2,10 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { getAt, setAt } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
 import type { BasicCall, BasicMessage, Peer } from '../../protocols/basic';
-import { defaultPeer } from '../../protocols/basic/testCluster.testkit';
 import type { Actor } from '../../sim/actor';
-import { BASIC_MESSAGE_TRAITS } from './basicMutants.testkit';
-import { CheckedRun, createLossyWorld, createTestKernel, getViolationIds } from './mutants.testkit';
+import { BASIC_MESSAGE_TRAITS } from '../../testing/check/basicMutants.testkit';
+import {
+  CheckedRun,
+  createLossyWorld,
+  createTestKernel,
+  getViolationIds,
+} from '../../testing/check/mutants.testkit';
+import { defaultPeer } from '../../testing/protocols/testCluster.testkit';
 
 // Basic Paxos servers with one bug each, and a correct one, on unreliable networks.
 

@@ -19,8 +19,8 @@ import { DEFAULT_BASIC_SETTINGS } from '../../protocols/basic/settings';
 import type { Actor } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { createKernel } from '../../sim/kernel';
+import { checkStep } from '../../testing/check/safetyChecker.testkit';
 import { createInitialFacts, type HistoryVariables, recordFacts } from '../recordFacts';
-import { checkStep } from '../safetyChecker.testkit';
 import { getClusterProperties } from './all';
 
 // Takes a correct run, falsifies one step, and expects the matching property to report it.

@@ -1,6 +1,7 @@
 import { describe } from 'vitest';
 import { NO_OP } from '../../paxos/value';
 import { ELECTION_PROPERTIES } from '../../protocols/multi/invariants/election';
+import { voted } from '../../testing/check/mutants.testkit';
 import {
   CAMPAIGNING,
   CHOSEN_X,
@@ -10,7 +11,6 @@ import {
   p1b,
   testMutants,
 } from './multiMutants.testkit';
-import { voted } from './mutants.testkit';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

@@ -1,6 +1,6 @@
 import { describe } from 'vitest';
-import { ballot } from '../../paxos/ballot.testkit';
 import { FOLLOWER_PROPERTIES } from '../../protocols/multi/invariants';
+import { ballot } from '../../testing/paxos/ballot.testkit';
 import { issued, type MultiMutant, testMutants } from './multiMutants.testkit';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,

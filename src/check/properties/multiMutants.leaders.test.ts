@@ -1,6 +1,7 @@
 import { describe } from 'vitest';
-import { ballot } from '../../paxos/ballot.testkit';
 import { LEADER_PROPERTIES } from '../../protocols/multi/invariants/leaders';
+import { voted } from '../../testing/check/mutants.testkit';
+import { ballot } from '../../testing/paxos/ballot.testkit';
 import {
   CAMPAIGNING,
   CHOSEN_X,
@@ -12,7 +13,6 @@ import {
   p2a,
   testMutants,
 } from './multiMutants.testkit';
-import { voted } from './mutants.testkit';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

@@ -3,8 +3,9 @@ import { NO_OP } from '../../paxos/value';
 import { executionOrderProperty } from '../../protocols/multi/invariants/execution';
 import { GC_PROPERTIES } from '../../protocols/multi/invariants/garbageCollection';
 import { LOG_PROPERTIES } from '../../protocols/multi/invariants/logs';
+import { chosen } from '../../testing/check/mutants.testkit';
+import { checkStep } from '../../testing/check/safetyChecker.testkit';
 import { recordFacts } from '../recordFacts';
-import { checkStep } from '../safetyChecker.testkit';
 import {
   CHOSEN_X,
   createFactsBefore,
@@ -18,7 +19,6 @@ import {
   PROMISED,
   testMutants,
 } from './multiMutants.testkit';
-import { chosen } from './mutants.testkit';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

@@ -1,6 +1,6 @@
 import { describe } from 'vitest';
+import { chosen, voted } from '../../testing/check/mutants.testkit';
 import { CHOSEN_X, DECIDED_X, issued, type MultiMutant, testMutants } from './multiMutants.testkit';
-import { chosen, voted } from './mutants.testkit';
 import { SINGLE_DECREE_PROPERTIES } from './singleDecree';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,

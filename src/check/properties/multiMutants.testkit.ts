@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
-import { ballot } from '../../paxos/ballot.testkit';
 import { EMPTY_SLOT_FACTS } from '../../protocol-api/historyVariables';
 import type { SafetyProperty } from '../../protocol-api/properties/property';
 import type { ClusterWorld, ObservedStep } from '../../protocol-api/world';
@@ -14,21 +13,22 @@ import {
 import type { MultiServerState } from '../../protocols/multi/adapter/types';
 import type { MultiKvState } from '../../protocols/multi/kv/server';
 import {
-  createInitialFacts,
-  type HistoryVariables,
-  recordFacts,
-  type SlotFacts,
-} from '../recordFacts';
-import { checkStep } from '../safetyChecker.testkit';
-import { getClusterProperties } from './all';
-import {
   chosen,
   createLossyWorld,
   createTestKernel,
   getViolationIds,
   parseVote,
   voted,
-} from './mutants.testkit';
+} from '../../testing/check/mutants.testkit';
+import { checkStep } from '../../testing/check/safetyChecker.testkit';
+import { ballot } from '../../testing/paxos/ballot.testkit';
+import {
+  createInitialFacts,
+  type HistoryVariables,
+  recordFacts,
+  type SlotFacts,
+} from '../recordFacts';
+import { getClusterProperties } from './all';
 
 // Synthetic steps of a Multi-Paxos server, S1 of three.
 

@@ -3,9 +3,9 @@ import { act as actAsync, type ComponentProps, type ReactNode } from 'react';
 import { expect, test, vi } from 'vitest';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { useSession } from '../../page/hooks/useSession';
-import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import { getPartitionGroups } from '../../run/snapshot/partitionGroups';
 import type { OpenDialog } from '../../session/state/state';
+import { renderWithSession, stepTimes } from '../../testing/page/renderPage.testkit';
 import { ActiveForm } from './ActiveForm';
 
 function OpenForm(): ReactNode {

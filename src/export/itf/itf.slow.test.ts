@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
-import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
 import {
   anyRun,
   createKvRun,
@@ -10,7 +8,9 @@ import {
   getByteSize,
   HOSTILE_TEXTS,
   roundTripUtf8,
-} from '../runs.testkit';
+} from '../../testing/export/runs.testkit';
+import { scaleCount, scaleMinimum } from '../../testing/lib/scale.testkit';
+import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
 import { digestItfStates } from './digest.testkit';
 import { ITF_VARIABLES, snapshotToItfState } from './projection';
 import { type ItfTrace, isPaxoscopeItf, parseItf } from './read';

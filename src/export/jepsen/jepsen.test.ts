@@ -1,13 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkLinearizability } from '../../check/linearizability/check';
-import { testCases } from '../../lib/cases.testkit';
 import type { HistoryOperation } from '../../protocol-api/callHistory';
 import { type ClerkCall, toLinearizabilityHistory } from '../../protocol-api/clerkCalls';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
+import {
+  anyRun,
+  createKvRun,
+  getByteSize,
+  HOSTILE_TEXTS,
+  roundTripUtf8,
+} from '../../testing/export/runs.testkit';
+import { testCases } from '../../testing/lib/cases.testkit';
 import { parseHistory } from '../../trace-import/histories/parseHistory';
 import { getFinalSnapshot } from '../recordedRun';
-import { anyRun, createKvRun, getByteSize, HOSTILE_TEXTS, roundTripUtf8 } from '../runs.testkit';
 import { digestHistory } from './digest.testkit';
 import { type JepsenEvent, toJepsenEvents } from './events';
 import { writeJepsenEdn, writeJepsenJson } from './write';

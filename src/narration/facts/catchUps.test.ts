@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { listLackingSlots } from '../../run/history/lagTrace';
-import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
+import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { listCatchUps, listOpenLags } from './catchUps';
-import { openRun } from './clicks.testkit';
 
 const SLOW = { tags: ['slow'] };
 const MINORITY = {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { startWorkload } from '../../panels/key-value/workload';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { getShownPicture } from '../../session/state/lookBack';
-import { openRun } from './clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
 
 /** The picture before the action, and each one that replaces it within so many stops. */
 function listPictures(run, act: () => void, stops: number): string[] {

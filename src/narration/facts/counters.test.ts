@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
 import { type Branch, createBranch } from '../../run/history/branch';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { LIBRARY_LESSON_IDS } from '../../scenario/catalogue.testkit';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
 import { MESSAGE_KINDS } from '../../scenario/format/messageKinds';
 import { createRun } from '../../scenario/run';
 import { runToVerdict } from '../../scenario/verdict';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { LIBRARY_LESSON_IDS } from '../../testing/scenario/catalogue.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import {
   createCounterReader,
   getCountersAt,

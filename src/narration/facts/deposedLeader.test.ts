@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getLogCell } from '../../run/snapshot/logCells';
-import { loadBundled } from '../../scenario/catalogue.testkit';
-import { createTestSession } from '../../session/session.testkit';
+import { loadBundled } from '../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 
 test('a leader that was cut off steps down and catches up when it hears of the new one', () => {
   const { session, state } = createTestSession(loadBundled('multi/kill-the-leader'));

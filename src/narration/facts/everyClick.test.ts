@@ -1,17 +1,23 @@
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
-import { checkPhases } from '../../diagrams/timeline/model/roundPhases.testkit';
-import { checkRoundLabels } from '../../diagrams/timeline/model/singleRound.testkit';
 import { getText } from '../../diagrams/timeline/types';
-import { sampleCases, scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { createFaults, createPicker } from '../../run/history/randomFaults.testkit';
 import { findNextChange } from '../../run/history/visibleChanges';
 import { formatAddress } from '../../sim/address';
-import { findFalseSentences, observeRun } from '../sentences/claims/outcome.testkit';
+import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
+import { checkPhases } from '../../testing/diagrams/roundPhases.testkit';
+import { checkRoundLabels } from '../../testing/diagrams/singleRound.testkit';
+import { sampleCases, scaleCount, scaleMinimum } from '../../testing/lib/scale.testkit';
+import {
+  listBandNames,
+  listClicks,
+  openClickedRun,
+  openRun,
+  visitStops,
+} from '../../testing/narration/clicks.testkit';
+import { createFaults, createPicker } from '../../testing/run/randomFaults.testkit';
 import { describeMilestone } from '../sentences/describeMilestone';
-import { listBandNames, listClicks, openClickedRun, openRun, visitStops } from './clicks.testkit';
 
 /** The pictures are laid out after at most so many presses of Next phase. */
 const MAX_DRAWN_PRESSES = 14;

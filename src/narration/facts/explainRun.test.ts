@@ -8,9 +8,9 @@ import { renderPhrase } from '../../paxos/phrase';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
 import { getForecast } from '../../session/views/forecast';
+import { FILTER, layOut, listBandNames, openRun } from '../../testing/narration/clicks.testkit';
 import { findHoldUp, findWipedServers } from '../sentences/holdUp';
 import { summarizeViolation } from '../sentences/violationSummaries';
-import { FILTER, layOut, listBandNames, openRun } from './clicks.testkit';
 
 const getLabels = (run) => run.layout().labels.map(({ request }) => getText(request.rows));
 const getWires = (run, kind) =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { OperationKind } from '../../paxos/kv';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
-import { playToEnd } from '../../run/history/branch.testkit';
 import { getLinearizabilityView } from '../../session/views/linearizabilityView';
-import { LOCAL_READ_CLUSTER, STALE_READ_SCRIPT } from '../../session/views/safety.testkit';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
+import { playToEnd } from '../../testing/run/branch.testkit';
+import { LOCAL_READ_CLUSTER, STALE_READ_SCRIPT } from '../../testing/session/safety.testkit';
 import { createKeyHistoryChecker } from './keyHistories';
 
 /** A call by clerk 1, 2 or 3. The text is a write's value or a read's result. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
-import { createTestSession } from '../../session/session.testkit';
+import { LESSON_IDS, loadBundled } from '../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { getSlotVotes, type SlotBallot } from './slotVotes';
 
 function openAtSlide(id: string, slide: number) {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { NotableKind } from '../../paxos/presenter';
 import { type Branch, createBranch } from '../../run/history/branch';
-import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
-import { scenario } from '../../scenario/cluster.testkit';
 import { createRun } from '../../scenario/run';
+import { LESSON_IDS, loadBundled } from '../../testing/scenario/catalogue.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import { getCountersAt } from './counters';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });

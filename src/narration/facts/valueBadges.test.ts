@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NO_OP } from '../../paxos/kv';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { openRun } from './clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
 import { findBadgeForWord, getValueBadge } from './valueBadges';
 
 test('a client’s value has the same badge in the log and in a caption', () => {

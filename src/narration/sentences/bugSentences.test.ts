@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { describeKvRule } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { collectRuleSentences } from './claims/sentenceChecker.testkit';
+import { collectRuleSentences } from '../../testing/claims/sentenceChecker.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
 
 // A bug fires the rule of the correct protocol, whose usual sentence would then be false.
 

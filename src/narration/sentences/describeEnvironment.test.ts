@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { createBranch } from '../../run/history/branch';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { LATE_REJECTION_SCRIPT, TAKEOVER_SCRIPT } from '../facts/takeoverScripts.testkit';
+import {
+  LATE_REJECTION_SCRIPT,
+  TAKEOVER_SCRIPT,
+} from '../../testing/narration/takeoverScripts.testkit';
 import { getEventSummary } from './eventSummary';
 import { narrateSummary } from './narrator';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { phrase, renderPhrase } from '../../paxos/phrase';
-import { start } from '../../scenario/cluster.testkit';
-import { openRun } from '../facts/clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { start } from '../../testing/scenario/cluster.testkit';
 import { nameValue } from './nameValue';
 import { toSentence } from './toSentence';
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
-import { testSeeds } from '../../scenario/seeds.testkit';
 import { applyRemedy } from '../../session/playback/userActions';
 import { createNewRun, createSandboxScenario } from '../../session/sandbox/newRun';
-import { createTestSession } from '../../session/session.testkit';
 import { getCaption } from '../../session/views/caption';
 import { parseAddress } from '../../sim/address';
+import { testSeeds } from '../../testing/scenario/seeds.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { findHoldUp } from './holdUp';
 
 const PROTOCOLS = ['basic', 'multi', 'pmmc'];

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { getSlides } from '../../run/history/slides';
-import { LESSON_IDS, LIBRARY_LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import { FORMER_TOUR } from '../../scenario/course/tour';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import { runToVerdict } from '../../scenario/verdict';
-import { createTestSession } from '../../session/session.testkit';
+import {
+  LESSON_IDS,
+  LIBRARY_LESSON_IDS,
+  loadBundled,
+} from '../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { resolveSlideHighlight } from '../facts/slideHighlight';
 
 /** The length that fits in two lines that are readable from the back row. */

@@ -1,14 +1,14 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { makeTwoHoles } from '../../diagrams/timeline/columns/model/contests.testkit';
 import { getText } from '../../diagrams/timeline/types';
 import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
 import { getCaptionSubject } from '../../session/views/subject';
+import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
+import { makeTwoHoles } from '../../testing/diagrams/contests.testkit';
+import { buildPicture, openRun } from '../../testing/narration/clicks.testkit';
 import { choosePicture } from '../facts/choosePicture';
-import { buildPicture, openRun } from '../facts/clicks.testkit';
-import { findFalseSentences, observeRun } from './claims/outcome.testkit';
 
 const getWorld = (run) => run.state().snapshot.world;
 const start = (run, node, value, seq = 0) =>

@@ -1,10 +1,10 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { OUTAGES, PROTOCOLS } from '../../run/history/faultyRuns.testkit';
 import { hasBusyClient } from '../../run/history/visibleChanges';
 import { listMissingSlots } from '../../run/snapshot/missingSlots';
-import { openRun } from '../facts/clicks.testkit';
-import { findFalseSentences, observeRun } from './claims/outcome.testkit';
+import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { OUTAGES, PROTOCOLS } from '../../testing/run/faultyRuns.testkit';
 
 /** The first of the others proposes or leads. */
 const FOLLOWERS = { basic: [3, [1, 2]], multi: [3, [2, 1]], pmmc: [1, [3, 2]] };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { openRun } from '../facts/clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { explainMessage } from './pointingReasons';
 
 function explainAll(run, cursor = run.state().eventIndex) {

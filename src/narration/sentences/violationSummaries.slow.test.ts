@@ -4,8 +4,8 @@ import { SAFETY_PROPERTIES } from '../../check/properties/all';
 import { renderPhrase } from '../../paxos/phrase';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Violation } from '../../protocol-api/properties/property';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
 import { runToVerdict } from '../../scenario/verdict';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
 import { describeViolation, summarizeViolation } from './violationSummaries';
 
 const { files, load, play } = getBundledScenarios('bugs');

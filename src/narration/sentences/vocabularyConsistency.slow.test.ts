@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { sampleCases } from '../../lib/scale.testkit';
-import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import { createRun } from '../../scenario/run';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { LESSON_IDS, loadBundled } from '../../testing/scenario/catalogue.testkit';
 import { summarizeEvent } from './eventSummary';
 import { type EventNarration, narrateSummary } from './narrator';
 

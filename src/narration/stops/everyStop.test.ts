@@ -1,12 +1,12 @@
 import { mean, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../../lib/scale.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { createFaults, createPicker } from '../../run/history/randomFaults.testkit';
 import { getShownPicture } from '../../session/state/lookBack';
-import { openRun } from '../facts/clicks.testkit';
-import { findFalseMilestoneSentences } from '../sentences/claims/milestones.testkit';
-import { observeRun } from '../sentences/claims/outcome.testkit';
+import { findFalseMilestoneSentences } from '../../testing/claims/milestones.testkit';
+import { observeRun } from '../../testing/claims/outcome.testkit';
+import { scaleCount } from '../../testing/lib/scale.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { createFaults, createPicker } from '../../testing/run/randomFaults.testkit';
 import { describeMilestone } from '../sentences/describeMilestone';
 
 const countWords = (text) => text.split(' ').length;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
-import { openRun } from '../facts/clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { getStopsUntilRest } from './rest';
 
 // Lecturers rehearse with these stops, so a change to them has to be deliberate. Each line of the

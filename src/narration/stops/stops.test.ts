@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { NO_OP } from '../../paxos/value';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
-import { openRun } from '../facts/clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
 
 const getCaptions = (stops) => stops.map(({ caption }) => caption);
 const crash = (run, node) => run.act({ type: 'crash', node });

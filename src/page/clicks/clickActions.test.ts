@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import { openRun } from '../../narration/facts/clicks.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { createWhatIfClicks, SANDBOX_CLICKS } from './clickActions';
 import { DETAILS_CLICKS } from './detailsClicks';
 

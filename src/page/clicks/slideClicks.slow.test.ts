@@ -1,10 +1,10 @@
 import { median } from 'd3-array';
 import { expect, test } from 'vitest';
-import { sampleCases } from '../../lib/scale.testkit';
 import { isHeartbeat } from '../../run/snapshot/messageTitles';
-import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import { digestSnapshot } from '../../scenario/sharing/digests';
-import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { LESSON_IDS, loadBundled } from '../../testing/scenario/catalogue.testkit';
+import { createLessonFixture } from '../../testing/session/lessonPlayer.testkit';
 import { SLIDE_CLICKS } from './clickActions';
 
 /** A drop of the latest message, and a crash of a server that changes from slide to slide. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../../session/session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { getWhatIfCommands } from './whatIfCommands';
 
 const ONE = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 2000 }], { seed: 3 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { callPropose } from '../../dialogs/forms/serverCalls';
-import { openRun } from '../../narration/facts/clicks.testkit';
-import { playToEnd } from '../../run/history/branch.testkit';
 import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import { decodeScenario } from '../../scenario/format';
-import { createTestSession } from '../../session/session.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { playToEnd } from '../../testing/run/branch.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { SANDBOX_CLICKS } from '../clicks/clickActions';
 import { SERVER_COMMANDS } from './clusterCommands';
 

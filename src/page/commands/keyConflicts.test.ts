@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { playToEnd } from '../../run/history/branch.testkit';
 import type { SteppingMode } from '../../run/history/slides';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Session } from '../../session/session';
-import { createTestSession } from '../../session/session.testkit';
+import { playToEnd } from '../../testing/run/branch.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { createLayoutStore, setMaximizedPanel } from '../layout';
 import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import { getCommandKeys, type KeyBinding } from './command';

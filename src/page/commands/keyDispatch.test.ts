@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Session } from '../../session/session';
-import { createTestSession } from '../../session/session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { createLayoutStore } from '../layout';
 import { handleClickerKey, handleGlobalKey } from './keyDispatch';
 

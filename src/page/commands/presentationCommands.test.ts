@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { createLessonFixture } from '../../testing/session/lessonPlayer.testkit';
 import { createLayoutStore } from '../layout';
 import { getCommandKeys } from './command';
 import { PAGE_COMMANDS } from './pageCommands';

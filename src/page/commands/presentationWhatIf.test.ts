@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
-import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { createLessonFixture } from '../../testing/session/lessonPlayer.testkit';
 import { SLIDE_CLICKS } from '../clicks/clickActions';
 
 const start = (peer: string, value: string) => ({ start: { peer, seq: 0, value } });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { describeLoneDecision } from '../../narration/sentences/describeLoneDecision';
 import { describeProgressObstacle } from '../../run/snapshot/obstacles';
 import { digestSnapshot } from '../../scenario/sharing/digests';
-import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { createLessonFixture } from '../../testing/session/lessonPlayer.testkit';
 import { SLIDE_CLICKS } from '../clicks/clickActions';
 
 function whatIfIn({ session, state }) {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
-import { renderWithSession, stepTimes } from '../renderPage.testkit';
+import { renderWithSession, stepTimes } from '../../testing/page/renderPage.testkit';
 import { ErrorBoundary } from './ErrorBoundary';
 
 test('a rendering error keeps the run, which can be rendered again or saved', async () => {

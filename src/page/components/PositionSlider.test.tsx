@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { getByAccessibleName, renderWithSession } from '../renderPage.testkit';
+import { getByAccessibleName, renderWithSession } from '../../testing/page/renderPage.testkit';
 import { PositionSlider } from './PositionSlider';
 import { ThrottledRender } from './ThrottledRender';
 

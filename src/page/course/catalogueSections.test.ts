@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS, findLesson, listTexts } from '../../scenario/course/course';
 import { TOUR, TOUR_ID } from '../../scenario/course/tour';
 import { UNLISTED_IDS } from '../../scenario/course/unlisted';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import {
   formatScenarioLength,
   getAllSections,

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
-import { fakeHistory } from '../browser.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { fakeHistory } from '../../testing/page/browser.testkit';
 import { getCourseSections } from './catalogueSections';
 import { estimateLessonMinutes, estimatePlaylistMinutes, formatHours } from './courseLength';
 import { findPlaceToContinue } from './coursePlace';

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { getFigureStep } from '../../session/lesson/playlistPlayer';
-import { fakeHistory } from '../browser.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { fakeHistory } from '../../testing/page/browser.testkit';
 import { parseUrlOptions } from '../url/urlHash';
 import { getLessonProgress, readProgressText, resetProgress } from './courseProgress';
 import { openPlaylistText, serializePlaylist } from './playlists';

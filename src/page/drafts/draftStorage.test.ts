@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fakeStorage } from '../browser.testkit';
+import { fakeStorage } from '../../testing/page/browser.testkit';
 import { createDraftStorage } from './draftStorage';
 
 const DRAFT = { title: 'Mine', slides: 1, events: 0, editedAt: 1, text: '{}' };

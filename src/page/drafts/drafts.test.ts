@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
 import { browserSessionStorage } from '../../app/browserSessionStorage';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { createEmptySlide, setDraftSlide } from '../../session/drafts/editDraft';
 import { getDraftForBranch, getDraftSlides } from '../../session/drafts/lessonDraft';
-import { fakeDrafts, fakeStorage } from '../browser.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { fakeDrafts, fakeStorage } from '../../testing/page/browser.testkit';
 
 /** A tab on this local storage. */
 async function tabAt(address: string, local = fakeStorage(), outside = {}, tab = fakeStorage()) {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import {
   createEmptyQuestion,
   createEmptySlide,
@@ -9,6 +8,7 @@ import {
   setDraftSlide,
 } from '../../session/drafts/editDraft';
 import { getDraftQuestions, getDraftSlides } from '../../session/drafts/lessonDraft';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { createPlace } from '../url/place';
 import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './recordDraft';
 

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { getByAccessibleName, renderWithSession } from '../renderPage.testkit';
+import { getByAccessibleName, renderWithSession } from '../../testing/page/renderPage.testkit';
 import { useKeyboardShortcuts } from './useKeyboardShortcuts';
 
 function Page() {

@@ -7,10 +7,10 @@ import playlistsD9b1070a from '../../../fixtures/releases/d9b1070a/playlists.jso
 import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
 import addedInD78ffbb9 from '../../../fixtures/releases/d78ffbb9/lessons.json';
 import addedInDb9fe73e from '../../../fixtures/releases/db9fe73e/lessons.json';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { openEmbed } from '../../screens/presentation/embed/openEmbed';
 import { isRunSlide } from '../../session/lesson/playlistSlides';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { openPlaylistText } from '../course/playlists';
 
 const STILL = { prefersReducedMotion: () => true };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import released from '../../../fixtures/releases/a7f4129/playlists.json';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestSnapshot } from '../../scenario/sharing/digests';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 
 test.each(released)(
   'the playlist $playlist.title shows the same snapshots as in release a7f4129',

@@ -15,11 +15,11 @@ import detailsLinks from '../../../fixtures/releases/dafb3ba7/details-links.json
 import fromDafb3ba7 from '../../../fixtures/releases/dafb3ba7/links.json';
 import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { getShownPicture } from '../../session/state/lookBack';
 import { getCaption } from '../../session/views/caption';
 import { microsToMs } from '../../sim/time';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 
 const released = [
   ...earlier,

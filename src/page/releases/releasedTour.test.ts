@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import whyPaxos from '../../../fixtures/releases/dafb3ba7/tour.json';
 import tenMinutes from '../../../fixtures/releases/ed311fb5/tour.json';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { openEmbed } from '../../screens/presentation/embed/openEmbed';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { getFullPageHash, getSlidesOption } from '../url/embedOptions';
 
 const openLink = (hash: string) =>

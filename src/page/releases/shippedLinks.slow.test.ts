@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { getSlides } from '../../run/history/slides';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { createPlace } from '../url/place';
 import { parseUrlOptions } from '../url/urlHash';
 

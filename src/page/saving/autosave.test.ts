@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { encodeSessionForAutosave } from '../url/sessionLink';
 import { startAutosave } from './autosave';
 

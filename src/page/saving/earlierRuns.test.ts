@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../narration/facts/clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { decodeEarlierRuns, encodeEarlierRuns } from './earlierRuns';
 
 /** A run whose only events are crashes of these servers. */

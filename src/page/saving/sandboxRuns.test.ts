@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { loadBundled } from '../../scenario/catalogue.testkit';
 import { createSandboxScenario, openNewRun } from '../../session/sandbox/newRun';
-import { createTestSession } from '../../session/session.testkit';
+import { loadBundled } from '../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { getRunId } from './runIds';
 import { keepSandboxRuns } from './sandboxRuns';
 

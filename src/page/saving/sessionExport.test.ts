@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../narration/facts/clicks.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { getRecordedRun } from './sessionExport';
 
 test('an export has the branch from its first event to its last, wherever the cursor is', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
-import { directChecker } from '../../screens/trace-viewer/directChecker.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { directChecker } from '../../testing/screens/directChecker.testkit';
 import { SlowPatternError } from '../../trace-import/lines/slowPattern';
 import { setLinkPatterns } from '../trace/savedPatterns';
 import { getShownRunIndex, getSourceLine } from '../trace/traceState';

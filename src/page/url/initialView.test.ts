@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import type { PageView } from '../layout';
 import { getInitialView, isFirstVisit } from './initialView';
 import { parseUrlOptions } from './urlHash';

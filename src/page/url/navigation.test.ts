@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { addClient } from '../../panels/key-value/addClient';
 import { setDraftSlide } from '../../session/drafts/editDraft';
-import { fakeHistory } from '../browser.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { fakeHistory } from '../../testing/page/browser.testkit';
 import { parseUrlOptions } from './urlHash';
 
 async function tabAt(hash: string, history = fakeHistory(hash)) {

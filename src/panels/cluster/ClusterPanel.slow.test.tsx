@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
+import { renderWithSession, stepTimes } from '../../testing/page/renderPage.testkit';
 import { submitClerkCall } from '../key-value/clerkCalls';
 import { ClusterPanel } from './ClusterPanel';
 

@@ -5,7 +5,7 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../page/renderPage.testkit';
+} from '../../testing/page/renderPage.testkit';
 import { EventsPanel } from './EventsPanel';
 
 const script = [

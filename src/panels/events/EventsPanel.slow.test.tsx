@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { pressKey, renderWithSession, stepTimes } from '../../page/renderPage.testkit';
+import { pressKey, renderWithSession, stepTimes } from '../../testing/page/renderPage.testkit';
 import { EventsPanel } from './EventsPanel';
 
 const script = [

@@ -1,9 +1,16 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { getByAccessibleName, renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import type { ClusterEvent } from '../../protocol-api/world';
+import {
+  getByAccessibleName,
+  renderWithSession,
+  stepTimes,
+} from '../../testing/page/renderPage.testkit';
+import {
+  createSearchProgress,
+  createSearchResult,
+} from '../../testing/panels/fakeExplorer.testkit';
 import { ExploreTab } from './ExploreTab';
-import { createSearchProgress, createSearchResult } from './fakeExplorer.testkit';
 
 const script = [
   { start: { peer: 'S1', seq: 0, value: 'x' } },

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { renderPhrase } from '../../paxos/phrase';
-import { playUntil, scenario } from '../../scenario/cluster.testkit';
 import { describeWorkload } from '../../scenario/explore/scope';
 import { createRun } from '../../scenario/run';
+import { createSearchResult } from '../../testing/panels/fakeExplorer.testkit';
+import { playUntil, scenario } from '../../testing/scenario/cluster.testkit';
 import { describeProofSize, getFoundBranchName, summarizeSearchResult } from './describeSearch';
 import type { SearchQuery } from './exploreController';
-import { createSearchResult } from './fakeExplorer.testkit';
 
 const ASKED: SearchQuery = {
   kind: 'explore',

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { narrateSummary } from '../../narration/sentences/narrator';
 import type { ClusterEvent } from '../../protocol-api/world';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../../session/session.testkit';
-import { type BugLessons, createExploreController } from './exploreController';
 import {
   createFakeExplorer,
   createSearchProgress,
   createSearchResult,
-} from './fakeExplorer.testkit';
+} from '../../testing/panels/fakeExplorer.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
+import { type BugLessons, createExploreController } from './exploreController';
 
 const DUEL = scenario(
   [

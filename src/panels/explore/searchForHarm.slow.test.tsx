@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
-import { runExploration, START_SCRIPTS } from '../../scenario/explore/requests.testkit';
+import { renderWithSession, stepTimes } from '../../testing/page/renderPage.testkit';
+import { runExploration, START_SCRIPTS } from '../../testing/scenario/requests.testkit';
 import { ExploreTab } from './ExploreTab';
 import { getExploreController } from './getExploreController';
 

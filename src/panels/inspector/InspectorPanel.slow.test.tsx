@@ -6,8 +6,8 @@ import {
   STEP_SLOT_1_DECIDED,
   STEP_SLOT_2_DECIDED,
   TAKEOVER_SCRIPT,
-} from '../../narration/facts/takeoverScripts.testkit';
-import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
+} from '../../testing/narration/takeoverScripts.testkit';
+import { renderWithSession, stepTimes } from '../../testing/page/renderPage.testkit';
 import { InspectorPanel } from './InspectorPanel';
 
 const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });

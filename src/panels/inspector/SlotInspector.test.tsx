@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession } from '../../page/renderPage.testkit';
+import { renderWithSession } from '../../testing/page/renderPage.testkit';
 import { SlotInspector } from './SlotInspector';
 
 const start = (peer: string, seq: number) => ({ start: { peer, seq, value: 'x' } });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getSlotVotes } from '../../narration/facts/slotVotes';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { createTestSession } from '../../session/session.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { describeBallot } from './describeBallot';
 
 /** The sentences for a slot at the end of a bundled scenario. */

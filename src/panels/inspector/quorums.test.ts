@@ -1,9 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { getHighlight } from '../../narration/facts/highlight';
-import {
-  CATCH_UP_SCRIPT,
-  LATE_REJECTION_SCRIPT,
-} from '../../narration/facts/takeoverScripts.testkit';
 import { renderPhrase } from '../../paxos/phrase';
 import type { QuorumMember } from '../../protocols/protocolInspector';
 import { type Branch, createBranch } from '../../run/history/branch';
@@ -11,6 +7,10 @@ import type { TracedMessage } from '../../run/history/runTrace';
 import { getMessageAccessibleName } from '../../run/snapshot/messageTitles';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
+import {
+  CATCH_UP_SCRIPT,
+  LATE_REJECTION_SCRIPT,
+} from '../../testing/narration/takeoverScripts.testkit';
 import { getMessageEvidence } from './quorums';
 
 function played(cluster: object, script: readonly unknown[], max = 3000): Branch {

@@ -5,7 +5,7 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../page/renderPage.testkit';
+} from '../../testing/page/renderPage.testkit';
 import { KeyValuePanel } from './KeyValuePanel';
 
 const call = { call: { clerk: 'C1', op: 'put', key: 'a', value: 'x' } };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openTestSandbox } from '../../session/sandbox/sandbox.testkit';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import { startWorkload } from './workload';
 
 test.each([true, false])('a workload obeys the request options, autoplay %s', (autoplay) => {

@@ -6,7 +6,7 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../page/renderPage.testkit';
+} from '../../testing/page/renderPage.testkit';
 import { LogPanel } from './LogPanel';
 
 const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });

@@ -5,8 +5,12 @@ import { useStore } from 'zustand';
 import { ProblemAlert } from '../../app/notices/ProblemAlert';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { showDetailsTab } from '../../page/layout';
-import { getByAccessibleName, renderWithSession, stepTimes } from '../../page/renderPage.testkit';
-import { SMALL_QUORUM_CLUSTER, TWO_DECISIONS_SCRIPT } from '../../session/views/safety.testkit';
+import {
+  getByAccessibleName,
+  renderWithSession,
+  stepTimes,
+} from '../../testing/page/renderPage.testkit';
+import { SMALL_QUORUM_CLUSTER, TWO_DECISIONS_SCRIPT } from '../../testing/session/safety.testkit';
 import { SafetyTab } from './SafetyTab';
 
 function OpenTab() {

@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { testCases } from '../../lib/cases.testkit';
 import { getAt } from '../../lib/intMap';
 import { getProtocol } from '../../protocols/registry';
+import { getRoleDiscs } from '../../session/views/roleDiscs';
+import { getStripRoles } from '../../session/views/stripRoles';
+import { getSubject } from '../../session/views/subject';
+import { testCases } from '../../testing/lib/cases.testkit';
 import {
   arbitraryTurn,
   COMMON_USER_VERBS,
   getUserAction,
   pickItem,
   repeatVerb,
-} from '../../scenario/random/randomRun.testkit';
-import { openTestSandbox } from '../../session/sandbox/sandbox.testkit';
-import { getRoleDiscs } from '../../session/views/roleDiscs';
-import { getStripRoles } from '../../session/views/stripRoles';
-import { getSubject } from '../../session/views/subject';
+} from '../../testing/random/randomRun.testkit';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import { layoutRow } from './layoutRow';
 import { getRowArrows } from './rowArrows';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../narration/facts/clicks.testkit';
 import { getStripRoles } from '../../session/views/stripRoles';
 import { getSubject } from '../../session/views/subject';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { describeAction } from './machineWords';
 
 test.each([

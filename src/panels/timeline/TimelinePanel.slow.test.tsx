@@ -5,7 +5,7 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../page/renderPage.testkit';
+} from '../../testing/page/renderPage.testkit';
 import { Menu } from '../../ui/Menu';
 import { TimelinePanel } from './TimelinePanel';
 import { FollowButton, TimelineToggles } from './TimelineTools';

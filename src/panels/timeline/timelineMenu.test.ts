@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { getTimelineMenu } from './timelineMenu';
 
 test('the menu offers actions for a message in flight, and what-ifs for a past one', async () => {

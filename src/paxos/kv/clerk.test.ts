@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import type { ActorStep, Effect } from '../../sim/actor';
+import type { Address } from '../../sim/address';
 import {
   formatTimerEffects,
   getFiredRules,
   getSentMessages,
-} from '../../protocols/basic/effects.testkit';
-import type { ActorStep, Effect } from '../../sim/actor';
-import type { Address } from '../../sim/address';
+} from '../../testing/protocols/effects.testkit';
 import type { ClerkState } from './clerk';
 import { createClerkActor } from './clerkActor';
 import type { QueuedCall } from './clerkRules';

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
+import { recordFacts } from '../../check/recordFacts';
+import { renderPhrase } from '../../paxos/phrase';
 import {
   type BasicMutant,
   createFactsBefore,
   createMutantStep,
-} from '../../check/properties/basicMutants.testkit';
-import { chosen, voted } from '../../check/properties/mutants.testkit';
-import { recordFacts } from '../../check/recordFacts';
-import { checkStep } from '../../check/safetyChecker.testkit';
-import { ballot } from '../../paxos/ballot.testkit';
-import { renderPhrase } from '../../paxos/phrase';
+} from '../../testing/check/basicMutants.testkit';
+import { chosen, voted } from '../../testing/check/mutants.testkit';
+import { checkStep } from '../../testing/check/safetyChecker.testkit';
+import { ballot } from '../../testing/paxos/ballot.testkit';
 import { describeEvidence, describeQuorumOverlap } from './describeProof';
 import type { ViolationProof } from './proof';
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
-import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
+import { ballot, ballotOrNone } from '../../testing/paxos/ballot.testkit';
+import { getFiredRules, getSentMessages } from '../../testing/protocols/effects.testkit';
 import { type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor';
 import type { AcceptorEvent } from './acceptorRules';
-import { getFiredRules, getSentMessages } from './effects.testkit';
 import type { BasicRoleMessage, Vote } from './messages';
 
 const ASKER = 2;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { getAt } from '../../lib/intMap';
-import { onlyBetween, type TestEnvelope } from '../../sim/testNetwork.testkit';
-import { formatTimerEffects, getFiredRules } from './effects.testkit';
+import { formatTimerEffects, getFiredRules } from '../../testing/protocols/effects.testkit';
+import { BasicTestCluster } from '../../testing/protocols/testCluster.testkit';
+import { onlyBetween, type TestEnvelope } from '../../testing/sim/testNetwork.testkit';
 import { BASIC_MESSAGE_KINDS, type BasicMessage, isBasicReply } from './messages';
-import { BasicTestCluster } from './testCluster.testkit';
 
 const requests = (sent: readonly TestEnvelope<BasicMessage>[]) =>
   sent.filter(({ message }) => !isBasicReply(message));

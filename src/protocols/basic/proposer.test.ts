@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
-import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
-import { formatTimerEffects, getFiredRules, getSentMessages } from './effects.testkit';
+import { ballot, ballotOrNone } from '../../testing/paxos/ballot.testkit';
+import {
+  formatTimerEffects,
+  getFiredRules,
+  getSentMessages,
+} from '../../testing/protocols/effects.testkit';
 import { createIdleProposer, type ProposerState, proposerRole } from './proposer';
 import type { ProposerEvent } from './proposerRules';
 

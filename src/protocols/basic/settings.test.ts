@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { onlyBetween } from '../../sim/testNetwork.testkit';
-import { formatTimerEffects, getFiredRules, getSentMessages } from './effects.testkit';
-import { BasicTestCluster } from './testCluster.testkit';
+import {
+  formatTimerEffects,
+  getFiredRules,
+  getSentMessages,
+} from '../../testing/protocols/effects.testkit';
+import { BasicTestCluster } from '../../testing/protocols/testCluster.testkit';
+import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
 
 // Settings that differ from the first release.
 

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, getAt } from '../../lib/intMap';
 import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
-import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
 import type { Vote } from '../../paxos/vote';
-import { getFiredRules } from '../basic/effects.testkit';
+import { ballot, ballotOrNone } from '../../testing/paxos/ballot.testkit';
+import { getFiredRules } from '../../testing/protocols/effects.testkit';
+import { log, showSent, showVotes, votes } from '../../testing/protocols/multi.testkit';
 import { type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor';
 import type { AcceptorEvent, P2AEvent } from './acceptorRules';
-import { log, showSent, showVotes, votes } from './multi.testkit';
 
 const ASKER = 2;
 

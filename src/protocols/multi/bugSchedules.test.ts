@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
 import type { Address } from '../../sim/address';
-import { onlyBetween, type TestEnvelope } from '../../sim/testNetwork.testkit';
+import { MultiTestCluster } from '../../testing/protocols/multi.testkit';
+import { onlyBetween, type TestEnvelope } from '../../testing/sim/testNetwork.testkit';
 import type { MultiMessage } from './messages';
-import { MultiTestCluster } from './multi.testkit';
 
 // The schedules that expose each bug, run on correct servers, where nothing goes wrong.
 

@@ -1,14 +1,20 @@
 import { formatBallot } from '../../paxos/ballot';
-import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
 import { applyBugs } from '../../paxos/bug';
 import type { Effect } from '../../sim/actor';
 import type { Address } from '../../sim/address';
-import { formatTimerEffects, getFiredRules } from '../basic/effects.testkit';
+import { ballot, ballotOrNone } from '../../testing/paxos/ballot.testkit';
+import { formatTimerEffects, getFiredRules } from '../../testing/protocols/effects.testkit';
+import {
+  getBugsById,
+  log,
+  showSent,
+  showSlots,
+  votes,
+} from '../../testing/protocols/multi.testkit';
 import { createLeaderContext } from './electionRules';
 import { createLeaderRole, type LeaderRole, type LeaderState } from './leader';
 import type { LeaderEvent, WithLog } from './leaderTypes';
 import type { LearnerContext } from './learnerRules';
-import { getBugsById, log, showSent, showSlots, votes } from './multi.testkit';
 import type { MultiRoleMessage } from './roleMessages';
 import { getCorrectMultiRules } from './rules';
 import { DEFAULT_MULTI_SETTINGS, type MultiSettings } from './settings';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { lastKey } from '../../lib/intMap';
-import { ballot } from '../../paxos/ballot.testkit';
 import type { Explanation } from '../../sim/actor';
+import { ballot } from '../../testing/paxos/ballot.testkit';
+import { log, showLog, showSent, votes } from '../../testing/protocols/multi.testkit';
 import { INITIAL_LEARNER, type LearnerState, learnerRole } from './learner';
 import type { LearnerEvent } from './learnerRules';
-import { log, showLog, showSent, votes } from './multi.testkit';
 
 function holding(decided: string, executed: number, cleared = 0): LearnerState {
   const known = log(decided);

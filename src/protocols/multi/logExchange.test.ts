@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { onlyBetween } from '../../sim/testNetwork.testkit';
+import {
+  createClusterWithLeader,
+  MultiTestCluster,
+  showLog,
+} from '../../testing/protocols/multi.testkit';
+import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
 import { isPhase2Message } from './messages';
-import { createClusterWithLeader, MultiTestCluster, showLog } from './multi.testkit';
 
 const LOGS = { sync: 'logs', edition: 3 } as const;
 

@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { ballot } from '../../paxos/ballot.testkit';
-import { onlyBetween, type TestEnvelope } from '../../sim/testNetwork.testkit';
+import { ballot } from '../../testing/paxos/ballot.testkit';
+import {
+  createClusterWithLeader,
+  MultiTestCluster,
+  showMessage,
+} from '../../testing/protocols/multi.testkit';
+import { onlyBetween, type TestEnvelope } from '../../testing/sim/testNetwork.testkit';
 import type { MultiMessage } from './messages';
-import { createClusterWithLeader, MultiTestCluster, showMessage } from './multi.testkit';
 
 const is =
   (...kinds: MultiMessage['kind'][]) =>

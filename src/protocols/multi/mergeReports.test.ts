@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
+import { log, votes } from '../../testing/protocols/multi.testkit';
 import type { PromiseReport } from './leaderTypes';
 import { mergeReports } from './mergeReports';
-import { log, votes } from './multi.testkit';
 
 interface ReportSpec {
   readonly votes?: string;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
-import { ballot } from '../../paxos/ballot.testkit';
+import { ballot } from '../../testing/paxos/ballot.testkit';
+import { log, votes } from '../../testing/protocols/multi.testkit';
 import {
   getHighestBallot,
   getMultiMessageIdentity,
@@ -10,7 +11,6 @@ import {
   type MultiMessage,
   type MultiMessageKind,
 } from './messages';
-import { log, votes } from './multi.testkit';
 
 const own = ballot('2.S1');
 

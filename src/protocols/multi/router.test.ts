@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { ballot } from '../../paxos/ballot.testkit';
-import { onlyBetween } from '../../sim/testNetwork.testkit';
-import { formatTimerEffects, getFiredRules } from '../basic/effects.testkit';
+import { ballot } from '../../testing/paxos/ballot.testkit';
+import { formatTimerEffects, getFiredRules } from '../../testing/protocols/effects.testkit';
+import {
+  createClusterWithLeader,
+  log,
+  MultiTestCluster,
+  votes,
+} from '../../testing/protocols/multi.testkit';
+import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
 import { MULTI_MESSAGE_KINDS, type MultiMessage } from './messages';
-import { createClusterWithLeader, log, MultiTestCluster, votes } from './multi.testkit';
 import { createMultiPeer } from './router';
 
 /** Sent messages by kind. */

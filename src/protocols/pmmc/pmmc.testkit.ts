@@ -3,7 +3,7 @@ import { formatBallot } from '../../paxos/ballot';
 import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Value } from '../../paxos/value';
 import type { Address } from '../../sim/address';
-import { type TestEnvelope, TestNetwork } from '../../sim/testNetwork.testkit';
+import { type TestEnvelope, TestNetwork } from '../../testing/sim/testNetwork.testkit';
 import { createPmmcPeerWithBugs, PMMC_BUGS } from './bugs';
 import type { PmmcMessage, PmmcMessageKind } from './messages';
 import type { PmmcCall } from './router';

@@ -1,16 +1,16 @@
 import { range } from 'd3-array';
 import { describe, expect } from 'vitest';
-import { findBandProblems } from '../../diagrams/timeline/bands/model/bandTruth.testkit';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
-import { layOut, listBandNames } from '../../narration/facts/clicks.testkit';
 import { explainRun } from '../../narration/facts/explainRun';
 import { getOutcomeScope } from '../../narration/facts/outcomeScope';
-import { findFalseSentences, observeRun } from '../../narration/sentences/claims/outcome.testkit';
 import { describeOutcome } from '../../narration/sentences/outcome';
 import { renderPhrase } from '../../paxos/phrase';
-import { testSeeds } from '../../scenario/seeds.testkit';
+import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
+import { findBandProblems } from '../../testing/diagrams/bandTruth.testkit';
+import { layOut, listBandNames } from '../../testing/narration/clicks.testkit';
+import { PROTOCOLS, playFaultyRun } from '../../testing/run/faultyRuns.testkit';
+import { testSeeds } from '../../testing/scenario/seeds.testkit';
 import { listMissingSlots } from '../snapshot/missingSlots';
-import { PROTOCOLS, playFaultyRun } from './faultyRuns.testkit';
 import { listLackingSlots, listLagsBetween } from './lagTrace';
 import { createRunTraceBuilder } from './runTrace';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { OUTAGES, openBareRun, PROTOCOLS } from '../../testing/run/faultyRuns.testkit';
 import { listMissingSlots } from '../snapshot/missingSlots';
-import { OUTAGES, openBareRun, PROTOCOLS } from './faultyRuns.testkit';
 import { listLackingSlots } from './lagTrace';
 
 /** The first of the others proposes or leads. */

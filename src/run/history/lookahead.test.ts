@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { loadBundled } from '../../scenario/catalogue.testkit';
 import { createRun } from '../../scenario/run';
 import { createNewRun, createSandboxScenario } from '../../session/sandbox/newRun';
+import { loadBundled } from '../../testing/scenario/catalogue.testkit';
 import { createBranch } from './branch';
 import { createLookahead } from './lookahead';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { createLessonFixture } from '../../testing/session/lessonPlayer.testkit';
 import { explainAnswer, getAnsweredQuestionsAtSlide } from './questions';
 
 const ask = (question: string, starred = true) => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getCountersAt } from '../../narration/facts/counters';
-import { playToEnd } from './branch.testkit';
-import { openBareRun } from './faultyRuns.testkit';
+import { playToEnd } from '../../testing/run/branch.testkit';
+import { openBareRun } from '../../testing/run/faultyRuns.testkit';
 
 const ROLES = { protocol: 'pmmc', delivery: 'auto', network: { delay: [5, 5] }, seed: 3 };
 

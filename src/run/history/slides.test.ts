@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../../scenario/cluster.testkit';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import type { Session } from '../../session/session';
-import { createTestSession } from '../../session/session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import {
   createSlideTracker,
   findFirstSlideAtSameEvent,

@@ -1,14 +1,14 @@
 import { cross, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { describeMessage } from '../../cluster/presenters';
 import { keyedHash, randomIntBetween } from '../../lib/random';
-import { sampleCases, scaleCount } from '../../lib/scale.testkit';
-import { openRun } from '../../narration/facts/clicks.testkit';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { digestSnapshot } from '../../scenario/sharing/digests';
-import { describeRun, digestOfLiveRun } from './liveRun.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { sampleCases, scaleCount } from '../../testing/lib/scale.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { describeRun, digestOfLiveRun } from '../../testing/run/liveRun.testkit';
 
 function finishPut(options) {
   const run = openRun(options);

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { getAcceptorsAt } from '../../cluster/members';
 import { loadScenarioFromText } from '../../page/scenarios/loadScenario';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { loadBundled } from '../../scenario/catalogue.testkit';
 import { createRun } from '../../scenario/run';
 import { runToVerdict } from '../../scenario/verdict';
+import { loadBundled } from '../../testing/scenario/catalogue.testkit';
 import { getCurrentAcceptors, getCutOffByPartition } from './cutOff';
 import { getCutOffServers } from './obstacles';
 

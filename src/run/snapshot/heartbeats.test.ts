@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { playToEnd } from '../history/branch.testkit';
+import { playToEnd } from '../../testing/run/branch.testkit';
 import { isRoutineHeartbeat } from './heartbeats';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
-import { playToEnd } from '../history/branch.testkit';
+import { playToEnd } from '../../testing/run/branch.testkit';
+import { getSlotView } from '../../testing/run/leaderView.testkit';
 import { getActiveLeaders, getLeaderView } from './leaderView';
-import { getSlotView } from './leaderView.testkit';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 const deliver = (kind: string, from: string, to: string) => ({ deliver: { kind, from, to } });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { TAKEOVER_SCRIPT } from '../../narration/facts/takeoverScripts.testkit';
+import { TAKEOVER_SCRIPT } from '../../testing/narration/takeoverScripts.testkit';
+import { playToEnd } from '../../testing/run/branch.testkit';
 import type { Branch } from '../history/branch';
-import { playToEnd } from '../history/branch.testkit';
 import { formatLogCellLabel, getLogCell } from './logCells';
 import { getProtocolLabels } from './protocolLabels';
 

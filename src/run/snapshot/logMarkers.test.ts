@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../../session/session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { formatLogMarkerLabel, getLogMarkers, getLogProgress } from './logMarkers';
 import { getProtocolLabels } from './protocolLabels';
 

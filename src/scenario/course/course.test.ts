@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getBundledScenarios } from '../bundledScenarios.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
 import { COURSE_LESSONS, listTexts } from './course';
 import { listTerms } from './findTerms';
 import { GLOSSARY } from './glossary';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { getMainViolation } from '../../check/mainViolation';
 import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { renderPhrase } from '../../paxos/phrase';
-import { getBundledScenarios } from '../bundledScenarios.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
 import type { Snapshot } from '../run';
 import { runToVerdict } from '../verdict';
 import { COURSE_LESSONS } from './course';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { getBundledExercises } from '../../testing/scenario/bundledExercises.testkit';
 import { startExploration } from '../explore/exploration';
 import { createRun, findScenarioError } from '../run';
-import { getBundledExercises } from './bundledExercises.testkit';
 import { createExercise } from './exercise';
 import { createExploreRequest } from './exploreRequest';
 import { findExerciseFlaw } from './findExerciseFlaw';

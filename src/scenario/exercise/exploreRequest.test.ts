@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { MANUAL_EXERCISE, toScenario } from '../../testing/scenario/exercises.testkit';
 import { startExploration } from '../explore/exploration';
 import { createRun } from '../run';
 import { judgeAttempt } from './attempt';
 import { createExercise } from './exercise';
-import { MANUAL_EXERCISE, toScenario } from './exercises.testkit';
 import { createExploreRequest } from './exploreRequest';
 
 function explore(goal, broken) {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { sampleCases } from '../../lib/scale.testkit';
 import { getManualEventTime } from '../../sim/manualEventTime';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { getBundledExercises } from '../../testing/scenario/bundledExercises.testkit';
+import { toScenario, withChallenge } from '../../testing/scenario/exercises.testkit';
 import { startExploration } from '../explore/exploration';
 import { createRun } from '../run';
-import { getBundledExercises } from './bundledExercises.testkit';
 import { createExercise, playSteps } from './exercise';
-import { toScenario, withChallenge } from './exercises.testkit';
 import { createExploreRequest } from './exploreRequest';
 import { findDeadEnd } from './findDeadEnd';
 import { getOfferedTimers } from './offeredTimers';

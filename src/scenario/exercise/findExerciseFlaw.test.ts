@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import {
+  AUTO_EXERCISE,
+  MANUAL_EXERCISE,
+  toScenario,
+  withChallenge,
+} from '../../testing/scenario/exercises.testkit';
 import { encodeScenario } from '../format/encode';
 import { formatParseError } from '../format/parseError';
 import { findScenarioError } from '../run';
 import { digestScenario } from '../sharing/digests';
-import { AUTO_EXERCISE, MANUAL_EXERCISE, toScenario, withChallenge } from './exercises.testkit';
 import { findExerciseFlaw } from './findExerciseFlaw';
 
 const manual = (changes: object) => toScenario(withChallenge(MANUAL_EXERCISE, changes));

@@ -1,12 +1,17 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import {
+  AUTO_EXERCISE,
+  MANUAL_EXERCISE,
+  toScenario,
+  withChallenge,
+} from '../../testing/scenario/exercises.testkit';
+import { collectDeviations } from '../../testing/scenario/interactiveRuns.testkit';
 import { createRun } from '../run';
-import { collectDeviations } from '../sharing/interactiveRuns.testkit';
 import { decodeRunLink } from '../sharing/link/codec';
 import { encodeSharedRun } from '../sharing/link/sharedRun';
 import { replayRunPath } from '../sharing/replay';
 import { createExercise, playSteps } from './exercise';
-import { AUTO_EXERCISE, MANUAL_EXERCISE, toScenario, withChallenge } from './exercises.testkit';
 import { gradeSubmission } from './grade';
 import { encodeHomeworkLink, recordAttempt, truncatePath } from './homework';
 

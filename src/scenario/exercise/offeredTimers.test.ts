@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { getBundledExercises } from '../../testing/scenario/bundledExercises.testkit';
+import { toScenario, withChallenge } from '../../testing/scenario/exercises.testkit';
 import { decodeScenario } from '../format/decode';
 import { encodeScenario } from '../format/encode';
 import { createRun } from '../run';
 import { judgeAttempt } from './attempt';
-import { getBundledExercises } from './bundledExercises.testkit';
 import { createExercise, playSteps } from './exercise';
-import { toScenario, withChallenge } from './exercises.testkit';
 import { toHomework } from './homework';
 import { getOfferedTimers } from './offeredTimers';
 

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { naiveSearch } from '../../check/explorer/naive.testkit';
-import { withPurityChecked } from '../../check/explorer/purity.testkit';
-import { runSystemSearch } from '../../check/explorer/searches.testkit';
-import { sampleCases } from '../../lib/scale.testkit';
+import { naiveSearch } from '../../testing/check/naive.testkit';
+import { withPurityChecked } from '../../testing/check/purity.testkit';
+import { runSystemSearch } from '../../testing/check/searches.testkit';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import {
+  createExploreRequest,
+  SMALL_PMMC,
+  START_SCRIPTS,
+} from '../../testing/scenario/requests.testkit';
 import { type ClusterSystem, createClusterSystem } from './clusterSystem';
-import { createExploreRequest, SMALL_PMMC, START_SCRIPTS } from './requests.testkit';
 
 // Three independent searches must agree on the state counts of this project's own machines.
 

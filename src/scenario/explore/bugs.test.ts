@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../../lib/scale.testkit';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { BASIC_BUGS } from '../../protocols/basic';
 import { BASIC_KV_BUGS } from '../../protocols/basic/kv/bugs';
 import { MULTI_BUGS } from '../../protocols/multi';
 import { MULTI_KV_BUGS } from '../../protocols/multi/kv/bugs';
 import { PMMC_BUGS } from '../../protocols/pmmc';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import {
+  createExploreRequest,
+  runExploration,
+  START_SCRIPTS,
+} from '../../testing/scenario/requests.testkit';
 import { getBugLessonId } from '../bugLesson';
-import { getBundledScenarios } from '../bundledScenarios.testkit';
 import type { Scenario } from '../format';
 import {
   createLateDecisionScript,
@@ -15,7 +20,6 @@ import {
   NINE_SERVER_CLUSTER,
 } from '../lateDecision.testkit';
 import { createRun, type Snapshot } from '../run';
-import { createExploreRequest, runExploration, START_SCRIPTS } from './requests.testkit';
 import type { ExploreRequest, SearchBounds } from './types';
 
 // The explorer finds every bug that violates safety with few servers, from a start that gives no

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import {
+  createExploreRequest,
+  runExploration,
+  START_SCRIPTS,
+} from '../../testing/scenario/requests.testkit';
 import { decodeScenario } from '../format';
 import { encodeScenario } from '../format/encode';
 import { createRun, type Snapshot } from '../run';
 import { runToVerdict } from '../verdict';
 import { createCounterexampleScenario } from './counterexample';
-import { createExploreRequest, runExploration, START_SCRIPTS } from './requests.testkit';
 import type { ExploreRequest, SearchResult } from './types';
 
 /** The snapshot that a finding leads to. */

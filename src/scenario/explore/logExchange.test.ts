@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { createExploreRequest, runExploration, START_SCRIPTS } from './requests.testkit';
+import {
+  createExploreRequest,
+  runExploration,
+  START_SCRIPTS,
+} from '../../testing/scenario/requests.testkit';
 
 const LOGS = { protocol: 'multi', edition: 3, sync: 'logs' };
 

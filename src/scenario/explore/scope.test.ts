@@ -1,10 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { renderPhrase } from '../../paxos/phrase';
+import {
+  createExploreRequest,
+  runExploration,
+  START_SCRIPTS,
+} from '../../testing/scenario/requests.testkit';
 import { decodeScenario } from '../format';
 import { createRun } from '../run';
 import { createProofRequest } from './proofs';
-import { createExploreRequest, runExploration, START_SCRIPTS } from './requests.testkit';
 import { describeCaveats, describeScope } from './scope';
 
 const NO_WALKS = { count: 0, length: 0, seconds: 0 };

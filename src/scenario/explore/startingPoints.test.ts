@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterEvent } from '../../protocol-api/world';
-import { createExploreRequest, runExploration, START_SCRIPTS } from './requests.testkit';
+import {
+  createExploreRequest,
+  runExploration,
+  START_SCRIPTS,
+} from '../../testing/scenario/requests.testkit';
 import { findOtherStartingPoints, isInformativeResult } from './startingPoints';
 
 const call: ClusterEvent = { type: 'heal', at: 0 };

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { createExploreRequest, runExploration, START_SCRIPTS } from './requests.testkit';
+import {
+  createExploreRequest,
+  runExploration,
+  START_SCRIPTS,
+} from '../../testing/scenario/requests.testkit';
 
 const request = createExploreRequest(START_SCRIPTS.basic, { broken: ['keep-own-value'] });
 

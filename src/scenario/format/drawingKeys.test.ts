@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../cluster.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import { decodeScenario } from './decode';
 import { encodeScenario, scenarioToJson } from './encode';
 

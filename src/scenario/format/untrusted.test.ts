@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { testCases } from '../../lib/cases.testkit';
+import { testCases } from '../../testing/lib/cases.testkit';
 import { decodeScenario } from './decode';
 import { MAX_SCRIPT_STEPS } from './limits';
 import { SCRIPT_VERBS } from './stepSchemas';

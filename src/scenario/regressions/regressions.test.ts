@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { getBundledScenarios } from '../bundledScenarios.testkit';
-import { scenario } from '../cluster.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import { runToVerdict } from '../verdict';
 
 // Runs that once failed, with the correct behaviour asserted in each script: two values in one

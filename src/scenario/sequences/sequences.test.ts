@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getBundledScenarios } from '../bundledScenarios.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
 
 // PMMC message by message, with what every role must hold at each point.
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenario } from '../cluster.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import { createRun } from '../run';
 import { digestRun, digestSnapshot } from './digests';
 

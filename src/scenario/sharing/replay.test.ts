@@ -1,15 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { testCases } from '../../lib/cases.testkit';
 import { keyedHash } from '../../lib/random';
-import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
 import { createHistory, ROOT_SNAPSHOT_ID, type SnapshotId } from '../../sim/history';
-import { getBundledScenarios } from '../bundledScenarios.testkit';
-import { start } from '../cluster.testkit';
-import { createRun, type Run, type Snapshot } from '../run';
-import { type Deviation, findDeviation } from './deviations';
-import { digestSnapshot } from './digests';
+import { testCases } from '../../testing/lib/cases.testkit';
+import { scaleCount, scaleMinimum } from '../../testing/lib/scale.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { start } from '../../testing/scenario/cluster.testkit';
 import {
   arbitraryCluster,
   arbitraryDelayedTurns,
@@ -18,7 +15,10 @@ import {
   generateTurns,
   getUserEvent,
   scenarioWithCluster,
-} from './interactiveRuns.testkit';
+} from '../../testing/scenario/interactiveRuns.testkit';
+import { createRun, type Run, type Snapshot } from '../run';
+import { type Deviation, findDeviation } from './deviations';
+import { digestSnapshot } from './digests';
 import {
   MAX_RUN_EVENTS,
   type RunPath,

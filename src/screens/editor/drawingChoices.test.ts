@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { DrawingKeys } from '../../scenario/format';
 import { type EditedLesson, resolveDraftOptions } from '../../session/drafts/draftDrawing';
 import type { DraftStop } from '../../session/drafts/lessonDraft';
 import { getRunOutline } from '../../session/lesson/runOutline';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import {
   ACTION_CHOICES,
   BUG_CHOICE,

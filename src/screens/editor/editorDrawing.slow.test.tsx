@@ -3,7 +3,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { OffscreenSlide } from '../../dialogs/share/image-export/OffscreenSlide';
 import { encodeDraftLessonLink, recordDraftAsLesson } from '../../page/drafts/recordDraft';
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
-import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
 import { selectionTargetSchema } from '../../page/url/sessionLink';
 import type { DraftQuestion } from '../../run/history/captionedBranch';
 import { decodeScenario, type Scenario } from '../../scenario/format';
@@ -11,6 +10,7 @@ import { decodeRunLink } from '../../scenario/sharing/link/codec';
 import { resolveLinkScenario } from '../../scenario/sharing/link/sharedRun';
 import { resolveSlideOptions } from '../../session/lesson/slideOptions';
 import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
+import { renderWithSession, stepTimes } from '../../testing/page/renderPage.testkit';
 
 const start = (seq: number): object => ({ start: { peer: 'S1', seq, value: 'x' } });
 

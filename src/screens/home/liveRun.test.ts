@@ -6,10 +6,10 @@ import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
 import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../diagrams/timeline/types';
 import { keyedHash } from '../../lib/random';
-import { sampleCases } from '../../lib/scale.testkit';
 import { getLogCell } from '../../run/snapshot/logCells';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { createReader, getReadingMs } from '../../session/playback/readingTime';
+import { sampleCases } from '../../testing/lib/scale.testkit';
 import { CHAPTERS, findFilmPosition } from './chapters';
 import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun';
 

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { act as actAsync } from 'react';
 import { expect, test, vi } from 'vitest';
-import { renderWithSession } from '../../page/renderPage.testkit';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import {
   createExperimentScenario,
@@ -10,6 +9,7 @@ import {
 } from '../../session/experiments/experiments';
 import { createSandboxScenario } from '../../session/sandbox/newRun';
 import { getCaption } from '../../session/views/caption';
+import { renderWithSession } from '../../testing/page/renderPage.testkit';
 import { Presentation } from './Presentation';
 
 async function presentPut(open: (session) => void, crashed: readonly number[] = []) {

@@ -3,12 +3,12 @@
 import { greatest, groups } from 'd3-array';
 import { act as actAsync } from 'react';
 import { expect, test, vi } from 'vitest';
-import { sampleCases } from '../../lib/scale.testkit';
-import { renderWithSession } from '../../page/renderPage.testkit';
 import { getQuestions } from '../../run/history/questions';
 import { getSlides } from '../../run/history/slides';
-import { COURSE_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import type { Scenario, Step } from '../../scenario/format';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { renderWithSession } from '../../testing/page/renderPage.testkit';
+import { COURSE_IDS, loadBundled } from '../../testing/scenario/catalogue.testkit';
 import { Presentation } from './Presentation';
 
 const rot13 = (text: string): string =>

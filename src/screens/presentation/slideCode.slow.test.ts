@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { getExecutedLines, type RolePseudocode } from '../../paxos/pseudocode';
 import { getSlides } from '../../run/history/slides';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { ALGORITHM } from '../../scenario/course/paxosRules';
-import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { createLessonFixture } from '../../testing/session/lessonPlayer.testkit';
 import { findLatestStep, getSlideCode, isRoutineStep } from './slideCode';
 
 /** What fits one column of a 1280×720 screen at 20 px. */

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { act } from 'react';
 import { expect, test } from 'vitest';
-import { getByAccessibleName, renderWithSession } from '../../page/renderPage.testkit';
+import { getByAccessibleName, renderWithSession } from '../../testing/page/renderPage.testkit';
 import { CheckScreen } from './CheckScreen';
 
 const fixture = (name) =>

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { renderPhrase } from '../../paxos/phrase';
+import { toJsonLines } from '../../testing/trace-import/logLines.testkit';
 import { checkFiles } from '../../trace-import/checkFiles';
-import { toJsonLines } from '../../trace-import/logLines.testkit';
 import {
   getFinding,
   listMentionedValues,

@@ -11,8 +11,8 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { listWatchedFiles } from '../../../bin/watchedFiles.mjs';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import { getShownRunIndex } from '../../page/trace/traceState';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { followFiles } from './followFiles';
 import { recheckTrace } from './openImportedFiles';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { renderPhrase } from '../../paxos/phrase';
-import { expectSingleTrace, parseLogText } from '../../trace-import/logLines.testkit';
+import { expectSingleTrace, parseLogText } from '../../testing/trace-import/logLines.testkit';
 import { describeTraceStep, getTraceArrows } from './traceViewModel';
 
 function traceOf(...lines: object[]) {

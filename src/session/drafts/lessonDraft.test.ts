@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DraftSlide } from '../../run/history/captionedBranch';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { createEmptySlide, moveDraftSlide, removeDraftSlide, setDraftSlide } from './editDraft';
 import { getDraftSlides, hasDraftEdits, type LessonDraft } from './lessonDraft';
 

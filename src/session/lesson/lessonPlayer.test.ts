@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
 
 async function openLesson(isCalm = false, scenario = 'introduction') {
   let waiting: ((now: number) => void)[] = [];

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../app/createPageSession.testkit';
 import {
   getCurrentPlaylist,
   openPlaylistText,
@@ -7,8 +6,9 @@ import {
 } from '../../page/course/playlists';
 import type { PageOptions } from '../../page/pageSession';
 import { parseUrlOptions } from '../../page/url/urlHash';
-import { scenario } from '../../scenario/cluster.testkit';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
+import { openTestPage } from '../../testing/app/createPageSession.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import { isSlidePending } from './playlistPlayer';
 import { startsNewRun } from './playlistSlides';
 

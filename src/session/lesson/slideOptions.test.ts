@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getQuestions } from '../../run/history/questions';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import { resolveSlideOptions, type SlideOptions } from './slideOptions';
 
 const say = (keys: object = {}): object => ({ say: { text: 'A slide.', ...keys } });

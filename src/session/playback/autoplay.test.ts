@@ -5,7 +5,7 @@ import { isRoutineMessage } from '../../cluster/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getFollowedProposer } from '../../run/snapshot/followedProposer';
 import { getLogCell } from '../../run/snapshot/logCells';
-import { openTestSandbox } from '../sandbox/sandbox.testkit';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import { DEFAULT_POLICY } from '../state/playerMachine';
 import { createReader, getReadingMs } from './readingTime';
 

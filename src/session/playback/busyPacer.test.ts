@@ -1,13 +1,13 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../../lib/scale.testkit';
-import { findFalseLastingClauses } from '../../narration/sentences/claims/busy.testkit';
-import { findFalseMilestoneSentences } from '../../narration/sentences/claims/milestones.testkit';
-import { findFalseSentences, observeRun } from '../../narration/sentences/claims/outcome.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { createFaults, createPicker } from '../../run/history/randomFaults.testkit';
-import { testSeeds } from '../../scenario/seeds.testkit';
-import { FRAMES_PER_SECOND, openBusySandbox } from './busySandbox.testkit';
+import { findFalseLastingClauses } from '../../testing/claims/busy.testkit';
+import { findFalseMilestoneSentences } from '../../testing/claims/milestones.testkit';
+import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { createFaults, createPicker } from '../../testing/run/randomFaults.testkit';
+import { testSeeds } from '../../testing/scenario/seeds.testkit';
+import { FRAMES_PER_SECOND, openBusySandbox } from '../../testing/session/busySandbox.testkit';
 import { createReader } from './readingTime';
 
 const FRAME_MS = 1000 / FRAMES_PER_SECOND;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../narration/facts/clicks.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { openRun } from '../../testing/narration/clicks.testkit';
 
 /** Calls `read` with each state of two Puts, the second with a crash. */
 function mapStates(protocol, read) {

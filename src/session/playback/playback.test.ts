@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../session.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { getRunLimitWarning } from './runLimits';
 
 const LEADER = getBundledScenarios('multi').load('kill-the-leader.json');

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../diagrams/timeline/types';
-import { sampleCases } from '../../lib/scale.testkit';
 import { findConnectedLeader } from '../../narration/facts/busyRunQueries';
 import { listCatchUps } from '../../narration/facts/catchUps';
-import { layOut, listBandNames } from '../../narration/facts/clicks.testkit';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { openBusySandbox } from './busySandbox.testkit';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { layOut, listBandNames } from '../../testing/narration/clicks.testkit';
+import { openBusySandbox } from '../../testing/session/busySandbox.testkit';
 
 const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
   ['proposer', 'follower'].flatMap((victim) =>

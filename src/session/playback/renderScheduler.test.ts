@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 
 /** Heartbeats continue forever, so there is always a next event. */
 function watched(lookMs = 0) {

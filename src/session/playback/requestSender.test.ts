@@ -1,17 +1,17 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../../lib/scale.testkit';
 import { getSlotHistory } from '../../narration/facts/slotHistory';
 import { addClient } from '../../panels/key-value/addClient';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { createFaults, createPicker } from '../../run/history/randomFaults.testkit';
 import { getReplicaViews } from '../../run/snapshot/keyValue';
 import { getHighestMin, getLogProgress } from '../../run/snapshot/logMarkers';
-import { testSeeds } from '../../scenario/seeds.testkit';
-import { openTestSandbox } from '../sandbox/sandbox.testkit';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { createFaults, createPicker } from '../../testing/run/randomFaults.testkit';
+import { testSeeds } from '../../testing/scenario/seeds.testkit';
+import { FRAMES_PER_SECOND, openBusySandbox } from '../../testing/session/busySandbox.testkit';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import { getShownPicture } from '../state/lookBack';
 import { getCaptionSubject } from '../views/subject';
-import { FRAMES_PER_SECOND, openBusySandbox } from './busySandbox.testkit';
 
 describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   test('a request takes about four seconds, under one caption and one server’s machines', {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
-import { createTestSession } from '../session.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { getBreakpointKinds } from '../state/breakpointKinds';
 import { formatBreakpoint } from '../state/breakpoints';
 import { parseJumpTarget } from './jumpTarget';

@@ -1,13 +1,13 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
-import { sampleCases } from '../../lib/scale.testkit';
-import { openRun } from '../../narration/facts/clicks.testkit';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import { findLogOffer } from '../../panels/log/logOffers';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
-import { createFaults, createPicker } from '../../run/history/randomFaults.testkit';
+import { sampleCases } from '../../testing/lib/scale.testkit';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { createFaults, createPicker } from '../../testing/run/randomFaults.testkit';
 import { getShownPicture } from '../state/lookBack';
 import { getSubject } from '../views/subject';
 

@@ -1,14 +1,14 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { openRun } from '../../narration/facts/clicks.testkit';
 import { messagesPerCommand } from '../../narration/facts/counters';
 import type { ClusterEvent } from '../../protocol-api/world';
 import { type Branch, createBranch } from '../../run/history/branch';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { msToMicros } from '../../sim/time';
+import { openRun } from '../../testing/narration/clicks.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,

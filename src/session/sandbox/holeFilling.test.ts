@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getLogCell } from '../../run/snapshot/logCells';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { createExperimentScenario, getExperiments } from '../experiments/experiments';
-import { createTestSession } from '../session.testkit';
 import { fillHole, type Hole, planHoleFill } from './holeFilling';
 
 describe.each(PROTOCOL_NAMES)('%s', (protocol) => {

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import { decodeScenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
-import { createTestSession } from '../session.testkit';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { createEmptyScenario, createSandboxScenario, openNewRun } from './newRun';
-import { openTestSandbox } from './sandbox.testkit';
 
 test.each([
   [{ protocol: 'basic', peers: 1, clerks: 0, preemption: 'wait' }, { tellDone: 'all' }],

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOLS } from '../../protocols/registry';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
 import { findScenarioError } from '../../scenario/run';
 import { runToVerdict } from '../../scenario/verdict';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
 import { canRunWithProtocol, withProtocol } from './switchProtocol';
 
 const call = { call: { clerk: 'C1', op: 'put', key: 'k', value: '1' } };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Branch } from '../../run/history/branch';
-import { playToEnd } from '../../run/history/branch.testkit';
+import { playToEnd } from '../../testing/run/branch.testkit';
 import {
   createEventSearcher,
   type EventQuery,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../narration/facts/clicks.testkit';
 import { findRoundEnd } from '../../narration/facts/openRound';
 import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/pictures';
+import { openRun } from '../../testing/narration/clicks.testkit';
 import { FOLLOWING, getDrawing, getShownPicture } from './lookBack';
 
 /** Three Puts in *Instances*, and a click on the column of instance 1. */

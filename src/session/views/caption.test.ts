@@ -4,10 +4,10 @@ import type { ProtocolName } from '../../protocol-api/settings';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import { getHighestSlot } from '../../run/snapshot/logCells';
-import { loadBundled } from '../../scenario/catalogue.testkit';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
+import { loadBundled } from '../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
-import { createTestSession } from '../session.testkit';
 import { getCaption } from './caption';
 
 function openSandbox(protocol: ProtocolName = 'basic') {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { resolveSlideHighlight } from '../../narration/facts/slideHighlight';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 import {
   type HighlightableTarget,
   isTargetHighlighted,

@@ -14,8 +14,8 @@ import {
   getUserAction,
   pickItem,
   repeatVerb,
-} from '../../scenario/random/randomRun.testkit';
-import { openTestSandbox } from '../sandbox/sandbox.testkit';
+} from '../../testing/random/randomRun.testkit';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import { getCaption } from './caption';
 import { foldLines, getRoleCode, getRoleStep } from './roleStep';
 import { getServerRows } from './serverRows';

@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest';
 import { getHighlight } from '../../narration/facts/highlight';
 import { getProofView } from '../../narration/facts/violationProof';
 import { renderPhrase } from '../../paxos/phrase';
-import { playToEnd } from '../../run/history/branch.testkit';
 import { findViolation } from '../../run/snapshot/violations';
-import { createTestSession } from '../session.testkit';
-import { getSafetyView } from './safety';
+import { playToEnd } from '../../testing/run/branch.testkit';
 import {
   LOCAL_READ_CLUSTER,
   SMALL_QUORUM_CLUSTER,
   STALE_READ_SCRIPT,
   TWO_DECISIONS_SCRIPT,
-} from './safety.testkit';
+} from '../../testing/session/safety.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
+import { getSafetyView } from './safety';
 
 const APPEND = [
   { call: { clerk: 'C1', op: 'append', key: 'k', value: 'x', wait: 9000 } },

@@ -1,13 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
 import {
-  LATE_REJECTION_SCRIPT,
-  STEP_S3_LEADS,
-  STEP_SLOT_1_DECIDED,
-  STEP_SLOT_2_DECIDED,
-  TAKEOVER_SCRIPT,
-} from '../../narration/facts/takeoverScripts.testkit';
-import {
   formatCourseProposal,
   formatCourseSlotMap,
   formatCourseVote,
@@ -18,10 +11,17 @@ import { formatShortEntry } from '../../paxos/valueLabels';
 import { getSlotLists } from '../../protocols/multi/inspector/slotLists';
 import { createBranch } from '../../run/history/branch';
 import { getLeaderView } from '../../run/snapshot/leaderView';
-import { getSlotView } from '../../run/snapshot/leaderView.testkit';
 import { getServerContext } from '../../run/snapshot/serverView';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
+import {
+  LATE_REJECTION_SCRIPT,
+  STEP_S3_LEADS,
+  STEP_SLOT_1_DECIDED,
+  STEP_SLOT_2_DECIDED,
+  TAKEOVER_SCRIPT,
+} from '../../testing/narration/takeoverScripts.testkit';
+import { getSlotView } from '../../testing/run/leaderView.testkit';
 
 function played(script: readonly unknown[], cluster: object = {}) {
   const settings = { protocol: 'multi', peers: 3, delivery: 'manual', ...cluster };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatAddress } from '../../sim/address';
-import { openTestSandbox } from '../sandbox/sandbox.testkit';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import { getRoleViews } from './roleViews';
 import { getStripRoles, type StripRole } from './stripRoles';
 import { getCaptionSubject } from './subject';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
 } from '../experiments/experiments';
-import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { getRoleStep } from './roleStep';
 import { getSubject } from './subject';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getValueBadge } from '../../narration/facts/valueBadges';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
 import type { Scenario, Step } from '../../scenario/format';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
 import { findValueMentions } from './valueMentions';
 
 const VALUES = ['Ann', 'apple', 'A', 'a', '1', 'S2', 'k=a', 'commit', 'two words'];

@@ -6,8 +6,8 @@ import { compareBallots } from '../../paxos/ballot';
 import { isHeartbeat } from '../../run/snapshot/messageTitles';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { getServerView } from '../../run/snapshot/serverView';
-import { scenario } from '../../scenario/cluster.testkit';
-import { createTestSession } from '../session.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../testing/session/session.testkit';
 
 function play(cluster: object, script: readonly unknown[]) {
   const { session, state } = createTestSession(scenario(script, { delivery: 'auto', ...cluster }));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkLinearizability } from '../../check/linearizability/check';
 import { writeJepsenEdn, writeJepsenJson } from '../../export/jepsen/write';
-import { createKvRun, HOSTILE_TEXTS } from '../../export/runs.testkit';
+import { createKvRun, HOSTILE_TEXTS } from '../../testing/export/runs.testkit';
 import { parseEdn } from './edn';
 import { parseHistory } from './parseHistory';
 

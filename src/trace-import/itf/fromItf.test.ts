@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { type ItfTrace, parseItf } from '../../export/itf/read';
 import { writeItf } from '../../export/itf/write';
-import { createStartRun } from '../../export/runs.testkit';
+import { createStartRun } from '../../testing/export/runs.testkit';
+import { expectSingleTrace } from '../../testing/trace-import/logLines.testkit';
 import { type Mutant, randomWalk, toItf, violatesAgreement } from '../abstractPaxos.testkit';
-import { expectSingleTrace } from '../logLines.testkit';
 import { checkImportedTrace } from '../properties/checkTrace';
 import type { ImportedTrace } from '../trace';
 import { importAbstractPaxosItf } from './fromItf';

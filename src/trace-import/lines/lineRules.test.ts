@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { toRecordedRun } from '../../export/runs.testkit';
-import { testCases } from '../../lib/cases.testkit';
-import { arbitraryNetwork } from '../../scenario/random/randomRun.testkit';
+import { toRecordedRun } from '../../testing/export/runs.testkit';
+import { testCases } from '../../testing/lib/cases.testkit';
+import { arbitraryNetwork } from '../../testing/random/randomRun.testkit';
 import {
   arbitraryDelayedTurns,
   playInteractiveRun,
   scenarioWithCluster,
-} from '../../scenario/sharing/interactiveRuns.testkit';
-import { runToLogLines } from '../logLines.testkit';
+} from '../../testing/scenario/interactiveRuns.testkit';
+import { runToLogLines } from '../../testing/trace-import/logLines.testkit';
 import { checkImportedTrace } from '../properties/checkTrace';
 import { type ImportResult, parseLogFiles } from '../runs/parseLog';
 import {

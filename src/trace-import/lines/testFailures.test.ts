@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { toJsonLines } from '../../testing/trace-import/logLines.testkit';
 import { checkFiles } from '../checkFiles';
-import { toJsonLines } from '../logLines.testkit';
 
 function check(output, title = 'TestA') {
   const trace = toJsonLines([

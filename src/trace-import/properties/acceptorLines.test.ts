@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { toJsonLines } from '../../testing/trace-import/logLines.testkit';
 import { checkFiles } from '../checkFiles';
-import { toJsonLines } from '../logLines.testkit';
 
 // Logs with only the acceptors' lines, as the guide for the MIT lab asks for.
 

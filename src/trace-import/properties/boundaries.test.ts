@@ -1,6 +1,10 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { expectSingleTrace, parseLogText, toJsonLines } from '../logLines.testkit';
+import {
+  expectSingleTrace,
+  parseLogText,
+  toJsonLines,
+} from '../../testing/trace-import/logLines.testkit';
 import { checkImportedTrace } from './checkTrace';
 
 // Each comparison of ballots or counts is tried below its limit, at it and above it.

@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { toRecordedRun } from '../../export/runs.testkit';
-import { testCases } from '../../lib/cases.testkit';
 import { renderPhrase as written } from '../../paxos/phrase';
-import { arbitraryNetwork } from '../../scenario/random/randomRun.testkit';
+import { toRecordedRun } from '../../testing/export/runs.testkit';
+import { testCases } from '../../testing/lib/cases.testkit';
+import { arbitraryNetwork } from '../../testing/random/randomRun.testkit';
 import {
   arbitraryDelayedTurns,
   playInteractiveRun,
   scenarioWithCluster,
-} from '../../scenario/sharing/interactiveRuns.testkit';
+} from '../../testing/scenario/interactiveRuns.testkit';
 import {
   expectSingleTrace,
   type LoggedBy,
   parseLogText,
   runToLogLines,
   toJsonLines,
-} from '../logLines.testkit';
+} from '../../testing/trace-import/logLines.testkit';
 import { checkImportedTrace, type TraceCheckResult } from './checkTrace';
 import { IMPORTED_PROPERTIES } from './properties';
 

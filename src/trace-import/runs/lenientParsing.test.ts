@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { expectSingleTrace, parseLogText } from '../logLines.testkit';
+import { expectSingleTrace, parseLogText } from '../../testing/trace-import/logLines.testkit';
 import { checkImportedTrace } from '../properties/checkTrace';
 import { type ImportResult, parseLogFiles } from './parseLog';
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { HOSTILE_TEXTS } from '../../export/runs.testkit';
-import { testCases } from '../../lib/cases.testkit';
-import { scaleCount, scaleMinimum } from '../../lib/scale.testkit';
 import { renderPhrase as written } from '../../paxos/phrase';
+import { HOSTILE_TEXTS } from '../../testing/export/runs.testkit';
+import { testCases } from '../../testing/lib/cases.testkit';
+import { scaleCount, scaleMinimum } from '../../testing/lib/scale.testkit';
+import { expectSingleTrace, parseLogText } from '../../testing/trace-import/logLines.testkit';
 import { LINE_KINDS } from '../lineKinds';
-import { expectSingleTrace, parseLogText } from '../logLines.testkit';
 import { checkImportedTrace } from '../properties/checkTrace';
 import type { ImportedRun, ImportResult } from './parseLog';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { expectSingleTrace, importTraceText } from '../logLines.testkit';
+import { expectSingleTrace, importTraceText } from '../../testing/trace-import/logLines.testkit';
 import { findDirectCauses, getCausalHistory } from './causes';
 
 const wrong = new URL('../../../public/foreign/wrong.jsonl', import.meta.url);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { expectSingleTrace, parseLogText } from '../logLines.testkit';
+import { expectSingleTrace, parseLogText } from '../../testing/trace-import/logLines.testkit';
 import type { ImportedTrace } from '../trace';
 import { getImportedCellKey, getImportedLogCells } from './logCells';
 

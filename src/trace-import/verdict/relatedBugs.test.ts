@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest';
-import { recordRun } from '../../export/runs.testkit';
-import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
-import { scenario } from '../../scenario/cluster.testkit';
 import type { Scenario } from '../../scenario/format';
-import { expectSingleTrace, parseLogText, runToLogLines, toJsonLines } from '../logLines.testkit';
+import { recordRun } from '../../testing/export/runs.testkit';
+import { getBundledScenarios } from '../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../testing/scenario/cluster.testkit';
+import {
+  expectSingleTrace,
+  parseLogText,
+  runToLogLines,
+  toJsonLines,
+} from '../../testing/trace-import/logLines.testkit';
 import { checkImportedTrace } from '../properties/checkTrace';
 import { IMPORTED_PROPERTIES } from '../properties/properties';
 import { findRelatedBugs } from './relatedBugs';

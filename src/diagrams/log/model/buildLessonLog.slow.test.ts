@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { getSlides } from '../../../run/history/slides';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
-import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
 import { decodeScenario } from '../../../scenario/format/decode';
 import { encodeScenario } from '../../../scenario/format/encode';
 import { getSlideState } from '../../../screens/presentation/lecture/thumbnailSessions';
@@ -11,6 +10,7 @@ import {
   resolveSlideOptions,
   type SlideOptions,
 } from '../../../session/lesson/slideOptions';
+import { COURSE_IDS, loadBundled } from '../../../testing/scenario/catalogue.testkit';
 import { measureLog } from '../layout/sizes';
 import { getCellText } from '../types';
 import { buildLessonLog } from './buildLessonLog';

@@ -1,15 +1,15 @@
 import { cross, pairs, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../../../lib/scale.testkit';
+import { PROTOCOL_NAMES } from '../../../protocols/registry';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import { listNamedSlots } from '../../../session/views/namedSlots';
+import { sampleCases } from '../../../testing/lib/scale.testkit';
 import {
   buildPicture,
   layOut,
   listBandNames,
   openRun,
-} from '../../../narration/facts/clicks.testkit';
-import { PROTOCOL_NAMES } from '../../../protocols/registry';
-import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
-import { listNamedSlots } from '../../../session/views/namedSlots';
+} from '../../../testing/narration/clicks.testkit';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../rowScale';
 import { layoutSharedLog } from '../layout/layout';
 import { foldLog } from '../layout/selectColumns';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../../../check/recordFacts';
-import { openRun } from '../../../narration/facts/clicks.testkit';
 import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
-import { loadBundled } from '../../../scenario/catalogue.testkit';
-import { createTestSession } from '../../../session/session.testkit';
+import { openRun } from '../../../testing/narration/clicks.testkit';
+import { loadBundled } from '../../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../../testing/session/session.testkit';
 import { buildLogModel } from './buildLogModel';
 import { listStoreKeys } from './logStore';
 import { RUNNING_LOG_OPTIONS } from './runningLog';

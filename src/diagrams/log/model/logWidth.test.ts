@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../narration/facts/clicks.testkit';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import { openRun } from '../../../testing/narration/clicks.testkit';
 import { measureRunningLog, RUNNING_LOG_OPTIONS } from './runningLog';
 
 test('the log makes room for a request when it is sent, and keeps its width during the round', () => {

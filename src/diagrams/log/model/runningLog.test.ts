@@ -7,13 +7,13 @@ import {
   getServerData,
   getSlotState,
 } from '../../../cluster/serverQueries';
-import { sampleCases } from '../../../lib/scale.testkit';
-import { buildPicture, FILTER, layOut, openRun } from '../../../narration/facts/clicks.testkit';
 import { formatValueLabel } from '../../../narration/facts/valueBadges';
 import { getProtocolOf, PROTOCOL_NAMES } from '../../../protocols/registry';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
-import { loadBundled } from '../../../scenario/catalogue.testkit';
-import { createTestSession } from '../../../session/session.testkit';
+import { sampleCases } from '../../../testing/lib/scale.testkit';
+import { buildPicture, FILTER, layOut, openRun } from '../../../testing/narration/clicks.testkit';
+import { loadBundled } from '../../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../../testing/session/session.testkit';
 import { playUnsafeRun } from '../../timeline/columns/model/unsafeRuns.testkit';
 import { buildFocusedTimeline } from '../../timeline/model/focusedTimeline';
 import { getText } from '../../timeline/types';

@@ -1,7 +1,7 @@
 import { cumsum, range } from 'd3-array';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { openRun } from '../../../narration/facts/clicks.testkit';
+import { openRun } from '../../../testing/narration/clicks.testkit';
 import { layoutTimeline } from '../../timeline/layout/layout';
 import { buildFocusedTimeline } from '../../timeline/model/focusedTimeline';
 import { getText } from '../../timeline/types';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../narration/facts/clicks.testkit';
+import { openRun } from '../../../testing/narration/clicks.testkit';
 import { findTarget } from './findTarget';
 
 test.each(['basic', 'multi', 'pmmc'])(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap } from '../../../lib/geometry';
-import { openRun } from '../../../narration/facts/clicks.testkit';
+import { openRun } from '../../../testing/narration/clicks.testkit';
 import { getBoxDistance } from './geometry';
 import { placeInvitation } from './placeInvitation';
 import { placeTokens } from './placeTokens';

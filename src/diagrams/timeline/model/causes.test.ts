@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { buildPicture, openRun } from '../../../narration/facts/clicks.testkit';
-import { findFalseMilestoneSentences } from '../../../narration/sentences/claims/milestones.testkit';
-import { observeRun } from '../../../narration/sentences/claims/outcome.testkit';
+import { findFalseMilestoneSentences } from '../../../testing/claims/milestones.testkit';
+import { observeRun } from '../../../testing/claims/outcome.testkit';
+import { buildPicture, openRun } from '../../../testing/narration/clicks.testkit';
 import { placeStubLabel } from '../layout/placeStubs';
 import { getText } from '../types';
 

@@ -1,17 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../../../lib/scale.testkit';
+import { PROTOCOL_NAMES } from '../../../protocols/registry';
+import { findFalseSentences, observeRun } from '../../../testing/claims/outcome.testkit';
+import { sampleCases } from '../../../testing/lib/scale.testkit';
 import {
   buildPicture,
   listClicks,
   openClickedRun,
   openRun,
-} from '../../../narration/facts/clicks.testkit';
-import {
-  findFalseSentences,
-  observeRun,
-} from '../../../narration/sentences/claims/outcome.testkit';
-import { PROTOCOL_NAMES } from '../../../protocols/registry';
-import { start } from '../../../scenario/cluster.testkit';
+} from '../../../testing/narration/clicks.testkit';
+import { start } from '../../../testing/scenario/cluster.testkit';
 import { placeTokens } from '../layout/placeTokens';
 
 describe.each(PROTOCOL_NAMES)('any message of a Put in %s', (protocol) => {

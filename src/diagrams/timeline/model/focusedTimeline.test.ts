@@ -9,8 +9,8 @@ import {
   playExperiment,
 } from '../../../session/experiments/experiments';
 import { createSandboxScenario, openNewRun } from '../../../session/sandbox/newRun';
-import { createTestSession } from '../../../session/session.testkit';
 import { formatAddress } from '../../../sim/address';
+import { createTestSession } from '../../../testing/session/session.testkit';
 import { measurePlot } from '../layout/geometry';
 import { layoutTimeline } from '../layout/layout';
 import { getText } from '../types';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { sampleCases } from '../../../lib/scale.testkit';
-import { layOut, listBandNames } from '../../../narration/facts/clicks.testkit';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
 import { getMessageSlot } from '../../../run/snapshot/messageTitles';
-import { openBusySandbox } from '../../../session/playback/busySandbox.testkit';
+import { sampleCases } from '../../../testing/lib/scale.testkit';
+import { layOut, listBandNames } from '../../../testing/narration/clicks.testkit';
+import { openBusySandbox } from '../../../testing/session/busySandbox.testkit';
 import { getText } from '../types';
 import { buildFocusedTimeline, ROUND_OPTIONS } from './focusedTimeline';
 

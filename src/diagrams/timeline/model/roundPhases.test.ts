@@ -1,11 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { buildPicture, layOut, openRun, visitStops } from '../../../narration/facts/clicks.testkit';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
 import { getServerView } from '../../../run/snapshot/serverView';
+import {
+  checkPhases,
+  findFalseTallies,
+  PICTURES,
+} from '../../../testing/diagrams/roundPhases.testkit';
+import {
+  buildPicture,
+  layOut,
+  openRun,
+  visitStops,
+} from '../../../testing/narration/clicks.testkit';
 import { placeTokens } from '../layout/placeTokens';
 import { getText } from '../types';
-import { checkPhases, findFalseTallies, PICTURES } from './roundPhases.testkit';
 
 const CLUSTERS = PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ protocol, peers })));
 

@@ -1,9 +1,9 @@
 import { cross } from 'd3-array';
 import { expect, test } from 'vitest';
-import { buildPicture, layOut, openRun } from '../../../narration/facts/clicks.testkit';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
+import { checkRoundLabels, LAPTOP } from '../../../testing/diagrams/singleRound.testkit';
+import { buildPicture, layOut, openRun } from '../../../testing/narration/clicks.testkit';
 import { getText } from '../types';
-import { checkRoundLabels, LAPTOP } from './singleRound.testkit';
 
 test.each([3, 5])('among rivals on %i servers, each label of a phase keeps its ballot', (peers) => {
   const run = openRun({ protocol: 'basic', peers });

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import { useSession } from '../../../page/hooks/useSession';
-import { renderWithSession, stepTimes } from '../../../page/renderPage.testkit';
+import { renderWithSession, stepTimes } from '../../../testing/page/renderPage.testkit';
 import { BranchComparison } from './BranchComparison';
 import { BranchesPopover } from './BranchesPopover';
 

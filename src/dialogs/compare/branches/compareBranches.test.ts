@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { TAKEOVER_SCRIPT } from '../../../narration/facts/takeoverScripts.testkit';
 import type { BranchReader } from '../../../run/history/branch';
-import { playToEnd } from '../../../run/history/branch.testkit';
-import { scenario } from '../../../scenario/cluster.testkit';
-import { createTestSession } from '../../../session/session.testkit';
+import { TAKEOVER_SCRIPT } from '../../../testing/narration/takeoverScripts.testkit';
+import { playToEnd } from '../../../testing/run/branch.testkit';
+import { scenario } from '../../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../../testing/session/session.testkit';
 import {
   compareReplicas,
   compareSlots,

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { renderWithSession, stepTimes } from '../../../page/renderPage.testkit';
 import { LogPanel } from '../../../panels/log/LogPanel';
 import { TimelinePanel } from '../../../panels/timeline/TimelinePanel';
+import { renderWithSession, stepTimes } from '../../../testing/page/renderPage.testkit';
 import { ImageExportMenu } from './ImageExportMenu';
 
 const HOSTILE = '"><script>alert(1)</script><image href="https://elsewhere.invalid/"/>';

@@ -4,7 +4,7 @@ import {
   getByAccessibleName,
   renderWithSession,
   stepTimes,
-} from '../../../page/renderPage.testkit';
+} from '../../../testing/page/renderPage.testkit';
 import { ActiveBugsBanner } from './ActiveBugsBanner';
 import { BugList } from './BugList';
 

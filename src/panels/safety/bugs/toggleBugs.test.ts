@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { describeBugChange, getBugTitles } from '../../../narration/sentences/bugLabels';
 import type { CatalogueEntry } from '../../../page/scenarios/loadScenario';
 import { renderPhrase } from '../../../paxos/phrase';
-import { scenario } from '../../../scenario/cluster.testkit';
-import { createTestSession } from '../../../session/session.testkit';
+import { scenario } from '../../../testing/scenario/cluster.testkit';
+import { createTestSession } from '../../../testing/session/session.testkit';
 import { getBugListingGroups } from './bugListings';
 import { setBugEnabled } from './toggleBugs';
 

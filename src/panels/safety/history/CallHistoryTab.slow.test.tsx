@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { pressKey, renderWithSession } from '../../../page/renderPage.testkit';
-import { LOCAL_READ_CLUSTER, STALE_READ_SCRIPT } from '../../../session/views/safety.testkit';
+import { pressKey, renderWithSession } from '../../../testing/page/renderPage.testkit';
+import { LOCAL_READ_CLUSTER, STALE_READ_SCRIPT } from '../../../testing/session/safety.testkit';
 import { CallHistoryTab } from './CallHistoryTab';
 
 const SERVICE = { clerks: 2, seed: 5, delivery: 'auto' };

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, getAt, setAt } from '../../../lib/intMap';
 import { formatBallot } from '../../../paxos/ballot';
-import { ballot, ballotOrNone } from '../../../paxos/ballot.testkit';
 import { applyBugs } from '../../../paxos/bug';
 import type { Address } from '../../../sim/address';
+import { ballot, ballotOrNone } from '../../../testing/paxos/ballot.testkit';
+import { defaultPeer } from '../../../testing/protocols/testCluster.testkit';
 import { acceptorFromRegisters } from '../acceptor';
 import type { AcceptorRegisters } from '../acceptorRules';
 import type { Vote } from '../messages';
@@ -11,7 +12,6 @@ import { createInstance, type Peer } from '../peer';
 import { createProposerContext } from '../proposerActions';
 import type { AcceptorReplyEvent, ProposerContext } from '../proposerRules';
 import { BASIC_RULES, type BasicRules } from '../rules';
-import { defaultPeer } from '../testCluster.testkit';
 import { BASIC_BUGS } from '.';
 import { BASIC_BUG_DESCRIPTIONS } from './descriptions';
 

@@ -8,13 +8,13 @@ import {
   type OperationKind,
 } from '../../../paxos/kv/operation';
 import type { ClerkSession } from '../../../paxos/kv/store';
+import { defaultKvServer } from '../../../testing/protocols/server.testkit';
 import { BASIC_BUGS, type Peer } from '..';
 import { BASIC_KV_BUG_DESCRIPTIONS } from './bugDescriptions';
 import { BASIC_KV_BUGS } from './bugs';
 import { createReplicaContext } from './replicaActions';
 import type { ReplicaContext } from './replicaRules';
 import { REPLICA_RULES, type ReplicaRules } from './replicaRules';
-import { defaultKvServer } from './server.testkit';
 
 // Calls the rules directly to show how each bug differs from the correct protocol.
 

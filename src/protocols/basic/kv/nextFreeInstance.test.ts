@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { NO_OP } from '../../../paxos/kv/operation';
-import { onlyBetween } from '../../../sim/testNetwork.testkit';
-import { getFiredRules } from '../effects.testkit';
-import { BasicKvTestCluster } from './server.testkit';
+import { getFiredRules } from '../../../testing/protocols/effects.testkit';
+import { BasicKvTestCluster } from '../../../testing/protocols/server.testkit';
+import { onlyBetween } from '../../../testing/sim/testNetwork.testkit';
 
 // Edition 2: an operation takes the next free instance, even if another was started far ahead.
 

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { encodeOperation, type KvOperation, NO_OP } from '../../../paxos/kv/operation';
 import type { Effect } from '../../../sim/actor';
-import { formatTimerEffects, getFiredRules, getSentMessages } from '../effects.testkit';
+import {
+  formatTimerEffects,
+  getFiredRules,
+  getSentMessages,
+} from '../../../testing/protocols/effects.testkit';
+import { replicaRole } from '../../../testing/protocols/server.testkit';
 import type { ReplicaState } from './replica';
 import { createReplicaContext } from './replicaActions';
 import type { ReplicaEvent, ReplicaRoleMessage } from './replicaRules';
-import { replicaRole } from './server.testkit';
 
 const PATIENCE = 200;
 

@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { NO_OP } from '../../../paxos/kv/operation';
-import { onlyBetween } from '../../../sim/testNetwork.testkit';
+import {
+  formatTimerEffects,
+  getFiredRules,
+  getSentMessages,
+} from '../../../testing/protocols/effects.testkit';
+import { BasicKvTestCluster, defaultKvServer } from '../../../testing/protocols/server.testkit';
+import { onlyBetween } from '../../../testing/sim/testNetwork.testkit';
 import { getOwnDone } from '..';
-import { formatTimerEffects, getFiredRules, getSentMessages } from '../effects.testkit';
-import { BasicKvTestCluster, defaultKvServer } from './server.testkit';
 
 // The replica and its Paxos peer together.
 

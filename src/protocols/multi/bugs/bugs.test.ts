@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { ballot, ballotOrNone } from '../../../paxos/ballot.testkit';
 import { applyBugs } from '../../../paxos/bug';
 import { renderPhrase } from '../../../paxos/phrase';
 import type { Address } from '../../../sim/address';
+import { ballot, ballotOrNone } from '../../../testing/paxos/ballot.testkit';
+import {
+  CORRECT_MULTI_RULES,
+  log,
+  showVotes,
+  votes,
+} from '../../../testing/protocols/multi.testkit';
 import { INITIAL_ACCEPTOR } from '../acceptor';
 import type { AcceptorContext, P1AEvent, P2AEvent } from '../acceptorRules';
 import { createLeaderContext } from '../electionRules';
@@ -16,7 +22,6 @@ import type {
 } from '../leaderTypes';
 import type { LearnerContext } from '../learnerRules';
 import { mergeReports } from '../mergeReports';
-import { CORRECT_MULTI_RULES, log, showVotes, votes } from '../multi.testkit';
 import { createMultiPeer } from '../router';
 import { MULTI_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import type { MultiRules } from '../rules';

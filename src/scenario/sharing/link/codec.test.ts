@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { scaleCount } from '../../../lib/scale.testkit';
-import { getBundledScenarios } from '../../bundledScenarios.testkit';
-import type { Scenario } from '../../format';
-import { createRun } from '../../run';
+import { scaleCount } from '../../../testing/lib/scale.testkit';
+import { getBundledScenarios } from '../../../testing/scenario/bundledScenarios.testkit';
 import {
   generateTurns,
   playInteractiveRun,
   testSelectionSchema,
   toSharedRun,
-} from '../interactiveRuns.testkit';
+} from '../../../testing/scenario/interactiveRuns.testkit';
+import type { Scenario } from '../../format';
+import { createRun } from '../../run';
 import { replayRunPath, runGeneratorSteps } from '../replay';
 import {
   type DecodedLink,

@@ -1,12 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { testCases } from '../../../lib/cases.testkit';
 import { keyedHash } from '../../../lib/random';
-import { getBundledScenarios } from '../../bundledScenarios.testkit';
-import { scenario } from '../../cluster.testkit';
-import type { Scenario } from '../../format';
-import { createRun, type Snapshot } from '../../run';
-import { digestSnapshot } from '../digests';
+import { testCases } from '../../../testing/lib/cases.testkit';
+import { getBundledScenarios } from '../../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../../testing/scenario/cluster.testkit';
 import {
   arbitraryCluster,
   arbitraryDelayedTurns,
@@ -17,7 +14,10 @@ import {
   TEST_SELECTION,
   testSelectionSchema,
   toSharedRun,
-} from '../interactiveRuns.testkit';
+} from '../../../testing/scenario/interactiveRuns.testkit';
+import type { Scenario } from '../../format';
+import { createRun, type Snapshot } from '../../run';
+import { digestSnapshot } from '../digests';
 import { replayRunPath, runGeneratorToEnd } from '../replay';
 import { decodeRunLink } from './codec';
 import type { RunLink } from './linkBody';

@@ -1,12 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampleCases, scaleCount, scaleMinimum } from '../../../lib/scale.testkit';
 import type { ClusterEvent } from '../../../protocol-api/world';
-import { getBundledScenarios } from '../../bundledScenarios.testkit';
-import { scenario } from '../../cluster.testkit';
-import { decodeScenario, type Scenario, type Step } from '../../format';
-import { createRun, type Snapshot } from '../../run';
-import { runToVerdict } from '../../verdict';
+import { sampleCases, scaleCount, scaleMinimum } from '../../../testing/lib/scale.testkit';
+import { getBundledScenarios } from '../../../testing/scenario/bundledScenarios.testkit';
+import { scenario } from '../../../testing/scenario/cluster.testkit';
 import {
   arbitraryCluster,
   arbitraryDelayedTurns,
@@ -15,7 +12,10 @@ import {
   type InteractiveRun,
   playInteractiveRun,
   scenarioWithCluster,
-} from '../interactiveRuns.testkit';
+} from '../../../testing/scenario/interactiveRuns.testkit';
+import { decodeScenario, type Scenario, type Step } from '../../format';
+import { createRun, type Snapshot } from '../../run';
+import { runToVerdict } from '../../verdict';
 import { runGeneratorToEnd } from '../replay';
 import { type Recording, type RecordingOptions, recordAsScenario } from './recordAsScenario';
 

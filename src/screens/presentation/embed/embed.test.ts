@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../../app/createPageSession.testkit';
 import { createEmbedSnippet, getEmbedChoices } from '../../../dialogs/share/embedSnippet';
 import { getFullPageHash, getSlidesOption } from '../../../page/url/embedOptions';
 import { COURSE_LESSONS } from '../../../scenario/course/course';
 import { isRunSlide } from '../../../session/lesson/playlistSlides';
+import { openTestPage } from '../../../testing/app/createPageSession.testkit';
 import { createDeckNavigation } from './deckNavigation';
 import { openEmbed } from './openEmbed';
 

@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest';
-import { openTestPage } from '../../../app/createPageSession.testkit';
 import { createPlace } from '../../../page/url/place';
-import { getBundledExercises } from '../../../scenario/exercise/bundledExercises.testkit';
 import { playSteps } from '../../../scenario/exercise/exercise';
+import { openTestPage } from '../../../testing/app/createPageSession.testkit';
+import { getBundledExercises } from '../../../testing/scenario/bundledExercises.testkit';
 import {
   AUTO_EXERCISE,
   MANUAL_EXERCISE,
   withChallenge,
-} from '../../../scenario/exercise/exercises.testkit';
+} from '../../../testing/scenario/exercises.testkit';
 import { getActionGroups, isStuck } from './availableActions';
 
 const SIMPLE = { ...MANUAL_EXERCISE, script: MANUAL_EXERCISE.script.slice(1) };

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from 'vitest';
-import { sampleCases } from '../../../lib/scale.testkit';
-import { renderWithSession } from '../../../page/renderPage.testkit';
 import { getSlides } from '../../../run/history/slides';
-import { COURSE_IDS, loadBundled } from '../../../scenario/catalogue.testkit';
+import { sampleCases } from '../../../testing/lib/scale.testkit';
+import { renderWithSession } from '../../../testing/page/renderPage.testkit';
+import { COURSE_IDS, loadBundled } from '../../../testing/scenario/catalogue.testkit';
 import { SlideThumbnail } from './SlideThumbnail';
 
 /** This run has all four diagrams, so every sample includes it. */

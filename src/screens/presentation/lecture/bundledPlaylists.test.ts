@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { openTestPage } from '../../../app/createPageSession.testkit';
 import { COURSE_PARTS } from '../../../scenario/course/course';
 import { isRunSlide } from '../../../session/lesson/playlistSlides';
+import { openTestPage } from '../../../testing/app/createPageSession.testkit';
 import { getSpeakerNotes } from './slideExtras';
 
 describe('a bundled playlist', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { scenario } from '../../../scenario/cluster.testkit';
 import type { LoadedPlaylist } from '../../../session/lesson/playlistPlayer';
 import { DEFAULT_PREFERENCES } from '../../../session/state/preferences';
+import { scenario } from '../../../testing/scenario/cluster.testkit';
 import { getQuestionsAfterSlide, getSpeakerNotes } from './slideExtras';
 import { createThumbnailSession } from './thumbnailSessions';
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
 import { getCaptionSizeClass, getLongestCaptions } from '../../../page/captionSizing';
-import { renderWithSession } from '../../../page/renderPage.testkit';
+import { renderWithSession } from '../../../testing/page/renderPage.testkit';
 import { LessonCaption } from './LessonCaption';
 import { NarrationBar } from './NarrationBar';
 

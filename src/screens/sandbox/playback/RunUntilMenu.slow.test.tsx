@@ -1,6 +1,10 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { getByAccessibleName, pressKey, renderWithSession } from '../../../page/renderPage.testkit';
+import {
+  getByAccessibleName,
+  pressKey,
+  renderWithSession,
+} from '../../../testing/page/renderPage.testkit';
 import { PlaybackClock } from './PlaybackClock';
 import { RunUntilMenu } from './RunUntilMenu';
 

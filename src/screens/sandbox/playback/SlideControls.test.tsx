@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { getByAccessibleName, renderWithSession } from '../../../page/renderPage.testkit';
+import { getByAccessibleName, renderWithSession } from '../../../testing/page/renderPage.testkit';
 import { SlideControls } from './SlideControls';
 
 const script = [{ run: 5 }, { say: 'A' }, { run: 5 }, { say: 'B' }, { run: 5 }];

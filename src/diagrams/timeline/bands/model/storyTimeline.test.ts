@@ -1,14 +1,14 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { choosePicture } from '../../../../narration/facts/choosePicture';
-import { layOut, listBandNames } from '../../../../narration/facts/clicks.testkit';
-import { OUTAGES, openBareRun, PROTOCOLS } from '../../../../run/history/faultyRuns.testkit';
+import { findBandProblems } from '../../../../testing/diagrams/bandTruth.testkit';
+import { layOut, listBandNames } from '../../../../testing/narration/clicks.testkit';
+import { OUTAGES, openBareRun, PROTOCOLS } from '../../../../testing/run/faultyRuns.testkit';
 import { findTarget } from '../../layout/findTarget';
 import { segmentCrossesBox } from '../../layout/geometry';
 import { layoutTimeline } from '../../layout/layout';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../model/focusedTimeline';
 import { getText } from '../../types';
-import { findBandProblems } from './bandTruth.testkit';
 import { divideIntoBands } from './divideIntoBands';
 
 const LAPTOP = { width: 1318, height: 380, em: 14 };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../../../cluster/presenters';
-import { buildPicture, listBandNames, openRun } from '../../../../narration/facts/clicks.testkit';
 import { getSlotFacts } from '../../../../protocol-api/historyVariables';
 import { PROTOCOL_NAMES } from '../../../../protocols/registry';
-import { openBusySandbox } from '../../../../session/playback/busySandbox.testkit';
+import { buildPicture, listBandNames, openRun } from '../../../../testing/narration/clicks.testkit';
+import { openBusySandbox } from '../../../../testing/session/busySandbox.testkit';
 import { getText } from '../../types';
 
 const listCatchUps = (run, picture) =>

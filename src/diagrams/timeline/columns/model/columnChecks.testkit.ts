@@ -1,13 +1,10 @@
 import { deepStrictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { boxesOverlap } from '../../../../lib/geometry';
-import { layOut } from '../../../../narration/facts/clicks.testkit';
-import { findFalseMilestoneSentences } from '../../../../narration/sentences/claims/milestones.testkit';
-import {
-  findFalseSentences,
-  observeRun,
-} from '../../../../narration/sentences/claims/outcome.testkit';
 import { findOutcome } from '../../../../session/views/findOutcome';
+import { findFalseMilestoneSentences } from '../../../../testing/claims/milestones.testkit';
+import { findFalseSentences, observeRun } from '../../../../testing/claims/outcome.testkit';
+import { layOut } from '../../../../testing/narration/clicks.testkit';
 import { findTarget } from '../../layout/findTarget';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types';

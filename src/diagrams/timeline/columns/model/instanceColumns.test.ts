@@ -1,29 +1,29 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { scaleCount } from '../../../../lib/scale.testkit';
 import { choosePicture } from '../../../../narration/facts/choosePicture';
+import { getValueBadge } from '../../../../narration/facts/valueBadges';
+import { getSlotFacts } from '../../../../protocol-api/historyVariables';
+import { getProtocol, PROTOCOL_NAMES } from '../../../../protocols/registry';
+import { getHighestSlot, getLogCell } from '../../../../run/snapshot/logCells';
+import { getHighestMin } from '../../../../run/snapshot/logMarkers';
+import { getLeaders } from '../../../../run/snapshot/requestOutlook';
+import { findBandProblems } from '../../../../testing/diagrams/bandTruth.testkit';
+import { makeTwoHoles } from '../../../../testing/diagrams/contests.testkit';
+import { scaleCount } from '../../../../testing/lib/scale.testkit';
 import {
   buildPicture,
   FILTER,
   layOut,
   listBandNames,
   openRun,
-} from '../../../../narration/facts/clicks.testkit';
-import { getValueBadge } from '../../../../narration/facts/valueBadges';
-import { getSlotFacts } from '../../../../protocol-api/historyVariables';
-import { getProtocol, PROTOCOL_NAMES } from '../../../../protocols/registry';
-import { createFaults, createPicker } from '../../../../run/history/randomFaults.testkit';
-import { getHighestSlot, getLogCell } from '../../../../run/snapshot/logCells';
-import { getHighestMin } from '../../../../run/snapshot/logMarkers';
-import { getLeaders } from '../../../../run/snapshot/requestOutlook';
-import { findBandProblems } from '../../bands/model/bandTruth.testkit';
+} from '../../../../testing/narration/clicks.testkit';
+import { createFaults, createPicker } from '../../../../testing/run/randomFaults.testkit';
 import { placeTokens } from '../../layout/placeTokens';
 import { buildInstancesTimeline, toColumnSource } from '../../model/columnTimeline';
 import { buildFocusedTimeline } from '../../model/focusedTimeline';
 import { getText } from '../../types';
 import { checkCaption, checkLayouts } from './columnChecks.testkit';
 import { checkInstances, checkProgress } from './columnTruth.testkit';
-import { makeTwoHoles } from './contests.testkit';
 import { buildInstanceColumns } from './instanceColumns';
 
 /** Makes requests from two clients, with drops, crashes and partitions that always leave a majority. */

@@ -2,17 +2,17 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { describeMessage } from '../../../../cluster/presenters';
 import { choosePicture } from '../../../../narration/facts/choosePicture';
+import { getLeaders } from '../../../../run/snapshot/requestOutlook';
+import { makeTwoHoles } from '../../../../testing/diagrams/contests.testkit';
 import {
   buildPicture,
   layOut,
   listBandNames,
   openRun,
-} from '../../../../narration/facts/clicks.testkit';
-import { getLeaders } from '../../../../run/snapshot/requestOutlook';
+} from '../../../../testing/narration/clicks.testkit';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types';
 import { checkLayouts } from './columnChecks.testkit';
-import { makeTwoHoles } from './contests.testkit';
 
 // Where a run comes to rest, its picture must still show what happened.
 

@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { sampleCases, scaleCount } from '../../../../lib/scale.testkit';
-import { openRun } from '../../../../narration/facts/clicks.testkit';
 import { getProtocol, PROTOCOL_NAMES } from '../../../../protocols/registry';
 import { getHighestSlot } from '../../../../run/snapshot/logCells';
-import { loadBundled } from '../../../../scenario/catalogue.testkit';
-import { createTestSession } from '../../../../session/session.testkit';
+import { sampleCases, scaleCount } from '../../../../testing/lib/scale.testkit';
+import { openRun } from '../../../../testing/narration/clicks.testkit';
+import { loadBundled } from '../../../../testing/scenario/catalogue.testkit';
+import { createTestSession } from '../../../../testing/session/session.testkit';
 import { buildBallotsTimeline, buildInstancesTimeline } from '../../model/columnTimeline';
 import { getText } from '../../types';
 import { checkBallots, checkInstances } from './columnTruth.testkit';

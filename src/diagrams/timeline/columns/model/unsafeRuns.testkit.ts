@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
-import { openRun } from '../../../../narration/facts/clicks.testkit';
 import { getProtocol } from '../../../../protocols/registry';
-import { createFaults, createPicker } from '../../../../run/history/randomFaults.testkit';
+import { openRun } from '../../../../testing/narration/clicks.testkit';
+import { createFaults, createPicker } from '../../../../testing/run/randomFaults.testkit';
 
 /** Two clients race under one bug or none, while messages are dropped and held, and servers lose their disks. */
 export function playUnsafeRun(protocol, seed, onStop, peers = seed % 4 === 3 ? 5 : 3) {

@@ -1,0 +1,610 @@
+import type { PromiseFact } from '../../check/recordFacts';
+import { getAt } from '../../lib/intMap';
+import { compareBallots, formatBallot } from '../../paxos/ballot';
+import type { BasicRuleId } from '../../protocols/basic/ruleDescriptions';
+import type { Address } from '../../sim/address';
+import { ballot as ballotOf } from '../paxos/ballot.testkit';
+import {
+  isBallotNamed,
+  isBallotNameHigher,
+  isUnchanged,
+  isValueShownAs,
+  type ObservedEvent,
+} from './observedEvent.testkit';
+import type { PlaceholderValues, SentenceClaim } from './phrases.testkit';
+import { isMajority, senderPhrases, tallyPhrases } from './sharedPhrases.testkit';
+
+/** The claims made by each description of a basic Paxos rule. */
+export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
+  'acceptor.promise': [
+    [
+      [
+        '{me} promises {ballot}',
+        (seen, { ballot }) => isBallotNamed(seen.is.acceptor.context.promised, ballot),
+      ],
+    ],
+    [
+      [': it had promised nothing before', isFree],
+      [': it has lost its earlier promise', hasForgotten],
+      [
+        ': it is higher than its previous promise, {held}',
+        (seen, { held }) =>
+          isBallotNamed(seen.was.acceptor.context.promised, held) &&
+          compareBallots(seen.is.acceptor.context.promised, ballotOf(held)) > 0,
+      ],
+    ],
+    [
+      ['.', ({ was }) => was.acceptor.context.vote === null],
+      [
+        ', and reports that it accepted {value} at {earlier}.',
+        (seen, { value, earlier }) => isLastVote(seen, value, earlier),
+      ],
+    ],
+  ],
+  'acceptor.accept': [
+    [
+      [
+        '{me} accepts {value} at {ballot}',
+        (seen, { value, ballot }) => seen.votersOf(seen.seq, ballot, value).includes(seen.node),
+      ],
+    ],
+    [
+      ['', (seen) => seen.was.acceptor.context.vote === null || hasVotedSo(seen)],
+      [
+        ', as it did at {earlier}',
+        (seen, { earlier }) =>
+          isLastVote(seen, seen.is.acceptor.context.vote?.value ?? '', earlier),
+      ],
+      [
+        ', replacing {other} at {earlier}',
+        (seen, { other, earlier }) => isLastVote(seen, other, earlier),
+      ],
+    ],
+    [
+      [
+        ': it has promised nothing higher.',
+        ({ is: { acceptor } }) =>
+          compareBallots(acceptor.context.promised, acceptor.context.vote?.ballot ?? null) === 0,
+      ],
+      [
+        ' without having promised it: it has made no promise.',
+        (seen) => isFree(seen) && seen.received?.kind === 'accept',
+      ],
+      [' without having promised it: it has lost its earlier promise.', hasForgotten],
+      [
+        ' without having promised it: its promise, {held}, is lower.',
+        (seen, { held }) =>
+          isBallotNamed(seen.was.acceptor.context.promised, held) &&
+          compareBallots(seen.is.acceptor.context.vote?.ballot ?? null, ballotOf(held)) > 0,
+      ],
+      [' again, which changes nothing.', (seen) => hasVotedSo(seen)],
+    ],
+  ],
+  'acceptor.rejectPrepare': [
+    [['{me} rejects prepare {ballot}', (seen, { ballot }) => rejects(seen, ballot)]],
+    [
+      [': it already promised {held}, which is higher.', isHeldBack],
+      [': it accepted a value at {held}, which also counts as a promise.', isHeldByVote],
+      [
+        ': it has already promised that ballot.',
+        ({ was, received }) =>
+          received?.kind === 'prepare' &&
+          compareBallots(was.acceptor.context.promised, received.ballot) === 0,
+      ],
+    ],
+  ],
+  'acceptor.rejectAccept': [
+    [['{me} rejects accept {ballot}', (seen, { ballot }) => rejects(seen, ballot)]],
+    [
+      [': it already promised {held}, which is higher.', isHeldBack],
+      [': it accepted a value at {held}, which also counts as a promise.', isHeldByVote],
+    ],
+  ],
+
+  'proposer.start': [
+    [
+      [
+        '{me} starts a round for {value} in instance {n}: it sends prepare with ballot {ballot}',
+        (seen, { value, n, ballot }) =>
+          n === seen.seq &&
+          isValueShownAs(seen.is.proposer.context.own, value) &&
+          asksAll(seen, 'prepare', ballot),
+      ],
+    ],
+    [
+      [
+        '.',
+        ({ was }) =>
+          was.acceptor.context.promised === null && was.proposer.context.highestSeen === null,
+      ],
+      [', above {seen}, the highest ballot it has seen.', isHighestSeen],
+    ],
+  ],
+  'proposer.retry': [
+    [['{me} retries with {ballot}', (seen, { ballot }) => asksAll(seen, 'prepare', ballot)]],
+    [
+      [', above {seen}, the highest ballot it has seen.', isHighestSeen],
+      [
+        ': too few replies to {earlier} arrived in time.',
+        ({ was: { proposer }, majority }, { earlier }) => {
+          const { ballot, promises, acceptances } = proposer.context;
+          const answers = proposer.value === 'preparing' ? promises : acceptances;
+          return isBallotNamed(ballot, earlier) && answers.length < majority;
+        },
+      ],
+    ],
+  ],
+  'proposer.countPromise': [
+    [['{me} counts ', () => true]],
+    senderPhrases('promise of {ballot}', hasPromised),
+    tallyPhrases((seen) => seen.is.proposer.context.promises.length),
+  ],
+  'proposer.proposeOwn': [
+    [['{me} has promises from {n} of {all}, a majority', isMajorityOfPromises]],
+    [
+      [
+        '; none reports an accepted value, so it may propose its own value, {own}.',
+        (seen, { own }) =>
+          votesReported(seen).length === 0 &&
+          isValueShownAs(seen.is.proposer.context.own, own) &&
+          seen.toAll('accept', ({ value, seq }) => seq === seen.seq && isValueShownAs(value, own)),
+      ],
+    ],
+  ],
+  'proposer.adoptHighest': [
+    [
+      [
+        '{me} has a majority of promises.',
+        (seen) => {
+          const { promises, servers } = seen.is.proposer.context;
+          const [n, all] = [new Set(promises.map(({ from }) => from)).size, servers.length];
+          return isMajorityOfPromises(seen, { n, all });
+        },
+      ],
+    ],
+    [
+      [
+        ' Their highest vote is {value} at {earlier}, so it must propose {other}',
+        (seen, { value, earlier, other }) =>
+          other === value &&
+          votesReported(seen).every((vote) => !isBallotNameHigher(vote.at, earlier)) &&
+          votesReported(seen).some(
+            (vote) => vote.at === earlier && isValueShownAs(vote.value, value),
+          ) &&
+          seen.toAll(
+            'accept',
+            (asked) => asked.seq === seen.seq && isValueShownAs(asked.value, value),
+          ),
+      ],
+    ],
+    [
+      [
+        ', not {own}.',
+        ({ is: { proposer } }, { own }) =>
+          isValueShownAs(proposer.context.own, own) &&
+          proposer.context.value !== proposer.context.own,
+      ],
+      ['.', ({ is: { proposer } }) => proposer.context.value === proposer.context.own],
+    ],
+  ],
+  'proposer.countVote': [
+    [
+      [
+        '{me} counts that it accepted at {ballot}',
+        (seen, { ballot }) => seen.votersOf(seen.seq, ballot).includes(seen.node),
+      ],
+      [
+        '{me} counts that {from} accepted at {ballot}',
+        (seen, { ballot, from }) =>
+          from !== seen.node && seen.votersOf(seen.seq, ballot).includes(from),
+      ],
+    ],
+    tallyPhrases((seen) => seen.is.proposer.context.acceptances.length),
+  ],
+  'proposer.decide': [
+    [
+      [
+        '{me} now knows that {n} of {all}, a majority, accepted {value} at {ballot}',
+        (seen, stated) =>
+          isMajority(seen, stated) &&
+          seen.votersOf(seen.seq, stated.ballot, stated.value).length >= stated.n,
+      ],
+    ],
+    [
+      [
+        ': the value is decided, and it tells the other servers.',
+        (seen) =>
+          seen.is.learner.context.value !== null &&
+          seen.toAll('decided', ({ value }) => value === seen.is.learner.context.value),
+      ],
+    ],
+  ],
+  'proposer.noteRejection': [
+    [['{me} counts ', () => true]],
+    senderPhrases('rejection of {ballot}', (seen, _, { ballot }) =>
+      isBallotNamed(seen.is.proposer.context.ballot, ballot),
+    ),
+    [
+      [' (it promised {held})', (seen, { held }) => hasPromised(seen, seen.node, { ballot: held })],
+      [
+        ' ({from} promised {held})',
+        (seen, { from, held }) => hasPromised(seen, from, { ballot: held }),
+      ],
+    ],
+    [
+      [
+        ': the others can still form a majority.',
+        (seen) => seen.size - seen.is.proposer.context.rejections.length >= seen.majority,
+      ],
+    ],
+  ],
+  'proposer.loseRound': [
+    [
+      [
+        '{me} abandons {ballot}: {n} of {all} rejected it, too many for a majority.',
+        ({ is: { proposer }, size, majority }, { ballot, n, all }) =>
+          isBallotNamed(proposer.context.ballot, ballot) &&
+          proposer.context.rejections.length === n &&
+          all === size &&
+          all - n < majority,
+      ],
+    ],
+    [[' It will retry after a backoff.', (seen) => seen.hasTimer(`retry ${seen.seq}`)]],
+  ],
+  'proposer.ignoreReply': [
+    [
+      [
+        '{me} ignores {from}’s ',
+        ({ is: now, was, outcome }, { from }) =>
+          isUnchanged(was.proposer, now.proposer) && outcome.ended?.wire.from === from,
+      ],
+    ],
+    [
+      ['promise of {ballot}', (seen, stated) => isAnswer(seen, 'promise', stated)],
+      ['acceptance at {ballot}', (seen, stated) => isAnswer(seen, 'accepted', stated)],
+      ['rejection of {ballot}', (seen, stated) => isAnswer(seen, 'reject', stated)],
+    ],
+    [
+      [
+        ': it is stale, because the current ballot is {seen}.',
+        ({ was, received }, { seen }) =>
+          isBallotNamed(was.proposer.context.ballot, seen) &&
+          received !== null &&
+          'ballot' in received &&
+          !isBallotNamed(received.ballot, seen),
+      ],
+      [': it is not proposing.', ({ was }) => was.proposer.context.ballot === null],
+      [': it already knows the decision.', ({ was }) => was.learner.context.value !== null],
+      [': it has abandoned that ballot.', ({ was }) => was.proposer.value === 'outvoted'],
+      [
+        ': it already has its majority.',
+        ({ was, majority }) => was.proposer.context.promises.length >= majority,
+      ],
+      [
+        ': it is not for a higher ballot.',
+        ({ received }) =>
+          received?.kind === 'reject' && compareBallots(received.promised, received.ballot) <= 0,
+      ],
+      [
+        ': {from} has already replied to that ballot.',
+        ({ was: { proposer } }, { from }) =>
+          proposer.context.acceptances.includes(from) ||
+          [...proposer.context.promises, ...proposer.context.rejections].some(
+            (answer) => answer.from === from,
+          ),
+      ],
+    ],
+  ],
+  'proposer.keepDriving': [
+    [
+      [
+        '{me} is already proposing {own} with {ballot}: a second Start, with {value}, changes nothing.',
+        (seen, { own, ballot }) =>
+          isValueShownAs(seen.is.proposer.context.own, own) &&
+          isBallotNamed(seen.is.proposer.context.ballot, ballot) &&
+          isUnchanged(seen.was.proposer, seen.is.proposer) &&
+          seen.sent('prepare').every(({ seq }) => seq !== seen.seq),
+      ],
+    ],
+  ],
+  'proposer.stop': [
+    [
+      [
+        '{me} stops proposing {own} with {ballot}: it knows the decision now.',
+        (seen, { own, ballot }) =>
+          isValueShownAs(seen.was.proposer.context.own, own) &&
+          isBallotNamed(seen.was.proposer.context.ballot, ballot) &&
+          seen.is.learner.context.value !== null &&
+          !seen.hasTimer(`retry ${seen.seq}`),
+      ],
+    ],
+  ],
+  'proposer.tellAgain': [
+    [
+      [
+        '{me} has no ack from {servers}: it retransmits the decision, {value}.',
+        (seen, { servers, value }) =>
+          hasDecided(seen, value) &&
+          seen.toAll(
+            'decided',
+            (sentMessage) =>
+              sentMessage.seq === seen.seq && isValueShownAs(sentMessage.value, value),
+            servers,
+          ),
+      ],
+    ],
+  ],
+  'proposer.noteAnswer': [
+    [
+      [
+        '{me} learns that {from} knows the decision: ',
+        (seen, { from }) => seen.factsAt().learned.some(({ server }) => server === from),
+      ],
+    ],
+    [
+      [
+        '{servers} has yet to acknowledge it.',
+        (seen, stated) => stated.servers.length === 1 && awaits(seen),
+      ],
+      [
+        '{servers} have yet to acknowledge it.',
+        (seen, stated) => stated.servers.length > 1 && awaits(seen),
+      ],
+      [
+        'every server does, so it stops retransmitting.',
+        (seen) => !awaits(seen) && isKnownToAll(seen),
+      ],
+    ],
+  ],
+
+  'learner.learn': [
+    [
+      [
+        '{me} records the decision: {value}, at {ballot}.',
+        (seen, { value, ballot }) =>
+          seen.votersOf(seen.seq, ballot, value).length >= seen.majority && hasDecided(seen, value),
+      ],
+      [
+        '{me} learns from {from} that a majority accepted {value} at {ballot}: now {me} has decided too.',
+        (seen, { from, value, ballot }) =>
+          seen.votersOf(seen.seq, ballot, value).length >= seen.majority &&
+          hasDecided(seen, value) &&
+          hasDecided(seen, value, from),
+      ],
+    ],
+  ],
+  'learner.hearAgain': [
+    [
+      [
+        '{me} receives the decision again, from itself',
+        (seen) => seen.received?.kind !== 'decided',
+      ],
+      [
+        '{me} receives the decision again, from {from}',
+        ({ outcome }, { from }) => outcome.ended?.wire.from === from,
+      ],
+    ],
+    [
+      [
+        ': it knows {value} already.',
+        ({ was }, { value }) => isValueShownAs(was.learner.context.value, value),
+      ],
+    ],
+  ],
+
+  'library.startForgotten': [
+    [
+      [
+        '{me} ignores Start({n}, {value}): it has garbage-collected everything below instance {first}.',
+        (seen, { n, first }) => n < first && keepsFrom(seen, first) && seen.isSilent,
+      ],
+    ],
+  ],
+  'library.startDecided': [
+    [
+      [
+        '{me} sends nothing for Start({n}, {value}): it already knows the decision, {other}.',
+        (seen, { n, other }) => n === seen.seq && seen.isSilent && hasDecided(seen, other),
+      ],
+    ],
+  ],
+  'library.ignoreForgotten': [
+    [
+      ['{me} rejects ', (seen) => seen.sent('reject').length > 0],
+      ['{me} ignores ', (seen) => seen.isSilent],
+      ['{me} only acknowledges ', (seen) => seen.sent('ack').length === 1],
+    ],
+    [
+      [
+        '{kind} from {from} for instance {n}: it has garbage-collected everything below {first}.',
+        (seen, { kind, n, first }) =>
+          seen.received?.kind === kind && n < first && keepsFrom(seen, first),
+      ],
+    ],
+  ],
+  'library.done': [
+    [
+      [
+        '{me} is done with every instance up to {n}.',
+        (seen, { n }) => seen.after.facts.done[seen.node - 1] === n,
+      ],
+      [
+        '{me} is done up to {n}, which changes nothing: it was done up to {last} already.',
+        (seen, { n, last }) =>
+          n <= last &&
+          seen.before.facts.done[seen.node - 1] === last &&
+          seen.after.facts.done[seen.node - 1] === last,
+      ],
+    ],
+  ],
+  'library.hearDone': [
+    [
+      [
+        '{me} learns that {from} is done with every instance up to {n}; Min at {me} is {first}.',
+        (seen, { from, n, first }) =>
+          (seen.after.facts.done[from - 1] ?? -1) >= n && seen.peer.min === first,
+      ],
+    ],
+  ],
+  'library.hearAllDone': [
+    [
+      [
+        '{me} learns from {from} that all servers are done with every instance up to {n}; Min at {me} is {first}.',
+        (seen, { n, first }) =>
+          seen.after.facts.done.every((done) => done >= n) && seen.peer.min === first,
+      ],
+    ],
+  ],
+  'library.forget': [
+    [
+      [
+        '{me} garbage-collects instance {n}: every server is done with it.',
+        (seen, { n }) => isDone(seen, n, n),
+      ],
+      [
+        '{me} garbage-collects instances {first} to {last}: every server is done with them.',
+        (seen, { first, last }) => first < last && isDone(seen, first, last),
+      ],
+    ],
+  ],
+};
+
+// Acceptors
+
+/** The server has neither promised nor voted in the instance. */
+function isFree(seen: ObservedEvent): boolean {
+  const { promises } = seen.factsBefore();
+  return seen.lastVoteBefore() === null && !promises.some(({ acceptor }) => acceptor === seen.node);
+}
+
+function hasForgotten(seen: ObservedEvent): boolean {
+  return !isFree(seen) && seen.was.acceptor.context.promised === null;
+}
+
+function isLastVote(seen: ObservedEvent, value: string, earlier: string): boolean {
+  const vote = seen.lastVoteBefore();
+  return (
+    vote !== null &&
+    isBallotNamed(vote.ballot, earlier) &&
+    (vote.value === value || isValueShownAs(vote.value, value))
+  );
+}
+
+function hasVotedSo({ was, is: now }: ObservedEvent): boolean {
+  const [before, after] = [was.acceptor.context.vote, now.acceptor.context.vote];
+  return before !== null && after !== null && compareBallots(before.ballot, after.ballot) === 0;
+}
+
+/**
+ * A vote is also a promise. The history variables keep only the last relevant promise to a
+ * proposer, which implies the earlier ones.
+ */
+function hasPromised(
+  seen: ObservedEvent,
+  who: Address,
+  { ballot }: Pick<PlaceholderValues, 'ballot'>,
+): boolean {
+  const asked = ballotOf(ballot);
+  const isSo = ({ ballot: given, acceptor }: PromiseFact) =>
+    acceptor === who && given.server === asked.server && given.round >= asked.round;
+  return seen.factsAt().promises.some(isSo) || seen.votersOf(seen.seq, ballot).includes(who);
+}
+
+/** The proposer is notified, by a function call if it is the same server. */
+function rejects(seen: ObservedEvent, ballot: string): boolean {
+  const { received } = seen;
+  const asked = received?.kind === 'prepare' || received?.kind === 'accept';
+  return (
+    isUnchanged(seen.was.acceptor, seen.is.acceptor) &&
+    (!asked || (isBallotNamed(received.ballot, ballot) && seen.sent('reject').length > 0))
+  );
+}
+
+function isHeldBack(seen: ObservedEvent, { held }: PlaceholderValues): boolean {
+  const { received } = seen;
+  if (!received || !('ballot' in received)) return hasPromised(seen, seen.node, { ballot: held });
+  return (
+    hasPromised(seen, seen.node, { ballot: held }) &&
+    compareBallots(ballotOf(held), received.ballot) > 0
+  );
+}
+
+function isHeldByVote(seen: ObservedEvent, stated: PlaceholderValues): boolean {
+  return (
+    seen.votersOf(seen.seq, stated.held).includes(seen.node) &&
+    (isHeldBack(seen, stated) || seen.received?.kind === 'prepare')
+  );
+}
+
+// Proposers
+
+function asksAll(seen: ObservedEvent, kind: 'prepare' | 'accept', ballot: string): boolean {
+  return seen.toAll(kind, (asked) => asked.seq === seen.seq && isBallotNamed(asked.ballot, ballot));
+}
+
+function isHighestSeen({ was }: ObservedEvent, { seen }: PlaceholderValues): boolean {
+  const { ballot, highestSeen } = was.proposer.context;
+  const all = [ballot, highestSeen, was.acceptor.context.promised];
+  return (
+    all.some((known) => isBallotNamed(known, seen)) &&
+    all.every((known) => compareBallots(known, ballotOf(seen)) <= 0)
+  );
+}
+
+function isMajorityOfPromises(seen: ObservedEvent, stated: PlaceholderValues): boolean {
+  const { ballot, promises } = seen.is.proposer.context;
+  return (
+    isMajority(seen, stated) &&
+    new Set(promises.map(({ from }) => from)).size === stated.n &&
+    promises.every(({ from }) =>
+      seen
+        .factsAt()
+        .promises.some(
+          (given) => given.acceptor === from && compareBallots(given.ballot, ballot) === 0,
+        ),
+    )
+  );
+}
+
+/** The votes that were reported with the promises it has. */
+function votesReported({ is: { proposer } }: ObservedEvent): { at: string; value: string }[] {
+  return proposer.context.promises.flatMap(({ vote }) =>
+    vote ? [{ at: formatBallot(vote.ballot), value: vote.value }] : [],
+  );
+}
+
+function isAnswer(
+  { received }: ObservedEvent,
+  kind: string,
+  { ballot }: PlaceholderValues,
+): boolean {
+  // Its own acceptor replies by a function call, which is not observable.
+  if (received === null || !['promise', 'accepted', 'reject'].includes(received.kind)) return true;
+  return received.kind === kind && 'ballot' in received && isBallotNamed(received.ballot, ballot);
+}
+
+/** It will resend the decision. */
+const awaits = (seen: ObservedEvent) => seen.hasTimer(`retry ${seen.seq}`);
+
+const isKnownToAll = (seen: ObservedEvent) =>
+  seen.servers.every((server) => seen.factsAt().learned.some((known) => known.server === server));
+
+// Decisions and garbage collection
+
+function hasDecided(seen: ObservedEvent, value: string, who = seen.node): boolean {
+  return seen
+    .factsAt()
+    .learned.some((known) => known.server === who && isValueShownAs(known.value, value));
+}
+
+function keepsFrom({ peer }: ObservedEvent, first: number): boolean {
+  return peer.min === first && getAt(peer.instances, first - 1) === undefined;
+}
+
+function isDone(seen: ObservedEvent, first: number, last: number): boolean {
+  return (
+    seen.peerBefore.min === first &&
+    seen.peer.min === last + 1 &&
+    seen.after.facts.done.every((done) => done >= last)
+  );
+}

@@ -1,0 +1,121 @@
+// Checks the sentences that last through a request of Keep sending, or through a long catch-up, against the raw run.
+
+import { range } from 'd3-array';
+import { getFirstRetainedSlot, getPromises, isLeading } from '../../cluster/serverQueries';
+import { compareBallots } from '../../paxos/ballot';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+
+const toAddresses = (names) => names.match(/\d/g).map(Number);
+const listUp = ({ world }) =>
+  world.nodes.flatMap(({ address, status }) => (status === 'up' ? address : []));
+const isUp = (run, server) => listUp(run).includes(server);
+const leads = (run, server) => isUp(run, server) && isLeading(run.world.nodes[server - 1].state);
+const isLossy = ({ world }) => world.weather.loss > 0;
+
+function reachesMajority(run, server) {
+  const { cuts, nodes } = run.world;
+  const reached = listUp(run).filter(
+    (other) => !cuts.some(({ from, to }) => from === server && to === other),
+  );
+  return isUp(run, server) && 2 * reached.length > nodes.length;
+}
+
+const listUnlearned = ({ facts }, server) =>
+  range(90).filter((slot) => {
+    const { learned } = getSlotFacts(facts, slot);
+    return learned.length > 0 && learned.every((one) => one.server !== server);
+  });
+
+function holdsUpCollection(run, server) {
+  const [lacked = Infinity] = listUnlearned(run, server);
+  const isKept = listUp(run).every(
+    (one) => getFirstRetainedSlot(run.world.nodes[one - 1].state) <= lacked,
+  );
+  return !reachesMajority(run, server) && isKept;
+}
+
+/** Multi-Paxos sends no decision, so a lost accept is also missed if its slot is decided after the repair. */
+function countLateMisses(run, server, repairedAt) {
+  if (run.snapshot.protocol !== 'multi') return 0;
+  const lostSlots = run.trace.messages
+    .filter(({ to, message }) => to === server && message.kind === 'p2a')
+    .filter(
+      ({ fate, endEventIndex }) => fate !== 'received' && (endEventIndex ?? Infinity) <= repairedAt,
+    )
+    .map(({ message }) => message.slot);
+  return run.trace.slotEvents.filter(
+    ({ kind, isFirst, slot, eventIndex }) =>
+      kind === 'decision' && isFirst && eventIndex > repairedAt && lostSlots.includes(slot),
+  ).length;
+}
+
+/** It lacked that many slots at a repair or, if lost messages have left it behind, a moment ago. */
+const hasMissed = (run, server, count) =>
+  run.actions
+    .filter(({ event }) => ['restart', 'heal', 'partition'].includes(event.type))
+    .concat(isLossy(run) ? run.steps.findLast(({ event }) => event.at < run.world.now) : [])
+    .map(
+      ({ index }) =>
+        listUnlearned(run.record.snapshotAt(index), server).length +
+        countLateMisses(run, server, index),
+    )
+    .some((missed) => (count ? missed === Number(count) : missed > 0));
+
+const wasElected = (run, server) =>
+  run.trace.notables.some(
+    (one) => one.kind === 'lead' && one.server === server && one.eventIndex > run.last.index,
+  );
+
+function hasNotPromisedLeader(run, server) {
+  const [[, promised = null] = []] = getPromises(run.world.nodes[server - 1].state);
+  return listUp(run).some(
+    (one) =>
+      leads(run, one) &&
+      reachesMajority(run, one) &&
+      compareBallots(promised, run.facts.campaigns[one - 1].ballot) < 0,
+  );
+}
+
+/** What a clause says of each server that it begins with. */
+const SERVER_CLAIMS = [
+  ['(?:is|are) down', (run, server) => !isUp(run, server)],
+  ['(?:is|are) cut off', (run, server) => isUp(run, server) && !reachesMajority(run, server)],
+  [
+    'leads(?: and reaches a majority| the majority)?',
+    (run, server) => leads(run, server) && reachesMajority(run, server),
+  ],
+  [
+    'still believes that it leads',
+    (run, server) => leads(run, server) && !reachesMajority(run, server),
+  ],
+  ['(?:is|are) holding up garbage collection', holdsUpCollection],
+  ['(?:is|are) still behind the others', (run, server) => listUnlearned(run, server).length > 0],
+  ['catch(?:es)? up on the (?:(\\d+) )?\\w+ that (?:it|they) missed', hasMissed],
+  ['is elected leader', wasElected],
+  ['never promised its ballot and so rejects? its accepts', hasNotPromisedLeader],
+];
+
+const CLUSTER_CLAIMS = {
+  'all servers are up': (run) => listUp(run).length === run.world.nodes.length,
+  'a majority can still decide': (run) => listUp(run).some((one) => reachesMajority(run, one)),
+  'the network is partitioned': ({ world }) => world.cuts.length > 0,
+  'the network loses messages': isLossy,
+  'a request may need several tries': isLossy,
+  'try crashing a server or dropping a message': (run) => listUp(run).length > 0,
+};
+
+function isTrue(clause, run) {
+  for (const [predicate, holds] of SERVER_CLAIMS) {
+    const match = clause.match(new RegExp(`^(S\\d(?:(?:, | and )S\\d)*) ${predicate}$`));
+    if (match) return toAddresses(match[1]).every((server) => holds(run, server, match[2]));
+  }
+  return CLUSTER_CLAIMS[clause.toLowerCase()]?.(run) ?? false;
+}
+
+/** A clause that no claim covers counts as false. */
+export const findFalseLastingClauses = (caption, run) =>
+  caption
+    .slice(0, -1)
+    .replace(/^(S\d) is elected leader and/, '$1 is elected leader, and $1')
+    .split(/\. |, (?:and|but) /)
+    .filter((clause) => !isTrue(clause, run));

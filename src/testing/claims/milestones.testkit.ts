@@ -1,0 +1,338 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isLeading } from '../../cluster/serverQueries';
+import { formatBallot, isSameBallot } from '../../paxos/ballot';
+import { encodeOperation } from '../../paxos/kv';
+import { formatValue } from '../../paxos/ruleText';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getHighestSlot, getLogCell } from '../../run/snapshot/logCells';
+import { getLogProgress } from '../../run/snapshot/logMarkers';
+import { formatAddress } from '../../sim/address';
+import { findFalseLastingClauses } from './busy.testkit';
+import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit';
+import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
+
+// What must be true at a stop for each clause of a milestone's caption. `run` is what `observeRun`
+// returns, with `sent`: the messages of the milestone's own events.
+
+const has = (entries, value) => entries.some((one) => formatValue(one.value) === value);
+const findSent = (run, server, category) =>
+  run.sent.find((one) => one.from === Number(server) && one.category === category);
+const findAccept = (run, value, slot) =>
+  run.sent.find(
+    (one) =>
+      one.category === 'accept' &&
+      has(one.values, value) &&
+      (slot === undefined || one.slots[0] === Number(slot)),
+  );
+function isAdopted(run, value, slot) {
+  const accept = findAccept(run, value, slot);
+  return accept && getStatedOrigin(run.record, accept.sentEventIndex, accept.slots[0]) !== null;
+}
+const hadHole = (run, slot, server) =>
+  run.parts.some(
+    ({ step }) => getLogCell(step.after, Number(server ?? step.outcome.node), Number(slot)).hole,
+  );
+const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).firstKept;
+
+/** A no-op must have an article, and no other value may. */
+const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|(?!no-op))((?:get )?\\S+)';
+const IN_SLOT = '(?: in \\w+ (\\d+))?';
+const pattern = (source) => new RegExp(`^${source}$`);
+const toNumbers = (names) => names.match(/\d+/g).map(Number);
+
+/** A caption leaves out the slot only if it is the log's last. */
+const getSlot = (run, slot) => run.slots[slot ?? getHighestSlot(run.snapshot)];
+const hasNotable = (run, kind, server) =>
+  run.trace.notables.some(
+    (notable) =>
+      notable.kind === kind &&
+      notable.server === Number(server) &&
+      run.parts.some(({ step }) => step.eventIndex === notable.eventIndex),
+  );
+const hasLearned = (run, server, value, slot) =>
+  has(
+    getSlot(run, slot).learned.filter((one) => one.server === Number(server)),
+    value,
+  );
+const wasProposed = (run, value, slot) => run.slots[slot].proposed.map(formatValue).includes(value);
+const isElected = (run, server) =>
+  run.parts.some(({ step }) => isLeading(step.after.world.nodes[server - 1].state));
+const findRequests = (run, client) =>
+  run.sent.filter(({ from, category }) => from === 100 + Number(client) && category === 'request');
+const hasReplied = (run, server, client) =>
+  run.sent.some(
+    ({ from, to, category }) =>
+      category === 'reply' && from === Number(server) && to === 100 + Number(client),
+  );
+const hasRun = (run, server, rule, value) =>
+  run.steps.some(
+    ({ node, explanations }) =>
+      node === Number(server) &&
+      explanations.some(
+        (one) => one.rule.endsWith(rule) && formatValue(one.because.operation) === value,
+      ),
+  );
+const getEvent = (run) => run.parts[0].step.event;
+const hasDisk = (run, server) => run.world.nodes[server - 1].disk != null;
+
+/** Whether a majority, with the proposer itself, has promised the ballot of its latest accept or prepare. */
+function hasPromises(run, server) {
+  const { ballot } = run.messages.findLast(
+    (one) => one.from === Number(server) && ['prepare', 'accept'].includes(one.category),
+  );
+  const promisers = run.messages
+    .filter((one) => one.category === 'promise' && isSameBallot(one.ballot, ballot))
+    .map(({ from }) => from);
+  return 2 * new Set([Number(server), ...promisers]).size > run.world.nodes.length;
+}
+
+function isInMinority({ world: { nodes, cuts } }, server) {
+  const isCut = (other) =>
+    cuts.some(({ from, to }) => [server, other].every((one) => one === from || one === to));
+  const reached = nodes.filter(
+    ({ address, status, deaf }) =>
+      address === server || (status === 'up' && !deaf && !isCut(address)),
+  );
+  return 2 * reached.length <= nodes.length;
+}
+
+const isTrueClause = (run, clause) =>
+  CLAUSES.some(([form, check]) => form.test(clause) && check(run, ...form.exec(clause).slice(1)));
+
+const CLAUSES = [
+  [
+    pattern('(S(\\d) .+), but cannot reach a majority'),
+    (run, attempt, server) => isTrueClause(run, attempt) && isInMinority(run, Number(server)),
+  ],
+  [
+    pattern(
+      `C(\\d) (sends the request|has no reply, so it resends) ${VALUE} to (all servers|S.+?)`,
+    ),
+    (run, client, verb, value, names) => {
+      const copies = findRequests(run, client);
+      const receivers =
+        names === 'all servers' ? run.world.nodes.map(({ address }) => address) : toNumbers(names);
+      const { operation } = copies[0].message;
+      const isRepeat = run.messages.some(
+        ({ message, sentEventIndex }) =>
+          isDeepStrictEqual(message.operation, operation) &&
+          sentEventIndex < copies[0].sentEventIndex,
+      );
+      return (
+        String(copies.map(({ to }) => to).sort()) === String(receivers.sort()) &&
+        formatValue(encodeOperation(operation)) === value &&
+        isRepeat === verb.endsWith('resends')
+      );
+    },
+  ],
+  [
+    pattern('C(\\d) gets a reply from S(\\d)'),
+    (run, client, server) =>
+      run.facts.calls.some(
+        ({ clerk, answeredBy }) => clerk === 100 + Number(client) && answeredBy === Number(server),
+      ),
+  ],
+  [
+    pattern(`(?:A majority accepted, so )?${VALUE} is now chosen${IN_SLOT}`),
+    (run, value, slot) => has(getSlot(run, slot).chosen, value),
+  ],
+  [pattern(`S(\\d) learns that ${VALUE} is decided${IN_SLOT}`), hasLearned],
+  [pattern(`S(\\d) (?:decides|catches up on) ${VALUE}${IN_SLOT}`), hasLearned],
+  [
+    pattern('S(\\d) catches up(?: in \\w+ \\d+)?'),
+    (run, server) => hasNotable(run, 'decide', server),
+  ],
+  [
+    pattern('S(\\d) fills its hole in \\w+ (\\d+)'),
+    (run, server, slot) =>
+      run.parts.some(({ step }) => getLogCell(step.before, Number(server), Number(slot)).hole),
+  ],
+  [
+    pattern(`S(\\d) (?:tries again${IN_SLOT}|starts an election)(?: with ballot (\\S+))?`),
+    (run, server, _slot, ballot) => {
+      const prepare = findSent(run, server, 'prepare');
+      return prepare && (!ballot || formatBallot(prepare.ballot) === ballot);
+    },
+  ],
+  [pattern('S(\\d) sends prepare'), (run, server) => findSent(run, server, 'prepare')],
+  [
+    pattern(`S(\\d) resends its (prepare|accept)(?: for ${VALUE})?${IN_SLOT}`),
+    (run, server, category, value, slot) =>
+      findSent(run, server, category).routine === 'retry' &&
+      (!value || findAccept(run, value, slot)),
+  ],
+  [pattern(`S\\d proposes ${VALUE} in \\w+ (\\d+)(?: without another phase 1)?`), wasProposed],
+  [
+    pattern('S(\\d) proposes a no-op for the hole in \\w+ (\\d+)'),
+    (run, server, slot) => wasProposed(run, 'no-op', slot) && hadHole(run, slot, server),
+  ],
+  [
+    pattern(`(A majority promised, so )?S(\\d) sends accept for ${VALUE}${IN_SLOT}`),
+    (run, reason, server, value, slot) =>
+      isAdopted(run, value, getSlot(run, slot).slot) === false &&
+      (!reason || hasPromises(run, server)),
+  ],
+  [pattern(`S\\d must propose ${VALUE}, which was already accepted in \\w+ (\\d+)`), isAdopted],
+  [pattern(`S\\d adopts ${VALUE} in \\w+ (\\d+)`), isAdopted],
+  [
+    pattern('S\\d adopts earlier votes in (\\d+) slots'),
+    (run, count) =>
+      run.slots.filter(({ slot }) =>
+        getStatedOrigin(run.record, run.parts[0].step.eventIndex, slot),
+      ).length === Number(count),
+  ],
+  [
+    pattern('S\\d fills slot (\\d+) with a no-op'),
+    (run, slot) => isAdopted(run, 'no-op', slot) === false,
+  ],
+  [
+    pattern('(A majority promised, so )?S(\\d) is elected(?: leader)?'),
+    (run, reason, server) => isElected(run, server) && (!reason || hasPromises(run, server)),
+  ],
+  [
+    pattern('S(\\d) is elected, but a higher ballot preempts it at once'),
+    (run, server) => hasNotable(run, 'lead', server) && hasNotable(run, 'stepDown', server),
+  ],
+  [
+    pattern('S(\\d) is preempted by a higher ballot'),
+    (run, server) => hasNotable(run, 'stepDown', server),
+  ],
+  [pattern('S(\\d) replies to C(\\d)'), hasReplied],
+  [
+    pattern(`S(\\d) has applied ${VALUE}`),
+    (run, server, value) => hasRun(run, server, '.apply', value),
+  ],
+  [
+    pattern(`S(\\d) replies to C(\\d) without applying ${VALUE} again`),
+    (run, server, client, value) =>
+      hasReplied(run, server, client) && hasRun(run, server, '.duplicate', value),
+  ],
+  [
+    pattern(
+      '(?:Instance|Slot)s? (.+) (?:is a hole|are holes), because \\w+ (\\d+) is decided first',
+    ),
+    (run, names, later) =>
+      run.slots[later].learned.length > 0 &&
+      listSlots(names).every((slot) => hadHole(run, slot) && run.slots[slot].learned.length === 0),
+  ],
+  [
+    pattern('A (no-op) fills a hole in \\w+ (\\d+)'),
+    (run, value, slot) =>
+      has(run.slots[slot].learned, value) &&
+      run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
+  ],
+  [
+    pattern(`${VALUE} is decided in \\w+ (\\d+), after \\w+ (\\d+)`),
+    (run, value, slot, later) =>
+      has(run.slots[slot].learned, value) &&
+      run.parts.some(
+        ({ step }) => getSlotFacts(step.before.facts, Number(later)).learned.length > 0,
+      ) &&
+      Number(later) > Number(slot),
+  ],
+  [
+    pattern('S(\\d) rejects (prepare|accept) (\\d\\S+?)(?:, because (\\S+) is higher)?'),
+    (run, server, category, ballot, higher) =>
+      run.messages.some(
+        (one) =>
+          one.category === category &&
+          formatBallot(one.ballot) === ballot &&
+          run.sent.some(
+            (reply) =>
+              reply.from === Number(server) &&
+              reply.category === 'reject' &&
+              reply.sentEventIndex === one.endEventIndex &&
+              (!higher || formatBallot(reply.higherBallot) === higher),
+          ),
+      ),
+  ],
+  [pattern('S(\\d) has a hole in \\w+ (\\d+)'), (run, server, slot) => hadHole(run, slot, server)],
+  [
+    pattern('((?:S\\d(?:, | and )?)+) garbage-collects? up to slot (\\d+)'),
+    (run, names, slot) => toNumbers(names).every((one) => getMin(run, one) === Number(slot) + 1),
+  ],
+  [
+    pattern('S(\\d)’s Min moves to (\\d+), so it forgets instances? (?:\\d+–)?(\\d+)'),
+    hasForgotten,
+  ],
+  [
+    pattern('S(\\d) crashes(, but keeps| and loses) its disk'),
+    (run, server, verb) =>
+      getEvent(run).type === 'crash' &&
+      getEvent(run).node === Number(server) &&
+      hasDisk(run, server) === verb.endsWith('keeps'),
+  ],
+  [
+    pattern('S(\\d) restarts from its disk'),
+    (run, server) =>
+      getEvent(run).type === 'restart' &&
+      getEvent(run).storage !== 'lost' &&
+      hasDisk(run.parts[0].step.before, server),
+  ],
+  [
+    pattern('([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))? is dropped'),
+    (run, from, name, to) => {
+      const dropped = run.messages.find(({ id }) => id === getEvent(run).wire);
+      return (
+        dropped.fate === 'dropped' &&
+        dropped.name === name &&
+        formatAddress(dropped.from) === from &&
+        (!to || formatAddress(dropped.to) === to)
+      );
+    },
+  ],
+  [
+    /^S(\d)’s (\w+) (brings|relays) Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
+    (run, sender, name, verb, done, server, min, last) =>
+      hasForgotten(run, server, min, last) &&
+      done === last &&
+      run.parts.some(({ kind, step }) => {
+        const { from, to, message } = step.outcome.ended?.wire ?? {};
+        const isRoute = kind === 'min' && from === Number(sender) && to === Number(server);
+        return (
+          isRoute &&
+          ['message', message.kind].includes(name) &&
+          message[verb === 'relays' ? 'allDone' : 'done'] === Number(done)
+        );
+      }),
+  ],
+  [
+    /^All servers have reached Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
+    (run, done, server, min, last) => hasForgotten(run, server, min, last) && done === last,
+  ],
+  LOST_SLOT_CLAIM,
+  ...CONTEST_CLAIMS,
+];
+
+function hasForgotten(run, server, min, last) {
+  const areAllDone = Math.min(...run.facts.done) >= Number(last);
+  return areAllDone && getMin(run, server) === Number(min) && Number(last) === min - 1;
+}
+
+/** The clauses of a sentence that has two, or of a subject with several verbs, each as a sentence of its own. */
+function splitSentence(sentence) {
+  return sentence.split(', and ').flatMap((clause) => {
+    const [first, ...others] = clause.split(
+      /(?: and|,) (?=[a-z]\w*s |is (?:elected|pre)|to C|(?:get |a )?\S+ in slot)(?<!crashes and )/,
+    );
+    const [subject, verb] = first.split(' ');
+    const complete = (rest) =>
+      /^(to C|(get |a )?\S+ in slot)/.test(rest)
+        ? `${subject} ${verb} ${rest}`
+        : `${subject} ${rest}`;
+    return [first.replace(/^the /, 'The '), ...others.map(complete)];
+  });
+}
+
+/** The clauses that are false, or that no claim covers. A rule's own sentence has its claim with that rule. */
+export function findFalseMilestoneSentences(caption, { parts }, observed) {
+  const events = parts.map(({ step }) => step.eventIndex);
+  const run = {
+    ...observed,
+    parts,
+    sent: observed.messages.filter((one) => events.includes(one.sentEventIndex)),
+  };
+  if (/that (it|they) missed/.test(caption)) return findFalseLastingClauses(caption, run);
+  if (observed.record.narrationAt(events[0]).headline.includes(caption)) return [];
+  return splitSentence(caption.slice(0, -1)).filter((clause) => !isTrueClause(run, clause));
+}

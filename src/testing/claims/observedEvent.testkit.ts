@@ -1,0 +1,198 @@
+import { getSlotFacts, type SlotFacts } from '../../check/recordFacts';
+import { getKvState, getServerData } from '../../cluster/serverQueries';
+import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
+import { type ClerkContext, decodeOperation, formatOperation } from '../../paxos/kv';
+import { majoritySize } from '../../paxos/quorum';
+import { formatShortValue } from '../../paxos/ruleText';
+import type { Vote } from '../../paxos/vote';
+import type { ClusterMessage, ClusterOutcome } from '../../protocol-api/world';
+import type { PaxosInstance } from '../../protocols/basic';
+import type { BasicServerState } from '../../protocols/basic/adapter/types';
+import { getOrCreateInstance } from '../../protocols/basic/peer';
+import type { MultiServerState } from '../../protocols/multi/adapter/types';
+import type { MultiRecords } from '../../protocols/multi/slots';
+import type { Snapshot } from '../../scenario/run';
+import type { RuleFacts } from '../../sim/actor';
+import { type Address, formatAddress } from '../../sim/address';
+import { ballotOrNone } from '../paxos/ballot.testkit';
+
+type Kind = ClusterMessage['kind'];
+type OfKind<K extends Kind> = Extract<ClusterMessage, { kind: K }>;
+
+/**
+ * The evidence that claims are checked against: the snapshots before and after an event, its
+ * outcome and the history variables.
+ */
+export class ObservedEvent {
+  readonly node: Address;
+  readonly me: string;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+  readonly outcome: ClusterOutcome;
+  /** The instance that a basic Paxos rule applies to. The UI shows it beside the sentence. */
+  readonly seq: number;
+
+  constructor(before: Snapshot, outcome: ClusterOutcome, after: Snapshot, { seq }: RuleFacts) {
+    this.node = outcome.node ?? 0;
+    this.me = formatAddress(this.node);
+    this.before = before;
+    this.after = after;
+    this.outcome = outcome;
+    this.seq = typeof seq === 'number' ? seq : -1;
+  }
+
+  // ---- cluster ----
+
+  get size(): number {
+    return this.after.world.nodes.length;
+  }
+
+  get majority(): number {
+    return majoritySize(this.size);
+  }
+
+  get servers(): readonly Address[] {
+    return this.after.world.nodes.map(({ address }) => address);
+  }
+
+  get others(): readonly Address[] {
+    return this.servers.filter((address) => address !== this.node);
+  }
+
+  // ---- messages ----
+
+  get received(): ClusterMessage | null {
+    const { ended } = this.outcome;
+    return ended?.how === 'received' ? ended.wire.message : null;
+  }
+
+  /**
+   * The messages of one kind that this event sent, optionally only those to `to`, whatever their
+   * fate.
+   */
+  sent<K extends Kind>(kind: K, to?: Address): readonly OfKind<K>[] {
+    return this.outcome.posted.flatMap(({ wire: envelope }) =>
+      envelope.message.kind === kind && (to === undefined || envelope.to === to)
+        ? [envelope.message as OfKind<K>]
+        : [],
+    );
+  }
+
+  /** Whether such a message was sent to all other servers, or to all the given ones. */
+  toAll<K extends Kind>(
+    kind: K,
+    isMeant: (message: OfKind<K>) => boolean,
+    to: readonly Address[] = this.others,
+  ): boolean {
+    return to.every((address) => this.sent(kind, address).some(isMeant));
+  }
+
+  get isSilent(): boolean {
+    return this.outcome.posted.length === 0;
+  }
+
+  hasTimer(name: string): boolean {
+    return this.after.world.timers.some((timer) => timer.node === this.node && timer.name === name);
+  }
+
+  // ---- one basic Paxos instance ----
+
+  get peer(): BasicServerState {
+    return this.after.world.nodes[this.node - 1]?.state as BasicServerState;
+  }
+
+  get peerBefore(): BasicServerState {
+    return this.before.world.nodes[this.node - 1]?.state as BasicServerState;
+  }
+
+  get is(): PaxosInstance {
+    return getOrCreateInstance(this.peer, this.seq);
+  }
+
+  get was(): PaxosInstance {
+    return getOrCreateInstance(this.peerBefore, this.seq);
+  }
+
+  // ---- a Multi-Paxos server ----
+
+  get server(): MultiServerState {
+    return this.after.world.nodes[this.node - 1]?.state as MultiServerState;
+  }
+
+  /** For a server that has just restarted, this is its persisted state. */
+  get serverBefore(): MultiServerState {
+    const node = this.before.world.nodes[this.node - 1];
+    if (node?.state) return node.state as MultiServerState;
+    return { ...this.server, ...(node ? (getServerData(node) as MultiRecords) : {}) };
+  }
+
+  // ---- key/value service ----
+
+  get applied(): number {
+    return getKvState(this.peer)?.applied ?? -1;
+  }
+
+  get appliedBefore(): number {
+    return getKvState(this.peerBefore)?.applied ?? -1;
+  }
+
+  get clerk(): ClerkContext {
+    const found = this.after.world.clerks.find(({ address }) => address === this.node);
+    return found?.state?.context as ClerkContext;
+  }
+
+  // ---- history variables ----
+
+  factsAt(slot = this.seq): SlotFacts {
+    return getSlotFacts(this.after.facts, slot);
+  }
+
+  factsBefore(slot = this.seq): SlotFacts {
+    return getSlotFacts(this.before.facts, slot);
+  }
+
+  /** The acceptors that voted in this slot and ballot, optionally only for `value`. */
+  votersOf(slot: number, ballot: string, value?: string): readonly Address[] {
+    return this.factsAt(slot).ballots.flatMap((votes) =>
+      isBallotNamed(votes.ballot, ballot) &&
+      (value === undefined || isValueShownAs(votes.value, value))
+        ? votes.acceptors
+        : [],
+    );
+  }
+
+  /** The server's highest vote in the slot before this event. */
+  lastVoteBefore(slot = this.seq, server = this.node): Vote | null {
+    return this.factsBefore(slot)
+      .ballots.filter(({ acceptors }) => acceptors.includes(server))
+      .reduce<Vote | null>(
+        (best, vote) => (compareBallots(vote.ballot, best?.ballot ?? null) > 0 ? vote : best),
+        null,
+      );
+  }
+
+  hasChosen(slot: number, value: string): boolean {
+    return this.factsAt(slot).chosen.some((choice) => choice.value === value);
+  }
+
+  /** `value` is formatted as in the narration. */
+  isChosen(slot: number, value: string): boolean {
+    return this.factsAt(slot).chosen.some((choice) => isValueShownAs(choice.value, value));
+  }
+}
+
+/** Compares a role's state before and after the event. */
+export const isUnchanged = (was: unknown, now: unknown): boolean =>
+  was === now || JSON.stringify(was) === JSON.stringify(now);
+
+export const isBallotNamed = (ballot: Ballot | null | undefined, written: string): boolean =>
+  formatBallot(ballot ?? null) === written;
+
+export const isBallotNameHigher = (a: string, b: string): boolean =>
+  compareBallots(ballotOrNone(a), ballotOrNone(b)) > 0;
+
+/** Whether a value, plain text or an operation, is displayed as `written`. */
+export const isValueShownAs = (value: string | null | undefined, written: string): boolean =>
+  typeof value === 'string' &&
+  (formatShortValue(value) === written ||
+    (decodeOperation(value) !== null && formatOperation(value) === written));

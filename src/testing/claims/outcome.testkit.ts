@@ -1,0 +1,759 @@
+import { range, sort } from 'd3-array';
+import { getSlotFacts } from '../../check/recordFacts';
+import { describeMessage } from '../../cluster/presenters';
+import { binarySearchFirst } from '../../lib/binarySearch';
+import { compareBallots, formatBallot } from '../../paxos/ballot';
+import { encodeOperation } from '../../paxos/kv';
+import { formatValue } from '../../paxos/ruleText';
+import { getLogCell } from '../../run/snapshot/logCells';
+import { getLogProgress } from '../../run/snapshot/logMarkers';
+import { getLeaders } from '../../run/snapshot/requestOutlook';
+import { getServerView } from '../../run/snapshot/serverView';
+import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
+import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
+
+// Each sentence of a resting caption, and what must be true of the run when it appears. The claims
+// read the whole record of the run, and nothing of the explanation or of the lags. Events that a
+// sentence names in the past tense must have happened in the order in which it names them.
+
+const toAddresses = (names) =>
+  (names.match(/[SC]\d/g) ?? []).map((name) => Number(name[1]) + (name[0] === 'C' ? 100 : 0));
+const toAddress = (name) => toAddresses(name)[0];
+
+export function observeRun({ session: { record }, state }) {
+  const { snapshot, eventIndex, trace } = state();
+  const steps = range(1, eventIndex + 1).map((index) => ({
+    index,
+    event: record.eventAt(index),
+    ...record.recordAt(index),
+  }));
+  const messages = trace.messages
+    .filter(({ sentEventIndex }) => sentEventIndex <= eventIndex)
+    .map((one) => ({ ...one, ...describeMessage(one.message) }));
+  const slots = range(90).map((slot) => ({ slot, ...getSlotFacts(snapshot.facts, slot) }));
+  const actions = steps.filter(
+    ({ event }) => !['deliver', 'fire', 'call', 'wait', 'weather'].includes(event.type),
+  );
+  return {
+    ...snapshot,
+    snapshot,
+    record,
+    trace,
+    steps,
+    messages,
+    slots,
+    actions,
+    last: actions.at(-1),
+  };
+}
+
+const isUp = (run, server) => run.world.nodes[server - 1].status === 'up';
+const isMajority = (run, servers) => 2 * new Set(servers).size > run.world.nodes.length;
+const fired = (run, server, pattern) =>
+  run.steps
+    .filter(({ node }) => node === server)
+    .flatMap(({ explanations }) => explanations.filter(({ rule }) => pattern.test(rule)));
+const getLastCall = (run, client) => run.facts.calls.findLast(({ clerk }) => clerk === client);
+
+/** Whether a request that the first client sent now would be answered within 30 seconds. */
+function wouldAnswer({ record, snapshot, world, facts }) {
+  const { run } = record.getCurrentRun();
+  const call = {
+    op: 'get',
+    key: 'a',
+    value: '',
+    servers: world.nodes.map(({ address }) => address),
+  };
+  let event = { type: 'call', node: 101, request: { type: 'call', call }, at: world.now };
+  let now = snapshot;
+  for (let count = 0; event && count < 6000 && event.at < world.now + 30e6; count++) {
+    now = run.step(now, event, []).state;
+    if (now.facts.calls[facts.calls.length].returnedAt !== null) return true;
+    event = run.next(now);
+  }
+  return false;
+}
+
+const isAbsent = (run, server) =>
+  !isUp(run, server) ||
+  run.world.nodes[server - 1].deaf ||
+  run.world.cuts.some(({ from, to }) => [from, to].includes(server));
+const areAbsent = (run, names) => toAddresses(names).every((one) => isAbsent(run, one));
+const isIn = (message, slot) => slot === undefined || message.slots[0] === Number(slot);
+
+/** Checks what this node did when it received the message that was released last. */
+function checkRelease(run, name, slot, check) {
+  const message = run.messages.find(({ id }) => id === run.last.event.wire);
+  if (run.last.event.type !== 'release' || message.to !== toAddress(name) || !isIn(message, slot))
+    return false;
+  const at = message.endEventIndex;
+  const sent = run.messages
+    .filter(({ sentEventIndex }) => sentEventIndex === at)
+    .map(({ category }) => category);
+  const hasDecided = run.trace.notables.some(
+    ({ kind, eventIndex }) => kind === 'decide' && eventIndex === at,
+  );
+  return check({ ...message, sent, hasDecided });
+}
+
+const REPLIES = { 'still promised': 'promise', 'still accepted': 'accepted', rejected: 'reject' };
+
+const getMin = (run, server) => getLogProgress(run.snapshot, server).firstKept;
+const listServers = ({ world }) => world.nodes.map(({ address }) => address);
+const leads = (run, name) => getLeaders(run.world).includes(toAddress(name));
+const is = (entry, value) => entry !== undefined && formatValue(entry.value) === value;
+const holds = (run, slot, value) => is(run.slots[slot].learned[0], value);
+const forAll = (names, check) => toAddresses(names).every(check);
+const lacks = (run, server, slot) =>
+  run.slots[slot].learned.length > 0 &&
+  !['decided', 'forgotten'].includes(getLogCell(run.snapshot, server, slot).state);
+const lacksAny = (run, server) => run.slots.some(({ slot }) => lacks(run, server, slot));
+
+function reachesMajority(run, server) {
+  const { cuts, nodes } = run.world;
+  const isCut = (other) =>
+    cuts.some(({ from, to }) => String(sort([from, to])) === String(sort([server, other])));
+  const isReached = (other) =>
+    other === server || (isUp(run, other) && !isCut(other) && !nodes[other - 1].deaf);
+  return isUp(run, server) && isMajority(run, listServers(run).filter(isReached));
+}
+const hasMajority = (run) => listServers(run).some((server) => reachesMajority(run, server));
+
+// Each of the following lists the events at which something happened.
+
+/** Whether one event of each list can be picked so that none comes before the previous one. */
+function inOrder(...lists) {
+  let latest = 0;
+  for (const list of lists) latest = Math.min(...list.filter((at) => at >= latest));
+  return Number.isFinite(latest);
+}
+
+/** @param isReached stays true of a slot's history variables once it is */
+function reached(run, slot, isReached) {
+  if (!isReached(run.slots[slot])) return [];
+  const getFacts = (at) => getSlotFacts(run.record.snapshotAt(at).facts, Number(slot));
+  return [binarySearchFirst(run.steps.length, (at) => isReached(getFacts(at)))];
+}
+const listCandidates = (run, slot) => (slot === undefined ? run.slots : [run.slots[slot]]);
+const chosen = (run, value, slot, isMeant = () => true) =>
+  listCandidates(run, slot).flatMap((one) =>
+    reached(run, one.slot, (facts) =>
+      facts.chosen.some((choice) => is(choice, value) && isMeant(choice)),
+    ),
+  );
+const isInBallot =
+  (name) =>
+  ({ ballot }) =>
+    formatBallot(ballot) === name;
+const decided = (run, value, slot) =>
+  listCandidates(run, slot).flatMap((one) =>
+    reached(run, one.slot, ({ learned }) => is(learned[0], value)),
+  );
+const noted = (run, kind, name) =>
+  run.trace.notables
+    .filter(
+      (one) =>
+        one.kind === kind && one.server === toAddress(name) && one.eventIndex <= run.steps.length,
+    )
+    .map(({ eventIndex }) => eventIndex);
+const listSent = (run, name, category) =>
+  run.messages.filter((one) => one.from === toAddress(name) && one.category === category);
+const sent = (run, name, category, isMeant = () => true) =>
+  listSent(run, name, category)
+    .filter(isMeant)
+    .map(({ sentEventIndex }) => sentEventIndex);
+const arrived = (messages) =>
+  messages.filter(({ fate }) => fate === 'received').map(({ endEventIndex }) => endEventIndex);
+const isRetry = ({ routine }) => routine === 'retry';
+const listReleased = (run, category, ballot, slot) =>
+  run.messages.filter(
+    (one) =>
+      one.category === category &&
+      formatBallot(one.ballot) === ballot &&
+      isIn(one, slot) &&
+      run.actions.some(({ event }) => event.type === 'release' && event.wire === one.id),
+  );
+
+function answered(run, server, client) {
+  const { id, answeredBy } = getLastCall(run, toAddress(client));
+  const isAnswer = ({ to, message }) => to === toAddress(client) && message.id === id;
+  return answeredBy === toAddress(server) ? sent(run, server, 'reply', isAnswer) : [];
+}
+
+const retried = (run, client) =>
+  sent(
+    run,
+    client,
+    'request',
+    (one) => isRetry(one) && one.message.operation.id === getLastCall(run, one.from).id,
+  );
+
+/** The accepts for a value that the promise of `source`, or else the proposer's own vote, had reported. */
+function adopted(run, name, value, slot, source) {
+  const wasReported = (accept) =>
+    source
+      ? listSent(run, source, 'promise').some(
+          (one) =>
+            inOrder(arrived([one]), [accept.sentEventIndex]) &&
+            compareBallots(one.ballot, accept.ballot) === 0 &&
+            one.reports.some((vote) => vote.slot === accept.slots[0] && is(vote, value)),
+        )
+      : run.slots[accept.slots[0]].ballots.some(
+          (vote) =>
+            compareBallots(vote.ballot, accept.ballot) < 0 &&
+            vote.acceptors.includes(accept.from) &&
+            is(vote, value),
+        );
+  return sent(
+    run,
+    name,
+    'accept',
+    (one) => is(one.values[0], value) && isIn(one, slot) && wasReported(one),
+  );
+}
+
+/** The first of these no-ops, if a later slot is decided above each. */
+function filled(run, names) {
+  const isFilled = (slot) =>
+    holds(run, slot, 'no-op') &&
+    run.slots.slice(slot + 1).some(({ learned }) => learned.length > 0);
+  const slots = listSlots(names);
+  return slots.every(isFilled)
+    ? [Math.min(...slots.flatMap((slot) => decided(run, 'no-op', slot)))]
+    : [];
+}
+
+/** Where the server had all these slots, if it was not the first to know any and the teller has sent it each. */
+function caughtUp(run, name, slots, teller) {
+  const server = toAddress(name);
+  const hasLostDisk = run.actions.some(({ event }) => event.storage === 'lost');
+  const learnings = slots.map((slot) => {
+    const [at] = reached(run, slot, ({ learned }) => learned.some((one) => one.server === server));
+    const isTold = () =>
+      (run.steps[at - 1].ended?.wire.from === toAddress(teller) &&
+        describeMessage(run.steps[at - 1].ended.wire.message).category !== 'accepted') ||
+      listSent(run, teller, 'promise').some(
+        ({ to, reports }) => to === server && reports.some((vote) => vote.slot === slot),
+      );
+    const isLate = () => run.slots[slot].learned[0].server !== server && (!teller || isTold());
+    return at !== undefined && !lacks(run, server, slot) && (hasLostDisk || isLate())
+      ? at
+      : Infinity;
+  });
+  return [Math.max(...learnings)];
+}
+
+/** No operation with this text was applied in two slots. A server that restarts applies the same slots again. */
+function wasAppliedOnce(run, value, servers = listServers(run)) {
+  const applied = servers
+    .flatMap((server) => fired(run, server, /\.apply$/))
+    .map(({ because }) => because)
+    .filter(({ operation }) => formatValue(operation) === value);
+  const count = (getKey) => new Set(applied.map(getKey)).size;
+  return (
+    applied.length > 0 &&
+    count(({ operation }) => operation) === count(({ seq, slot }) => seq ?? slot)
+  );
+}
+
+const wasProposed = (run, slot, value) =>
+  run.slots[slot].proposed.map(formatValue).includes(value) ||
+  run.messages.some(
+    ({ message }) =>
+      message.kind === 'propose' && message.slot === Number(slot) && is(message, value),
+  );
+
+const hasBeaten = (run, winner, slot, loser) =>
+  winner !== loser &&
+  listCandidates(run, slot).some(
+    (one) => is(one.chosen[0], winner) && wasProposed(run, one.slot, loser),
+  );
+
+const isVotedBy =
+  (names) =>
+  ({ acceptors }) =>
+    String(sort(acceptors)) === String(toAddresses(names));
+const isPromisedBy =
+  (run, names) =>
+  ({ ballot }) =>
+    isMajority(run, toAddresses(names)) &&
+    forAll(
+      names,
+      (one) =>
+        one === ballot.server ||
+        inOrder(
+          arrived(listSent(run, `S${one}`, 'promise').filter(isInBallot(formatBallot(ballot)))),
+        ),
+    );
+
+/** What the capitals in a claim's wording stand for. */
+const PLACEHOLDERS = {
+  NODES: '((?:[SC]\\d(?:, | and )?)+)',
+  NODE: '([SC]\\d)',
+  VALUE: '(?:(?:a|the) (?=no-op))?((?:get )?[^\\s,:’]+)',
+  SLOTS: '(?:instance|slot)s? (\\d+(?:(?:, | and | to )\\d+)*)',
+  ' WHERE': '(?: in (?:instance|slot) (\\d+))?',
+  BALLOT: '(\\d+(?:\\.S\\d)?)',
+  SOURCE: '(?:(S\\d)’s promise|its own vote)',
+  ELECTED: '(?:took over as leader|won a new election|was elected leader)',
+  FILLED: '(?:a no-op filled the hole|no-ops filled the holes) in',
+  HAS: '(?:has|have)',
+  IS: '(?:is|are)',
+};
+
+const SLOT_CLAIMS = {
+  'NODE (?:wanted VALUE, but )?had to adopt VALUE WHERE from SOURCE(?:: \\3 at BALLOT beats VALUE at BALLOT)?':
+    (run, name, wanted, value, slot, source, origin, loser, lower) =>
+      inOrder(adopted(run, name, value, slot, source)) &&
+      (!wanted ||
+        fired(run, toAddress(name), /^proposer\.start/).some(
+          ({ because }) => formatValue(because.own) === wanted,
+        )) &&
+      (!loser || beats(run, value, origin, loser, lower)),
+  'NODE ELECTED, and had to adopt VALUE WHERE from SOURCE': (run, name, ...vote) =>
+    inOrder(noted(run, 'lead', name), adopted(run, name, ...vote)),
+  '(the new leader )?NODE adopted VALUE in SLOTS from SOURCE, and FILLED SLOTS': (
+    run,
+    role,
+    name,
+    value,
+    slot,
+    source,
+    holes,
+  ) =>
+    inOrder(
+      role ? noted(run, 'lead', name) : [0],
+      adopted(run, name, value, slot, source),
+      filled(run, holes),
+    ),
+  'NODE ELECTED, and FILLED SLOTS': (run, name, holes) =>
+    inOrder(noted(run, 'lead', name), filled(run, holes)),
+  'FILLED SLOTS': (run, holes) => inOrder(filled(run, holes)),
+  'FILLED SLOTS, so VALUE could be applied'(run, holes, value) {
+    const last = listSlots(holes).at(-1);
+    const isApplied = listServers(run).some(
+      (one) => getLogProgress(run.snapshot, one).applied > last,
+    );
+    return (
+      isApplied &&
+      inOrder(filled(run, holes)) &&
+      inOrder(chosen(run, value, last + 1), chosen(run, 'no-op', last))
+    );
+  },
+  'VALUE lost SLOTS to VALUE, and was decided in SLOTS instead': (run, value, lost, winner, slot) =>
+    wasProposed(run, lost, value) && inOrder(decided(run, winner, lost), decided(run, value, slot)),
+  'VALUE is in SLOTS, but was applied only once': (run, value, slots) =>
+    listSlots(slots).length > 1 &&
+    listSlots(slots).every((slot) => is(run.slots[slot].chosen[0], value)) &&
+    wasAppliedOnce(run, value),
+  'VALUE is decided in SLOTS, but SLOTS IS still (?:a hole|holes)': (run, value, slot, holes) =>
+    holds(run, slot, value) &&
+    listSlots(holes).every((hole) => hole < slot && run.slots[hole].learned.length === 0),
+  'VALUE was chosen first, in SLOTS, but had to wait for VALUE in SLOTS': (
+    run,
+    early,
+    above,
+    late,
+    below,
+  ) =>
+    Number(below) < Number(above) && inOrder(chosen(run, early, above), chosen(run, late, below)),
+  'VALUE is chosen WHERE, but no server knows it': (run, value, slot) =>
+    inOrder(chosen(run, value, slot)) && !inOrder(decided(run, value, slot)),
+  'SLOTS hold (.+), in that order': (run, slots, values) =>
+    listSlots(slots).every((slot, i) => holds(run, slot, values.split(/, | and /)[i])),
+  'a majority accepted VALUE, but never in the same ballot, so VALUE could still be chosen': (
+    run,
+    loser,
+    winner,
+  ) =>
+    run.slots.some(({ slot, ballots }) => {
+      const voters = ballots.filter((one) => is(one, loser)).map(({ acceptors }) => acceptors);
+      return (
+        hasBeaten(run, winner, slot, loser) &&
+        isMajority(run, voters.flat()) &&
+        !voters.some((one) => isMajority(run, one))
+      );
+    }),
+  'VALUE was chosen WHERE instead of VALUE': hasBeaten,
+  'VALUE was chosen WHERE instead of (\\d+) other values': (run, value, slot, count) =>
+    listCandidates(run, slot).some(
+      ({ chosen: [choice], proposed }) =>
+        is(choice, value) &&
+        new Set(proposed.filter((one) => ![choice.value, 'no-op'].includes(one))).size ===
+          Number(count),
+    ),
+  'VALUE was chosen WHERE, because \\1 at BALLOT beats VALUE at BALLOT': (
+    run,
+    value,
+    slot,
+    origin,
+    loser,
+    lower,
+  ) => hasBeaten(run, value, slot, loser) && beats(run, value, origin, loser, lower),
+  'VALUE was chosen WHERE, because NODE’s majority reported no vote for VALUE': (
+    run,
+    value,
+    slot,
+    name,
+    loser,
+  ) => hasBeaten(run, value, slot, loser) && wasNotReported(run, loser, toAddress(name)),
+  'VALUE was chosen WHERE, because its ballot BALLOT is higher than VALUE’s BALLOT': (
+    run,
+    value,
+    slot,
+    higher,
+    loser,
+    lower,
+  ) =>
+    hasBeaten(run, value, slot, loser) &&
+    inOrder(
+      chosen(
+        run,
+        value,
+        slot,
+        (one) =>
+          isInBallot(higher)(one) &&
+          compareBallots(one.ballot, run.messages.find(isInBallot(lower)).ballot) > 0,
+      ),
+    ),
+  'VALUE was chosen WHERE, because NODE could not reach a majority with VALUE': (
+    run,
+    value,
+    slot,
+    name,
+    loser,
+  ) =>
+    hasBeaten(run, value, slot, loser) &&
+    decided(run, value, slot).some(
+      (at) => !reachesMajority(run.record.snapshotAt(at), toAddress(name)),
+    ),
+};
+
+const LATE_MESSAGE_CLAIMS = {
+  'NODES rejected the late accept of VALUE at BALLOT WHERE(?:, having promised BALLOT( before its crash)?|(, which was already garbage-collected))?':
+    (run, names, value, ballot, slot, higher, hasCrashed, isForgotten) =>
+      forAll(names, (server) =>
+        listReleased(run, 'accept', ballot, slot).some(
+          ({ to, values, slots: [seq], endEventIndex }) => {
+            if (
+              to !== server ||
+              !is(values[0], value) ||
+              !sent(run, `S${to}`, 'reject').includes(endEventIndex)
+            )
+              return false;
+            const hadPromised = (at) =>
+              at <= endEventIndex &&
+              formatBallot(getServerView(run.record.snapshotAt(at - 1), to, seq).promised) ===
+                higher;
+            if (higher)
+              return (hasCrashed ? noted(run, 'crash', `S${to}`) : [endEventIndex]).some(
+                hadPromised,
+              );
+            return !isForgotten || getMin(run, to) > seq;
+          },
+        ),
+      ),
+  'NODE had begun a higher ballot, so it ignored the late promises? for BALLOT WHERE': (
+    run,
+    name,
+    ballot,
+    slot,
+  ) =>
+    listReleased(run, 'promise', ballot, slot).some(
+      (late) =>
+        inOrder(
+          sent(run, name, 'prepare', (one) => compareBallots(one.ballot, late.ballot) > 0),
+          arrived([late]),
+        ) && run.steps[late.endEventIndex - 1].posted.length === 0,
+    ),
+  'NODE answered with the decision WHERE': (run, name, slot) =>
+    checkRelease(run, name, slot, (one) => one.sent.includes('decided')),
+  'NODE (still promised|still accepted|rejected) BALLOT WHERE': (run, name, verb, ballot, slot) =>
+    checkRelease(
+      run,
+      name,
+      slot,
+      (one) => isInBallot(ballot)(one) && one.sent.includes(REPLIES[verb]),
+    ),
+  'NODE learned the decision WHERE': (run, name, slot) =>
+    checkRelease(run, name, slot, ({ hasDecided }) => hasDecided),
+  'NODE no longer needed the late message WHERE': (run, name, slot) =>
+    checkRelease(
+      run,
+      name,
+      slot,
+      (one) => !one.hasDecided && one.sent.every((kind) => kind === 'ack'),
+    ),
+  'NODE recognized the late request as a duplicate, and did not apply VALUE again': (
+    run,
+    name,
+    value,
+  ) =>
+    checkRelease(run, name, undefined, ({ category }) => category === 'request') &&
+    wasAppliedOnce(run, value, toAddresses(name)),
+};
+
+const RECOVERY_CLAIMS = {
+  'NODE ELECTED': (run, name) => inOrder([run.actions[0].index], noted(run, 'lead', name)),
+  'NODE ELECTED, and got VALUE chosen': (run, name, value) =>
+    inOrder(
+      [run.actions[0].index],
+      noted(run, 'lead', name),
+      chosen(run, value, undefined, ({ ballot }) => ballot.server === toAddress(name)),
+    ),
+  'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
+  'NODE still believes that it leads': (run, name) =>
+    leads(run, name) && getLeaders(run.world).length > 1,
+  'NODE saw a higher ballot, and stepped down': (run, name) =>
+    !leads(run, name) && inOrder(noted(run, 'lead', name), noted(run, 'stepDown', name)),
+  'NODE saw a higher ballot, stepped down, and caught up on SLOTS': (run, name, slots) =>
+    !leads(run, name) &&
+    inOrder(
+      noted(run, 'lead', name),
+      noted(run, 'stepDown', name),
+      caughtUp(run, name, listSlots(slots)),
+    ),
+  'NODE caught up on SLOTS(?: from NODE)? before it answered NODE': (
+    run,
+    name,
+    slots,
+    teller,
+    client,
+  ) => inOrder(caughtUp(run, name, listSlots(slots), teller), answered(run, name, client)),
+  'NODES HAS caught up on SLOTS(, so all servers can forget (?:it|them))?': (
+    run,
+    names,
+    slots,
+    isFreed,
+  ) =>
+    forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))) &&
+    (!isFreed || listServers(run).some((one) => getMin(run, one) > listSlots(slots).at(-1))),
+  'NODE has caught up on SLOTS: it learned VALUE from NODE': (run, name, slots, value, teller) =>
+    inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
+    (value === 'them' || holds(run, slots, value)),
+  'NODES have caught up on the \\w+ that they missed': (run, names) =>
+    forAll(names, (one) =>
+      run.slots.every(
+        ({ slot, chosen: [choice] }) => !lacks(run, one, slot) || choice.at > run.last?.event.at,
+      ),
+    ),
+  'VALUE was chosen without NODES, which caught up afterwards': (run, value, names) =>
+    run.slots.some(
+      ({ slot, chosen: [choice] }) =>
+        is(choice, value) &&
+        forAll(
+          names,
+          (one) =>
+            !choice.acceptors.includes(one) &&
+            inOrder(chosen(run, value, slot), caughtUp(run, `S${one}`, [slot])),
+        ),
+    ),
+  'NODE has yet to learn SLOTS(?:, and NODE has yet to learn SLOTS)?': (
+    run,
+    name,
+    slots,
+    other,
+    otherSlots = '',
+  ) =>
+    listSlots(slots).every((slot) => lacks(run, toAddress(name), slot)) &&
+    listSlots(otherSlots).every((slot) => lacks(run, toAddress(other), slot)),
+  'NODES are still behind the others': (run, names) => forAll(names, (one) => lacksAny(run, one)),
+  'a majority still got VALUE chosen, but SLOTS cannot be forgotten without NODES': (
+    run,
+    value,
+    slots,
+    names,
+  ) =>
+    inOrder(chosen(run, value)) &&
+    areAbsent(run, names) &&
+    listServers(run).every(
+      (one) => !reachesMajority(run, one) || getMin(run, one) <= listSlots(slots)[0],
+    ),
+  'NODES HAS forgotten SLOTS, but NODE keeps it until it hears that all are done': (
+    run,
+    names,
+    slot,
+    name,
+  ) => forAll(names, (one) => getMin(run, one) > slot) && getMin(run, toAddress(name)) <= slot,
+  'NODES HAS garbage-collected up to SLOTS': (run, names, slot) =>
+    forAll(names, (one) => getMin(run, one) - 1 === Number(slot)),
+};
+
+const wasServedOnce = (run, client, server, value) =>
+  inOrder(retried(run, client), answered(run, server, client)) &&
+  wasAppliedOnce(run, value, toAddresses(server));
+
+const ANSWER_CLAIMS = {
+  'NODE retried, and NODE answered': (run, client, server) =>
+    inOrder(retried(run, client), answered(run, server, client)),
+  'NODE retried, and NODE applied VALUE once': wasServedOnce,
+  'followers do not propose, so NODE retried, and the leader NODE applied VALUE once': (
+    run,
+    client,
+    server,
+    value,
+  ) =>
+    wasServedOnce(run, client, server, value) &&
+    inOrder(
+      run.trace.notables
+        .filter(({ kind }) => kind === 'droppedRequest')
+        .map(({ eventIndex }) => eventIndex),
+      retried(run, client),
+    ),
+  'NODE retried, and NODE answered from its duplicate table, so VALUE was applied only once': (
+    run,
+    client,
+    server,
+    value,
+  ) =>
+    wasServedOnce(run, client, server, value) &&
+    fired(run, toAddress(server), /duplicate/).some(
+      ({ because }) => formatValue(because.operation) === value,
+    ),
+  'NODE’s Get (?:returned (.+)|found nothing)'(run, name, value = 'nothing') {
+    const { op, returnedAt, result } = getLastCall(run, toAddress(name));
+    return op === 'get' && returnedAt !== null && formatValue(result) === value;
+  },
+  'NODES IS still waiting': (run, names) =>
+    forAll(names, (client) => getLastCall(run, client).returnedAt === null),
+  'NODE answered NODE’s request VALUE': (run, server, client, value) =>
+    inOrder(answered(run, server, client)) &&
+    formatValue(encodeOperation(getLastCall(run, toAddress(client)))) === value,
+  'VALUE is not chosen(?:, and its proposer NODE is down)?': (run, value, name) =>
+    !inOrder(chosen(run, value)) && (!name || !isUp(run, toAddress(name))),
+  'VALUE is chosen in (?:ballot|both ballots,) BALLOT(?: and BALLOT)?': (
+    run,
+    value,
+    first,
+    second = first,
+  ) =>
+    inOrder(...[first, second].map((ballot) => chosen(run, value, undefined, isInBallot(ballot)))),
+};
+
+const FAULT_CLAIMS = {
+  'once a majority was back, ballot BALLOT got VALUE chosen': (run, ballot, value) =>
+    inOrder(
+      run.actions
+        .map(({ index }) => index)
+        .filter(
+          (at) =>
+            !hasMajority(run.record.snapshotAt(at - 1)) && hasMajority(run.record.snapshotAt(at)),
+        ),
+      chosen(run, value, undefined, isInBallot(ballot)),
+    ),
+  'NODE sent its accept again, and got VALUE decided': (run, name, value) =>
+    inOrder(
+      sent(run, name, 'accept', (one) => isRetry(one) && is(one.values[0], value)),
+      decided(run, value),
+    ),
+  'NODE tried again with ballot BALLOT, and got VALUE decided': (run, name, ballot, value) =>
+    inOrder(
+      sent(run, name, 'prepare', (one) => !isInBallot(ballot)(one)),
+      sent(run, name, 'prepare', isInBallot(ballot)),
+      decided(run, value),
+    ),
+  'a lost (.+) does no harm, because the next one repeats it'(run, name) {
+    const lost = run.messages[run.last.event.wire - 1];
+    return lost.name === name && lost.fate === 'dropped' && /heartbeat/.test(lost.category);
+  },
+  'NODE’s reply was already on its way, so NODE got its answer': (run, server, client) =>
+    inOrder(
+      answered(run, server, client),
+      noted(run, 'crash', server),
+      arrived(listSent(run, server, 'reply')),
+    ),
+  'NODE accepted VALUE before it crashed, so its vote still counts': (run, name, value) =>
+    run.slots.some(({ slot, chosen: [choice] }) => {
+      const isItsVote = (vote) => is(vote, value) && vote.acceptors.includes(toAddress(name));
+      return (
+        isItsVote(choice) &&
+        inOrder(
+          reached(run, slot, ({ ballots }) => ballots.some(isItsVote)),
+          noted(run, 'crash', name),
+        )
+      );
+    }),
+  'another copy of VALUE reached the leader NODE, which got it chosen': (run, value, name) =>
+    inOrder(
+      noted(run, 'lead', name),
+      arrived(
+        run.messages.filter(({ category, to }) => category === 'request' && to === toAddress(name)),
+      ),
+      chosen(run, value, undefined, ({ ballot }) => ballot.server === toAddress(name)),
+    ),
+  'NODE replied too, so NODE got its answer': (run, server, client) =>
+    inOrder(answered(run, server, client)) &&
+    run.messages.some(({ to, fate }) => to === toAddress(client) && fate === 'dropped'),
+  'a majority had already accepted VALUE, so it stays chosen': (run, value) =>
+    inOrder(chosen(run, value), [run.last.index]),
+  'the votes of NODES were still a majority, so VALUE was chosen WHERE': (
+    run,
+    names,
+    value,
+    slot,
+  ) => inOrder(chosen(run, value, slot, isVotedBy(names))),
+  'the promises of NODES were still a majority, so VALUE was chosen WHERE': (
+    run,
+    names,
+    value,
+    slot,
+  ) => inOrder(chosen(run, value, slot, isPromisedBy(run, names))),
+  'one majority \\(NODES\\) promised and another \\(NODES\\) accepted, so VALUE was chosen WHERE': (
+    run,
+    promisers,
+    voters,
+    value,
+    slot,
+  ) =>
+    promisers !== voters &&
+    inOrder(
+      chosen(
+        run,
+        value,
+        slot,
+        (one) => isPromisedBy(run, promisers)(one) && isVotedBy(voters)(one),
+      ),
+    ),
+  'nothing can be chosen: no server can reach a majority': (run) => !hasMajority(run),
+  'nothing can be chosen: (?:only NODES|no server) IS up': (run, names = '') =>
+    !hasMajority(run) &&
+    String(toAddresses(names)) === String(listServers(run).filter((one) => isUp(run, one))),
+  'no request would be answered(?:: NODE can send its prepares, but cannot hear a majority)?': (
+    run,
+    name,
+  ) => !wouldAnswer(run) && (!name || !reachesMajority(run, toAddress(name))),
+  'NODE is back, and has no decision to catch up on': (run, name) =>
+    isUp(run, toAddress(name)) && !lacksAny(run, toAddress(name)),
+  'every server can reach a majority': (run) =>
+    listServers(run).every((one) => reachesMajority(run, one)),
+  'NODES can still reach a majority': (run, names) =>
+    forAll(names, (one) => reachesMajority(run, one)),
+};
+
+const PLACEHOLDER = new RegExp(Object.keys(PLACEHOLDERS).join('|'), 'g');
+const toPattern = (wording) =>
+  new RegExp(`^${wording.replace(PLACEHOLDER, (name) => PLACEHOLDERS[name])}$`, 'i');
+
+const CLAIMS = [
+  ...[SLOT_CLAIMS, LATE_MESSAGE_CLAIMS, RECOVERY_CLAIMS, ANSWER_CLAIMS, FAULT_CLAIMS]
+    .flatMap(Object.entries)
+    .map(([wording, check]) => [toPattern(wording), check]),
+  ...CONTEST_CLAIMS,
+  LOST_SLOT_CLAIM,
+];
+
+/** Only a value may begin a sentence without a capital. */
+const LACKS_CAPITAL =
+  /^(one|once|the|a|another|no|no-ops|nothing|every|followers|instances?|slots?) /;
+
+/** The sentences of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
+export function findFalseSentences(caption, run) {
+  const sentences = caption.slice(0, -1).split('. ');
+  if (sentences.length > 2 || sentences[0] === sentences[1]) return [caption];
+  const isTrue = (sentence) =>
+    CLAIMS.some(([pattern, check]) => {
+      const match = pattern.exec(sentence);
+      return match && check(run, ...match.slice(1));
+    });
+  return sentences.filter((sentence) => LACKS_CAPITAL.test(sentence) || !isTrue(sentence));
+}

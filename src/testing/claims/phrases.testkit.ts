@@ -1,0 +1,139 @@
+import { translateVocabulary } from '../../paxos/translateVocabulary';
+import type { VocabularyName } from '../../paxos/vocabulary';
+import { type Address, CLERK_ADDRESS_BASE } from '../../sim/address';
+import type { ObservedEvent } from './observedEvent.testkit';
+
+/**
+ * The claim of a rule's description: a sequence of parts, each one of several phrases with a
+ * condition that must hold. A sentence that does not match has no claim and fails.
+ */
+export type SentenceClaim = readonly (readonly ClaimPhrase[])[];
+
+/**
+ * A template in the papers' vocabulary, with placeholders such as {ballot}, and a check of its
+ * truth given all placeholder values. {me} is the server or clerk concerned.
+ */
+export type ClaimPhrase = readonly [
+  words: string,
+  isSo: (seen: ObservedEvent, stated: PlaceholderValues) => boolean,
+];
+
+const BALLOT = { pattern: String.raw`\d+\.S\d+`, read: (text: string) => text };
+const VALUE = { pattern: '.+?', read: (text: string) => text };
+/** Message names vary by vocabulary: DSLabs' "chosen" is "decided" here. */
+const KIND = {
+  pattern: String.raw`[\w-]+`,
+  read: (text: string) => (text === 'chosen' ? 'decided' : text),
+};
+const NUMBER = { pattern: String.raw`-?\d+`, read: Number };
+const NODE = { pattern: String.raw`[SC]\d+`, read: addressOf };
+const NODES = {
+  pattern: String.raw`[SC]\d+(?:(?:, | and )[SC]\d+)*`,
+  read: (text: string) => text.split(/, | and /).map(addressOf),
+};
+const NUMBERS = {
+  pattern: String.raw`\d+(?:(?:, | and )\d+)*`,
+  read: (text: string) => text.split(/, | and /).map(Number),
+};
+
+const HOLES = {
+  ballot: BALLOT,
+  held: BALLOT,
+  earlier: BALLOT,
+  seen: BALLOT,
+  kind: KIND,
+  value: VALUE,
+  own: VALUE,
+  other: VALUE,
+  from: NODE,
+  to: NODE,
+  servers: NODES,
+  slots: NUMBERS,
+  slot: NUMBER,
+  first: NUMBER,
+  last: NUMBER,
+  n: NUMBER,
+  all: NUMBER,
+  open: NUMBER,
+  needed: NUMBER,
+  ms: NUMBER,
+} as const;
+
+/** Ballots and values are kept as written. */
+export type PlaceholderValues = {
+  readonly [H in keyof typeof HOLES]: ReturnType<(typeof HOLES)[H]['read']>;
+};
+
+function addressOf(name: string): Address {
+  return Number(name.slice(1)) + (name.startsWith('C') ? CLERK_ADDRESS_BASE : 0);
+}
+
+/** The matched phrases and placeholder values; null if the sentence does not match. */
+export function matchPhrases(
+  claim: SentenceClaim,
+  sentence: string,
+  me: string,
+  vocabulary: VocabularyName,
+): { readonly phrases: readonly ClaimPhrase[]; readonly said: PlaceholderValues } | null {
+  const groups = patternOf(claim, me, vocabulary).exec(sentence)?.groups;
+  if (!groups) return null;
+  const phrases = claim.flatMap((part, p) =>
+    part.filter((_, i) => groups[`p${p}_${i}`] !== undefined),
+  );
+  return { phrases, said: parsePlaceholders(groups) };
+}
+
+const patterns = new Map<SentenceClaim, Map<string, RegExp>>();
+
+function patternOf(claim: SentenceClaim, me: string, vocabulary: VocabularyName): RegExp {
+  const key = `${me} ${vocabulary}`;
+  const known = patterns.get(claim) ?? new Map<string, RegExp>();
+  patterns.set(claim, known);
+  const parts = claim.map(partPattern(me, vocabulary));
+  const pattern = known.get(key) ?? new RegExp(`^${parts.join('')}$`);
+  known.set(key, pattern);
+  return pattern;
+}
+
+const partPattern =
+  (me: string, vocabulary: VocabularyName) => (part: readonly ClaimPhrase[], p: number) => {
+    const patterns = part.map(
+      ([template], i) => `(?<p${p}_${i}>${phrasePattern(template, me, vocabulary, `_${p}_${i}`)})`,
+    );
+    return `(?:${patterns.join('|')})`;
+  };
+
+function phrasePattern(
+  template: string,
+  me: string,
+  vocabulary: VocabularyName,
+  suffix: string,
+): string {
+  return template
+    .split(/(\{\w+\})/)
+    .map((piece) => {
+      if (!/^\{\w+\}$/.test(piece))
+        return translateVocabulary(piece, vocabulary).replace(/[.()[\]*+?^$|\\]/g, String.raw`\$&`);
+      const name = piece.slice(1, -1);
+      if (name === 'me') return me;
+      if (!(name in HOLES)) throw new Error(`no hole is called ${piece}: ${template}`);
+      return `(?<${name}${suffix}>${HOLES[name as keyof typeof HOLES].pattern})`;
+    })
+    .join('');
+}
+
+/** A placeholder that appears twice must have the same value. */
+function parsePlaceholders(
+  groups: Readonly<Record<string, string | undefined>>,
+): PlaceholderValues {
+  const stated: Record<string, unknown> = {};
+  for (const [group, text] of Object.entries(groups)) {
+    const name = group.split('_')[0] as keyof typeof HOLES;
+    if (text === undefined || !(name in HOLES)) continue;
+    const read = HOLES[name].read(text);
+    if (name in stated && stated[name] !== read)
+      throw new Error(`{${name}} is ${stated[name]} and ${read}`);
+    stated[name] = read;
+  }
+  return stated as PlaceholderValues;
+}

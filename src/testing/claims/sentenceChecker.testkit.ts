@@ -1,0 +1,118 @@
+import { isDeepStrictEqual } from 'node:util';
+import { summarizeEvent } from '../../narration/sentences/eventSummary';
+import { narrateSummary } from '../../narration/sentences/narrator';
+import type { KvRuleId } from '../../paxos/kv';
+import type { VocabularyName } from '../../paxos/vocabulary';
+import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
+import type { BasicRuleId } from '../../protocols/basic/ruleDescriptions';
+import type { MultiRuleId } from '../../protocols/multi/ruleDescriptions';
+import type { PmmcRuleId } from '../../protocols/pmmc/ruleDescriptions';
+import type { Scenario } from '../../scenario/format';
+import { createRun, type Run, type Snapshot } from '../../scenario/run';
+import { BASIC_CLAIMS } from './basic.testkit';
+import { KV_CLAIMS } from './kv.testkit';
+import { MULTI_CLAIMS } from './multi.testkit';
+import { ObservedEvent } from './observedEvent.testkit';
+import { type ClaimPhrase, matchPhrases, type SentenceClaim } from './phrases.testkit';
+import { ACCEPTOR_CLAIMS } from './pmmc/acceptor.testkit';
+import { LEADER_CLAIMS } from './pmmc/leader.testkit';
+import { PHASE_CLAIMS } from './pmmc/phases.testkit';
+import { REPLICA_CLAIMS } from './pmmc/replica.testkit';
+
+type AnyRule = BasicRuleId | MultiRuleId | PmmcRuleId | KvRuleId;
+
+export const RULE_CLAIMS: Readonly<Record<AnyRule, SentenceClaim>> = {
+  ...BASIC_CLAIMS,
+  ...MULTI_CLAIMS,
+  ...REPLICA_CLAIMS,
+  ...LEADER_CLAIMS,
+  ...PHASE_CLAIMS,
+  ...ACCEPTOR_CLAIMS,
+  ...KV_CLAIMS,
+};
+
+/** Checks event descriptions and tracks which phrases were used. */
+export class SentenceChecker {
+  sentences = 0;
+  private readonly said = new Set<ClaimPhrase>();
+  private readonly wrong = new Map<string, string>();
+
+  /** One example of each sentence that was false or had no claim. */
+  get falsehoods(): readonly string[] {
+    return [...this.wrong].map(([what, example]) => `${what}, said as “${example}”`);
+  }
+
+  /** The phrases that were never used. */
+  get unsaid(): readonly string[] {
+    return Object.entries(RULE_CLAIMS).flatMap(([rule, claim]) =>
+      claim.flat().flatMap((phrase) => (this.said.has(phrase) ? [] : [`${rule} “${phrase[0]}”`])),
+    );
+  }
+
+  /** Applies an event and checks its description. */
+  step(run: Run, before: Snapshot, event: ClusterEvent): Snapshot {
+    const { state, record } = run.step(before, event);
+    for (const ruleSentence of getRuleSentences(event, record, before, state))
+      this.judge(ruleSentence);
+    return state;
+  }
+
+  /** A sentence makes the same claim in the DSLabs vocabulary as in that of the papers. */
+  judge({ rule, sentence, inDslabs, seen }: RuleSentence): void {
+    this.sentences++;
+    const heard = matchPhrases(RULE_CLAIMS[rule], sentence, seen.me, 'papers');
+    if (!heard) this.wrong.set(`${rule} has no claim for this`, sentence);
+    if (!isDeepStrictEqual(matchPhrases(RULE_CLAIMS[rule], inDslabs, seen.me, 'dslabs'), heard))
+      this.wrong.set(`${rule} claims something else in the words of DSLabs`, inDslabs);
+    for (const phrase of heard?.phrases ?? []) {
+      const [template, isSo] = phrase;
+      this.said.add(phrase);
+      if (heard && !isSo(seen, heard.said)) this.wrong.set(`${rule} “${template}”`, sentence);
+    }
+  }
+}
+
+/** The description of one fired rule, and the state to check it against. */
+export interface RuleSentence {
+  readonly rule: AnyRule;
+  readonly sentence: string;
+  readonly inDslabs: string;
+  readonly seen: ObservedEvent;
+}
+
+function getRuleSentences(
+  event: ClusterEvent,
+  outcome: ClusterOutcome,
+  before: Snapshot,
+  after: Snapshot,
+): readonly RuleSentence[] {
+  const account = summarizeEvent(event, outcome, before, after);
+  // Violations come first in the narration.
+  const first = after.violations.length - before.violations.length;
+  const textIn = (vocabulary: VocabularyName, i: number) =>
+    narrateSummary(account, vocabulary).details[first + i]?.text ?? '';
+  return outcome.explanations.map(({ rule, because }, i) => ({
+    rule: rule as AnyRule,
+    sentence: textIn('papers', i),
+    inDslabs: textIn('dslabs', i),
+    seen: new ObservedEvent(before, outcome, after, because),
+  }));
+}
+
+/** All rule descriptions up to the end of the script. */
+export function collectRuleSentences(scenario: Scenario): readonly RuleSentence[] {
+  const run = createRun(scenario);
+  const lesson: RuleSentence[] = [];
+  let snapshot = run.initial;
+  for (
+    let event = run.next(snapshot);
+    event && !run.isFinished(snapshot);
+    event = run.next(snapshot)
+  ) {
+    const { state, record } = run.step(snapshot, event);
+    lesson.push(...getRuleSentences(event, record, snapshot, state));
+    snapshot = state;
+  }
+  if (snapshot.cue.failure) throw new Error(`${scenario.title}: ${snapshot.cue.failure.message}`);
+  return lesson;
+}

@@ -1,0 +1,120 @@
+import fc from 'fast-check';
+import { expect } from 'vitest';
+import { checkLinearizability } from '../../check/linearizability/check';
+import { getKvState } from '../../cluster/serverQueries';
+import { forEachEntry } from '../../lib/intMap';
+import { type AppendAnswer, decodeOperation } from '../../paxos/kv';
+import { type ClerkCall, toLinearizabilityHistory } from '../../protocol-api/clerkCalls';
+import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import { CLERK_ADDRESS_BASE } from '../../sim/address';
+import type { UntimedClusterEvent } from '../scenario/cluster.testkit';
+import { arbitraryNetwork, arbitraryTurn, pickItem } from './randomRun.testkit';
+
+// Generates clerk calls for random runs and checks their results.
+
+/**
+ * Mostly small clusters, occasionally up to nine servers, with a limited number of events between
+ * user actions.
+ */
+export function arbitraryClerkPlan<V extends string>(verbs: readonly V[], maxEventsBefore: number) {
+  return fc.record({
+    peers: fc.oneof(
+      { weight: 5, arbitrary: fc.integer({ min: 1, max: 5 }) },
+      { weight: 1, arbitrary: fc.integer({ min: 6, max: 9 }) },
+    ),
+    clerks: fc.integer({ min: 1, max: 5 }),
+    seed: fc.nat(),
+    network: arbitraryNetwork([1, 3], 0.3),
+    turns: fc.array(arbitraryTurn(verbs, maxEventsBefore), { minLength: 8, maxLength: 40 }),
+  });
+}
+
+const KEYS = ['a', 'b', '__proto__'] as const;
+const OPS = ['get', 'put', 'append', 'append'] as const;
+
+/** A shuffled subset of the servers. */
+function serversFor(count: number, pick: number): number[] {
+  const first = pick % count;
+  return Array.from({ length: 1 + ((pick >> 4) % count) }, (_, i) => 1 + ((first + i) % count));
+}
+
+/** Unique values make the history as informative as possible. */
+export function createUniqueCall(
+  { world, facts, protocol }: Snapshot,
+  pick: number,
+  other: number,
+): UntimedClusterEvent {
+  const node = CLERK_ADDRESS_BASE + 1 + (pick % world.clerks.length);
+  const op = pickItem(OPS, other) ?? 'get';
+  const key = pickItem(KEYS, (pick >> 3) % 5) ?? 'a';
+  const value = op === 'get' ? '' : `${facts.calls.length}.${pick}.${other} `;
+  // Only a leader serves requests, so a clerk that never contacts it gets no reply.
+  const count = world.nodes.length;
+  const servers = getProtocol(protocol).hasLeader
+    ? world.nodes.map(({ address }) => address)
+    : serversFor(count, other);
+  return { type: 'call', node, request: { type: 'call', call: { op, key, value, servers } } };
+}
+
+/** One entry per slot, from the first; undefined where nothing is chosen. */
+export function getChosenValues({ facts, protocol }: Snapshot): (string | undefined)[] {
+  const { first } = getProtocol(protocol);
+  const log: (string | undefined)[] = [];
+  forEachEntry(facts.instances, ({ chosen }, position) => {
+    if (chosen[0]) log[position - first] = chosen[0].value;
+  });
+  return Array.from(log);
+}
+
+const tagOf = ({ clerk, id }: { clerk: number; id: number }) => `${clerk}.${id}`;
+
+/**
+ * Interprets the log independently of the production code: the resulting map and each operation's
+ * result, ignoring duplicates.
+ */
+function meaningOf(log: readonly (string | undefined)[], appendAnswer: AppendAnswer) {
+  const map = new Map<string, string>();
+  const results = new Map<string, string | null>();
+  for (const entry of log) {
+    const operation = decodeOperation(entry ?? '');
+    if (!operation || results.has(tagOf(operation))) continue;
+    const { op, key, value } = operation;
+    const before = map.get(key) ?? null;
+    const after = op === 'append' ? `${before ?? ''}${value}` : value;
+    if (op !== 'get') map.set(key, after);
+    const answer = op === 'append' && appendAnswer === 'value' ? after : '';
+    results.set(tagOf(operation), op === 'get' ? before : answer);
+  }
+  return { map, results };
+}
+
+export function expectLinearizable({ facts }: Snapshot): void {
+  const answer = checkLinearizability(toLinearizabilityHistory(facts.calls));
+  if (answer.verdict !== 'linearizable') expect({ answer, calls: facts.calls }).toBeNull();
+}
+
+/** Calls that have not returned, and clerks with queued calls. */
+export const getOutstandingCalls = ({ facts, world }: Snapshot): (ClerkCall | number)[] => [
+  ...facts.calls.filter(({ returnedAt }) => returnedAt === null),
+  ...world.clerks.flatMap(({ address, state }) => (state?.context.queue.size ? [address] : [])),
+];
+
+/**
+ * Every server has executed the whole log, each operation once, and every clerk's results match the
+ * log.
+ */
+export function expectLogAppliedEverywhere(
+  { world, facts, protocol }: Snapshot,
+  log: readonly (string | undefined)[],
+  replicas = world.nodes,
+): void {
+  expect(log.every((entry) => entry !== undefined)).toBe(true);
+  const { map, results } = meaningOf(log, getProtocol(protocol).appendAnswer);
+  for (const { state } of replicas) {
+    const service = getKvState(state);
+    expect(service?.applied).toBe(log.length - 1 + getProtocol(protocol).first);
+    expect(new Map(service?.database)).toEqual(map);
+  }
+  for (const call of facts.calls) expect(call.result).toBe(results.get(tagOf(call)));
+}

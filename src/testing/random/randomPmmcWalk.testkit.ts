@@ -1,0 +1,128 @@
+import { getServerDataAt } from '../../cluster/serverQueries';
+import { forEachEntry } from '../../lib/intMap';
+import { decodeReconfiguration, encodeReconfiguration } from '../../paxos/reconfiguration';
+import { NO_OP } from '../../paxos/value';
+import type { PmmcServerState } from '../../protocols/pmmc/adapter/types';
+import { getConfigurationAt } from '../../protocols/pmmc/configuration';
+import type { ReplicaContext } from '../../protocols/pmmc/replicaRules';
+import { propose } from '../scenario/cluster.testkit';
+import { pickItem, RuleCountingWalk } from './randomRun.testkit';
+
+/** The command that is repeatedly proposed without a client. */
+export const MANUAL_COMMAND = 'inc';
+
+/** A non-empty subset. */
+export function some(addresses: readonly number[], pick: number): readonly number[] {
+  const chosen = addresses.filter((address) => (pick >> (address - 1)) % 2 === 0);
+  return chosen.length > 0 ? chosen : [pickItem(addresses, pick) as number];
+}
+
+/** The servers named by the reconfigurations that a replica has still to get applied. */
+function namedBy({ requests, proposals }: ReplicaContext): readonly number[] {
+  const pending = [...requests];
+  forEachEntry(proposals, (value) => pending.push(value));
+  return pending.flatMap((value) => Object.values(decodeReconfiguration(value) ?? {}).flat());
+}
+
+/** A walk through PMMC that also does what an operator does: reconfigure, switch old members off, replace a disk. */
+export class PmmcWalk extends RuleCountingWalk {
+  /** Switched off for good. */
+  readonly retired = new Set<number>();
+  /**
+   * For each command proposed without a client, the replica that received it; null once that
+   * replica has lost its disk.
+   */
+  byHand: readonly (number | null)[] = [];
+  /** Named by a reconfiguration that may be in flight, although its replica has forgotten it. */
+  private readonly named = new Set<number>();
+
+  /** Up or down, the furthest first; retired ones last among equals. */
+  private replicas(): { address: number; replica: ReplicaContext }[] {
+    const { world } = this.snapshot;
+    const all = world.nodes.flatMap(({ address }) => {
+      const replica = (getServerDataAt(world, address) as PmmcServerState | null)?.replica?.context;
+      return replica ? [{ address, replica }] : [];
+    });
+    const rank = ({ address, replica }: (typeof all)[number]) =>
+      2 * replica.slotOut - (this.retired.has(address) ? 1 : 0);
+    return all.sort((a, b) => rank(b) - rank(a));
+  }
+
+  private replicaUp(pick: number): number | undefined {
+    const { nodes } = this.snapshot.world;
+    const up = this.replicas().filter(({ address }) => nodes[address - 1]?.status === 'up');
+    return pickItem(up, pick)?.address;
+  }
+
+  private crash(node: number): void {
+    if (this.snapshot.world.nodes[node - 1]?.status !== 'crashed')
+      this.act({ type: 'crash', node });
+  }
+
+  proposeByHand(pick: number): void {
+    const replica = this.replicaUp(pick);
+    if (!replica) return;
+    this.byHand = [...this.byHand, replica];
+    this.act(propose(replica, MANUAL_COMMAND));
+  }
+
+  reconfigure(pick: number, other: number): void {
+    const replica = this.replicaUp(other);
+    const servers = this.snapshot.world.nodes.map(({ address }) => address);
+    const available = servers.filter((server) => !this.retired.has(server));
+    const leaders = other % 3 !== 0 && { leaders: some(available, other) };
+    const value = encodeReconfiguration({ acceptors: some(available, pick), ...leaders });
+    if (replica) this.act(propose(replica, value));
+  }
+
+  /**
+   * Reconfigures while one replica is down, fills the window, and shuts down the servers that are
+   * no longer needed.
+   */
+  replaceMembers(pick: number, other: number): void {
+    this.heal(this.retired);
+    const absent = pickItem(this.replicas().slice(1), other);
+    if (absent) this.crash(absent.address);
+    this.reconfigure(pick, other);
+    const replica = this.replicaUp(other);
+    const window = this.replicas()[0]?.replica.window ?? 1;
+    for (let i = 1; replica && i < window; i++) this.act(propose(replica, NO_OP));
+    this.rest(300);
+    this.retire(absent?.address);
+  }
+
+  /** Keeps the furthest replica, and the members of every configuration that has slots left or may yet come. */
+  private retire(spared: number | undefined): void {
+    const all = this.replicas();
+    const [furthest] = all;
+    if (!furthest) return;
+    const { configurations, slotOut } = furthest.replica;
+    const present = getConfigurationAt(configurations, slotOut);
+    const members = configurations
+      .filter(({ since }) => since >= present.since)
+      .flatMap(({ acceptors, leaders }) => [...acceptors, ...leaders]);
+    const named = all.flatMap(({ replica }) => namedBy(replica));
+    const needed = new Set([furthest.address, spared, ...members, ...named, ...this.named]);
+    for (const { address } of this.snapshot.world.nodes) {
+      if (needed.has(address)) continue;
+      this.retired.add(address);
+      this.crash(address);
+    }
+  }
+
+  /** Only of a server that is nothing but a replica, and not the furthest one. */
+  loseDisk(pick: number): void {
+    const candidates = this.replicas()
+      .slice(1)
+      .filter(({ address }) => {
+        const state = this.snapshot.world.nodes[address - 1]?.state as PmmcServerState | null;
+        return state && !state.leader && !state.acceptor;
+      });
+    const found = pickItem(candidates, pick);
+    if (!found) return;
+    for (const server of namedBy(found.replica)) this.named.add(server);
+    this.byHand = this.byHand.map((replica) => (replica === found.address ? null : replica));
+    this.crash(found.address);
+    this.act({ type: 'restart', node: found.address, storage: 'lost' });
+  }
+}
