@@ -32,7 +32,7 @@ export default defineConfig(({ mode }) => ({
     assetsInlineLimit: 0,
     license: { fileName: LICENSES },
     modulePreload: { polyfill: false },
-    // e2e/bundleSize.spec.ts guards the compressed size of each screen.
+    // e2e/build/bundleSize.spec.ts guards the compressed size of each screen.
     chunkSizeWarningLimit: 1100,
     // Startup code goes into one chunk, which compresses better and avoids a second round trip.
     rolldownOptions: {

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, test } from './test';
-import { Visitor } from './visitor';
+import { expect, test } from './support/test';
+import { Visitor } from './support/visitor';
 
 // What the sandbox is for, from a new run of basic Paxos with three servers.
 

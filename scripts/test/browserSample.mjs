@@ -1,5 +1,6 @@
 // Chooses the browser tests of `.ci/run` by a rule, so that no list of titles has to be kept.
 import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
 import { groups, sort } from 'd3-array';
 
 /** @typedef {import('@playwright/test/reporter').TestCase} TestCase */
@@ -61,5 +62,9 @@ function rankTests(tests) {
  * @returns {string}
  */
 function hashTitle(test) {
-  return createHash('sha256').update(test.titlePath().join('\n')).digest('hex');
+  // A file keeps its sample when it moves to another folder.
+  const titles = test
+    .titlePath()
+    .map((title) => (title.endsWith('.spec.ts') ? basename(title) : title));
+  return createHash('sha256').update(titles.join('\n')).digest('hex');
 }

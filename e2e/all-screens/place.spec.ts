@@ -1,0 +1,127 @@
+import type { Page } from '@playwright/test';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
+
+const measureHome = (page: Page) =>
+  page
+    .locator('.hero-actions .button:not([aria-describedby]), .live, .lesson-card')
+    .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+
+test('Continue appears without moving anything, and a linked run leads back', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./');
+  await expect(link(page, /^\d+\. .* \d+ min · \d+ slides$/)).toHaveCount(14);
+  await expect(link(page, /Short path/)).toHaveText(
+    [1, 2, 3, 4, 5, 6, 7, 9, 10, 14].map((number) => new RegExp(`^${number}\\. `)),
+  );
+  await page.evaluate(() => document.fonts.ready);
+  const before = await measureHome(page);
+  await link(page, /^4\. /).click();
+  await scope.button('Slide 3').click();
+  await link(page, 'Paxoscope').click();
+  await expect(scope.button('Continue')).toHaveAccessibleDescription(/^Lesson 4, slide 3: /);
+  expect(await measureHome(page)).toEqual(before);
+  await scope.button('Continue').click();
+  await expect(page.getByRole('list', { name: 'Slide 3 of' })).toBeVisible();
+
+  await page.keyboard.press('End');
+  await page
+    .getByRole('button', { name: /^Lab test: / })
+    .first()
+    .click();
+  await expect(scope.panel('Timeline')).toBeVisible();
+  await expect(scope.panel('Inspector')).toHaveCount(0);
+  await scope.button('Back to lesson 4').click();
+  await page
+    .getByRole('button', { name: /^What if/ })
+    .first()
+    .click();
+  await expect(page.locator('.presentation-caption')).toBeVisible();
+  await page.keyboard.press('End');
+  await scope.button('Back to lesson 4').click();
+  await expect(scope.button('Next lesson')).toBeVisible();
+});
+
+test('one live region has the text slides, the captions and the marks', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=course/02-two-phases');
+  const region = page.locator('.slide-announcer');
+  await expect(region).toContainText('Why two phases and a majority');
+  const mounted = await region.elementHandle();
+  const options = region.getByRole('region', { name: /^Options/ });
+  for (let presses = 0; presses < 20 && !(await options.isVisible()); presses++) {
+    const said = await region.textContent();
+    await page.keyboard.press('PageDown');
+    await expect(region).not.toHaveText(said);
+  }
+  await expect(region.locator('.presentation-caption')).toBeVisible();
+  await expect(region.locator('[aria-live], [role="status"]')).toHaveCount(0);
+  await options.getByRole('button').first().click();
+  await page.keyboard.press('PageDown');
+  const isWrong = () => region.locator('[data-is="wrong"]').isVisible();
+  await expect(region.getByRole('region', { name: 'Answer' })).toBeVisible();
+  await expect(region).toContainText(`Your answer is ${(await isWrong()) ? 'wrong' : 'right'}.`);
+  await page.keyboard.press('End');
+  await expect(region).toContainText('Recap');
+  expect(await mounted.evaluate((one) => one.isConnected && one.ariaLive)).toBe('polite');
+});
+
+test('each screen and lesson has its own title, and takes the focus', async ({ page }) => {
+  await page.goto('./');
+  await expect(page).toHaveTitle('Paxoscope');
+  const slide = page.locator('.slide-announcer');
+  await link(page, /^5\. /).click();
+  await expect(page).toHaveTitle('5. From one value to a log · Paxoscope');
+  await expect(slide).toBeFocused();
+  await page.keyboard.press('End');
+  await new Paxoscope(page).button('Next lesson').click();
+  await expect(page).toHaveTitle('6. Holes and no-ops · Paxoscope');
+  await expect(slide).toBeFocused();
+  for (const [name, title, start] of [
+    ['Sandbox', 'Sandbox · Paxoscope', page.getByRole('main', { name: 'Sandbox' })],
+    ['Check your lab', 'Check your lab · Paxoscope', page.getByRole('main')],
+    ['Practice', 'Practice · Paxoscope', page.getByRole('heading', { level: 1 })],
+    ['Paxoscope', 'Paxoscope', page.getByRole('heading', { level: 1 })],
+  ] as const) {
+    await link(page, name).press('Enter');
+    await expect(page).toHaveTitle(title);
+    await expect(start).toBeFocused();
+  }
+});
+
+test('an arrow is described by its label, in the cluster and the timeline', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused('multi/stable-leader');
+  const arrows = (panel: string) => scope.panel(panel).locator('[aria-label^="p1a "]');
+  for (let steps = 0; steps < 20 && (await arrows('Cluster').count()) === 0; steps++)
+    await scope.step();
+  await expect(arrows('Cluster').first()).toHaveAccessibleDescription(/^Drop prepare 1\.S\d/);
+  await expect(arrows('Timeline').first()).toHaveAccessibleDescription(/^prepare 1\.S\d/);
+});
+
+test('Help starts with the four diagrams, and lists papers and talks', async ({ page }) => {
+  await page.goto('./#view=practice');
+  await new Paxoscope(page).button('Help').click();
+  const help = page.getByRole('dialog', { name: 'Help' });
+  for (const diagram of ['.cluster-diagram', '.timeline', '.log', '.votes'])
+    await expect(help.locator(`figure ${diagram}`)).toBeInViewport({ ratio: 0.99 });
+  await expect(help.locator('.timeline')).toContainText(/prepare.*accepted|accepted.*prepare/);
+  for (const text of ['forgotten', 'Min 1', 'Done 1', 'Done 0', 'Store'])
+    await expect(help.locator('.log')).toContainText(text);
+  await help.getByText('Papers and talks').click();
+  for (const name of ['Paxos Made Simple', 'The Paxos Algorithm'])
+    await expect(link(page, name)).toHaveAttribute('href', /^https:/);
+});
+
+test('a projected exercise does not offer Homework', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=stage&scenario=course/06-holes-exercise');
+  await expect(scope.button('Homework')).toBeVisible();
+  await scope.button('Present').click();
+  await page.getByRole('menuitem', { name: 'Full screen' }).click();
+  await expect(scope.button('Start over')).toBeVisible();
+  await expect(scope.button('Homework')).toHaveCount(0);
+});

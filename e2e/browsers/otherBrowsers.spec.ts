@@ -1,0 +1,138 @@
+// What other browsers and stricter settings do differently, reproduced in Chromium.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { listFiles } from '../../scripts/build/pageFiles.mjs';
+import { CHECKOUT_DIR } from '../support/installedPackage';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const LESSON = './#view=stage&scenario=course/06-holes';
+const EDITOR = './#view=write&scenario=introduction';
+
+const button = (page: Page, name: string): Locator =>
+  page.getByRole('button', { name, exact: true });
+
+async function openArrange(page: Page): Promise<void> {
+  await page.goto(LESSON);
+  await new Paxoscope(page).choose('Present', 'Overview');
+  await button(page, 'Arrange').click();
+}
+
+const openEditor = (page: Page): Promise<unknown> => page.goto(EDITOR);
+
+/** Each picture's width as a percentage of its box, without repetitions. */
+const measurePictures = (page: Page): Promise<number[]> =>
+  page.locator('.slide-thumbnail').evaluateAll((boxes) => {
+    const width = (element: Element | null): number => element?.getBoundingClientRect().width ?? 0;
+    return [
+      ...new Set(boxes.map((box) => Math.round((100 * width(box.firstElementChild)) / width(box)))),
+    ];
+  });
+
+test('slide pictures fit their boxes, also after resizing and on paper', async ({ page }) => {
+  await page.goto(LESSON);
+  await new Paxoscope(page).choose('Present', 'Overview');
+  for (const width of [1440, 1024]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(() => measurePictures(page)).toEqual([100]);
+  }
+  await page.keyboard.press('Escape');
+
+  // A browser prints without waiting for a new measurement.
+  const listWidths = (): Promise<number[]> =>
+    page
+      .locator('.handout .slide-thumbnail')
+      .evaluateAll((boxes) => boxes.map((box) => box.clientWidth));
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await expect.poll(() => measurePictures(page)).toEqual([100]);
+  const measured = await listWidths();
+  await page.emulateMedia({ media: 'print' });
+  expect(await listWidths()).toEqual(measured);
+});
+
+test('no stylesheet uses trigonometry, in which WebKit confuses degrees and radians', () => {
+  const source = join(CHECKOUT_DIR, 'src');
+  const sheets = listFiles(source).filter((file) => file.endsWith('.css'));
+  expect(sheets).not.toEqual([]);
+  expect(
+    sheets.filter((file) => /\ba?(sin|cos|tan)2?\(/.test(readFileSync(join(source, file), 'utf8'))),
+  ).toEqual([]);
+});
+
+/** Like WebKit, allows copying only while a click is being handled. */
+function requireClick(): void {
+  const { clipboard } = navigator;
+  for (const name of ['write', 'writeText'] as const) {
+    const write = clipboard[name].bind(clipboard) as (data: unknown) => Promise<void>;
+    clipboard[name] = (data: unknown) =>
+      window.event?.type === 'click'
+        ? write(data)
+        : Promise.reject(new DOMException('', 'NotAllowedError'));
+  }
+  document.execCommand = () => false;
+}
+
+/** Pages without HTTPS have no Clipboard API. */
+function removeWriting(): void {
+  Object.assign(navigator.clipboard, { write: undefined, writeText: undefined });
+}
+
+for (const [name, open, when, restrict] of [
+  ['lesson', openEditor, 'only a click may copy', requireClick],
+  ['playlist', openArrange, 'only a click may copy', requireClick],
+  ['lesson', openEditor, 'there is no Clipboard API', removeWriting],
+] as const)
+  test(`the link to a ${name} is copied when ${when}`, async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.addInitScript(restrict);
+    await open(page);
+    await button(page, 'Copy link').click();
+    await expect(page.getByRole('status').filter({ hasText: 'Copied.' })).toBeAttached();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    expect(link).toMatch(/#view=stage&(order|run)=/);
+    await expect(page.getByRole('textbox', { name: `Link to the ${name}` })).toHaveValue(link);
+  });
+
+test('the editor asks the browser to keep drafts, and warns that it may not', async ({ page }) => {
+  await page.addInitScript(() => {
+    navigator.storage.persist = () => {
+      document.documentElement.dataset.asked = 'true';
+      return Promise.reject(new TypeError('Storage is disabled.'));
+    };
+  });
+  await openEditor(page);
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('My lesson');
+  await expect(page.getByText('Browsers can delete drafts')).toBeVisible();
+  await expect(page.locator('html')).toHaveAttribute('data-asked');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+async function openSandboxControls(page: Page): Promise<void> {
+  await page.goto('./#view=sandbox');
+  await page.getByRole('button', { name: 'Controls', exact: true }).click();
+}
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  for (const [name, open] of [
+    ['the sandbox', openSandboxControls],
+    ['the lesson editor', openEditor],
+  ] as const)
+    test(`no field has text under 16 px, which makes iOS zoom in: ${name}`, async ({ page }) => {
+      await open(page);
+      await expect(page.getByRole('textbox').first()).toBeVisible();
+      const small = await page
+        .locator('input, select, textarea')
+        .evaluateAll((fields) =>
+          fields
+            .filter((field) => Number.parseFloat(getComputedStyle(field).fontSize) < 16)
+            .map((field) => field.outerHTML),
+        );
+      expect(small).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    });
+});

@@ -1,0 +1,56 @@
+import { gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { withoutPrefetch } from '../support/prefetch';
+import { expect, test } from '../support/test';
+
+test.beforeEach(({ page }) => withoutPrefetch(page));
+
+/**
+ * Loose guards against accidents, in gzipped kB of script and style. A first visit opens Home. A
+ * lesson and the sandbox each come with the dialogs that save work, and `bench` also with Details.
+ */
+const MAX_KB = { home: 478, stage: 535, sandbox: 613, bench: 695 };
+
+for (const [view, maxKb] of Object.entries(MAX_KB)) {
+  test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, {
+    tag: '@ci',
+  }, async ({ page }) => {
+    const loaded = codeLoadedBy(page);
+    await page.goto(`./#paused&view=${view}`);
+    const name = view === 'home' || view === 'sandbox' ? 'Timeline' : 'Cluster';
+    await expect(page.getByRole('region', { name, exact: true })).toBeVisible();
+    await page.waitForLoadState('networkidle');
+    // The first picture shares its stylesheets with the page.
+    const files = [...new Map(await Promise.all(loaded))];
+    const sum = files.reduce((total, [, bytes]) => total + bytes, 0);
+    expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(maxKb * 1000);
+    expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
+  });
+}
+
+const MAX_PRACTICE_KB = 422;
+
+test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, { tag: '@ci' }, async ({
+  page,
+}) => {
+  const loaded = codeLoadedBy(page);
+  await page.goto('./#view=practice');
+  await expect(page.getByRole('tablist').first()).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  const files = [...new Map(await Promise.all(loaded))];
+  const sum = files.reduce((total, [, bytes]) => total + bytes, 0);
+  expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(MAX_PRACTICE_KB * 1000);
+  expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
+});
+
+/** The name and size of each script and stylesheet. The list grows as the page loads. */
+function codeLoadedBy(page: Page): readonly Promise<readonly [string, number]>[] {
+  const loaded: Promise<readonly [string, number]>[] = [];
+  page.on('response', (response) => {
+    const kind = response.request().resourceType();
+    if (kind !== 'script' && kind !== 'stylesheet') return;
+    const size = response.body().then((body) => gzipSync(body).length);
+    loaded.push(size.then((bytes) => [new URL(response.url()).pathname, bytes]));
+  });
+  return loaded;
+}

@@ -1,0 +1,100 @@
+import type { Page } from '@playwright/test';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const crash = (page: Page, server: string) =>
+  page.getByRole('button', { name: `${server}: crash it` }).click();
+const caption = (page: Page) => page.locator('.presentation-caption');
+const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true });
+const server = (page: Page, name: string) => page.getByRole('group', { name });
+
+async function nextUntil(page: Page, outcome: string): Promise<void> {
+  await expect(async () => {
+    await next(page).click();
+    expect(await page.getByText(outcome).count()).toBeGreaterThan(0);
+  }).toPass({ intervals: [0], timeout: 60_000 });
+}
+
+test('on the first slide, a click on S3 followed by Next ends with apple decided', async ({
+  page,
+}) => {
+  await page.goto('./#view=stage&scenario=introduction');
+  await crash(page, 'S3');
+  await nextUntil(page, 'so apple was chosen');
+  await expect(caption(page)).toContainText('What if S3 crashes?');
+  for (const reload of [false, true]) {
+    if (reload) {
+      await new Paxoscope(page).sessionKept();
+      await page.reload();
+    }
+    await expect(server(page, 'S1, up')).toContainText(/decided\s*apple/);
+    await expect(server(page, 'S2, up')).toContainText(/decided\s*apple/);
+    await expect(server(page, 'S3, crashed')).toBeVisible();
+  }
+});
+
+test('two crashes leave no majority, until a server comes back', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=introduction');
+  await crash(page, 'S2');
+  await crash(page, 'S3');
+  await expect(caption(page)).toContainText('No majority: only 1 of 3 servers is up.');
+  await next(page).click();
+  await expect(server(page, 'S1, up')).toContainText('1.S1');
+  await page.getByRole('button', { name: 'S2: restart it' }).click();
+  await expect(caption(page)).not.toContainText('No majority');
+  await nextUntil(page, 'got apple chosen');
+});
+
+test('a past arrow and a server’s name start a what-if, also by keyboard', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=introduction');
+  await page.getByRole('button', { name: 'Slide 4', exact: true }).click();
+  const lessonCaption = (await caption(page).textContent()) ?? '';
+  await page.keyboard.press('l');
+  const timeline = page.getByRole('region', { name: 'Timeline' });
+  await timeline.getByRole('button', { name: /^promise.*S2 to S1/ }).click();
+  await expect(caption(page)).toContainText('What if the promise from S2 to S1 is lost?');
+  await expect(timeline.getByRole('button', { name: /^accept/ })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(caption(page)).toHaveText(lessonCaption);
+  await timeline.getByRole('button', { name: 'S2 in the timeline: crash it' }).press('Enter');
+  await expect(caption(page)).toContainText('What if S2 crashes?');
+  await page.keyboard.press('l');
+
+  await page.goto('./#view=stage&scenario=multi/hole-takeover');
+  await page.getByRole('button', { name: 'S3 in the log: crash it' }).click();
+  await expect(caption(page)).toContainText('What if S3 crashes?');
+});
+
+test('leaving the presentation after closing the speaker window causes no error', async ({
+  page,
+}) => {
+  await page.goto('./#view=stage&scenario=introduction');
+  await expect(next(page)).toBeVisible();
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expect(speaker.getByRole('region', { name: 'Now' })).toBeVisible();
+  await speaker.close();
+  await page.getByRole('button', { name: 'Start here: how three servers agree' }).click();
+  // The stage loads the scenario a second time for the speaker window, and then sends it.
+  const loadedTwice = nthResponse(page, /try-it\.json/, 2);
+  await page.getByRole('combobox', { name: 'Search' }).fill('try-it');
+  await page.keyboard.press('Enter');
+  await loadedTwice;
+  await page.getByRole('button', { name: 'Go to end' }).click();
+  await expect(page.getByText('Something in the page failed')).toBeHidden();
+});
+
+function nthResponse(page: Page, url: RegExp, nth: number) {
+  let count = 0;
+  return page.waitForResponse((response) => url.test(response.url()) && ++count === nth);
+}
+
+test('a message of the user’s choice can be delivered first', async ({ page }) => {
+  await page.goto('./#scenario=two-proposals&view=stage');
+  const message = 'prepare 1.S2, S2 to S3';
+  await page.getByRole('button', { name: `${message}: drop it` }).hover();
+  await page.getByRole('button', { name: `${message}: deliver it` }).click();
+  await expect(caption(page)).toContainText('What if the prepare from S2 to S3 arrives now?');
+  await expect(server(page, 'S3, up')).toContainText('promised1.S2');
+});

@@ -1,0 +1,117 @@
+import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../support/axe';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+const sheet = (page: Page) => page.getByRole('dialog', { name: 'Search' });
+const chosen = (page: Page) => sheet(page).getByRole('option', { selected: true });
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+
+test('typing searches, arrows move, Enter opens: a lesson in the presentation, a test in the sandbox', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#scenario=introduction&view=stage');
+  const title = scope.button('Start here: how three servers agree');
+  await title.focus();
+  await page.keyboard.press('o');
+  await expect(chosen(page)).toContainText('1. Why consensus');
+  await page.keyboard.press('Escape');
+  await expect(sheet(page)).toHaveCount(0);
+  await expect(title).toBeFocused();
+
+  await title.click();
+  await page.keyboard.type('pmmc/duel');
+  await expect(sheet(page).getByRole('option')).toHaveCount(2);
+  await page.keyboard.press('ArrowDown');
+  await expect(chosen(page)).toContainText('A preempted leader waits');
+  await expect(chosen(page)).toContainText('4 slides');
+  await page.keyboard.press('Enter');
+  await expect(sheet(page)).toHaveCount(0);
+  await expect(scope.button('A preempted leader waits')).toBeVisible();
+
+  await page.keyboard.press('o');
+  await expect(sheet(page).getByRole('group', { name: 'Recent' })).toContainText('A preempted');
+  await page.keyboard.type('mit-paxos basic');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue(
+    'mit-paxos/t-p01-basic',
+  );
+});
+
+test('in the sandbox, Search lists a category and regains focus', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.button('Search').click();
+  await page.keyboard.type('bugs');
+  await expect(sheet(page).getByRole('group', { name: /break a rule or safety/ })).toBeInViewport();
+  await sheet(page).getByRole('button', { name: 'Close' }).click();
+  await expect(scope.button('Search')).toBeFocused();
+  await scope.step();
+  await page.keyboard.press('o');
+  await sheet(page).getByRole('option', { name: 'Reads without a slot' }).click();
+  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('pmmc/lease');
+});
+
+test('Library, at the end of a lesson, opens the same list below the course', async ({ page }) => {
+  await page.goto('./#scenario=introduction&view=stage');
+  await page.getByRole('button', { name: 'Slide 8' }).click();
+  await new Paxoscope(page).button('Library').click();
+  const first = sheet(page)
+    .getByRole('group', { name: 'More scenarios' })
+    .getByRole('option')
+    .first();
+  await expect(first).toHaveAttribute('aria-selected', 'true');
+  await expect(first).toBeInViewport();
+  await expect(sheet(page).getByRole('group', { name: 'One value' })).toBeAttached();
+});
+
+test('a user’s file can be opened or pasted', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.button('Search').click();
+  const asked = page.waitForEvent('filechooser');
+  await sheet(page).getByRole('button', { name: 'Open a file…' }).click();
+  await (await asked).setFiles(
+    fileURLToPath(new URL('../../public/foreign/right.jsonl', import.meta.url)),
+  );
+  await expect(sheet(page)).toHaveCount(0);
+  await scope.button('Back to the cluster').click();
+  await scope.button('Search').click();
+  await sheet(page)
+    .getByRole('combobox', { name: 'Search' })
+    .evaluate((field) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', '{"format":"paxoscope/9"}');
+      field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+    });
+  await expect(page.getByText('This scenario cannot be opened')).toBeVisible();
+  await expect(sheet(page)).toHaveCount(0);
+});
+
+test('each view loads without the code of the other', async ({ page }) => {
+  const loaded: string[] = [];
+  page.on('request', (request) => loaded.push(new URL(request.url()).pathname));
+  const parts = () =>
+    loaded.filter((path) => /\/(Presentation|Sandbox)-[^/]*\.js$/.test(path)).join();
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=stage&scenario=introduction');
+  await expect(scope.button('Next')).toBeVisible();
+  expect(parts()).toMatch(/^\/assets\/Presentation-[^,]*$/);
+  await scope.button('Open in sandbox').click();
+  await expect(scope.position).toBeVisible();
+  expect(parts()).toMatch(/^\/assets\/Presentation-[^,]*,\/assets\/Sandbox-[^,]*$/);
+  loaded.length = 0;
+  await page.goto('about:blank');
+  await scope.openPaused();
+  expect(parts()).toMatch(/^\/assets\/Sandbox-[^,]*$/);
+});
+
+test('axe finds nothing in the library', async ({ page }) => {
+  await page.goto('./#scenario=introduction&view=stage');
+  await page.getByRole('button', { name: 'Start here' }).click();
+  await expect(chosen(page)).toBeVisible();
+  await expectAccessible(page, ['dark', 'projector'], 'dialog');
+});

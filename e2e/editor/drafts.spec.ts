@@ -1,0 +1,94 @@
+import type { Page } from '@playwright/test';
+import { axe } from '../support/axe';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const caption = (page: Page) => page.getByRole('textbox', { name: 'Caption', exact: true });
+const drafts = (page: Page) => page.getByRole('region', { name: 'Your drafts' });
+
+async function write(page: Page, text: string): Promise<void> {
+  await page.goto('./#view=write&scenario=introduction');
+  await caption(page).fill(text);
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('My lesson');
+}
+
+async function browse(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
+}
+
+test('a draft outlasts a reload and another lesson, and is deleted on confirmation', async ({
+  page,
+  context,
+}) => {
+  await write(page, 'My words');
+  await page.reload();
+  await expect(caption(page)).toHaveValue('My words');
+  await caption(page).fill('My better words');
+  await browse(page);
+  await page
+    .getByRole('dialog')
+    .getByRole('option', { name: /^Reads without a slot/ })
+    .click();
+  await expect(page).toHaveURL(/scenario=pmmc\/lease/);
+
+  const other = await context.newPage();
+  await other.goto('./#paused&scenario=opening');
+  await browse(other);
+  await expect(drafts(other).getByRole('listitem')).toHaveCount(1);
+  const { violations } = await axe(other).include('.library-drafts').analyze();
+  expect(violations).toEqual([]);
+  await drafts(other)
+    .getByRole('button', { name: /^My lesson/ })
+    .click();
+  await expect(caption(other)).toHaveValue('My better words');
+
+  await browse(other);
+  await browse(page);
+  await drafts(page).getByRole('button', { name: 'Delete “My lesson”' }).click();
+  await drafts(page).getByRole('button', { name: 'Delete permanently' }).click();
+  await expect(drafts(page)).toHaveCount(0);
+  await expect(drafts(other)).toHaveCount(0);
+});
+
+for (const isFull of [false, true])
+  test(`Share promises a saved session only if it is (storage full: ${isFull})`, async ({
+    page,
+  }) => {
+    if (isFull)
+      await page.addInitScript(() => {
+        Storage.prototype.setItem = () => {
+          throw new DOMException('full', 'QuotaExceededError');
+        };
+      });
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await scope.button('Put').click();
+    if (isFull) await expect(page.getByText('This run cannot be saved')).toBeVisible();
+    else await page.waitForFunction(() => sessionStorage.getItem('paxoscope.session'));
+    await scope.button('Share').click();
+    await expect(scope.panel('This session')).toContainText(
+      isFull ? 'is not saved' : 'is kept on this device, and is back after a reload',
+    );
+  });
+
+test('full storage is reported, and the draft can be downloaded', async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await write(page, 'My words');
+  await page.evaluate(() => {
+    location.hash = 'view=write&scenario=lost-decision';
+  });
+  const warning = page.getByRole('alert').filter({ hasText: '“My lesson” is not saved' });
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    warning.getByRole('button', { name: /^Download/ }).click(),
+  ]);
+  expect(download.suggestedFilename()).toBe('paxoscope-my-lesson.json');
+  await page.goBack();
+  await expect(caption(page)).toHaveValue('My words');
+});

@@ -1,0 +1,159 @@
+import type { Locator } from '@playwright/test';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** Page object for the request form and the servers' stores. */
+class KeyValue {
+  readonly scope: Paxoscope;
+  readonly panel: Locator;
+  readonly log: Locator;
+
+  constructor(scope: Paxoscope) {
+    this.scope = scope;
+    this.panel = scope.panel('Key/value');
+    this.log = scope.panel('Log');
+  }
+
+  replica(name: string): Locator {
+    return this.log.getByRole('gridcell', { name: `${name}, key/value store` });
+  }
+
+  /** Requests then wait for Play or Step. */
+  async turnOffAutoplay(): Promise<void> {
+    await this.scope.choose('Request options', 'Play after sending');
+  }
+
+  async call(clerk: string, op: string, key: string, value: string, first: string): Promise<void> {
+    await this.panel.getByLabel('Client', { exact: true }).selectOption(clerk);
+    await this.panel.getByRole('textbox', { name: 'Key' }).fill(key);
+    if (op !== 'get') await this.panel.getByRole('textbox', { name: 'Value' }).fill(value);
+    await this.scope.choose('Request options', new RegExp(`^${first}`));
+    await this.panel.getByRole('button', { name: new RegExp(`^${op}$`, 'i') }).click();
+  }
+}
+
+test('put, append and get through different servers', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused('life-of-an-append&regions=cluster;log,keyvalue');
+  await scope.toEnd();
+  const service = new KeyValue(scope);
+  await service.turnOffAutoplay();
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
+  await service.call('C1', 'put', 'm', 'one', 'S1, or');
+  await scope.button('Play').click();
+  await expect(service.panel.getByText('m=one ok')).toBeVisible();
+  await service.call('C2', 'append', 'm', 'two', 'S2, or');
+  await expect(service.panel.getByText('m+=two ok')).toBeVisible();
+  await service.call('C1', 'get', 'm', '', 'S3, or');
+  await expect(service.panel.getByText('get m → onetwo')).toBeVisible();
+});
+
+test('a clerk retries after its reply is dropped, and the append happens once', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused('life-of-an-append&regions=cluster;log,keyvalue');
+  await scope.toEnd();
+  const service = new KeyValue(scope);
+  await service.turnOffAutoplay();
+  await service.call('C2', 'append', 'z', 'once', 'S1, or');
+  const reply = scope.panel('Cluster').getByRole('button', { name: /^reply C2\.\d+, S1 to C2$/ });
+  for (let i = 0; i < 120 && (await reply.count()) === 0; i++) await scope.step();
+  await reply.click();
+  await expect(reply).toHaveCount(0);
+  await scope.stepUntil(/C2 has no reply from S1/);
+  await scope.stepUntil(/C2 retried/);
+  await scope.step(12);
+  for (const name of ['S1', 'S2', 'S3']) {
+    await expect(service.replica(name)).not.toHaveAccessibleName(/onceonce/);
+  }
+  await expect(service.replica('S1')).toHaveAccessibleName(/z: once/);
+});
+
+test('a server in a minority does not answer a get until it is healed', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused('life-of-an-append&regions=cluster;log,keyvalue');
+  await scope.toEnd();
+  const service = new KeyValue(scope);
+  await service.turnOffAutoplay();
+  const answers = service.panel.getByText('get k → x');
+  // The lesson itself ends with such a get.
+  await expect(answers).toHaveCount(1);
+  await scope.server('S3, up').focus();
+  await page.keyboard.press('i');
+  await service.call('C2', 'get', 'k', '', 'S3 only');
+  await scope.step(40);
+  await expect(answers).toHaveCount(1);
+  await scope.choose('Network', 'Heal the network');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
+  await scope.button('Play').click();
+  await expect(answers).toHaveCount(2);
+});
+
+test('a short word fits the dock’s fields, with one client and with two', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  async function expectWordToFit(): Promise<void> {
+    for (const name of ['Key', 'Value']) {
+      const field = page.getByRole('textbox', { name });
+      await field.fill('apple');
+      expect(await field.evaluate((one) => one.scrollWidth - one.clientWidth), name).toBe(0);
+    }
+  }
+  await page.goto('./#view=sandbox');
+  await expectWordToFit();
+  await scope.button('C1 Requests and clients').click();
+  await scope.button('+ Client').click();
+  await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
+  await expectWordToFit();
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await expectWordToFit();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await scope.withControls(expectWordToFit);
+});
+
+test('the dock names the running request’s server after another is chosen', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const clients = page.getByRole('button', { name: /Requests and clients$/ });
+  async function chooseServers(name: string): Promise<void> {
+    await clients.click();
+    await scope.button('Request options').click();
+    await page.getByRole('menuitemradio', { name }).click();
+    await clients.click();
+  }
+  await page.goto('./#view=sandbox');
+  await scope.lane('S3').click();
+  await chooseServers('S3 only');
+  await scope.button('Put').click();
+  await chooseServers('S2 only');
+  await expect(clients).toContainText('C1→S3');
+  await scope.lane('S3', 'restart').click();
+  await scope.button('Go to end').click();
+  await expect(clients).toContainText('C1→S2');
+});
+
+test('folded controls keep the switch in reach while it is on', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const keepSending = page.getByRole('switch', { name: 'Keep sending' });
+  await page.setViewportSize({ width: 683, height: 325 });
+  await page.goto('./#view=sandbox');
+  await scope.button('Controls').click();
+  await keepSending.click();
+  await scope.button('Controls').click();
+  await expect(scope.button('Undo')).toBeInViewport({ ratio: 1 });
+  await keepSending.click();
+  await expect(keepSending).toBeHidden();
+});
+
+test('Send many requests has a button in the dock, and starts playing', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.clock.install();
+  await page.goto('./#view=sandbox');
+  await scope.button('C1 Requests and clients').click();
+  await scope.button('Send many requests…').click();
+  await expect(scope.button('Send')).toBeVisible();
+  await scope.stopClock();
+  await scope.button('Send').click();
+  await scope.playUntil(scope.button('Pause'));
+});

@@ -1,0 +1,225 @@
+import type { Locator, Page } from '@playwright/test';
+import { axe } from '../support/axe';
+import { BugLab } from '../support/bugLab';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** A PMMC run in which S4 is only a replica. */
+async function beginWithSpare(page: Page, improvement?: string): Promise<Paxoscope> {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.choose('More', 'New run…');
+  const form = page.getByRole('dialog', { name: 'New run' });
+  await form.getByRole('combobox', { name: 'Servers', exact: true }).selectOption('4');
+  await form
+    .getByRole('combobox', { name: 'Consensus protocol' })
+    .selectOption({ label: 'PMMC, separate roles' });
+  await form.getByRole('combobox', { name: 'Spare servers' }).selectOption('1');
+  await form.getByRole('combobox', { name: 'Clients' }).selectOption('0');
+  if (improvement) await form.getByRole('checkbox', { name: improvement }).check();
+  await form.getByRole('button', { name: 'Begin' }).click();
+  await expect(scope.server('S4, up')).toBeVisible();
+  return scope;
+}
+
+/** Steps until the element appears. */
+async function stepTo(page: Page, wanted: Locator, max = 400): Promise<void> {
+  for (let i = 0; i < max && (await wanted.count()) === 0; i += 10)
+    for (let step = 0; step < 10; step++) await page.keyboard.press('Shift+ArrowRight');
+  await expect(wanted.first()).toBeVisible();
+}
+
+async function propose(scope: Paxoscope, value: string): Promise<void> {
+  await scope.choose('Actions for S1', /^Propose…/);
+  const form = scope.page.getByRole('dialog');
+  await form.getByRole('textbox', { name: 'Value' }).fill(value);
+  await form.getByRole('button', { name: 'Propose' }).click();
+  await expect(form).toBeHidden();
+}
+
+async function expectAccessible(page: Page): Promise<void> {
+  const { violations } = await axe(page).analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+}
+
+const apart = (page: Page, server: string) =>
+  page.getByRole('region', { name: `${server}, role by role` });
+
+test('one key expands a server into its roles and collapses it again, also for Multi-Paxos', async ({
+  page,
+}) => {
+  const scope = await beginWithSpare(page);
+  await scope.button('Go to start').click();
+  await scope.server('S2, up').focus();
+  await page.keyboard.press('r');
+  const roles = apart(page, 'S2');
+  for (const role of ['Replica', 'Leader', 'Acceptor'])
+    await expect(roles.getByRole('region', { name: role })).toBeVisible();
+  await expect(roles.getByRole('region', { name: 'Leader' })).toContainText('promises for 0.S2');
+  await expectAccessible(page);
+
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('multi');
+  await expect(roles).toContainText('In the lab, one server plays all these roles');
+  await expect(roles.getByRole('region', { name: 'Leader' })).toContainText('Scout');
+  await scope.server('S2, up').focus();
+  await page.keyboard.press('r');
+  await expect(roles).toHaveCount(0);
+});
+
+test('adding a server by reconfiguration moves the window past the first slot in which it votes', async ({
+  page,
+}) => {
+  test.slow();
+  const scope = await beginWithSpare(page);
+  await scope.pictureChoice('Cluster').click();
+  await expect(scope.server('S4, up')).toContainText('replica');
+  await scope.server('S1, up').focus();
+  await page.keyboard.press('v');
+  await expect(scope.panel('Cluster').getByText('leads', { exact: true })).toBeVisible();
+
+  await scope.choose('Actions for this server', /^Reconfigure…/);
+  const form = page.getByRole('dialog', { name: 'Reconfigure at S1' });
+  const newcomer = form.getByRole('group', { name: 'S4' }).getByRole('checkbox', { name: 'votes' });
+  await expect(newcomer).not.toBeChecked();
+  await newcomer.check();
+  await form.getByRole('button', { name: 'Reconfigure' }).click();
+  await expect(form).toBeHidden();
+
+  // Decided in slot 1, effective five slots later.
+  const log = scope.panel('Log');
+  const change = log.getByRole('columnheader', {
+    name: /^Slot 6, from here on S1, S2, S3 and S4 vote/,
+  });
+  await stepTo(page, change);
+  // The first slot that S1 may propose in.
+  const window = log.getByRole('gridcell', { name: /^S1, window: / });
+  const firstSlot = async () =>
+    Number((await window.getAttribute('aria-label'))?.match(/slots (\d+)/)?.[1]);
+  await expect(log.locator('.log-column[data-change]')).toHaveAttribute('data-seq', '6');
+  expect(await firstSlot()).toBeLessThan(6);
+  await expectAccessible(page);
+
+  for (const value of ['a', 'b', 'c', 'd', 'e', 'f']) await propose(scope, value);
+  // A narrow log has no room for the empty slots that the window moves to.
+  await log.locator('[tabindex="0"]').first().press('f');
+  await stepTo(page, scope.cell(/^S1, slot 6, decided/));
+  await stepTo(page, scope.cell(/^S1, applied [67]$/));
+  expect(await firstSlot()).toBeGreaterThan(6);
+  // The former spare has voted in this slot.
+  await stepTo(page, scope.cell(/^S4, slot 7, (accepted|decided)/));
+});
+
+test('the presentation shows roles beside the servers', async ({ page }) => {
+  await page.goto('./#scenario=pmmc/roles&view=stage');
+  const cluster = page.getByRole('region', { name: 'Cluster', exact: true });
+  await expect(cluster.getByRole('group', { name: 'S5, up' })).toHaveAccessibleDescription(
+    'Acceptors',
+  );
+  await page.keyboard.press('r');
+  await expect(apart(page, 'S1')).toBeVisible();
+  await expect(apart(page, 'S1')).toContainText('none on this server');
+  await expectAccessible(page);
+  await page.keyboard.press('r');
+  await expect(apart(page, 'S1')).toHaveCount(0);
+});
+
+test('the bug list opens in a page that has loaded no other protocol', async ({ page }) => {
+  const lab = new BugLab(page);
+  await lab.scope.openPaused('pmmc/same-slot');
+  await lab.open('Bugs');
+  await lab.scope.panel('Bugs').getByRole('switch').first().click();
+  await expect(lab.badge).toBeVisible();
+});
+
+for (const [lesson, slide, server, cardText] of [
+  ['roles', 1, 'S2, up', /^S2passivescout,all slotsballot0\.S2/],
+  ['same-slot', 1, 'S2, up', /^S2slot 2proposedy/],
+  ['reconfiguration', 1, 'S5, up', /spare/],
+  ['duel-backoff', 3, 'S1, up', /pauses/],
+  ['lease', 3, 'S1, up', /has the lease/],
+  ['lease', 4, 'S1, up', /replica,acceptor/],
+] as const) {
+  test(`${lesson}, slide ${slide}: the card of ${server} shows what is told of it`, async ({
+    page,
+  }) => {
+    await page.goto(`./#scenario=pmmc/${lesson}&view=stage`);
+    await page.getByRole('button', { name: `Slide ${slide}` }).click();
+    await expect(page.getByRole('group', { name: server })).toHaveText(cardText);
+  });
+}
+
+test('on a phone no role is cut off', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#scenario=pmmc/reconfiguration&view=stage');
+  await expect(page.getByText('Acceptors', { exact: true })).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByRole('group', { name: 'S5, up' }).getByText('spare')).toBeInViewport({
+    ratio: 0.99,
+  });
+});
+
+test('dragging the leader in the middle column cuts it off, and dragging it again reconnects it', async ({
+  page,
+}) => {
+  await page.goto('./#scenario=pmmc/roles&view=sandbox');
+  await new Paxoscope(page).pictureChoice('Cluster').click();
+  const leader = page
+    .getByRole('region', { name: 'Cluster' })
+    .getByRole('button', { name: 'S2, up', exact: true });
+  for (const partitions of [1, 0]) {
+    await leader.hover();
+    const box = await leader.boundingBox();
+    if (!box) throw new Error('S2 is nowhere');
+    await page.mouse.down();
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2 + 60, { steps: 6 });
+    await page.mouse.up();
+    await expect(page.getByText(/^Partition: /)).toHaveCount(partitions);
+  }
+});
+
+test('a request made at an acceptor goes to a replica', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused('pmmc/roles');
+  const form = page.getByRole('dialog');
+  await scope.cell(/^S3, slot 1,/).click();
+  await scope.choose('Actions for this server', /^Reconfigure…/);
+  await form.getByRole('button', { name: 'Reconfigure' }).click();
+  await expect(scope.panel('Events')).toContainText('S1’s replica proposes reconfigure');
+
+  await scope.choose('Actions for S3', /^Propose…/);
+  await expect(form.getByRole('option')).toHaveText(['S1']);
+  await form.getByRole('textbox', { name: 'Value' }).fill('z');
+  await form.getByRole('button', { name: 'Propose' }).click();
+  await expect(scope.panel('Events')).toContainText('S1’s replica proposes z');
+});
+
+test('garbage collection is an option of a new run, and the expanded acceptor counts its savings', async ({
+  page,
+}) => {
+  test.slow();
+  const scope = await beginWithSpare(page, 'Acceptors drop what replicas no longer need');
+  await propose(scope, 'a');
+  await scope.server('S2, up').focus();
+  await page.keyboard.press('r');
+  await stepTo(page, apart(page, 'S2').getByText('keeps 1 vote in all'));
+  await stepTo(page, apart(page, 'S2').getByText('keeps 0 votes in all'));
+});
+
+test('the comparison lets a stable leader answer, and says when this PMMC variant elects one', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused('pmmc/decided-twice');
+  await scope.toEnd();
+  await scope.choose('More', 'Compare protocols on this run…');
+  await expect(page.getByRole('row', { name: /^Stable leader waits/ })).toContainText('2 of 2');
+  await expect(page.getByRole('row', { name: /^An election begins/ })).toContainText('preempted');
+});
+
+test('a search also finds PMMC bugs', async ({ page }) => {
+  await page.goto('./#scenario=pmmc/roles&view=stage');
+  await page.getByRole('button', { name: 'Every role a process of its own' }).click();
+  await page.getByRole('combobox', { name: 'Search' }).fill('pmmc');
+  await expect(page.getByRole('option', { name: /^A leader sends no scout/ })).toBeVisible();
+});

@@ -1,0 +1,99 @@
+import type { Page } from '@playwright/test';
+import { boxesOverlap } from '../../src/lib/geometry';
+import { expect, test } from '../support/test';
+import { Visitor } from '../support/visitor';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const card = (page: Page) => page.locator('.reason-card');
+const accept = (page: Page) => page.getByRole('button', { name: /^accept .*S1 to S2/ });
+
+async function put(page: Page, input): Promise<Visitor> {
+  const user = new Visitor(page, input);
+  await page.goto('./#view=sandbox');
+  await user.button('Put').click();
+  await expect(user.button('Pause')).toBeVisible();
+  await user.toEnd();
+  return user;
+}
+
+test('Escape closes a card, and only the next one ends the presentation', async ({ page }) => {
+  const user = await put(page, 'mouse');
+  await user.button('Present').click();
+  await expect(user.button('Exit')).toBeVisible();
+  for (const subject of [user.cell(/^S1, instance 0/), accept(page)]) {
+    await subject.hover();
+    await expect(card(page)).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(card(page)).toBeHidden();
+    await expect(user.button('Exit')).toBeVisible();
+  }
+  await page.keyboard.press('Escape');
+  await expect(user.button('Exit')).toBeHidden();
+});
+
+test('a card stands clear of its subject, and lasts as long as the focus', async ({ page }) => {
+  const user = await put(page, 'mouse');
+  await page.keyboard.press('Tab');
+  for (const subject of [user.cell(/^S1, instance 0/), accept(page)]) {
+    await subject.focus();
+    await page.mouse.move(2, 2);
+    await page.keyboard.press('Shift');
+    await expect(card(page)).toBeVisible();
+    expect(boxesOverlap(await card(page).boundingBox(), await subject.boundingBox(), 0)).toBe(
+      false,
+    );
+    await subject.blur();
+    await expect(card(page)).toBeHidden();
+  }
+});
+
+test('a card stays while the mouse moves onto it, and gives way to what the mouse rests on', async ({
+  page,
+}) => {
+  await page.clock.install();
+  const user = await put(page, 'mouse');
+  await user.stopClock();
+  for (const subject of [accept(page), user.cell(/^S1, instance 0/)]) {
+    await page.mouse.move(2, 2);
+    await expect(card(page)).toBeHidden();
+    await subject.hover();
+    await expect(card(page)).toHaveCSS('opacity', '1');
+    const text = await card(page).textContent();
+    const box = await card(page).boundingBox();
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 12 });
+    await expect(card(page)).toHaveText(text);
+  }
+  await user.cell(/^S2, instance 0/).hover();
+  await page.clock.runFor(1000);
+  await expect(card(page)).toContainText(/^S2/);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  async function tapLabel(page: Page, text: string): Promise<void> {
+    const label = page.locator('.click-label:visible', { hasText: text });
+    const { x, y, width, height } = await label.boundingBox();
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
+  }
+
+  test('a tap on the middle of a label does what it says', async ({ page }) => {
+    const user = await put(page, 'touch');
+    await accept(page).tap();
+    await tapLabel(page, 'drop it');
+    await expect(accept(page).first()).toHaveAccessibleName(/dropped/);
+    await user.lane('S3').tap();
+    await tapLabel(page, 'crash it');
+    await user.lane('S3', 'restart').tap();
+    await tapLabel(page, 'restart');
+    await expect(user.lane('S3')).toBeVisible();
+  });
+
+  test('so does one on a slide’s server', async ({ page }) => {
+    await page.goto('./#view=stage&scenario=course/03-slow-promise');
+    await page.getByRole('button', { name: 'S2: crash it' }).tap();
+    await tapLabel(page, 'crash it');
+    await expect(page.getByRole('button', { name: /^S2: restart/ })).toBeVisible();
+  });
+});

@@ -1,0 +1,251 @@
+import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+import { Visitor } from '../support/visitor';
+
+const SIX_REQUESTS = ['a=1', 'b=2', 'a+=x', 'c=3', 'get a', 'b=7'];
+
+async function send(scope: Paxoscope, request: string): Promise<void> {
+  const [key, value] = request.replace('get ', '').split(/\+?=/);
+  await scope.page.getByRole('textbox', { name: 'Key' }).fill(key);
+  if (value) await scope.page.getByRole('textbox', { name: 'Value' }).fill(value);
+  const write = request.includes('+') ? 'Append' : 'Put';
+  await scope.button(value ? write : 'Get').click();
+}
+
+/** What a row draws. The bar and the line are read from where they end among the cells. */
+function readRow({ page }: Paxoscope, server: number) {
+  return page
+    .locator('.log-server')
+    .nth(server - 1)
+    .evaluate((row) => {
+      const cells = [...row.querySelectorAll<HTMLElement>('.log-cell')];
+      const findCell = (mark: string, side: 'left' | 'right') => {
+        const x = row.querySelector(mark)?.getBoundingClientRect().right;
+        return Number(
+          cells.find((cell) => Math.abs(cell.getBoundingClientRect()[side] - x) < 5)?.dataset.seq,
+        );
+      };
+      const read = (selector: string) =>
+        [...row.querySelectorAll(selector)].map((one) => one.textContent);
+      return {
+        forgotten: read('[data-state="forgotten"] .log-value'),
+        applied: read('[data-state="applied"] .log-value'),
+        waiting: read('[data-state="decided"] .log-value'),
+        holes: read('[data-hole]').length,
+        done: findCell('.log-bar', 'right'),
+        min: findCell('.log-boundary', 'left'),
+        store: read('[data-field="store"] b'),
+      };
+    });
+}
+
+test('the log grows, a crash holds Min, a no-op fills a hole, and a restart frees Min', {
+  tag: '@ci',
+}, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const user = new Visitor(page, 'mouse');
+  await user.enterSandbox();
+  await user.select('Speed', '1');
+  async function expectRow(server: number, expected: object): Promise<void> {
+    await expect(async () => {
+      await page.clock.fastForward(100);
+      expect(await readRow(user, server)).toMatchObject(expected);
+    }).toPass({ intervals: [0], timeout: 60_000 });
+  }
+  async function play(request: string): Promise<void> {
+    await send(user, request);
+    await user.playUntil(user.button('Play'));
+  }
+  const footer = page.locator('.log-footer');
+
+  for (const request of SIX_REQUESTS) await play(request);
+  const afterSix = { applied: ['b=7'], done: 5, min: 5, store: ['1x', '7', '3'] };
+  for (const server of [1, 2, 3])
+    await expectRow(server, { ...afterSix, forgotten: SIX_REQUESTS.slice(0, 5) });
+  await expect(footer).toBeEmpty();
+  await expect(page.locator('[data-holds-up]')).toHaveCount(0);
+  await expect(user.cell('S2, Min 5')).toHaveAttribute('aria-description', /^S2’s Min is 4 \+ 1/);
+
+  await user.lane('S3').click();
+  await play('c=8');
+  await expectRow(1, { applied: ['b=7', 'c=8'], done: 6, min: 5, store: ['1x', '7', '8'] });
+  await expectRow(3, afterSix);
+  await expect(page.locator('[data-holds-up]')).toContainText('but last heard as 4');
+  await expect(page.locator('[data-holds-up] .log-bar')).toHaveCount(1);
+  await expect(footer).toContainText('waits for S3');
+
+  await user.cell(/^S1, instance 7/).click();
+  await page.getByRole('dialog').getByRole('textbox', { name: 'Instance' }).fill('8');
+  await user.button('Propose').click();
+  await expectRow(1, { holes: 1, waiting: ['pear'], done: 6 });
+  await user.playUntil(user.button('Play'));
+  await user.cell(/^S1, instance 7/).click();
+  await user.button('Fill with a no-op').click();
+  await expectRow(1, {
+    applied: ['b=7', 'c=8', 'no-op', 'pear'],
+    done: 8,
+    min: 5,
+    store: ['1x', '7', '8'],
+  });
+
+  await user.lane('S3', 'restart').click();
+  await expectRow(3, { done: 8 });
+  await play('a=9');
+  for (const server of [1, 2, 3])
+    await expectRow(server, { applied: ['a=9'], done: 9, min: 9, store: ['9', '7', '8'] });
+  await expect(page.locator('[data-holds-up]')).toHaveCount(0);
+});
+
+test.describe('at rest', () => {
+  test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } });
+
+  async function sendAll(scope: Paxoscope, requests: readonly string[]): Promise<void> {
+    for (const request of requests) {
+      await send(scope, request);
+      await scope.toEnd();
+    }
+  }
+
+  async function expectLegible({ page }: Paxoscope): Promise<void> {
+    await waitForLayout(page);
+    const texts = await findDrawnTexts(page, '.log');
+    expect(texts.filter(({ problem }) => problem)).toEqual([]);
+  }
+
+  for (const protocol of ['basic', 'multi', 'pmmc'])
+    test(`a laptop shows six requests, a tablet three and a phone two in ${protocol}`, async ({
+      page,
+    }) => {
+      const scope = new Paxoscope(page);
+      await page.goto(`./#view=sandbox&protocol=${protocol}`);
+      await sendAll(scope, SIX_REQUESTS);
+      const values = page.locator('.log-cell[data-server="2"] .log-value');
+      for (const [width, height, count] of [
+        [1366, 650, 6],
+        [1920, 1080, 6],
+        [1024, 768, 3],
+        [390, 664, 2],
+      ]) {
+        await page.setViewportSize({ width, height });
+        await expect(async () => {
+          await expectLegible(scope);
+          expect(await values.count(), `at ${width} px`).toBeGreaterThanOrEqual(count);
+        }).toPass({ timeout: 20_000 });
+      }
+    });
+
+  test('a cell says that it is forgotten where its ground has no room for the word', async ({
+    page,
+  }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, ['a=1', 'b=2']);
+    const forgotten = page.locator('.log-cell[data-state="forgotten"]');
+    await expect(forgotten).toHaveCount(3);
+    while ((await forgotten.count()) > 1) await scope.button('Step back').click();
+    await expect(forgotten).toHaveText(['a=1']);
+    await scope.openDetails();
+    await scope.tab('Events').click();
+    await expect(forgotten).toHaveText(['a=1forgotten']);
+  });
+
+  test('with Details open, a long log leaves the round its labels', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, SIX_REQUESTS);
+    await scope.button('Details').click();
+    await expect(scope.panel('Inspector')).toBeVisible();
+    await waitForLayout(page);
+    const words = await page.locator('.timeline-label text').allTextContents();
+    expect(words).toEqual(expect.arrayContaining(['prepare', 'promise', 'accept', 'accepted']));
+  });
+
+  test('a toast takes the place of the log’s title', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.clock.install();
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, ['a=1']);
+    await expect(page.locator('.log-title')).toBeVisible();
+    await scope.stopClock();
+    await scope.lane('S3').click();
+    await scope.playUntil(page.locator('.toast'));
+    await expect(page.locator('.log-title')).toBeHidden();
+  });
+
+  test('a toast stays off a log that has no room for a title', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.clock.install();
+    await page.goto('./#view=sandbox');
+    await scope.select('Servers', '9');
+    await sendAll(scope, ['a=1']);
+    await expect(page.locator('.log-title')).toHaveCount(0);
+    await scope.stopClock();
+    await scope.lane('S3').click();
+    await scope.playUntil(page.locator('.toast'));
+    const toast = await page.locator('.toast').last().boundingBox();
+    expect(toast.x + toast.width).toBeLessThanOrEqual(
+      (await scope.panel('Log').boundingBox()).x + 1,
+    );
+  });
+
+  test('words are whole in the cells and in the store', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    const requests = ['name=alice', 'city=paris', 'lang=go'];
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, requests);
+    await expect(page.locator('.log-cell[data-server="1"] .log-value')).toHaveText(requests);
+    expect((await readRow(scope, 1)).store).toEqual(['alice', 'paris', 'go']);
+    await expectLegible(scope);
+  });
+
+  test('a long log folds its middle, and a click on the fold scrolls there', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await scope.lane('S3').click();
+    await sendAll(
+      scope,
+      [...'123456789'].map((value) => `a=${value}`),
+    );
+    const values = page.locator('.log-cell[data-server="1"] .log-value');
+    await expect(values).toHaveText(['a=1', 'a=5', 'a=6', 'a=7', 'a=8', 'a=9']);
+    await expectLegible(scope);
+    await scope.button('Show 3 more instances').click();
+    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6', 'a=7', 'a=8']);
+    await scope.button('Newest').click();
+    await expect(scope.button('Show 3 more instances')).toBeVisible();
+  });
+});
+
+test('with two clients, the servers’ rows stay in place in the timeline’s three pictures', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const user = new Paxoscope(page);
+  await page.goto('#view=sandbox');
+  await user.button('Race two proposers').click();
+  await user.button('Go to end').click();
+  const places = [];
+  for (const name of ['Messages', 'Ballots', 'Instances']) {
+    await page.getByRole('radio', { name }).check({ force: true });
+    await waitForLayout(page);
+    const tops = await page
+      .locator('.log-server')
+      .evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().top));
+    places.push(tops.map(Math.round));
+  }
+  expect(places[0]).toHaveLength(3);
+  expect(places).toEqual(Array(3).fill(places[0]));
+});
+
+test('beside the cluster’s discs, the log has about two thirds of the width', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const user = new Visitor(page, 'mouse');
+  await user.enterSandbox();
+  await page.getByRole('radio', { name: 'Cluster' }).check({ force: true });
+  await user.server('S2, up').click();
+  await expect(user.server('S2, crashed')).toHaveText('S2crashed');
+  const cluster = await page.getByRole('region', { name: 'Cluster' }).boundingBox();
+  const log = await page.getByRole('region', { name: 'Log' }).boundingBox();
+  expect(log.width / cluster.width).toBeCloseTo(2, 1);
+});

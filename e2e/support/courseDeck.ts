@@ -1,0 +1,19 @@
+import { getSlides, type Slide } from '../../src/run/history/slides';
+import { getTextsAfter, type NumberedLesson } from '../../src/scenario/course/course';
+import { loadBundled } from '../../src/testing/scenario/catalogue.testkit';
+
+/** A slide with the id of its scenario, or null for a title or text slide. */
+export type DeckSlide = (Slide & { readonly id: string }) | null;
+
+export const listSlides = (id: string): DeckSlide[] =>
+  getSlides(loadBundled(id)).map((slide) => ({ ...slide, id }));
+
+/** A lesson's slides before its recap. */
+export const listDeck = (lesson: NumberedLesson): DeckSlide[] => [
+  null,
+  ...(lesson.textFirst ?? []).map(() => null),
+  ...lesson.scenarios.flatMap((id) => [
+    ...listSlides(id),
+    ...getTextsAfter(lesson, id).map(() => null),
+  ]),
+];
