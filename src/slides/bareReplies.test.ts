@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { toPlainText } from '../diagrams/cluster/layout/textLayout';
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import { getPendingMessages } from '../diagrams/cluster/model/messageModels';
-import { toPlainText } from '../diagrams/cluster/view/Line';
 import { getText } from '../diagrams/timeline/types';
 import {
   createThumbnailSession,

@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { layoutNodes } from '../diagrams/cluster/layout/layoutNodes';
 import { layoutScene } from '../diagrams/cluster/layout/layoutScene';
-import { createCardShape, fitCardContent } from '../diagrams/cluster/layout/textLayout';
+import {
+  createCardShape,
+  fitCardContent,
+  toPlainText,
+} from '../diagrams/cluster/layout/textLayout';
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import { explainServer } from '../diagrams/cluster/model/serverReason';
-import { toPlainText } from '../diagrams/cluster/view/Line';
 import { emphasizeOverlap, resolveSlideHighlight } from '../narration/facts/slideHighlight';
 import { getSlides } from '../run/history/slides';
 import { getProtocolLabels } from '../run/snapshot/protocolLabels';

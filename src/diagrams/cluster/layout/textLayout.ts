@@ -171,3 +171,6 @@ export function fitDiscLine({ summary }: ServerModel, width: number): ServerMode
   const parts = forms.find((one) => getLineWidth(one) <= width) ?? (forms.at(-1) as TextLine);
   return { ...summary, parts };
 }
+
+export const toPlainText = (lines: readonly TextLine[]): string =>
+  lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');

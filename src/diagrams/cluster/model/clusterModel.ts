@@ -28,9 +28,8 @@ import { type SlideOptions, showsChosen } from '../../../session/lesson/slideOpt
 import type { Preferences } from '../../../session/state/preferences';
 import { type Address, formatAddress } from '../../../sim/address';
 import { getLaneState } from '../../timeline/model/laneState';
-import { BOX_LINES } from '../layout/textLayout';
+import { BOX_LINES, toPlainText } from '../layout/textLayout';
 import type { ClusterModel, MessageModel, QuorumModel, TextLine, TextPart } from '../types';
-import { toPlainText } from '../view/Line';
 import type { DrawnMessage } from './messageModels';
 import { getRoleGroups } from './roleGroups';
 import { getServerModel, getShownValue, strong, type TextContext } from './serverModels';

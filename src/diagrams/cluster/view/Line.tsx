@@ -15,9 +15,6 @@ export const getBoxStyle = ({ x, y, width, height }: CenteredBox): CSSProperties
   height: toEm(height),
 });
 
-export const toPlainText = (lines: readonly TextLine[]): string =>
-  lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');
-
 interface LineProps {
   readonly parts: TextLine;
   readonly tone?: string | undefined;
