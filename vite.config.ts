@@ -50,8 +50,6 @@ export default defineConfig(({ mode }) => ({
               test: /(ValueChip|ValueText|copyText|courseLength|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
-            // Only zooming uses d3's colours, but `diagrams` would take them along with d3-scale.
-            { name: 'zoom', test: /[\\/]d3-(color|interpolate)[\\/]/ },
             // Every screen with a run draws these.
             {
               name: 'diagrams',

@@ -1,10 +1,10 @@
 import { easeCubicInOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
 import { useContext, useMemo, useState } from 'react';
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import type { DrawnMessage } from '../diagrams/cluster/model/messageModels';
 import type { ClusterTarget, MessageMotion } from '../diagrams/cluster/types';
 import { ClusterDiagram } from '../diagrams/cluster/view/ClusterDiagram';
-import { interpolateNumber } from '../lib/linearScale';
 import {
   emphasizeOverlap,
   resolveSlideHighlight,

@@ -6,9 +6,9 @@
  */
 
 import { cumsum, sum } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import { getMessageCategory } from '../../cluster/messages';
 import { isRoutineMessage } from '../../cluster/presenters';
-import { createLinearScale } from '../../lib/linearScale';
 import type { ClusterWorld } from '../../protocol-api/world';
 import type { BranchStep } from '../../run/history/branch';
 import { isNewsworthy } from '../../run/history/visibleChanges';
@@ -64,7 +64,7 @@ export function planLeg(
   const scaled = new Set(slowsOnlyFlights ? flights : periods);
   const factor = 1 + (durationMs - usualMs) / sum(scaled, getUsualMs);
   const ends = cumsum(periods, (one) => getUsualMs(one) * (scaled.has(one) ? factor : 1));
-  const getTime = createLinearScale([0, ...ends], [from, ...periods.map(({ end }) => end)]);
+  const getTime = scaleLinear([0, ...ends], [from, ...periods.map(({ end }) => end)]).clamp(true);
   return { durationMs, getTime };
 }
 

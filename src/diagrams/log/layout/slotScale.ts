@@ -1,4 +1,4 @@
-import { createLinearScale } from '../../../lib/linearScale';
+import { scaleLinear } from 'd3-scale';
 import type { LogLayout } from './layout';
 import type { Track } from './selectColumns';
 
@@ -33,7 +33,7 @@ export function createSlotScale(
     x += width + gap;
     edges.push(x);
   }
-  const scale = createLinearScale([start, ...tracks.map(({ last }) => last + 1)], edges);
+  const scale = scaleLinear([start, ...tracks.map(({ last }) => last + 1)], edges).clamp(true);
   const getEdge = (column: number): number => (tracks.length > 0 ? scale(column) : x);
   const toCss = (length: number): string =>
     hasFixedWidth ? `${length.toFixed(3)}em` : `${((100 * length) / (gridWidth || 1)).toFixed(3)}%`;

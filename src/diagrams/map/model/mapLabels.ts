@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import { describeMessage } from '../../../cluster/presenters';
 import { clamp } from '../../../lib/geometry';
 import { groupFaults } from '../../../narration/facts/faults';
@@ -86,7 +87,7 @@ function labelAction(
 
 /** Faults and repairs get their labels first, and a request gets one if its segment still has room. */
 export function placeMapLabels(source: MapSource, width: number): readonly MapLabel[] {
-  const toX: ToX = (eventIndex) => width * (eventIndex / Math.max(1, source.length));
+  const toX = scaleLinear([0, Math.max(1, source.length)], [0, width]);
   const labels = placeActions(source, toX);
   for (const { requests, to } of listSegments(source, width))
     for (const request of requests) {

@@ -7,7 +7,7 @@
  *   frame    request   prepare   promise
  */
 
-import { createLinearScale } from '../../../lib/linearScale';
+import { scaleLinear } from 'd3-scale';
 import { type Fit, fitToLabels, type Room } from '../labels/fitToLabels';
 import { getLabelRequests } from '../labels/labelRequests';
 import type { TimelineModel } from '../types';
@@ -37,10 +37,10 @@ export function fitToPlan(
 export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
   const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
-  const scale = createLinearScale(
+  const scale = scaleLinear(
     [plan.model.firstStep - 1, ...steps],
     [0, ...steps.map(plan.xOf)],
-  );
+  ).clamp(true);
   const getEnd = (start: number, planned: number | undefined): number =>
     planned === undefined ? Math.min(width, scale(start) + UNPLANNED_WIDTH) : scale(planned);
   const ends = new Map<number, number>();

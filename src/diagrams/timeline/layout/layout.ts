@@ -7,9 +7,8 @@
  * Ballots and Instances have columns instead, which `columns/layoutColumns.ts` places.
  */
 
-import { bisectLeft, sort, ticks } from 'd3-array';
-import type { ScaleBand } from 'd3-scale';
-import { createLinearScale, type LinearScale } from '../../../lib/linearScale';
+import { bisectLeft, sort } from 'd3-array';
+import { type ScaleBand, type ScaleLinear, scaleLinear } from 'd3-scale';
 import { getTextWidth } from '../../textWidth';
 import { fitStory, type StoryFit } from '../bands/layout/fitStory';
 import {
@@ -240,7 +239,7 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
   const steps = moments.map(({ step }) => step);
   const times = new Map(getAllMoments(model).map(({ step, time }) => [step, time]));
   const timeScale = getTimeScale(model, options);
-  const stepScale = createLinearScale([-1, steps.length], [0, options.width]);
+  const stepScale = scaleLinear([-1, steps.length], [0, options.width]);
   const xOf: StepScale =
     options.spacing === 'time'
       ? (step) => timeScale(times.get(step) ?? 0)
@@ -260,16 +259,15 @@ function moveCursorToFootnote(model: TimelineModel): TimelineModel {
   return { ...model, markers, footnote };
 }
 
-function getTimeDomain(model: TimelineModel, { timeRange }: LayoutOptions): [number, number] {
+function getTimeScale(
+  model: TimelineModel,
+  { timeRange, width }: LayoutOptions,
+): ScaleLinear<number, number> {
   const times = getMoments(model)
     .map(({ time }) => time)
     .filter(Number.isFinite);
   const [from, to] = timeRange ?? [times[0] ?? 0, Math.max(0, ...times)];
-  return [from, Math.max(to, from + 1)];
-}
-
-function getTimeScale(model: TimelineModel, options: LayoutOptions): LinearScale {
-  return createLinearScale(getTimeDomain(model, options), [1, options.width - 1]);
+  return scaleLinear([from, Math.max(to, from + 1)], [1, width - 1]).clamp(true);
 }
 
 const TICK_GAP = 7;
@@ -281,7 +279,7 @@ const formatTime = (ms: number): string =>
 
 function getTimeTicks(model: TimelineModel, options: LayoutOptions): Tick[] {
   const scale = getTimeScale(model, options);
-  const times = ticks(...getTimeDomain(model, options), options.width / TICK_GAP);
+  const times = scale.ticks(options.width / TICK_GAP);
   return times.map((ms) => ({ x: scale(ms), text: `${ms} ms` }));
 }
 

@@ -1,5 +1,5 @@
+import { scaleLinear } from 'd3-scale';
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
-import { createLinearScale } from '../../../lib/linearScale';
 import type { TimelineLayout } from '../layout/layout';
 import type { TimelineMotion } from '../layout/motion';
 import type { TimelineWait } from '../types';
@@ -23,7 +23,7 @@ export function TimerProgress({ layout, motion, px }: TimerProgressProps): React
   function getFilling({ lane, from, to }: TimelineWait): string {
     const start = Math.max(layout.left, xOf(from.step)) + INSET;
     const end = Math.max(start, xOf(to.step) - INSET);
-    const getX = createLinearScale([from.time, to.time], [start, end]);
+    const getX = scaleLinear([from.time, to.time], [start, end]).clamp(true);
     return `M${px(start)} ${px(lanes.yOf(lane))}H${px(getX(motion.getTime()))}`;
   }
 

@@ -1,9 +1,10 @@
 import { sort } from 'd3-array';
 import { easeCubicInOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
+import { scaleLinear } from 'd3-scale';
 import { timer } from 'd3-timer';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { clamp } from '../../../lib/geometry';
-import { createLinearScale, interpolateNumber } from '../../../lib/linearScale';
 import { SLIDE_MS } from '../../useSlidingColumns';
 import { moveBand, type PlacedBand } from '../bands/layout/placeBands';
 import type { LabelRequest } from '../labels/labelRequests';
@@ -92,10 +93,10 @@ export function blendLayouts(
   }
   if (shifts.size < 2) return to;
   const xs = sort(shifts.keys());
-  const getShift = createLinearScale(
+  const getShift = scaleLinear(
     xs,
     xs.map((x) => shifts.get(x) ?? 0),
-  );
+  ).clamp(true);
   const move = (x: number): number => x + (1 - progress) * getShift(x);
   return {
     ...to,

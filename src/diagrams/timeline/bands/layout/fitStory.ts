@@ -1,7 +1,7 @@
 /* Puts the closed bands and the open one side by side, on one axis. */
 
 import { sort } from 'd3-array';
-import { createLinearScale } from '../../../../lib/linearScale';
+import { scaleLinear } from 'd3-scale';
 import type { Fit } from '../../labels/fitToLabels';
 import { fitToPlan } from '../../layout/fitToPlan';
 import type { LaneLayout } from '../../layout/geometry';
@@ -77,7 +77,9 @@ export function fitStory(
   const openXs = new Map(getMoments(model).map(({ step }) => [step, start + fit.xOf(step)]));
   for (const [step, x] of openXs) if (step < story.open.lastStep + 1) xs.set(step, x);
   const steps = sort(xs.keys());
-  const scale = createLinearScale([-2, ...steps], [0, ...steps.map((step) => xs.get(step) ?? 0)]);
+  const scale = scaleLinear([-2, ...steps], [0, ...steps.map((step) => xs.get(step) ?? 0)]).clamp(
+    true,
+  );
   const isPlanned = (step: number): boolean =>
     fit.plannedArrows !== undefined && step >= model.firstStep;
   function xOf(step: number): number {
