@@ -1,9 +1,11 @@
 // The slowest table for the solver of the Practice screen, and the reasons for its noes: `npm run bench:reachable`.
+
 import { cpus } from 'node:os';
+import { range } from 'd3-array';
 import { answerTable } from '../src/practice/answer';
 import { findProblem } from '../src/practice/problems';
 import { SERIES_LENGTH } from '../src/practice/series';
-import { formatTable, range, type VoteTable } from '../src/practice/table';
+import { formatTable, type VoteTable } from '../src/practice/table';
 import { FIRST_HARD_POSITION } from '../src/practice/tableProblems';
 import { getCpuTimeMs } from './cpu';
 

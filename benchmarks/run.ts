@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
@@ -20,7 +21,7 @@ const ROUNDS = 3;
 const median = (costs: readonly number[], part = 0.5): number =>
   costs.toSorted((a, b) => a - b)[Math.floor(part * (costs.length - 1))] ?? Number.NaN;
 
-const mean = (costs: readonly CpuMs[]) => costs.reduce((all, one) => all + one, 0) / costs.length;
+const mean = (costs: readonly CpuMs[]) => sum(costs) / costs.length;
 
 /** Repeats a measurement, because other load on the machine disturbs each run differently. */
 async function repeat<T>(visit: () => Promise<T>): Promise<readonly T[]> {

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { ComparedMetric, Pair } from '../report';
 import type { PlaybackDriver } from './playbackDriver';
 
@@ -25,7 +26,7 @@ export async function comparePlayback(
   async function average(count: number, sample: (i: number) => Promise<Pair<number>>) {
     const pairs: Pair<number>[] = [];
     for (let i = 0; i <= count; i++) pairs.push(await sample(i));
-    const mean = (side: 0 | 1) => pairs.slice(1).reduce((sum, pair) => sum + pair[side], 0) / count;
+    const mean = (side: 0 | 1) => sum(pairs.slice(1), (pair) => pair[side]) / count;
     return [mean(0), mean(1)] as const;
   }
 

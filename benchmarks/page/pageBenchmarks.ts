@@ -1,4 +1,5 @@
 import { gzipSync } from 'node:zlib';
+import { sum } from 'd3-array';
 import type { Browser, Page } from 'playwright-core';
 import { closeFrameGate, installFrameGate } from './frameGate';
 import { type CpuMs, createPageMeter } from './meter';
@@ -194,5 +195,3 @@ async function seeks(page: Page, length: number): Promise<CpuMs[]> {
   }
   return costs;
 }
-
-const sum = (costs: readonly number[]): number => costs.reduce((all, one) => all + one, 0);

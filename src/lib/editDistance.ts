@@ -1,6 +1,8 @@
+import { range } from 'd3-array';
+
 /** Levenshtein distance. */
 export function editDistance(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, i) => i);
+  let row = range(to.length + 1);
   for (let i = 1; i <= from.length; i++) {
     const next = [i];
     for (let j = 1; j <= to.length; j++) {

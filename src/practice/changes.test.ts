@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import type { Ballot } from '../paxos/ballot';
 import { applyBugs } from '../paxos/bug';
@@ -11,7 +12,7 @@ import { playChange } from './changeRun';
 import { CHANGES } from './changes';
 import { type Frame, play } from './machines';
 import { narrate } from './narration';
-import { getSubsets, range } from './table';
+import { getSubsets } from './table';
 
 const decisions = (frames: Frame[]): Set<string> =>
   new Set(frames.flatMap(({ isDecided, proposal }) => (isDecided && proposal) || []));

@@ -1,5 +1,6 @@
+import { range } from 'd3-array';
 import fc from 'fast-check';
-import { formatTable, getSubsets, range, type VoteTable } from './table';
+import { formatTable, getSubsets, type VoteTable } from './table';
 
 interface World {
   readonly votes: VoteTable;

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import type { Ballot } from '../paxos/ballot';
 import { applyBugs } from '../paxos/bug';
 import type { Vote } from '../paxos/vote';
@@ -17,7 +18,7 @@ import {
 } from '../protocols/basic/proposer';
 import { BASIC_RULES } from '../protocols/basic/rules';
 import type { Round } from './solver';
-import { range, type TableVote } from './table';
+import { type TableVote } from './table';
 
 // Basic Paxos's state machines, with whole-number ballots and proposers that are not acceptors.
 

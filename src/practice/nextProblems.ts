@@ -1,9 +1,10 @@
+import { range } from 'd3-array';
 import { majoritySize } from '../paxos/quorum';
 import { NO_OP } from '../paxos/value';
 import { type Acceptor, getProposal, type Reply, type Request, stepAcceptor } from './machines';
 import { formatAcceptor, formatVote } from './narration';
 import { VALUE_NAMES } from './series';
-import { getValues, getVotes, range, type TableVote } from './table';
+import { getValues, getVotes, type TableVote } from './table';
 import { getTakeoverProposals, type LogPromise, type SlotProposal } from './takeover';
 
 export interface AcceptorProblem {

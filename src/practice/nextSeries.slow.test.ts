@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { findLessonPractice } from '../page/url/practiceLink';
 import { getLatestVotes, playHistory } from './machines';
@@ -11,7 +12,7 @@ import {
 import { findProblem, getFirstProblemId } from './problems';
 import { SERIES_LENGTH } from './series';
 import { solve } from './solver';
-import { getValues, getVotes, range, type VoteTable } from './table';
+import { getValues, getVotes, type VoteTable } from './table';
 
 const SEEDS = range(10);
 

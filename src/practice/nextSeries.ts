@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { isJsonEqual } from '../lib/json';
 import { keyedHash } from '../lib/random';
 import { majoritySize } from '../paxos/quorum';
@@ -14,7 +15,7 @@ import {
 } from './nextProblems';
 import { type Draw, getFromSeries, VALUE_NAMES } from './series';
 import { solve } from './solver';
-import { getMajorities, getValues, getVotes, range, type TableVote, type VoteTable } from './table';
+import { getMajorities, getValues, getVotes, type TableVote, type VoteTable } from './table';
 import { getTakeoverProposals } from './takeover';
 
 type NextDraw = Draw<NextProblem>;

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { findLessonPractice } from '../page/url/practiceLink';
 import { CHANGES } from './changes';
@@ -6,7 +7,7 @@ import { findProblem, getFirstProblemId, PROBLEM_KINDS } from './problems';
 import { generateReleasedNextProblem } from './releasedNextSeries';
 import { SERIES_LENGTH } from './series';
 import { solve } from './solver';
-import { formatTable, getVotes, range, type VoteTable } from './table';
+import { formatTable, getVotes, type VoteTable } from './table';
 import { generateTable, getShape } from './tableProblems';
 
 const POSITIONS = range(SERIES_LENGTH).map((i) => i + 1);

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaleCount } from '../testing/lib/scale.testkit';
@@ -7,14 +8,7 @@ import { searchMessages } from './messageSearch.testkit';
 import { type ReadTable, readTable } from './reading/readTable';
 import { type CastVote, findReason, type Obstacle, type Reason } from './reasons';
 import { describeAttempt, explainReason } from './reasonText';
-import {
-  formatTable,
-  getBallots,
-  getMajorities,
-  range,
-  type TableVote,
-  type VoteTable,
-} from './table';
+import { formatTable, getBallots, getMajorities, type TableVote, type VoteTable } from './table';
 
 // Nothing here calls the solver.
 

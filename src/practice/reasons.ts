@@ -1,5 +1,6 @@
+import { range } from 'd3-array';
 import { majoritySize } from '../paxos/quorum';
-import { getValues, getVotes, range, type TableVote, type VoteTable } from './table';
+import { getValues, getVotes, type TableVote, type VoteTable } from './table';
 
 // Short proofs that a table cannot occur. Each can be checked by hand, and none uses the solver.
 

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderPhrase } from '../paxos/phrase';
@@ -8,7 +9,7 @@ import { searchMessages } from './messageSearch.testkit';
 import { type ReadTable, readTable } from './reading/readTable';
 import { describeReason } from './reasonText';
 import { solve } from './solver';
-import { formatTable, getSubsets, range, type VoteTable } from './table';
+import { formatTable, getSubsets, type VoteTable } from './table';
 
 const answer = (text: string): Answer => answerTable((readTable(text) as ReadTable).table);
 

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { majoritySize } from '../paxos/quorum';
 import {
   getBallots,
@@ -5,7 +6,6 @@ import {
   getSubsets,
   getValues,
   getVotes,
-  range,
   type VoteTable,
 } from './table';
 

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { majoritySize } from '../paxos/quorum';
 
 /** Ballots are whole numbers from 1, as in textbooks. */
@@ -29,8 +30,6 @@ export const getValues = (table: VoteTable): string[] => [
 export const getBallots = (table: VoteTable): number[] => [
   ...new Set(getVotes(table).map(({ ballot }) => ballot)),
 ];
-
-export const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
 
 export const getSubsets = (items: readonly number[]): number[][] =>
   range(2 ** items.length).map((bits) => items.filter((_, i) => bits & (1 << i)));

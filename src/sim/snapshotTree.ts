@@ -1,4 +1,4 @@
-import { binarySearchFirst } from '../lib/binarySearch';
+import { bisector } from 'd3-array';
 
 export type SnapshotId = number;
 
@@ -26,10 +26,7 @@ export function createSnapshotTree() {
   let size = 1;
 
   function segmentOf(snapshot: SnapshotId): Segment {
-    const next = binarySearchFirst(
-      segments.length,
-      (i) => (segments[i] as Segment).first > snapshot,
-    );
+    const next = bisector(({ first }: Segment) => first).right(segments, snapshot);
     return segments[Math.max(0, next - 1)] as Segment;
   }
 

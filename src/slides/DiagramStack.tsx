@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { CSSProperties, ReactNode } from 'react';
 import type { SlideDiagram } from '../session/lesson/slideOptions';
 import { useElementSize } from '../ui/useElementSize';
@@ -26,7 +27,7 @@ export function DiagramStack({ diagrams, preferred }: DiagramStackProps): ReactN
   const [box, { width, height }] = useElementSize<HTMLDivElement>();
   const names = diagrams.map(({ name }) => name);
   const { current, button } = useDiagramSwitch(names, preferred);
-  const needed = diagrams.reduce((sum, one) => sum + one.getMinHeight(width) + DIAGRAM_GAP, 0);
+  const needed = sum(diagrams, (one) => one.getMinHeight(width) + DIAGRAM_GAP);
   const isMeasured = height > 0;
   const takesTurns = diagrams.length > 1 && isMeasured && height + DIAGRAM_GAP < needed;
   const shown = takesTurns ? diagrams.filter(({ name }) => name === current) : diagrams;

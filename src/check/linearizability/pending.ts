@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import {
   getAppendResult,
   type HistoryOperation,
@@ -22,7 +23,7 @@ export function getObservablePending(operations: readonly IndexedOperation[]): I
   const observedValues = [
     ...new Set(operations.flatMap(({ operation }) => getObservedValues(operation))),
   ];
-  const characters = observedValues.reduce((sum, observed) => sum + observed.length + 1, 0);
+  const characters = sum(observedValues, (observed) => observed.length + 1);
   if (characters * writers.length > MAX_COMPARED_CHARS) return writers;
   return writers.filter(({ operation }) =>
     observedValues.some((observed) => contributes(operation, observed)),

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { messagesPerCommand } from '../../narration/facts/counters';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatThousands } from '../../paxos/ruleText';
@@ -12,8 +13,6 @@ export interface ComparisonColumn {
   value(result: ComparisonResult): number | null;
   text(result: ComparisonResult): string;
 }
-
-const sum = (times: readonly number[]): number => times.reduce((all, time) => all + time, 0);
 
 export const getComparisonColumns = ({ decided }: ProtocolLabels): readonly ComparisonColumn[] => [
   {

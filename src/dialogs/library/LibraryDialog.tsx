@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { OpenFileButton } from '../../page/components/OpenFileButton';
@@ -219,7 +220,7 @@ function getFirstIndex(
 }
 
 const getGroupStartIndex = (groups: readonly CatalogueSection[], groupIndex: number): number =>
-  groups.slice(0, groupIndex).reduce((sum, { entries }) => sum + entries.length, 0);
+  sum(groups.slice(0, groupIndex), ({ entries }) => entries.length);
 
 /**
  * Closes the dialog when anything is opened (from the list, by drop or by paste) or a new error is

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { findLesson } from '../../scenario/course/course';
 import { findTerms, listTerms } from '../../scenario/course/findTerms';
 import type { GlossaryEntry } from '../../scenario/course/glossary';
@@ -56,7 +57,7 @@ export function scoreEntry(query: SearchQuery, entry: SearchEntry, heading: stri
         : Number(all.includes(word) || text.includes(` ${word}`)),
     ),
   ];
-  if (!scores.includes(0)) return scores.reduce((sum, score) => sum + score, 0);
+  if (!scores.includes(0)) return sum(scores);
   // A term may also be the start of a longer word that is still being typed.
   return Number(query.words.every((word) => shown.toLowerCase().includes(word)));
 }

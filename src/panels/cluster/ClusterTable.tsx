@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import type { ReactElement, ReactNode } from 'react';
 import { memo } from 'react';
 import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
@@ -28,7 +29,7 @@ export function ClusterTable({ hasOnlyDiscs }: { readonly hasOnlyDiscs: boolean 
   // Scripts find the cluster, its servers and its messages by name, so only one place may have those names.
   const hasNames = useSession(getAskedPicture) !== 'cluster';
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
-  const servers = Array.from({ length: serverCount }, (_, i) => i + 1);
+  const servers = range(1, serverCount + 1);
   return (
     <ClusterContextMenu>
       <section

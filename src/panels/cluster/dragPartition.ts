@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { distance, getDirection } from '../../diagrams/cluster/layout/geometry';
 import type { Point } from '../../lib/geometry';
 import type { Address } from '../../sim/address';
@@ -31,7 +32,7 @@ export function getPartitionAfterDrag(
   server: Address,
   zone: DragZone,
 ): Groups | null {
-  const current: Groups = sides ?? [Array.from({ length: count }, (_, i) => i + 1)];
+  const current: Groups = sides ?? [range(1, count + 1)];
   const own = current.find((side) => side.includes(server)) ?? [];
   const others = current.filter((side) => side !== own);
   if (zone === 'home') return null;

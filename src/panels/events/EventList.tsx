@@ -1,4 +1,4 @@
-import { bisectRight } from 'd3-array';
+import { bisectRight, range } from 'd3-array';
 import { ChevronsDown } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useLayoutEffect } from 'react';
 import { useHighlights } from '../../page/hooks/useHighlights';
@@ -173,7 +173,7 @@ function getKeyTarget(key: string, active: number, rows: EventRows, page: number
 
 /** The visible rows plus the active one, which `aria-activedescendant` refers to. */
 function getRenderedRows(first: number, end: number, active: number | null): number[] {
-  const seen = Array.from({ length: end - first }, (_, i) => first + i);
+  const seen = range(first, end);
   return active === null || seen.includes(active) ? seen : [...seen, active];
 }
 

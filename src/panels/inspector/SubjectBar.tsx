@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { Pin } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { memo } from 'react';
@@ -34,7 +35,7 @@ export const SubjectBar = memo(function SubjectBar({
   const showsChart = useStore(session.layout, ({ details }) => details.showsChart);
   const isDown = useSession(({ snapshot }) => isCrashed(snapshot.world, server));
   const command = getCommand(SERVER_COMMANDS, isDown ? 'restart' : 'kill');
-  const servers = Array.from({ length: cluster.peers }, (_, i) => i + 1);
+  const servers = range(1, cluster.peers + 1);
 
   function pin(nextServer: Address, nextRole: string | null): void {
     pickServer(nextServer);

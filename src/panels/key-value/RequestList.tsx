@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { type ReactElement, useMemo } from 'react';
 import { getRequestedAt } from '../../narration/facts/openRound';
 import { getValueBadge } from '../../narration/facts/valueBadges';
@@ -28,7 +29,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   // A client that keeps sending always waits, so its answers would never be seen.
   const isKeptBusy = useSession(({ keepsSending, playing }) => keepsSending && playing);
   const { clerks, nodes } = snapshot.world;
-  const queued = clerks.reduce((sum, { state }) => sum + (state?.context.queue.size ?? 0), 0);
+  const queued = sum(clerks, ({ state }) => state?.context.queue.size ?? 0);
   // An earlier answer would be taken for that of a request which is stuck, or which the user has just queued.
   const isRetrying = listed.some(
     ({ returnedAt, tries }) => returnedAt === null && tries.length > 1,

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { Check, Settings2 } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
@@ -15,7 +16,7 @@ export function RequestOptionsMenu(): ReactElement {
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const { hasLeader } = useProtocolTraits();
   const hasOneClient = useSession(({ snapshot }) => snapshot.world.clerks.length === 1);
-  const servers = Array.from({ length: serverCount }, (_, i) => i + 1);
+  const servers = range(1, serverCount + 1);
   // With a leader, a client sends to all its servers at once, so none is first.
   const targets = [
     { first: null, only: false },

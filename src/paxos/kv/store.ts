@@ -1,4 +1,4 @@
-import { binarySearchFirst } from '../../lib/binarySearch';
+import { bisector } from 'd3-array';
 import type { Address } from '../../sim/address';
 import type { KvOperation } from './operation';
 
@@ -30,9 +30,11 @@ export interface KvState {
 
 export const EMPTY_KV_STATE: KvState = { database: [], sessions: [] };
 
+const BY_KEY = bisector(([key]: KvDatabase[number]) => key);
+
 /** The index of the key, or the index at which to insert it. */
 function findKeyIndex(database: KvDatabase, key: string): number {
-  return binarySearchFirst(database.length, (i) => (database[i]?.[0] as string) >= key);
+  return BY_KEY.left(database, key);
 }
 
 export function lookUpKey(database: KvDatabase, key: string): string | null {

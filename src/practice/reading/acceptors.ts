@@ -1,6 +1,7 @@
+import { range } from 'd3-array';
 import { formatList } from '../../paxos/ruleText';
 import { formatAcceptor, formatAcceptors } from '../narration';
-import { range, TABLE_SIZES } from '../table';
+import { TABLE_SIZES } from '../table';
 import type { Entry } from './entry';
 
 /** Which acceptor each entry is about. */

@@ -1,6 +1,7 @@
+import { range } from 'd3-array';
 import { formatList } from '../../paxos/ruleText';
 import { formatAcceptor, formatAcceptors } from '../narration';
-import { type BallotFormat, getValues, range, TABLE_SIZES, type VoteTable } from '../table';
+import { type BallotFormat, getValues, TABLE_SIZES, type VoteTable } from '../table';
 import { type EntryProblem, placeEntries } from './acceptors';
 import { formatWrittenBallot, isSameNotation, numberBallots } from './ballots';
 import type { Entry } from './entry';

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { DEFAULT_MAX_STATES } from '../../check/explorer/limits';
 import { forEachEntry } from '../../lib/intMap';
 import type { ClerkState } from '../../paxos/kv';
@@ -50,7 +51,7 @@ export function describeWorkload({ protocol, world, facts }: Snapshot): string {
   const { nodes, clerks } = world;
   const servers = formatCountOrNone(nodes.length, 'server');
   if (clerks.length > 0) {
-    const calls = clerks.reduce((sum, { state }) => sum + (state ? callsOf(state) : 0), 0);
+    const calls = sum(clerks, ({ state }) => (state ? callsOf(state) : 0));
     return `${servers} and ${formatCountOrNone(calls, 'client request')}`;
   }
   let proposals = facts.commands.length;

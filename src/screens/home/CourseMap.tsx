@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { Zap } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { ResetProgressButton } from '../../dialogs/library/ResetProgressButton';
@@ -34,7 +35,7 @@ export function CourseMap({ isStarted }: CourseMapProps): ReactElement {
   const entries = getCourseSections(catalogue).flatMap((section) => section.entries);
   const countSlides = ({ number }: NumberedLesson): number => entries[number - 1]?.beats ?? 0;
   const formatLength = (lessons: readonly NumberedLesson[]): string =>
-    formatHours(lessons.reduce((sum, one) => sum + estimateLessonMinutes(one, catalogue), 0));
+    formatHours(sum(lessons, (one) => estimateLessonMinutes(one, catalogue)));
   const shortPath = COURSE_LESSONS.filter(({ number }) => SHORT_PATH.includes(number));
   const parts = COURSE_PARTS.map((part) => (
     <div key={part.title}>

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
+import { range } from 'd3-array';
 import { beforeEach, expect, test } from 'vitest';
 import { findProblem } from '../../practice/problems';
-import { range } from '../../practice/table';
 import { getChangesByResult, loadProgress, recordAnswer, resetScore } from './progress';
 
 const answer = (id: string, isRight: boolean) => recordAnswer(findProblem(id), isRight);

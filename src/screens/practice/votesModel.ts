@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import type { VoteCell, VotesModel, VoteValue } from '../../diagrams/votes/types';
 import { type Phrase, phrase } from '../../paxos/phrase';
 import { majoritySize } from '../../paxos/quorum';
@@ -5,13 +6,7 @@ import type { Frame } from '../../practice/machines';
 import { formatAcceptor } from '../../practice/narration';
 import type { Attempt, Reason } from '../../practice/reasons';
 import { VALUE_NAMES } from '../../practice/series';
-import {
-  type BallotFormat,
-  getBallots,
-  getValues,
-  range,
-  type VoteTable,
-} from '../../practice/table';
+import { type BallotFormat, getBallots, getValues, type VoteTable } from '../../practice/table';
 
 /** Beyond this, a ballot that nothing happens in gets no row. */
 const MAX_CONSECUTIVE_ROWS = 7;

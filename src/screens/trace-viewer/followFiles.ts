@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { readDocument } from '../../page/scenarios/readDocument';
 import { loadFilePatterns } from '../../page/trace/savedPatterns';
 import type { AwaitedFiles, ImportedContent } from '../../page/trace/traceState';
@@ -72,8 +73,7 @@ async function load(
   files: readonly WatchedFile[],
   shown: ImportedContent,
 ): Promise<ImportedContent> {
-  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_TRACE_BYTES)
-    return awaitFiles(files, TOO_MANY_BYTES);
+  if (sum(files, ({ size }) => size) > MAX_TRACE_BYTES) return awaitFiles(files, TOO_MANY_BYTES);
   const blobs = await Promise.all(
     files.map(async ({ name, version }, i) => {
       return { name, blob: version === null ? new Blob() : await source.read(i), isGrowing: true };

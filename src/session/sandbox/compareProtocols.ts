@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { getInspector } from '../../cluster/inspectors';
 import { getCountersAt, type RunCounters } from '../../narration/facts/counters';
 import type { Value } from '../../paxos/value';
@@ -80,7 +81,7 @@ export function getClientWaitStats(
   const answered = calls.flatMap(({ calledAt, returnedAt }) =>
     returnedAt === null ? [] : [returnedAt - calledAt],
   );
-  const queued = world.clerks.reduce((n, { state }) => n + (state?.context.queue.size ?? 0), 0);
+  const queued = sum(world.clerks, ({ state }) => state?.context.queue.size ?? 0);
   return {
     calls: calls.length + queued,
     answered: answered.length,
@@ -89,8 +90,7 @@ export function getClientWaitStats(
   };
 }
 
-const mean = (waits: readonly Micros[]): Micros =>
-  Math.round(waits.reduce((sum, wait) => sum + wait, 0) / waits.length);
+const mean = (waits: readonly Micros[]): Micros => Math.round(sum(waits) / waits.length);
 
 export function getRunStatistics(
   trace: RunTrace,

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { detectEncoding, stripColours } from '../../lib/decodeText';
 import type { TextFile } from '../lines/logEntries';
 import { parseLogEntries } from '../lines/logEntries';
@@ -51,7 +52,7 @@ export async function readLogs(
   sources: readonly LogSource[],
   onBytesRead: (bytes: number) => void = () => {},
 ): Promise<TextFile[]> {
-  if (sources.reduce((sum, { size }) => sum + size, 0) > MAX_TRACE_BYTES)
+  if (sum(sources, ({ size }) => size) > MAX_TRACE_BYTES)
     throw new InvalidInputError(TOO_MANY_BYTES);
   const totals: Totals = { bytes: 0, lines: 0, keptLength: 0 };
   const files: TextFile[] = [];

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { isValueField } from '../lines/fieldNames';
 import { isWellBracketed } from '../lines/printedStruct';
 import { MAX_VALUE_LENGTH, shortenValue } from '../lines/shortenValue';
@@ -31,7 +32,7 @@ const MAX_WRAPPER_LENGTH = 200;
 export function shortenUnbalancedValues(line: string): string {
   if (line.length <= MAX_VALUE_LENGTH || isWellBracketed(line)) return line;
   const parts = splitAtLongValues(line);
-  let surplus = -parts.reduce((sum, part, i) => sum + (i % 2 === 0 ? getDepthChange(part) : 0), 0);
+  let surplus = -sum(parts, (part, i) => (i % 2 === 0 ? getDepthChange(part) : 0));
   for (let i = 1; i < parts.length; i += 2) {
     // A value may itself end in closing brackets. The values of a list all lie at the same depth.
     const rest = parts[i + 1] as string;

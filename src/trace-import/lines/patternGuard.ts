@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { LINE_RULE_PRESETS } from './lineRulePresets';
 import { matchLine, parseLineRules } from './lineRules';
 import { splitLines, type TextFile } from './logEntries';
@@ -37,7 +38,7 @@ export function probePatterns(
     const lines = text.split('\n');
     for (let start = 0; start < lines.length; start += BATCH_LINES) {
       const length = Math.min(BATCH_LINES, lines.length - start);
-      let unmatched = Array.from({ length }, (_, i) => start + i).filter(
+      let unmatched = range(start, start + length).filter(
         (at) => !isBuiltIn || (lines[at] as string).length > LONG_LINE_LENGTH,
       );
       if (unmatched.length === 0) continue;

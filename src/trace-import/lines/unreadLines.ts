@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { Field } from './fieldNames';
 import type { UnparsedLine } from './logEntries';
 
@@ -53,8 +54,8 @@ export function summarizeUnreadLines(lines: readonly UnreadLine[]): UnreadSummar
 export function mergeUnreadSummaries(summaries: readonly UnreadSummary[]): UnreadSummary {
   const firsts = summaries.flatMap(({ first }) => first ?? []).sort((a, b) => a.line - b.line);
   return {
-    count: summaries.reduce((sum, { count }) => sum + count, 0),
-    messages: summaries.reduce((sum, { messages }) => sum + messages, 0),
+    count: sum(summaries, ({ count }) => count),
+    messages: sum(summaries, ({ messages }) => messages),
     first: findLeadingLine(firsts),
     unknownNames: [...new Set(summaries.flatMap(({ unknownNames }) => unknownNames))],
   };

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import {
   type ClassifiedLine,
   countNewlines,
@@ -345,5 +346,3 @@ function describeFailure(
   };
   return { ok: false, line, reason, ...(lines > 1 && { isLog: true }) };
 }
-
-const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { type CheckOptions, type CheckOutcome, checkFiles } from '../checkFiles';
 import type { FileKind } from '../input/fileKind';
 import { InvalidInputError, type LogSource, readLogs } from '../input/readLog';
@@ -73,7 +74,7 @@ async function readBlobs(
   blobs: readonly LogBlob[],
   { onProgress, readRange }: JobHooks,
 ): Promise<ReadResult> {
-  const total = blobs.reduce((sum, { blob }) => sum + blob.size, 0);
+  const total = sum(blobs, ({ blob }) => blob.size);
   const sources = blobs.map((blob, file) => toLogSource(blob, file, readRange));
   try {
     const files = await readLogs(sources, (bytes) => onProgress(bytes / (total || 1)));

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { ActorSystem, SystemAction, SystemState } from '../actorSystem';
 import { ensureNonZero } from '../fingerprint';
 import type { SearchLimits } from '../limits';
@@ -74,7 +75,7 @@ export function createActorSpace<N, M, G>(
     get coverage() {
       return {
         handlerCalls: handlers.calls,
-        nodes: nodes.reduce((sum, { size }) => sum + size, 0),
+        nodes: sum(nodes, ({ size }) => size),
         wires: envelopes.size,
         ghosts: ghosts.all.size,
       };

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { ActorSystem, NodeMove, NodeReaction, NodeTransition } from '../actorSystem';
 import type { Fingerprint } from '../stateSpace';
 import { createPairMap } from '../tables/pairMap';
@@ -141,7 +142,7 @@ export function createHandlerCache<N, M, G>(
       return calls;
     },
     get bytes() {
-      const ofNodes = nodes.reduce((sum, { bytes }) => sum + bytes, 0);
+      const ofNodes = sum(nodes, ({ bytes }) => bytes);
       return ofNodes + received.bytes + ignored.bytes + transitions.length * REACTION_BYTES;
     },
     receive(node, envelope) {

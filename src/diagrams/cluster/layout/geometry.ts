@@ -1,3 +1,4 @@
+import { polygonContains, polygonHull } from 'd3-polygon';
 import type { Point, Size } from '../../../lib/geometry';
 import { clamp } from '../../../lib/geometry';
 
@@ -82,27 +83,16 @@ export const toSvgPath = (path: readonly Point[]): string =>
 
 /** The corners of the boxes' convex hull, in order. */
 export function getConvexHull(boxes: readonly CenteredBox[]): readonly Point[] {
-  const corners = boxes
-    .flatMap(({ x, y, width, height }) =>
-      [-0.5, 0.5].flatMap((across) =>
-        [-0.5, 0.5].map((down) => ({ x: x + across * width, y: y + down * height })),
-      ),
-    )
-    .sort((a, b) => a.x - b.x || a.y - b.y);
-  const getChain = (points: readonly Point[]) => {
-    const chain: Point[] = [];
-    for (const point of points) {
-      while (chain.length > 1 && cross(chain.at(-2) as Point, chain.at(-1) as Point, point) <= 0)
-        chain.pop();
-      chain.push(point);
-    }
-    return chain.slice(0, -1);
-  };
-  return [...getChain(corners), ...getChain(corners.toReversed())];
+  const corners = boxes.flatMap(({ x, y, width, height }) =>
+    [-0.5, 0.5].flatMap((across) =>
+      [-0.5, 0.5].map((down) => toPair({ x: x + across * width, y: y + down * height })),
+    ),
+  );
+  const counterclockwise = polygonHull(corners) ?? [];
+  return counterclockwise.toReversed().map(([x, y]) => ({ x, y }));
 }
 
 export const isInHull = (hull: readonly Point[], point: Point): boolean =>
-  hull.every((corner, i) => cross(hull.at(i - 1) as Point, corner, point) >= 0);
+  hull.length > 0 && polygonContains(hull.map(toPair), toPair(point));
 
-const cross = (a: Point, b: Point, c: Point): number =>
-  (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+const toPair = ({ x, y }: Point): [number, number] => [x, y];

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { Size } from '../../../lib/geometry';
 import { clamp } from '../../../lib/geometry';
 import { getTextWidth } from '../../textWidth';
@@ -73,8 +74,6 @@ export function layoutGroups(
     }
   }
 }
-
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 /** The centres of items of these lengths, from `start` on. */
 const getCenters = (lengths: readonly number[], start: number, gap: number): readonly number[] =>

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { Point } from '../../../lib/geometry';
 import type { ClusterModel, QuorumModel, ServerModel, TextLine } from '../types';
 import {
@@ -221,7 +222,7 @@ function getQuorumPath(
       .flatMap((box) => getConvexHull([box]).filter((corner) => isInHull(hull, corner)));
     return [start, ...corners.sort((a, b) => distance(start, a) - distance(start, b)), end];
   });
-  const x = members.reduce((sum, one) => sum + one.x, 0) / members.length;
+  const x = sum(members, (one) => one.x) / members.length;
   const branches = members.flatMap((one) => [{ x, y: one.y }, one, { x, y: one.y }]);
   const isClear = !others.some((one) => pathCrossesBox(bent, one) || isInHull(hull, one));
   return [isClear ? bent : branches, ...members.map((one) => getOutline([one]))]

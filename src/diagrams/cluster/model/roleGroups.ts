@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
 import { capitalize } from '../../../paxos/protocolLabels';
 import type { ServerRole } from '../../../paxos/viewModels';
@@ -56,7 +57,7 @@ function groupByRoles({
       roles.length < ALL_SERVER_ROLES.length && members.length <= MAX_GROUP_SIZE,
   );
   const getRank = ({ roles }: RoleGroup) =>
-    roles.reduce((sum, role) => sum + ALL_SERVER_ROLES.indexOf(role), 0) / roles.length;
+    sum(roles, (role) => ALL_SERVER_ROLES.indexOf(role)) / roles.length;
   return isTidy && groups.length > 1 && groups.length <= MAX_GROUPS
     ? groups.sort((a, b) => getRank(a) - getRank(b))
     : [];

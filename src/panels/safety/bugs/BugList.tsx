@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { Search } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
@@ -18,9 +19,9 @@ export function BugList() {
     () => getBugListingGroups(cluster, catalogue, text, vocabulary),
     [cluster, catalogue, text, vocabulary],
   );
-  const count = groups.reduce((sum, { cards }) => sum + cards.length, 0);
+  const count = sum(groups, ({ cards }) => cards.length);
   const all = useMemo(
-    () => getBugListingGroups(cluster, catalogue).reduce((sum, { cards }) => sum + cards.length, 0),
+    () => sum(getBugListingGroups(cluster, catalogue), ({ cards }) => cards.length),
     [cluster, catalogue],
   );
   const heading = useId();

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import type { ReactNode } from 'react';
 import type { VoteCell, VotesModel } from '../../../../diagrams/votes/types';
 import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
@@ -8,7 +9,6 @@ import {
   PROOF_SIZE,
   WANTED_VALUE,
 } from '../../../../practice/proofTables';
-import { range } from '../../../../practice/table';
 import type { FigureProps } from '../figureProps';
 import { nameAcceptor, toVoteRow } from './proofModel';
 import './proof.css';

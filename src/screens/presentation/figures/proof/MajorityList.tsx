@@ -1,6 +1,6 @@
+import { range } from 'd3-array';
 import type { ReactNode } from 'react';
 import { PROOF_SIZE, WANTED_VALUE } from '../../../../practice/proofTables';
-import { range } from '../../../../practice/table';
 import { ValueChip } from '../../../../ui/ValueChip';
 import { nameAcceptor, toValue } from './proofModel';
 

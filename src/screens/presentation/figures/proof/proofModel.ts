@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import type { VoteCell, VoteRow, VotesModel, VoteValue } from '../../../../diagrams/votes/types';
 import { type Phrase, phrase } from '../../../../paxos/phrase';
 import { majoritySize } from '../../../../paxos/quorum';
@@ -8,7 +9,6 @@ import {
   type ProofBallot,
   WANTED_VALUE,
 } from '../../../../practice/proofTables';
-import { range } from '../../../../practice/table';
 import { formatAddress } from '../../../../sim/address';
 
 export const MAJORITY = majoritySize(PROOF_SIZE);
