@@ -4,12 +4,8 @@ import { bisectRight, greatest } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
 import { getPromises, getServerDataAt } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
-import {
-  type ClusterStanding,
-  countSlotEvents,
-  type DecisionEvent,
-  type SlotEvent,
-} from '../../run/history/slotTrace';
+import { type DecisionEvent } from '../../run/history/slotTrace';
+import { countSlotEvents } from '../../run/history/traceQueries';
 import { listConnected } from '../../run/snapshot/connectedServers';
 import { getHighestSlot } from '../../run/snapshot/logCells';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
@@ -37,12 +33,6 @@ export function listNonVoters(snapshot: Snapshot, leader: Address): readonly Add
     return connected.includes(server) && compareBallots(promised, ballot) < 0;
   });
 }
-
-export const getStanding = (
-  { trace }: Pick<RunSource, 'trace'>,
-  eventIndex: number,
-): ClusterStanding =>
-  (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
 
 /** The event of the latest fault or repair, or 0. */
 export const findLastAction = ({

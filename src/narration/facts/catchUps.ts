@@ -9,13 +9,10 @@ import {
 } from '../../run/history/lagTrace';
 import type { RunTrace } from '../../run/history/runTrace';
 import type { DecisionEvent } from '../../run/history/slotTrace';
-import { countSlotEvents } from '../../run/history/slotTrace';
+import { countSlotEvents, type Position } from '../../run/history/traceQueries';
 import { listConnected } from '../../run/snapshot/connectedServers';
 import { findLostSlot } from '../../run/snapshot/missingSlots';
 import type { Address } from '../../sim/address';
-import type { RunSource } from './recentEvents';
-
-type Position = Omit<RunSource, 'records'>;
 
 /** A server's lag, and what has come of it. */
 export interface CatchUp {

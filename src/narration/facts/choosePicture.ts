@@ -1,13 +1,16 @@
-import { binarySearchFirst } from '../../lib/binarySearch';
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
-import type { Attempt } from '../../run/history/attemptTrace';
 import { getMessageFateAt, type TracedRequest } from '../../run/history/runTrace';
-import { countSlotEvents, type ProposalEvent, type SlotEvent } from '../../run/history/slotTrace';
-import { getStanding } from './busyRunQueries';
-import { countRequests, findIgnoredProposal, getRequestedAt } from './openRound';
+import { type ProposalEvent, type SlotEvent } from '../../run/history/slotTrace';
+import {
+  countRequests,
+  getStanding,
+  listRecentSlotEvents,
+  type Position,
+  sliceBetween,
+} from '../../run/history/traceQueries';
+import { findIgnoredProposal, getRequestedAt } from './openRound';
 import type { TimelinePicture } from './pictures';
-import type { RunSource } from './recentEvents';
 import { completesRecovery, listCatchUpProposals } from './recovery';
 import { listMessagesSentAt } from './traceSelections';
 
@@ -22,14 +25,10 @@ export interface PictureChoice {
 
 type Verdict = Omit<PictureChoice, 'since'>;
 
-type Position = Omit<RunSource, 'records'>;
-
 /** The choice is read on every change of the session's state, and a snapshot determines it. */
 const CHOICES = new WeakMap<Position['snapshot'], PictureChoice>();
 const INSTANCES: Verdict = { picture: 'instances', contestedSlot: null };
 const MESSAGES: Verdict = { picture: 'messages', contestedSlot: null };
-/** Bounds the work in a stream of requests, of which some always overlap. */
-const MAX_SLOT_EVENTS = 200;
 
 /**
  * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
@@ -48,8 +47,7 @@ export function choosePicture(position: Position): PictureChoice {
 
 function scanSlotEvents(position: Position): PictureChoice {
   const { trace, eventIndex } = position;
-  const end = countSlotEvents(trace.slotEvents, eventIndex);
-  const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
+  const events = listRecentSlotEvents(trace, eventIndex);
   let choice = MESSAGES;
   let since = 0;
   let changedAt = -1;
@@ -171,11 +169,12 @@ function stillCompetes({ trace }: Position, old: ProposalEvent, proposal: Propos
   if (standing?.status !== 'crashed')
     return standing?.isLeader === true && old.value !== proposal.value;
   const { attempts } = trace;
-  const countUpTo = ({ eventIndex }: ProposalEvent): number =>
-    binarySearchFirst(attempts.length, (i) => (attempts[i] as Attempt).startedAt > eventIndex);
-  const election = attempts
-    .slice(countUpTo(old), countUpTo(proposal))
-    .findLast(({ slot }) => slot === null);
+  const election = sliceBetween(
+    attempts,
+    ({ startedAt }) => startedAt,
+    old.eventIndex + 1,
+    proposal.eventIndex,
+  ).findLast(({ slot }) => slot === null);
   const takeoverAt = election?.startedAt ?? old.eventIndex;
   return listMessagesSentAt(trace, old.eventIndex).some(
     (one) => getMessageFateAt(one, takeoverAt) === 'underWay',

@@ -1,4 +1,4 @@
-import { bisector, group, max } from 'd3-array';
+import { group, max } from 'd3-array';
 import { getConfigurations, getQuorumSizeAt } from '../../cluster/members';
 import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
@@ -13,6 +13,7 @@ import {
   type NotableEvent,
   type TracedMessage,
 } from '../../run/history/runTrace';
+import { countSent } from '../../run/history/traceQueries';
 import { getHighestSlot } from '../../run/snapshot/logCells';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
@@ -76,8 +77,6 @@ const indexDecisions = createAppendOnlyIndex(({ kind, seq }: NotableEvent) =>
   kind === 'decide' ? seq : null,
 );
 
-const bySend = bisector(({ sentEventIndex }: TracedMessage) => sentEventIndex);
-
 const indexRestarts = createAppendOnlyIndex(({ kind, server }: NotableEvent) =>
   kind === 'restart' ? server : null,
 );
@@ -97,7 +96,7 @@ function listRequests(
   key: number | 'all',
 ): readonly TracedMessage[] {
   const all = getItemsAt(trace.messages, indexRequests(trace.messages).get(key) ?? []);
-  return all.slice(0, bySend.right(all, eventIndex));
+  return all.slice(0, countSent(all, eventIndex));
 }
 
 /** Where servers have learned the slot's decision, in order. */

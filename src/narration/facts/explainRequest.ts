@@ -6,7 +6,7 @@ import type { Value } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import type { NotableEvent, TracedMessage } from '../../run/history/runTrace';
-import { getStanding } from './busyRunQueries';
+import { getStanding } from '../../run/history/traceQueries';
 import { getCause, type RecentEvents } from './recentEvents';
 import {
   getLatestBroadcast,

@@ -1,12 +1,13 @@
-import { binarySearchFirst } from '../../lib/binarySearch';
-import { countSlotEvents, type IgnoredEvent, type SlotEvent } from '../../run/history/slotTrace';
+import { type IgnoredEvent, type SlotEvent } from '../../run/history/slotTrace';
+import {
+  countRequests,
+  countSlotEvents,
+  listRecentSlotEvents,
+  MAX_SLOT_EVENTS,
+  type Position,
+} from '../../run/history/traceQueries';
 import { hasBusyClient } from '../../run/history/visibleChanges';
 import type { RunSource } from './recentEvents';
-
-type Position = Pick<RunSource, 'trace' | 'eventIndex'>;
-
-/** Bounds the searches in a run of any length. */
-const MAX_SLOT_EVENTS = 200;
 
 const isAboutOtherSlot = (event: SlotEvent, slot: number | null): boolean =>
   'slot' in event && event.slot !== slot;
@@ -16,8 +17,7 @@ export function findLaterSlot(
   { trace, eventIndex, snapshot }: Omit<RunSource, 'records'>,
   slot: number | null,
 ): number | undefined {
-  const end = countSlotEvents(trace.slotEvents, eventIndex);
-  const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
+  const events = listRecentSlotEvents(trace, eventIndex);
   const proposal = events.findLast((event) => event.kind === 'proposal');
   if (!proposal || slot === null) return undefined;
   const own = events.filter((event) => 'slot' in event && event.slot === slot);
@@ -42,7 +42,7 @@ export function findLaterSlot(
  * to a proposal in another slot. It is the cursor if the run has not moved on.
  */
 export function findRoundEnd(
-  { trace, eventIndex }: Position,
+  { trace, eventIndex }: Omit<Position, 'snapshot'>,
   slot: number | null,
   step: number,
 ): number {
@@ -60,16 +60,15 @@ export function findRoundEnd(
   return Math.min(eventIndex, movedOnAt - 1);
 }
 
-/** How many requests have been made by this event. */
-export const countRequests = ({ requests }: Position['trace'], eventIndex: number): number =>
-  binarySearchFirst(requests.length, (i) => (requests[i]?.eventIndex ?? 0) > eventIndex);
-
 /** The event of the latest request up to this one; 0 if there is none. */
 export const getRequestedAt = (trace: Position['trace'], eventIndex: number): number =>
   trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
 
 /** The user's latest action, if that was a proposal which its server ignored. */
-export function findIgnoredProposal({ trace, eventIndex }: Position): IgnoredEvent | undefined {
+export function findIgnoredProposal({
+  trace,
+  eventIndex,
+}: Omit<Position, 'snapshot'>): IgnoredEvent | undefined {
   const proposedAt = getRequestedAt(trace, eventIndex);
   const event = trace.slotEvents[countSlotEvents(trace.slotEvents, proposedAt) - 1];
   if (event?.kind !== 'ignored' || event.eventIndex !== proposedAt) return undefined;

@@ -1,11 +1,7 @@
 import { isSameBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import {
-  countSlotEvents,
-  type DecisionEvent,
-  type SlotEvent,
-  type StatusEvent,
-} from '../../run/history/slotTrace';
+import { type DecisionEvent, type SlotEvent, type StatusEvent } from '../../run/history/slotTrace';
+import { listRecentSlotEvents } from '../../run/history/traceQueries';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Run } from '../../scenario/run';
 import type { Address } from '../../sim/address';
@@ -41,17 +37,13 @@ export interface Takeover {
   readonly predecessor: Address | undefined;
 }
 
-/** Bounds the work in a stream of requests, of which some always overlap. */
-const MAX_SLOT_EVENTS = 200;
-
 export function getOutcomeScope(
   source: ExplainedRun,
   run: Run,
   since = findStart(source),
 ): OutcomeScope {
   const { trace, eventIndex, snapshot, request } = source;
-  const end = countSlotEvents(trace.slotEvents, eventIndex);
-  const recent = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
+  const recent = listRecentSlotEvents(trace, eventIndex);
   const events = recent.filter((event) => event.eventIndex >= since);
   const requests = source.requests.filter(({ endedAt }) => endedAt >= since);
   const narrowed = {

@@ -3,17 +3,16 @@ import { getProtocol } from '../../protocols/registry';
 import { findLatestLag } from '../../run/history/lagTrace';
 import {
   type ClusterStanding,
-  countSlotEvents,
   type ProposalEvent,
   type SlotEvent,
 } from '../../run/history/slotTrace';
-import { countRequests, getRequestedAt } from './openRound';
-import type { RunSource } from './recentEvents';
-
-type Position = Omit<RunSource, 'records'>;
-
-/** Bounds the work for a request that never ends. */
-const MAX_SLOT_EVENTS = 200;
+import {
+  countRequests,
+  countSlotEvents,
+  MAX_SLOT_EVENTS,
+  type Position,
+} from '../../run/history/traceQueries';
+import { getRequestedAt } from './openRound';
 
 /**
  * The proposals with which a server that was behind has carried the latest request through

@@ -21,13 +21,13 @@ import { createAppendOnlyIndex, getItemsAt } from '../../run/history/appendOnlyI
 import type { TracedMessage } from '../../run/history/runTrace';
 import {
   type ClusterStanding,
-  countSlotEvents,
   type DecisionEvent,
   type NetworkEvent,
   type ProposalEvent,
   type SlotEvent,
   type StatusEvent,
 } from '../../run/history/slotTrace';
+import { countSlotEvents } from '../../run/history/traceQueries';
 import type { Address } from '../../sim/address';
 import { findLagOf } from './catchUps';
 import { createLaneOrder } from './laneOrder';

@@ -1,9 +1,9 @@
-import { bisector } from 'd3-array';
 import { getMessageBallot, getMessageCategory, isPaxosMessage } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
 import type { NotableEvent, RunTrace, TracedMessage } from '../../run/history/runTrace';
+import { countSent } from '../../run/history/traceQueries';
 import type { Address } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 
@@ -93,9 +93,8 @@ function lastMajorityContact(
   servers: number,
   eventIndex: number,
 ): Micros {
-  const bySentEvent = bisector((message: TracedMessage) => message.sentEventIndex);
   const during = messages
-    .slice(bySentEvent.left(messages, term.begun))
+    .slice(countSent(messages, term.begun - 1))
     .filter(
       ({ fate, endEventIndex }) =>
         fate === 'received' && endEventIndex !== null && endEventIndex <= eventIndex,

@@ -4,6 +4,7 @@ import { binarySearchFirst } from '../../lib/binarySearch';
 import { isRoutineKind } from '../../paxos/presenter';
 import { createAppendOnlyIndex, getItemsAt } from '../../run/history/appendOnlyIndex';
 import type { NotableEvent, RunTrace, TracedMessage } from '../../run/history/runTrace';
+import { countSent } from '../../run/history/traceQueries';
 import type { EventLookup } from './highlight';
 
 export interface TimelineFilter {
@@ -92,7 +93,5 @@ export function getMessageEndedAt(
 
 /** The messages that an event sent. */
 export function listMessagesSentAt({ messages }: RunTrace, step: number): readonly TracedMessage[] {
-  const countSentBy = (last: number): number =>
-    binarySearchFirst(messages.length, (i) => (messages[i]?.sentEventIndex ?? 0) > last);
-  return messages.slice(countSentBy(step - 1), countSentBy(step));
+  return messages.slice(countSent(messages, step - 1), countSent(messages, step));
 }

@@ -1,6 +1,7 @@
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatServers } from '../../paxos/ruleText';
+import { getStanding } from '../../run/history/traceQueries';
 import { listConnected, listServers } from '../../run/snapshot/connectedServers';
 import {
   describeDownServers,
@@ -15,7 +16,6 @@ import { formatAddress } from '../../sim/address';
 import {
   findConnectedLeader,
   findLastAction,
-  getStanding,
   hasAbsentServer,
   listNonVoters,
   losesMessages,

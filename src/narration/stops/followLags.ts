@@ -9,7 +9,8 @@ import {
   type TimedHappening,
 } from '../../run/history/lagTrace';
 import type { RunTrace } from '../../run/history/runTrace';
-import { countSlotEvents, findDecisions, findProposals } from '../../run/history/slotTrace';
+import { findDecisions, findProposals } from '../../run/history/slotTrace';
+import { countSlotEvents } from '../../run/history/traceQueries';
 import { getNotableKind } from '../../run/history/visibleChanges';
 import { listConnected } from '../../run/snapshot/connectedServers';
 import { findLostSlot } from '../../run/snapshot/missingSlots';

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getSlotFacts } from '../../check/recordFacts';
-import { countRequests } from '../../narration/facts/openRound';
+import { countRequests } from '../../run/history/traceQueries';
 import { useSession } from '../hooks/useSession';
 import { ValueText } from './ValueText';
 

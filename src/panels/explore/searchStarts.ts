@@ -1,7 +1,7 @@
 import { isProposing } from '../../cluster/serverQueries';
-import { countRequests } from '../../narration/facts/openRound';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { HistoryPoint } from '../../run/history/branchManager';
+import { countRequests } from '../../run/history/traceQueries';
 import { hasBusyClient, hasMessageInFlight } from '../../run/history/visibleChanges';
 import {
   findOtherStartingPoints,

@@ -7,7 +7,6 @@ import {
   isHole,
   isLeading,
 } from '../../cluster/serverQueries';
-import { binarySearchFirst } from '../../lib/binarySearch';
 import { isJsonEqual } from '../../lib/json';
 import type { NotableKind } from '../../paxos/presenter';
 import type { Value } from '../../paxos/value';
@@ -122,10 +121,6 @@ const STATUS_KINDS = ['crash', 'restart', 'pause', 'resume'] as const;
 
 export const isPresent = ({ status, isCutOff }: ServerStanding): boolean =>
   status === 'up' && !isCutOff;
-
-/** How many of the events have happened by this event of the run. */
-export const countSlotEvents = (events: readonly SlotEvent[], eventIndex: number): number =>
-  binarySearchFirst(events.length, (i) => (events[i] as SlotEvent).eventIndex > eventIndex);
 
 /** A trace begins with this event, so that there is always a standing. */
 export function createFirstSlotEvent(initial: Snapshot): SlotEvent {

@@ -1,9 +1,9 @@
-/* The parts of a trace between two events, both included. Each is found by bisection. */
+/* Queries on a trace, which take logarithmic time. A range includes its first and last event. */
 
-import { binarySearchFirst } from '../../lib/binarySearch';
+import { bisector } from 'd3-array';
 import type { Snapshot } from '../../scenario/run';
 import type { RunTrace, TracedMessage } from './runTrace';
-import type { NetworkEvent, StatusEvent } from './slotTrace';
+import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace';
 
 /** A run up to a cursor. */
 export interface Position {
@@ -11,6 +11,34 @@ export interface Position {
   readonly eventIndex: number;
   readonly snapshot: Snapshot;
 }
+
+/** A search that looks at no more slot events than this takes the same time in a run of any length. */
+export const MAX_SLOT_EVENTS = 200;
+
+const BY_EVENT = bisector(({ eventIndex }: { readonly eventIndex: number }) => eventIndex);
+const BY_SENDING = bisector(({ sentEventIndex }: TracedMessage) => sentEventIndex);
+
+/** How many of the events have happened by this event of the run. */
+export const countSlotEvents = (events: readonly SlotEvent[], eventIndex: number): number =>
+  BY_EVENT.right(events, eventIndex);
+
+/** How many requests have been made by this event. */
+export const countRequests = ({ requests }: RunTrace, eventIndex: number): number =>
+  BY_EVENT.right(requests, eventIndex);
+
+/** How many of the messages have been sent by this event. */
+export const countSent = (messages: readonly TracedMessage[], eventIndex: number): number =>
+  BY_SENDING.right(messages, eventIndex);
+
+export const getStanding = (
+  { trace }: Pick<Position, 'trace'>,
+  eventIndex: number,
+): ClusterStanding =>
+  (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
+
+/** The latest slot events up to this event. */
+export const listRecentSlotEvents = (trace: RunTrace, eventIndex: number): readonly SlotEvent[] =>
+  listBetween(trace.slotEvents, 0, eventIndex, MAX_SLOT_EVENTS);
 
 /** @param limit of more items than this, only the latest are returned */
 export function sliceBetween<T>(
@@ -20,8 +48,9 @@ export function sliceBetween<T>(
   last: number,
   limit = Infinity,
 ): readonly T[] {
-  const start = binarySearchFirst(list.length, (i) => getEvent(list[i] as T) >= first);
-  const end = binarySearchFirst(list.length, (i) => getEvent(list[i] as T) > last);
+  const byEvent = bisector(getEvent);
+  const start = byEvent.left(list, first);
+  const end = byEvent.right(list, last);
   return list.slice(Math.max(start, end - limit), end);
 }
 
@@ -36,7 +65,7 @@ export const listSentBetween = (
   { messages }: RunTrace,
   first: number,
   last: number,
-  limit: number,
+  limit?: number,
 ): readonly TracedMessage[] =>
   sliceBetween(messages, ({ sentEventIndex }) => sentEventIndex, first, last, limit);
 

@@ -1,7 +1,7 @@
-import { countRequests } from '../../narration/facts/openRound';
 import type { OperationKind } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
 import type { SlotEvent } from '../../run/history/slotTrace';
+import { countRequests } from '../../run/history/traceQueries';
 import type { SessionState } from '../../session/state/state';
 
 /** The requests that Home's client sends in turn. Each gets a different colour. */

@@ -13,7 +13,7 @@ import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import { isExperiment } from '../../run/history/slides';
-import { countSlotEvents } from '../../run/history/slotTrace';
+import { countSlotEvents, MAX_SLOT_EVENTS } from '../../run/history/traceQueries';
 import { findLastChange } from '../../run/history/visibleChanges';
 import { getFollowedProposer } from '../../run/snapshot/followedProposer';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
@@ -24,9 +24,6 @@ import { endsEarly } from '../state/earlyEnd';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
 import { findOutcome } from './findOutcome';
-
-/** Bounds the work for a caption that stays through a long run. */
-const MAX_SLOT_EVENTS = 200;
 
 /**
  * Whether the caption is the script's. It describes the script's own run, so it ends with the user's

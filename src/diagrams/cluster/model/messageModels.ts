@@ -1,7 +1,7 @@
-import { binarySearchFirst } from '../../../lib/binarySearch';
 import type { EventLookup } from '../../../narration/facts/highlight';
 import type { ClusterMessage } from '../../../protocol-api/world';
 import type { TracedMessage } from '../../../run/history/runTrace';
+import { countSent } from '../../../run/history/traceQueries';
 import type { Snapshot } from '../../../scenario/run';
 import { type Envelope, isHeld } from '../../../sim/world';
 import type { MessageModel } from '../types';
@@ -28,12 +28,10 @@ export function getDroppedMessages(
 ): readonly DrawnMessage[] {
   const event = eventAt(eventIndex);
   const ended = event && 'wire' in event ? messages[event.wire - 1] : undefined;
-  const countSentBefore = (index: number) =>
-    binarySearchFirst(messages.length, (i) => (messages[i]?.sentEventIndex ?? 0) >= index);
   return [
     ...(ended?.endEventIndex === eventIndex && ended.fate !== 'received' ? [ended] : []),
     ...messages
-      .slice(countSentBefore(eventIndex), countSentBefore(eventIndex + 1))
+      .slice(countSent(messages, eventIndex - 1), countSent(messages, eventIndex))
       .filter(({ fate }) => fate === 'lost' || fate === 'cut' || fate === 'deaf'),
   ].map((message) => ({ ...message, state: 'dropped' }));
 }

@@ -3,8 +3,8 @@
 import { min } from 'd3-array';
 import { getRequestedAt } from '../../../narration/facts/openRound';
 import type { HistorySource } from '../../../narration/facts/slotHistory';
-import { countSlotEvents, type SlotEvent } from '../../../run/history/slotTrace';
-import { listBetween, sliceBetween } from '../../../run/history/traceQueries';
+import { type SlotEvent } from '../../../run/history/slotTrace';
+import { countSlotEvents, listBetween, sliceBetween } from '../../../run/history/traceQueries';
 import { getHighestSlot } from '../../../run/snapshot/logCells';
 import type { SessionState } from '../../../session/state/state';
 import { divideIntoBands, isRecovering } from '../../timeline/bands/model/divideIntoBands';

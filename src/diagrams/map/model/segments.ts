@@ -2,15 +2,10 @@
 
 import { greatest } from 'd3-array';
 import { findRequestDecision } from '../../../narration/facts/firstDecisions';
-import { countRequests } from '../../../narration/facts/openRound';
 import type { BranchRecords } from '../../../run/history/branchRecords';
 import type { RunTrace, TracedRequest } from '../../../run/history/runTrace';
-import {
-  type ClusterStanding,
-  countSlotEvents,
-  isPresent,
-  type SlotEvent,
-} from '../../../run/history/slotTrace';
+import { type ClusterStanding, isPresent, type SlotEvent } from '../../../run/history/slotTrace';
+import { countRequests, countSlotEvents } from '../../../run/history/traceQueries';
 
 export interface MapSource {
   readonly trace: RunTrace;

@@ -1,18 +1,15 @@
-import { bisector } from 'd3-array';
 import { getMessageCategory } from '../../../cluster/messages';
 import { describeMessage } from '../../../cluster/presenters';
 import { getMessageEndedAt } from '../../../narration/facts/traceSelections';
 import type { MilestonePart } from '../../../narration/stops/milestoneParts';
-import type { NotableEvent } from '../../../run/history/runTrace';
 import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
-import { listSentBetween } from '../../../run/history/traceQueries';
+import { listBetween, listSentBetween } from '../../../run/history/traceQueries';
 import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import { type CarriedDone, findCarriedDone } from '../../../run/snapshot/minStanding';
 import type { TimelineSource } from './buildTimelineModel';
 
 /** Bounds the search for what a server has heard. */
 const MAX_EARLIER_MESSAGES = 200;
-const MARK_BISECTOR = bisector((notable: NotableEvent) => notable.eventIndex);
 
 /**
  * The messages whose labels say which Done they carried: those that the caption is about, or else
@@ -48,12 +45,9 @@ function findProposersMove(
     .find((one) => one && getMessageCategory(one.message) === 'prepare');
   if (!prepare) return [];
   const { notables } = trace;
-  const move = notables
-    .slice(
-      MARK_BISECTOR.right(notables, prepare.sentEventIndex),
-      MARK_BISECTOR.right(notables, eventIndex),
-    )
-    .findLast(({ kind, server }) => kind === 'forget' && server === prepare.from);
+  const move = listBetween(notables, prepare.sentEventIndex + 1, eventIndex).findLast(
+    ({ kind, server }) => kind === 'forget' && server === prepare.from,
+  );
   return move ? [move.eventIndex] : [];
 }
 

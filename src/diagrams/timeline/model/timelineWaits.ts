@@ -1,10 +1,10 @@
-import { least } from 'd3-array';
+import { bisector, least } from 'd3-array';
 import { isMessageAboutSlot } from '../../../cluster/messages';
 import { describeMessage, getPresenter } from '../../../cluster/presenters';
-import { binarySearchFirst } from '../../../lib/binarySearch';
 import { isRoutine } from '../../../narration/facts/traceSelections';
 import type { WaitKind } from '../../../protocol-api/protocol';
 import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
+import { countSent } from '../../../run/history/traceQueries';
 import { hasMessageInFlight, isRunning } from '../../../run/history/visibleChanges';
 import type { TracedWait, WaitEnding } from '../../../run/history/waitTrace';
 import { type Micros, microsToMs } from '../../../sim/time';
@@ -41,10 +41,7 @@ export function getWaits(
   const { events } = getPresenter(snapshot.protocol);
   const getSlot = ({ node, timer, dueAt }: TracedWait) =>
     events.getEventSlot?.({ type: 'fire', node, timer, at: dueAt }) ?? null;
-  const count = binarySearchFirst(
-    trace.waits.length,
-    (i) => (trace.waits[i]?.setEventIndex ?? 0) > lastStep,
-  );
+  const count = bisector((wait: TracedWait) => wait.setEventIndex).right(trace.waits, lastStep);
   const recent = trace.waits
     .slice(Math.max(0, count - MAX_SCANNED), count)
     .map((wait) =>
@@ -57,10 +54,7 @@ export function getWaits(
   /** A proposer of basic Paxos backs off by waiting out the timeout of its rejected round. */
   function findRejection(wait: TracedWait): TracedMessage | undefined {
     if (wait.kind !== 'round' || (wait.ending && wait.ending !== 'expired')) return undefined;
-    const first = binarySearchFirst(
-      trace.messages.length,
-      (i) => (trace.messages[i]?.sentEventIndex ?? 0) >= wait.setEventIndex,
-    );
+    const first = countSent(trace.messages, wait.setEventIndex - 1);
     const isRejection = (one: TracedMessage) =>
       one.to === wait.node &&
       getMessageFateAt(one, wait.endEventIndex ?? lastStep) === 'received' &&

@@ -1,5 +1,4 @@
 import { getMessageCategory } from '../../../cluster/messages';
-import { binarySearchFirst } from '../../../lib/binarySearch';
 import type { EventLookup } from '../../../narration/facts/highlight';
 import {
   concernsSlot,
@@ -11,6 +10,7 @@ import {
 } from '../../../narration/facts/traceSelections';
 import { isClerk } from '../../../protocol-api/clerkCalls';
 import type { RunTrace, TracedMessage } from '../../../run/history/runTrace';
+import { countSent } from '../../../run/history/traceQueries';
 
 /** The event `count` matching messages after (or, if negative, before) `step`; null past the last. */
 export function findStepAfterMessages(
@@ -89,12 +89,8 @@ export function getVisibleEvents(
         messages.add(ended);
     }
   }
-  const countSentBy = (step: number) =>
-    binarySearchFirst(
-      trace.messages.length,
-      (i) => (trace.messages[i]?.sentEventIndex ?? 0) > step,
-    );
-  const sentInWindow = countSentBy(lastStep) - countSentBy(firstStep - 1);
+  const sentInWindow =
+    countSent(trace.messages, lastStep) - countSent(trace.messages, firstStep - 1);
   const drawn = [...messages].filter(({ sentEventIndex }) => sentEventIndex >= firstStep).length;
   return { firstStep, messages, notables, isSampled, hasHidden: drawn < sentInWindow };
 }
@@ -107,12 +103,10 @@ export function findHiddenReplies(
   lastStep: number,
   filter: TimelineFilter,
 ): readonly TracedMessage[] {
-  const countSentBy = (step: number): number =>
-    binarySearchFirst(messages.length, (i) => (messages[i]?.sentEventIndex ?? 0) > step);
-  const end = countSentBy(lastStep);
+  const end = countSent(messages, lastStep);
   const arrivals = new Map([...drawn].map((one) => [one.endEventIndex, one.from]));
   return messages
-    .slice(Math.max(countSentBy(firstStep - 1), end - MAX_SCANNED_EVENTS), end)
+    .slice(Math.max(countSent(messages, firstStep - 1), end - MAX_SCANNED_EVENTS), end)
     .filter((one) => {
       if (isClerk(one.from)) return filter.slot === null;
       const isReply = arrivals.get(one.sentEventIndex) === one.to;

@@ -9,9 +9,9 @@ import { NO_OP } from '../../../paxos/value';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { getProtocol } from '../../../protocols/registry';
 import type { DecisionEvent } from '../../../run/history/slotTrace';
+import { getStanding } from '../../../run/history/traceQueries';
 import type { Snapshot } from '../../../scenario/run';
 import { formatAddress } from '../../../sim/address';
-import { getStanding } from '../../facts/busyRunQueries';
 import { findContest } from '../../facts/contest';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import {

@@ -3,15 +3,15 @@
 import { groups, max, min, sort } from 'd3-array';
 import { getMessageBallot, getMessageCategory } from '../../../../cluster/messages';
 import { isRoutineMessage } from '../../../../cluster/presenters';
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { isLongCatchUp } from '../../../../narration/facts/catchUps';
-import { countRequests } from '../../../../narration/facts/openRound';
 import { isSameBallot } from '../../../../paxos/ballot';
 import type { ClusterMessage } from '../../../../protocol-api/world';
 import { type Attempt, getAttemptAt } from '../../../../run/history/attemptTrace';
 import { type Lag, type LearnedSlot, listLagsBetween } from '../../../../run/history/lagTrace';
 import type { RunTrace, TracedRequest } from '../../../../run/history/runTrace';
 import {
+  countRequests,
+  getStanding,
   listBetween,
   listFaultsBetween,
   type Position,

@@ -7,7 +7,6 @@ import {
   isMessageAboutSlot,
   isRejection,
 } from '../../../../cluster/messages';
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { isLongCatchUp } from '../../../../narration/facts/catchUps';
 import { getCause } from '../../../../narration/facts/recentEvents';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
@@ -21,6 +20,7 @@ import {
   type TracedMessage,
 } from '../../../../run/history/runTrace';
 import {
+  getStanding,
   listActionsBetween,
   listBetween,
   listSentBetween,

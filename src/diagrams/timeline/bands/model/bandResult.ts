@@ -1,12 +1,12 @@
 /* What had come of a band's attempt when the band ended. */
 
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { compareBallots, isSameBallot } from '../../../../paxos/ballot';
 import { createAppendOnlyIndex, getItemsAt } from '../../../../run/history/appendOnlyIndex';
 import type { Attempt, TracedChoice } from '../../../../run/history/attemptTrace';
 import type { RunTrace } from '../../../../run/history/runTrace';
 import { isPresent, type SlotEvent } from '../../../../run/history/slotTrace';
 import {
+  getStanding,
   listBetween,
   listFaultsBetween,
   type Position,

@@ -1,12 +1,12 @@
 /* The title above a band or a block, and the result below it. */
 
 import { sort } from 'd3-array';
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { formatBallot } from '../../../../paxos/ballot';
 import { formatServers } from '../../../../paxos/ruleText';
 import type { Attempt } from '../../../../run/history/attemptTrace';
 import { listLackingSlots, listLagsBetween } from '../../../../run/history/lagTrace';
 import { isPresent } from '../../../../run/history/slotTrace';
+import { getStanding } from '../../../../run/history/traceQueries';
 import { type Address, formatAddress } from '../../../../sim/address';
 import { type ColumnSource, getChip } from '../../columns/model/columnParts';
 import { getText, type Label } from '../../types';

@@ -8,14 +8,15 @@
  */
 
 import { greatest, least, sort } from 'd3-array';
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
-import { countRequests, getRequestedAt } from '../../../../narration/facts/openRound';
+import { getRequestedAt } from '../../../../narration/facts/openRound';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
 import { listLagsBetween } from '../../../../run/history/lagTrace';
 import type { RunTrace } from '../../../../run/history/runTrace';
 import { isPresent } from '../../../../run/history/slotTrace';
 import {
+  countRequests,
   type FaultOrRepair,
+  getStanding,
   listActionsBetween,
   listBetween,
   listFaultsBetween,

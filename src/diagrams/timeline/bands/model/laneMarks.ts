@@ -1,7 +1,6 @@
 /* What the lanes carry through a whole story: faults, repairs, leaders and holes. The trace has it all without a replay. */
 
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
-import { listBetween, listFaultsBetween } from '../../../../run/history/traceQueries';
+import { getStanding, listBetween, listFaultsBetween } from '../../../../run/history/traceQueries';
 import { microsToMs } from '../../../../sim/time';
 import { getStatusStretches, getStretches } from '../../columns/model/columnParts';
 import type { TimelineSource } from '../../model/buildTimelineModel';

@@ -3,7 +3,6 @@
  * round that its first fault hit or followed, and lasts until the first request after the recovery.
  */
 
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { getRequestedAt } from '../../../../narration/facts/openRound';
 import { listLagsBetween } from '../../../../run/history/lagTrace';
 import {
@@ -14,6 +13,7 @@ import {
 } from '../../../../run/history/runTrace';
 import { isPresent } from '../../../../run/history/slotTrace';
 import {
+  getStanding,
   listActionsBetween,
   listBetween,
   listSentBetween,

@@ -1,8 +1,7 @@
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import { getProtocol } from '../../../../protocols/registry';
 import type { TracedMessage } from '../../../../run/history/runTrace';
 import type { ServerStanding } from '../../../../run/history/slotTrace';
-import { listActionsBetween } from '../../../../run/history/traceQueries';
+import { getStanding, listActionsBetween } from '../../../../run/history/traceQueries';
 import { type ColumnSource, goBackTo } from '../../columns/model/columnParts';
 import { describeHoles } from '../../columns/model/instanceColumns';
 import { buildTimelineModel, type TimelineSource } from '../../model/buildTimelineModel';

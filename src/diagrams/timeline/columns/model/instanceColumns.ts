@@ -1,4 +1,4 @@
-import { bisector, greatest, groups } from 'd3-array';
+import { greatest, groups } from 'd3-array';
 import { getFirstChosenSlot } from '../../../../check/recordFacts';
 import { getMessageCategory } from '../../../../cluster/messages';
 import { isLeading, isProposingInSlot } from '../../../../cluster/serverQueries';
@@ -27,11 +27,7 @@ import { formatList, formatServers } from '../../../../paxos/ruleText';
 import { NO_OP } from '../../../../paxos/value';
 import { getProtocol } from '../../../../protocols/registry';
 import { createAppendOnlyIndex, getItemsAt } from '../../../../run/history/appendOnlyIndex';
-import {
-  getMessageFateAt,
-  type NotableEvent,
-  type TracedMessage,
-} from '../../../../run/history/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
 import type {
   ClusterStanding,
   DecisionEvent,
@@ -39,6 +35,7 @@ import type {
   ServerStanding,
   SlotEvent,
 } from '../../../../run/history/slotTrace';
+import { listBetween } from '../../../../run/history/traceQueries';
 import { isCrashed } from '../../../../run/history/visibleChanges';
 import { findLostSlot } from '../../../../run/snapshot/missingSlots';
 import { type Address, formatAddress } from '../../../../sim/address';
@@ -83,8 +80,6 @@ const RUNNING_WIDTH = 6.2;
 const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
   message.kind === 'reply' ? `${to} ${message.id}` : null,
 );
-
-const MARK_BISECTOR = bisector((mark: NotableEvent) => mark.eventIndex);
 
 /** A column for each instance of the run, for each catch-up, and for each fault. */
 export function buildInstanceColumns(source: ColumnSource, options: InstanceOptions): ColumnsModel {
@@ -190,9 +185,9 @@ export function getColumn(
 function withElection({ trace }: ColumnSource, column: Column, event: SlotEvent): Column {
   if (event.kind !== 'lead') return column;
   const { notables } = trace;
-  const first = MARK_BISECTOR.left(notables, event.eventIndex);
-  const end = MARK_BISECTOR.right(notables, event.eventIndex);
-  const ballot = notables.slice(first, end).find(({ kind }) => kind === 'lead')?.ballot;
+  const ballot = listBetween(notables, event.eventIndex, event.eventIndex).find(
+    ({ kind }) => kind === 'lead',
+  )?.ballot;
   if (!ballot) return column;
   const text = formatBallot(ballot);
   return {

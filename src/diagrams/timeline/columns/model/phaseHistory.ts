@@ -13,7 +13,7 @@
 
 import type { Contest } from '../../../../narration/facts/contest';
 import { createLaneOrder } from '../../../../narration/facts/laneOrder';
-import { countRequests, getRequestedAt } from '../../../../narration/facts/openRound';
+import { getRequestedAt } from '../../../../narration/facts/openRound';
 import {
   type AcceptorResponse,
   type BallotPhase,
@@ -26,11 +26,8 @@ import type {
   StandingChange,
   StatusEntry,
 } from '../../../../narration/facts/slotHistory';
-import {
-  countSlotEvents,
-  type DecisionEvent,
-  type SlotEvent,
-} from '../../../../run/history/slotTrace';
+import { type DecisionEvent, type SlotEvent } from '../../../../run/history/slotTrace';
+import { countRequests, countSlotEvents } from '../../../../run/history/traceQueries';
 import type { Address } from '../../../../sim/address';
 
 export type PhaseHistoryEntry = PhaseEntry | DecisionsEntry | StatusEntry;

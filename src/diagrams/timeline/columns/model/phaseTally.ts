@@ -1,6 +1,5 @@
 import { greatest, sort } from 'd3-array';
 import { isProposing, isProposingInSlot } from '../../../../cluster/serverQueries';
-import { getStanding } from '../../../../narration/facts/busyRunQueries';
 import type { Contest } from '../../../../narration/facts/contest';
 import {
   type AcceptorResponse,
@@ -11,7 +10,7 @@ import {
 import { type Ballot, compareBallots, formatBallot } from '../../../../paxos/ballot';
 import { getProtocol } from '../../../../protocols/registry';
 import { isUnscripted } from '../../../../run/history/slides';
-import { countSlotEvents } from '../../../../run/history/slotTrace';
+import { countSlotEvents, getStanding } from '../../../../run/history/traceQueries';
 import { formatAddress } from '../../../../sim/address';
 import type { TimelineSource } from '../../model/buildTimelineModel';
 import { getValuePart } from '../../model/labelParts';
