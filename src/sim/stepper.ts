@@ -1,4 +1,4 @@
-import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate';
+import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode, EventObject } from 'xstate';
 import type { Effect } from './actor';
 
 export type RoleMachine = AnyStateMachine;
@@ -59,6 +59,15 @@ export function observeTransitions<T>(run: () => T): {
   }
 }
 
+const UNSUPPORTED_KEYS = [
+  'entry',
+  'exit',
+  'always',
+  'after',
+  'invoke',
+  'onDone',
+  'output',
+] as const;
 const NO_EFFECTS: readonly never[] = [];
 
 export function createInitialState<C>(machine: RoleMachine, context: C): RoleState<C> {
@@ -74,6 +83,7 @@ export function createInitialState<C>(machine: RoleMachine, context: C): RoleSta
 export function createRoleStepper<C, M, E extends EventObject>(
   machine: AnyStateMachine,
 ): RoleStepper<C, M, E> {
+  refuseUnsupportedFeatures(machine);
   const snapshots = new Map<string, AnyMachineSnapshot>();
 
   /**
@@ -119,4 +129,31 @@ export function createRoleStepper<C, M, E extends EventObject>(
       return step;
     },
   };
+}
+
+/** A feature that the stepper ignored would make the machine's definition lie about what runs. */
+function refuseUnsupportedFeatures(machine: AnyStateMachine): void {
+  const nodes: AnyStateNode[] = [machine.root, ...Object.values(machine.states)];
+  for (const node of nodes) {
+    const feature = findUnsupportedFeature(node);
+    if (feature) throw new Error(`The stepper does not support ${feature}, which ${node.id} uses.`);
+  }
+}
+
+function findUnsupportedFeature(node: AnyStateNode): string | undefined {
+  const key = UNSUPPORTED_KEYS.find((one) => node.config[one] !== undefined);
+  if (key) return `"${key}"`;
+  const expectedType = node.parent ? 'atomic' : 'compound';
+  if (node.type !== expectedType) return `${node.type} states`;
+  if (typeof node.config.initial === 'object') return 'initial transitions';
+
+  const isNamedAssignment = (action: unknown): boolean =>
+    typeof action === 'string' &&
+    'assignment' in (node.machine.implementations.actions[action] ?? {});
+  for (const { actions, target = [] } of [...node.transitions.values()].flat()) {
+    if (target.length > 1) return 'several targets';
+    if (actions.length > 1) return 'several actions';
+    if (!actions.every(isNamedAssignment)) return 'actions other than named assignments';
+  }
+  return undefined;
 }
