@@ -18,7 +18,7 @@ import {
 } from '../protocols/basic/proposer';
 import { BASIC_RULES } from '../protocols/basic/rules';
 import type { Round } from './solver';
-import { type TableVote } from './table';
+import type { TableVote } from './table';
 
 // Basic Paxos's state machines, with whole-number ballots and proposers that are not acceptors.
 

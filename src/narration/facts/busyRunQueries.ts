@@ -4,7 +4,7 @@ import { bisectRight, greatest } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
 import { getPromises, getServerDataAt } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
-import { type DecisionEvent } from '../../run/history/slotTrace';
+import type { DecisionEvent } from '../../run/history/slotTrace';
 import { countSlotEvents } from '../../run/history/traceQueries';
 import { listConnected } from '../../run/snapshot/connectedServers';
 import { getHighestSlot } from '../../run/snapshot/logCells';

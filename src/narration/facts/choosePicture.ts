@@ -1,7 +1,7 @@
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
 import { getMessageFateAt, type TracedRequest } from '../../run/history/runTrace';
-import { type ProposalEvent, type SlotEvent } from '../../run/history/slotTrace';
+import type { ProposalEvent, SlotEvent } from '../../run/history/slotTrace';
 import {
   countRequests,
   getStanding,

@@ -1,4 +1,4 @@
-import { type IgnoredEvent, type SlotEvent } from '../../run/history/slotTrace';
+import type { IgnoredEvent, SlotEvent } from '../../run/history/slotTrace';
 import {
   countRequests,
   countSlotEvents,

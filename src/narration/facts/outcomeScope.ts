@@ -1,6 +1,6 @@
 import { isSameBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
-import { type DecisionEvent, type SlotEvent, type StatusEvent } from '../../run/history/slotTrace';
+import type { DecisionEvent, SlotEvent, StatusEvent } from '../../run/history/slotTrace';
 import { listRecentSlotEvents } from '../../run/history/traceQueries';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Run } from '../../scenario/run';

@@ -1,10 +1,10 @@
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
 import { findLatestLag } from '../../run/history/lagTrace';
-import {
-  type ClusterStanding,
-  type ProposalEvent,
-  type SlotEvent,
+import type {
+  ClusterStanding,
+  ProposalEvent,
+  SlotEvent,
 } from '../../run/history/slotTrace';
 import {
   countRequests,

@@ -19,13 +19,13 @@ import { NO_OP, type Value } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { createAppendOnlyIndex, getItemsAt } from '../../run/history/appendOnlyIndex';
 import type { TracedMessage } from '../../run/history/runTrace';
-import {
-  type ClusterStanding,
-  type DecisionEvent,
-  type NetworkEvent,
-  type ProposalEvent,
-  type SlotEvent,
-  type StatusEvent,
+import type {
+  ClusterStanding,
+  DecisionEvent,
+  NetworkEvent,
+  ProposalEvent,
+  SlotEvent,
+  StatusEvent,
 } from '../../run/history/slotTrace';
 import { countSlotEvents } from '../../run/history/traceQueries';
 import type { Address } from '../../sim/address';

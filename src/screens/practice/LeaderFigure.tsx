@@ -4,7 +4,7 @@ import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { phrase } from '../../paxos/phrase';
 import { formatAcceptor } from '../../practice/narration';
 import { COMMAND_NAMES, type LeaderProblem } from '../../practice/nextProblems';
-import { type TableVote } from '../../practice/table';
+import type { TableVote } from '../../practice/table';
 import { getTakeoverProposals } from '../../practice/takeover';
 import { ValueChip } from '../../ui/ValueChip';
 import './leaderProblem.css';

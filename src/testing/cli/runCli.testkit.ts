@@ -20,7 +20,7 @@ export async function runCli(command: string, ...args: string[]): Promise<CliOut
   process.argv = ['node', `${command}.ts`, ...args];
   try {
     // A new query runs the entry file again, but not what it imports.
-    const entry = `./${command}.ts?run=${++runs}`;
+    const entry = `../../cli/${command}.ts?run=${++runs}`;
     await import(/* @vite-ignore */ entry);
     return { status: Number(process.exitCode ?? 0), lines: output, errors: errors.join('') };
   } finally {

@@ -3,7 +3,7 @@
 import { min } from 'd3-array';
 import { getRequestedAt } from '../../../narration/facts/openRound';
 import type { HistorySource } from '../../../narration/facts/slotHistory';
-import { type SlotEvent } from '../../../run/history/slotTrace';
+import type { SlotEvent } from '../../../run/history/slotTrace';
 import { countSlotEvents, listBetween, sliceBetween } from '../../../run/history/traceQueries';
 import { getHighestSlot } from '../../../run/snapshot/logCells';
 import type { SessionState } from '../../../session/state/state';

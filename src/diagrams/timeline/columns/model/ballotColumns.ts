@@ -7,7 +7,7 @@ import { compareBallots, formatBallot } from '../../../../paxos/ballot';
 import { NO_OP } from '../../../../paxos/value';
 import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
 import { isUnscripted } from '../../../../run/history/slides';
-import { type DecisionEvent } from '../../../../run/history/slotTrace';
+import type { DecisionEvent } from '../../../../run/history/slotTrace';
 import { countSlotEvents } from '../../../../run/history/traceQueries';
 import { formatAddress } from '../../../../sim/address';
 import { countMissing, describeBriefShortfall, describeShortfall } from '../../layout/tally';

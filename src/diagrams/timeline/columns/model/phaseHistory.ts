@@ -26,7 +26,7 @@ import type {
   StandingChange,
   StatusEntry,
 } from '../../../../narration/facts/slotHistory';
-import { type DecisionEvent, type SlotEvent } from '../../../../run/history/slotTrace';
+import type { DecisionEvent, SlotEvent } from '../../../../run/history/slotTrace';
 import { countRequests, countSlotEvents } from '../../../../run/history/traceQueries';
 import type { Address } from '../../../../sim/address';
 
