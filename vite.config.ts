@@ -12,7 +12,7 @@ import { withoutSchemaDescriptions } from './scripts/build/withoutSchemaDescript
 import { EnvironmentSequencer } from './scripts/test/environmentSequencer.mjs';
 import { plainExports } from './scripts/test/plainExports.mjs';
 import { LARGE_YOUNG_GENERATION } from './scripts/test/v8Flags.mjs';
-import { BREAKPOINTS } from './src/ui/breakpoints.ts';
+import { BREAKPOINTS, CONTAINER_SIZES } from './src/ui/breakpoints.ts';
 
 export default defineConfig(({ mode }) => ({
   // Relative URLs let the build work from any folder on any host.
@@ -26,7 +26,11 @@ export default defineConfig(({ mode }) => ({
     mode === 'production' && singleFileDownload(),
     mode === 'test' && plainExports(),
   ],
-  css: { postcss: { plugins: [namedBreakpoints(BREAKPOINTS), restingPointer()] } },
+  css: {
+    postcss: {
+      plugins: [namedBreakpoints({ ...BREAKPOINTS, ...CONTAINER_SIZES }), restingPointer()],
+    },
+  },
   build: {
     // The Content-Security-Policy forbids fonts and workers from data: URLs.
     assetsInlineLimit: 0,

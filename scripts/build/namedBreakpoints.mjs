@@ -1,20 +1,19 @@
 /**
- * A PostCSS plugin that replaces `(--NAME)` in media queries, so that components and style sheets
+ * A PostCSS plugin that replaces `(--NAME)` in media and container queries, so that components and style sheets
  * share one table.
  * @param {Readonly<Record<string, string>>} queries by name
  */
 export function namedBreakpoints(queries) {
+  /** @param {{ params: string, error: (message: string) => Error }} rule */
+  function replaceNames(rule) {
+    rule.params = rule.params.replace(/\(--([\w-]+)\)/g, (_, name) => {
+      const query = queries[name];
+      if (query === undefined) throw rule.error(`There is no breakpoint named "${name}".`);
+      return query;
+    });
+  }
   return {
     postcssPlugin: 'named-breakpoints',
-    AtRule: {
-      /** @param {{ params: string, error: (message: string) => Error }} rule */
-      media(rule) {
-        rule.params = rule.params.replace(/\(--([\w-]+)\)/g, (_, name) => {
-          const query = queries[name];
-          if (query === undefined) throw rule.error(`There is no breakpoint named "${name}".`);
-          return query;
-        });
-      },
-    },
+    AtRule: { media: replaceNames, container: replaceNames },
   };
 }

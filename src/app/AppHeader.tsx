@@ -37,7 +37,7 @@ export function AppHeader({ toolsRef }: AppHeaderProps): ReactElement {
   }
 
   return (
-    <header className="app-header">
+    <header className="app-header frame unscaled">
       <Name className="app-name">
         <a href={createHash('home', [])} onClick={onPlainClick(() => showHome('top'))}>
           <Logo /> <span>Paxoscope</span>
@@ -96,13 +96,13 @@ function HeaderButton({ icon: Icon, label, onClick }: HeaderButtonProps): ReactE
   return (
     <button
       type="button"
-      className="button button-plain header-icon"
+      className="button button-plain button-icon header-icon"
       aria-label={label}
       title={label}
       aria-haspopup="dialog"
       onClick={onClick}
     >
-      <Icon size={18} aria-hidden="true" />
+      <Icon size={16} aria-hidden="true" />
     </button>
   );
 }
@@ -120,9 +120,9 @@ function Logo(): ReactElement {
         stroke="var(--ink-3)"
         strokeWidth="1.5"
       />
-      <path d="M14 5l9 16" stroke="var(--value-0)" strokeWidth="2.5" />
-      <circle cx="14" cy="5" r="4.3" fill="var(--value-0)" />
-      <circle cx="23" cy="21" r="4.3" fill="var(--value-0)" />
+      <path d="M14 5l9 16" stroke="var(--value-0-fill)" strokeWidth="2.5" />
+      <circle cx="14" cy="5" r="4.3" fill="var(--value-0-fill)" />
+      <circle cx="23" cy="21" r="4.3" fill="var(--value-0-fill)" />
     </svg>
   );
 }

@@ -315,11 +315,12 @@ function createPageLayout(
   view: PageView,
   storage: LayoutStorage | undefined,
 ): LayoutStore {
-  const { areChartsFolded = false, front = [] } = storage?.load() ?? {};
+  const { areChartsFolded = false, isSidebarFolded = false, front = [] } = storage?.load() ?? {};
   // An address that opens Details also says which tab.
   const tab = view !== 'bench' && front.includes('Safety') ? 'safety' : FULL_DETAILS.tab;
   const layout = createLayoutStore({
     areChartsFolded,
+    isSidebarFolded,
     columns: link.regions,
     full: link.full,
     details: link.details ?? { ...FULL_DETAILS, tab },

@@ -1,4 +1,10 @@
-import { type CSSProperties, type ReactElement, type ReactNode, useMemo } from 'react';
+import {
+  type CSSProperties,
+  type ReactElement,
+  type ReactNode,
+  useLayoutEffect,
+  useMemo,
+} from 'react';
 import { useElementSize } from '../ui/useElementSize';
 import type { LogMeasures } from './log/layout/sizes';
 import { getMinRowsHeight, layoutSharedRows, type SharedRows, type TimelineRoom } from './rowScale';
@@ -11,6 +17,8 @@ interface TimelineWithLogProps {
   readonly log: LogMeasures;
   /** If the timeline needs more than a slide's. */
   readonly room?: TimelineRoom;
+  /** Reports the width in px, and 0 when the picture is removed. */
+  onDivide?(division: { readonly logWidth: number }): void;
   renderTimeline(rows: SharedRows): ReactNode;
   renderLog(rows: SharedRows): ReactNode;
 }
@@ -27,12 +35,17 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     size.height > 0 && probeSize.width > 0
       ? { ...size, em: probeSize.width / PROBE_WIDTH_EM }
       : UNMEASURED;
-  const { lanes, serverCount, log, room } = props;
+  const { lanes, serverCount, log, room, onDivide } = props;
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal lanes and measures keep the scale, and so the timeline's layout
   const { rows, logShare } = useMemo(
     () => layoutSharedRows({ width, height }, em, lanes, serverCount, log, room),
     [width, height, em, serverCount, JSON.stringify([lanes, log, room])],
   );
+  const logWidth = Math.round(logShare * width);
+  useLayoutEffect(() => {
+    onDivide?.({ logWidth });
+    return () => onDivide?.({ logWidth: 0 });
+  }, [logWidth, onDivide]);
   const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
   const laneGap = rows.scale.step() * rows.fontSize;
   const measures = {

@@ -48,6 +48,8 @@ export interface PageLayout {
   readonly details: DetailsSettings;
   /** The user has folded the statecharts of a tall window into the strip. */
   readonly areChartsFolded: boolean;
+  /** The user has folded the sandbox's sidebar into a toolbar. */
+  readonly isSidebarFolded: boolean;
   /** The maximized panel. */
   readonly full: PanelName | null;
 
@@ -61,7 +63,7 @@ export type LibraryMode = 'all' | 'course' | 'library';
 
 export type LayoutStore = StoreApi<PageLayout>;
 
-export interface SavedLayout extends Pick<PageLayout, 'areChartsFolded'> {
+export interface SavedLayout extends Pick<PageLayout, 'areChartsFolded' | 'isSidebarFolded'> {
   /** Names Safety if that was the open tab of Details. */
   readonly front: readonly PanelName[];
 }
@@ -73,6 +75,7 @@ export const DEFAULT_LAYOUT: PageLayout = {
   columns: null,
   details: FULL_DETAILS,
   areChartsFolded: false,
+  isSidebarFolded: false,
   full: null,
 
   embeddedIn: null,
@@ -90,10 +93,14 @@ export interface LayoutStorage {
 /** Accepts any version and ignores invalid parts. */
 export function parseSavedLayout(text: string | null): Partial<SavedLayout> {
   try {
-    const { areChartsFolded, front } = JSON.parse(text ?? '{}') as Record<string, unknown>;
+    const { areChartsFolded, isSidebarFolded, front } = JSON.parse(text ?? '{}') as Record<
+      string,
+      unknown
+    >;
     const showsSafety = Array.isArray(front) && front.includes('Safety');
     return {
       ...(areChartsFolded === true && { areChartsFolded }),
+      ...(isSidebarFolded === true && { isSidebarFolded }),
       ...(showsSafety && { front: ['Safety'] }),
     };
   } catch {
@@ -101,8 +108,12 @@ export function parseSavedLayout(text: string | null): Partial<SavedLayout> {
   }
 }
 
-export function toSavedLayout({ areChartsFolded, details }: PageLayout): SavedLayout {
-  return { areChartsFolded, front: details.tab === 'safety' ? ['Safety'] : [] };
+export function toSavedLayout({
+  areChartsFolded,
+  isSidebarFolded,
+  details,
+}: PageLayout): SavedLayout {
+  return { areChartsFolded, isSidebarFolded, front: details.tab === 'safety' ? ['Safety'] : [] };
 }
 
 export function createLayoutStore(first: Partial<PageLayout> = {}): LayoutStore {

@@ -1,4 +1,4 @@
-import { Check } from 'lucide-react';
+import { Square, SquareCheck } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { type FocusEvent, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import { recordPointerPress } from './focusTracking';
@@ -55,6 +55,20 @@ export function MenuHeading({ children }: { readonly children: string }): ReactE
   return <DropdownMenu.Label className="menu-title">{children}</DropdownMenu.Label>;
 }
 
+interface MenuGroupProps {
+  readonly title: string;
+  readonly children: ReactNode;
+}
+
+export function MenuGroup({ title, children }: MenuGroupProps): ReactElement {
+  return (
+    <DropdownMenu.Group className="menu-group" aria-label={title}>
+      <MenuHeading>{title}</MenuHeading>
+      {children}
+    </DropdownMenu.Group>
+  );
+}
+
 interface MenuItemProps {
   readonly label: string;
   /** The key that does the same. */
@@ -70,7 +84,9 @@ export function MenuItem({ label, shortcut, checked, ...item }: MenuItemProps): 
     <>
       <span>{label}</span>
       {checked ? (
-        <Check size={16} aria-hidden="true" />
+        <SquareCheck size={16} aria-hidden="true" />
+      ) : checked === false ? (
+        <Square className="menu-unchecked" size={16} aria-hidden="true" />
       ) : (
         shortcut && (
           <span aria-hidden="true">

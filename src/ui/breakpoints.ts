@@ -5,11 +5,12 @@
 export const BREAKPOINTS = {
   'small-phone': '(max-width: 379px)',
   phone: '(max-width: 540px)',
+  'three-row-dock': '(max-width: 639px)',
   narrow: '(max-width: 760px)',
   medium: '(max-width: 900px)',
+  'two-row-toolbar': '(max-width: 999px)',
   wide: '(min-width: 1100px)',
-  'one-row-header': '(min-width: 1260px)',
-  'tight-header': '(max-width: 1339px)',
+  laptop: '(min-width: 1260px)',
   roomy: '(min-width: 1340px) and (min-height: 640px)',
   'very-wide': '(min-width: 1800px)',
   low: '(max-height: 419px)',
@@ -17,4 +18,16 @@ export const BREAKPOINTS = {
   tall: '(min-height: 841px)',
   portrait: '(max-aspect-ratio: 3 / 4)',
   landscape: '(min-aspect-ratio: 6 / 5)',
+} as const;
+
+/** Likewise for containers, which may also use the names above: `@container cards (--few-cards)`. */
+export const CONTAINER_SIZES = {
+  /** The film keeps 71 em beside the sidebar. */
+  'home-sidebar': '(width >= 90em)',
+  'no-experiment-summaries': '(height < 234px)',
+  'main-experiments-only': '(height < 156px)',
+  'no-card-summaries': '((height < 5.2em) or (width < 80em))',
+  'four-cards': '(width < 66em)',
+  'three-cards': '(width < 43em)',
+  'no-cards': '(width < 31em)',
 } as const;

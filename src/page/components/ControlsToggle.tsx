@@ -1,3 +1,4 @@
+import { ChevronDown } from 'lucide-react';
 import { type ReactElement, useEffect, useState } from 'react';
 import { isFocusedByPointer } from '../../ui/focusTracking';
 import './controlsToggle.css';
@@ -10,7 +11,7 @@ function isChoice(event: Event): boolean {
     return event.detail > 0 && target.closest('[role="menuitem"]') !== null;
   const isByKeyboard = target === document.activeElement && !isFocusedByPointer(target);
   // The choice of a client only prepares a request.
-  return !isByKeyboard && target.matches(':is(.sandbox-toolbar, .dock-extras) select');
+  return !isByKeyboard && target.matches(':is(.compact-tools, .dock-extras) select');
 }
 
 /** Shows and hides the less common controls. Only a phone has this button, upright or sideways. */
@@ -30,12 +31,12 @@ export function ControlsToggle({ startsFolded }: { readonly startsFolded: boolea
   return (
     <button
       type="button"
-      className="button button-plain controls-toggle"
+      className="button controls-toggle"
       title="Show or hide the less common controls"
       aria-expanded={!isFolded}
       onClick={() => setFolded(!isFolded)}
     >
-      Controls
+      Controls <ChevronDown size={14} aria-hidden="true" />
     </button>
   );
 }

@@ -1,11 +1,10 @@
 import type { ReactElement, ReactNode } from 'react';
-import { BREAKPOINTS } from '../../ui/breakpoints';
-import { useMediaQuery } from '../../ui/useMediaQuery';
-import { useSession } from '../hooks/useSession';
 import { PositionSlider } from './PositionSlider';
 import './dock.css';
 
 interface DockProps {
+  /** A `row` has only the playback. The others wrap as needed, and `tall` gives the slider a row of its own. */
+  readonly layout: 'row' | 'compact' | 'tall';
   /** The form that sends requests, if the run has one here. */
   readonly requests: ReactNode;
   /** The switch that goes with that form. A phone has it in another row. */
@@ -22,44 +21,22 @@ interface DockProps {
   readonly extras: ReactNode;
 }
 
-/** On a laptop, more servers than this need the height of the slider's row. */
-const MAX_ROOMY_LANES = 4;
-
-/** The controls of a run, under its slider. The sandbox and Present share it. */
+/** The playback bar. In Present and in a compact sandbox, it also holds the requests. */
 export function Dock(props: DockProps): ReactElement {
   const { requests, keepSending, transport, toStart, toEnd, steps, slides, extras } = props;
-  // A phone and a low window cannot spare a row for the slider, so there it stands among the buttons.
-  const isSmall = useMediaQuery(`${BREAKPOINTS.narrow}, ${BREAKPOINTS.short}`);
-  const isTall = useMediaQuery(BREAKPOINTS.tall);
-  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers > MAX_ROOMY_LANES);
-  const isCompact = isSmall || (hasManyLanes && !isTall);
-  const position = (
-    <div className="dock-position">
-      {isCompact && slides}
-      {isCompact && toStart}
-      <PositionSlider />
-      {isCompact && toEnd}
-    </div>
-  );
   return (
-    <div className="dock-frame">
-      <div className="dock" data-compact={isCompact}>
-        {!isCompact && position}
-        {requests}
-        {keepSending}
-        <div className="dock-transport">
-          {!isCompact && slides}
-          {!isCompact && toStart}
-          {transport}
-          {!isCompact && toEnd}
-          {!isCompact && steps}
-        </div>
-        {isCompact && position}
-        <div className="dock-extras">
-          {isCompact && steps}
-          {extras}
-        </div>
+    <div className="dock unscaled" data-layout={props.layout}>
+      {requests}
+      {keepSending}
+      <div className="dock-transport">{transport}</div>
+      {steps && <div className="dock-steps">{steps}</div>}
+      <div className="dock-position">
+        {slides}
+        {toStart}
+        <PositionSlider />
+        {toEnd}
       </div>
+      <div className="dock-extras">{extras}</div>
     </div>
   );
 }

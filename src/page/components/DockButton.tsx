@@ -8,6 +8,8 @@ interface DockButtonProps extends Omit<ComponentProps<'button'>, 'onClick' | 'cl
   onPress(): void;
 }
 
+const SHAPE_CLASSES = { words: '', icon: 'button-icon', round: 'button-round' };
+
 /** Uses `aria-disabled`, so that the button keeps the focus at either end of the run. */
 export function DockButton({
   isPrimary = false,
@@ -20,7 +22,7 @@ export function DockButton({
   return (
     <button
       type="button"
-      className={`button dock-button ${isPrimary ? 'button-primary' : quietClass}`}
+      className={`button dock-button ${SHAPE_CLASSES[shape]} ${isPrimary ? 'button-primary' : quietClass}`}
       data-shape={shape}
       aria-disabled={isDisabled}
       onClick={() => isDisabled || onPress()}

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { canVisitSlot } from '../../session/state/visit';
 import { useSession, useSessionPart } from '../hooks/useSession';
-import './visitButtons.css';
 
 /** Ends a visit to an earlier moment. */
 export function BackToLatestButton(): ReactNode {
@@ -9,7 +8,7 @@ export function BackToLatestButton(): ReactNode {
   const isVisiting = useSession(({ visitOrigin }) => visitOrigin !== null);
   if (!isVisiting) return null;
   return (
-    <button type="button" className="button visit-button" onClick={goBack}>
+    <button type="button" className="button button-small" onClick={goBack}>
       Back to the latest
     </button>
   );
@@ -25,7 +24,7 @@ export function GoThereButton(): ReactNode {
   });
   if (slot === null) return null;
   return (
-    <button type="button" className="button visit-button" onClick={() => goToSlot(slot)}>
+    <button type="button" className="button button-small" onClick={() => goToSlot(slot)}>
       Go there
     </button>
   );

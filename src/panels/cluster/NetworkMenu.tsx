@@ -1,22 +1,61 @@
+import { ChevronDown } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
+import { useId } from 'react';
 import type { Command } from '../../page/commands/command';
+import { getCommand } from '../../page/commands/command';
 import { formatKey } from '../../page/commands/keyLabels';
 import { NETWORK_COMMANDS } from '../../page/commands/networkCommands';
-import { PanelMenu } from '../../page/components/Panel';
 import { useShortcutLookup } from '../../page/hooks/useCommand';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
+import type { ClusterWorld } from '../../protocol-api/world';
+import { getPartitionGroups } from '../../run/snapshot/partitionGroups';
 import type { NetworkConditions } from '../../sim/world';
-import { MenuItem } from '../../ui/Menu';
+import { Menu, MenuGroup, MenuItem } from '../../ui/Menu';
+
+const GROUPS = [
+  { title: 'Who can reach whom', ids: ['partition', 'heal'] },
+  { title: 'Loss, delay and duplicates', ids: ['networkConditions'] },
+];
 
 /** The commands that affect the whole network. */
-export function NetworkMenu(): ReactElement {
+export function NetworkMenu({
+  showsState = false,
+}: {
+  readonly showsState?: boolean;
+}): ReactElement {
+  const state = useSession(({ snapshot }) => nameNetworkState(snapshot.world));
+  const stateId = useId();
   return (
-    <PanelMenu label="Network">
-      {NETWORK_COMMANDS.map((command) => (
-        <NetworkMenuItem key={command.id} command={command} />
+    <Menu
+      trigger={
+        <button type="button" className="button network-menu" aria-describedby={stateId}>
+          Network
+          <span id={stateId} data-state={state} hidden={!showsState} aria-hidden="true">
+            {state}
+          </span>
+          <ChevronDown size={14} aria-hidden="true" />
+        </button>
+      }
+    >
+      {GROUPS.map(({ title, ids }) => (
+        <MenuGroup key={title} title={title}>
+          {ids.map((id) => (
+            <NetworkMenuItem key={id} command={getCommand(NETWORK_COMMANDS, id)} />
+          ))}
+        </MenuGroup>
       ))}
-    </PanelMenu>
+    </Menu>
   );
+}
+
+/** Names the worst that the network does. */
+function nameNetworkState(world: ClusterWorld): string {
+  const { loss, replyLoss, duplicate } = world.weather;
+  if (getPartitionGroups(world)) return 'partitioned';
+  if (world.cuts.length > 0) return 'links cut';
+  if (world.nodes.some(({ deaf }) => deaf)) return 'deaf server';
+  if (loss + replyLoss > 0) return 'lossy';
+  return duplicate > 0 ? 'duplicating' : 'reliable';
 }
 
 /** Says how unreliable the network is, if it is. */

@@ -3,10 +3,14 @@ import { createKeptState } from '../../page/hooks/createKeptState';
 import { useIsNewRun } from '../../page/hooks/useIsNewRun';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { OperationKind } from '../../paxos/kv';
+import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { submitClerkCall, suggestRequestValue } from './clerkCalls';
 import { useRequestOptions } from './useRequestOptions';
 import './keyValuePanel.css';
+
+/** Lets a button elsewhere send the request that has been typed. */
+export const FRAME_FORM_ID = 'request-form';
 
 const OPERATIONS: readonly { readonly op: OperationKind; readonly label: string }[] = [
   { op: 'put', label: 'Put' },
@@ -15,34 +19,41 @@ const OPERATIONS: readonly { readonly op: OperationKind; readonly label: string 
 ];
 
 /** The value is null until the user has typed one. */
-const useTypedFields = createKeptState<{ key: string; value: string | null }>({
+const useTypedFields = createKeptState<{
+  key: string;
+  value: string | null;
+  client: Address | null;
+}>({
+  client: null,
   key: 'a',
   value: null,
 });
 
 interface ClientCallFormProps {
+  /** On the sheet, Put is the primary button only until there is something to play. */
+  readonly isOnFrame?: boolean;
   /** Shown below the buttons. */
   readonly children?: ReactNode;
 }
 
 /** Sends a single request. */
-export function ClientCallForm({ children }: ClientCallFormProps): ReactElement {
+export function ClientCallForm({ isOnFrame = false, children }: ClientCallFormProps): ReactElement {
   const session = usePageSession();
   const [options] = useRequestOptions();
   const clients = useSession((state) => state.snapshot.world.clerks);
   const [typed, setTyped] = useTypedFields(session.store);
   const suggested = useSession(suggestRequestValue);
-  const isNewRun = useIsNewRun();
+  const client = clients.find(({ address }) => address === typed.client) ?? clients[0];
+  const isPutPrimary = useIsNewRun() || isOnFrame;
   const [error, setError] = useState<string | null>(null);
 
   function onSubmit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
-    const data = new FormData(event.currentTarget);
     const { submitter } = event.nativeEvent as SubmitEvent;
     setError(
       submitClerkCall(session, {
         ...options,
-        clerk: Number(data.get('client') ?? clients[0]?.address),
+        clerk: Number(client?.address),
         op: OPERATIONS.find(({ op }) => op === submitter?.dataset.op)?.op ?? 'put',
         key: typed.key,
         // The field may be a few frames behind the run.
@@ -52,10 +63,21 @@ export function ClientCallForm({ children }: ClientCallFormProps): ReactElement 
   }
 
   return (
-    <form className="key-value-form" aria-label="Send a request" onSubmit={onSubmit}>
+    <form
+      id={isOnFrame ? FRAME_FORM_ID : undefined}
+      className="key-value-form"
+      aria-label="Send a request"
+      onSubmit={onSubmit}
+    >
       <div className="key-value-row">
         {clients.length > 1 && (
-          <select className="select" name="client" aria-label="Client">
+          <select
+            className="select"
+            name="client"
+            aria-label="Client"
+            value={client?.address}
+            onChange={({ target }) => setTyped({ client: Number(target.value) })}
+          >
             {clients.map(({ address }) => (
               <option key={address} value={address}>
                 {formatAddress(address)}
@@ -75,7 +97,7 @@ export function ClientCallForm({ children }: ClientCallFormProps): ReactElement 
           <button
             key={op}
             type="submit"
-            className={isNewRun && op === 'put' ? 'button button-primary' : 'button'}
+            className={isPutPrimary && op === 'put' ? 'button button-primary' : 'button'}
             data-op={op}
           >
             {label}

@@ -12,8 +12,12 @@ import { useRequestOptions } from './useRequestOptions';
 import '../../ui/menu.css';
 import './requestBar.css';
 
-/** The form and the latest answer in one line. The earlier requests and the clients' tools open above it. */
-export const RequestBar = memo(function RequestBar(): ReactElement {
+/** The form and the latest answer. The earlier requests and the clients' tools are in a popover. */
+export const RequestBar = memo(function RequestBar({
+  isOnFrame = false,
+}: {
+  readonly isOnFrame?: boolean;
+}): ReactElement {
   const [options] = useRequestOptions();
   const openForm = useSessionPart('openForm');
   const clients = useSession(
@@ -35,7 +39,7 @@ export const RequestBar = memo(function RequestBar(): ReactElement {
           <Popover.Content
             className="menu request-popover"
             aria-label="Requests and clients"
-            side="top"
+            side={isOnFrame ? 'bottom' : 'top'}
             align="start"
             sideOffset={4}
             collisionPadding={8}
@@ -54,7 +58,7 @@ export const RequestBar = memo(function RequestBar(): ReactElement {
           </Popover.Content>
         </Popover.Portal>
       </Popover.Root>
-      <ClientCallForm />
+      <ClientCallForm isOnFrame={isOnFrame} />
       <RequestList isBrief />
     </section>
   );
@@ -78,7 +82,13 @@ function ClientLabel({ clients, target }: ClientLabelProps): ReactElement {
   const onlyClient = clients.length === 1 ? clients[0] : undefined;
   return (
     <>
-      {onlyClient === undefined ? <List size={16} aria-hidden="true" /> : formatAddress(onlyClient)}
+      <span className="request-bar-client">
+        {onlyClient === undefined ? (
+          <List size={16} aria-hidden="true" />
+        ) : (
+          formatAddress(onlyClient)
+        )}
+      </span>
       {target !== null && `→${formatAddress(target)}`}
     </>
   );

@@ -5,9 +5,10 @@ import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
 import { getFocusedLanes } from '../../diagrams/timeline/model/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
-import { useSession } from '../../page/hooks/useSession';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
+import { useLogWidth } from './useLogWidth';
 import './timelineAndLogPanel.css';
 
 interface PictureProps {
@@ -21,6 +22,7 @@ function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
   const lanes = useSession(useShallow(getFocusedLanes));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
 
+  const [, setLogWidth] = useLogWidth(useSessionPart('store'));
   return (
     <div className="timeline-and-log">
       <TimelineWithLog
@@ -28,6 +30,7 @@ function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
         serverCount={serverCount}
         log={useLogMeasures()}
         room={SANDBOX_ROOM}
+        onDivide={setLogWidth}
         renderTimeline={(rows) => (
           <>
             {renderTimeline(rows)}

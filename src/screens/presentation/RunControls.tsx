@@ -16,9 +16,14 @@ import { KeepSendingSwitch } from '../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../panels/key-value/RequestBar';
 import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
 import { NOTHING_WILL_CHANGE } from '../../session/playback/playback';
+import { BREAKPOINTS } from '../../ui/breakpoints';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { PresentationTools } from './PresentationTools';
 import { MachinesToggle } from './PresentedMachines';
 import { usePointerIdle } from './usePointerIdle';
+
+/** On a laptop, more servers than this need the height of the slider's row. */
+const MAX_ROOMY_LANES = 4;
 
 /** The sandbox's dock below a presented run, with the presenter's tools above it. */
 export function RunControls({
@@ -31,6 +36,10 @@ export function RunControls({
   const title = useSession(({ scenario }) => scenario.title);
   const canUndo = useSession(({ undoable }) => undoable > 0);
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const isShort = useMediaQuery(BREAKPOINTS.short);
+  const isTall = useMediaQuery(BREAKPOINTS.tall);
+  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers > MAX_ROOMY_LANES);
+  const needsHeight = isShort || (hasManyLanes && !isTall);
   const isIdle = usePointerIdle();
   // A new run's caption asks for a request, so its buttons have to show.
   const isNewRun = useIsNewRun();
@@ -44,6 +53,7 @@ export function RunControls({
         <PresentationTools presentation={presentation} />
       </div>
       <Dock
+        layout={needsHeight ? 'compact' : 'tall'}
         requests={hasClients && <RequestBar />}
         keepSending={hasClients && <KeepSendingSwitch />}
         transport={<Transport />}

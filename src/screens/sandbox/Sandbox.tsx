@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { HeaderTools } from '../../page/components/HeaderTools';
@@ -18,15 +19,17 @@ import { EmbedHint } from './caption/EmbedHint';
 import { LessonCaption } from './caption/LessonCaption';
 import { NarrationBar } from './caption/NarrationBar';
 import { PrintLayout } from './layout/PrintLayout';
+import { useArrangement } from './layout/useArrangement';
 import { loadDetails } from './loadDetails';
 import { SandboxPicture } from './picture/SandboxPicture';
 import { PlaybackBar } from './playback/PlaybackBar';
+import { Controls } from './toolbar/Controls';
+import { HeaderCommands } from './toolbar/HeaderCommands';
 import { MoreMenu } from './toolbar/MoreMenu';
-import { Toolbar } from './toolbar/Toolbar';
 import { useShowsOnePicture } from './useShowsOnePicture';
 import './sandbox.css';
 
-/** The sandbox screen: the header's tools, the caption, the picture or panels, and the dock. */
+/** The sandbox screen: the controls on the frame, and the caption, picture and playback bar on the sheet. */
 export function Sandbox(): ReactElement {
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
@@ -40,15 +43,30 @@ export function Sandbox(): ReactElement {
   const details = useDownload(isPlain ? null : loadDetails, () => showPlainSandbox(session.layout));
   usePrefetch(loadDetails);
   useKeyboardShortcuts();
+  const [hasSideChart, setHasSideChart] = useState(false);
+  const arrangement = useArrangement(Boolean(details) || hasSideChart);
+  const isCompact = arrangement.name === 'compact';
   return (
     <>
-      <main className="sandbox">
+      {!isCompact && !isEditing && (
+        <ErrorBoundary name="The controls">
+          <ThrottledRender pace="close">
+            <Controls arrangement={arrangement} />
+          </ThrottledRender>
+        </ErrorBoundary>
+      )}
+      <main
+        className="sandbox sheet-top"
+        data-arrangement={arrangement.name}
+        data-tight={arrangement.isTight}
+        data-side-panel={Boolean(details) || hasSideChart}
+      >
         {isEmbedded && !isEditing && <h1 className="visually-hidden">Paxoscope</h1>}
         {!isEditing && (
           <ThrottledRender pace="legible">
             <HeaderTools>
               <ErrorBoundary name="The toolbar">
-                <Toolbar />
+                <HeaderCommands arrangement={arrangement} />
               </ErrorBoundary>
             </HeaderTools>
             <ErrorBoundary name="The caption">
@@ -59,7 +77,7 @@ export function Sandbox(): ReactElement {
                   </div>
                   {isEmbedded && isPlain && <EmbedHint />}
                 </div>
-                <CaptionTools />
+                <CaptionTools arrangement={arrangement} />
               </div>
             </ErrorBoundary>
           </ThrottledRender>
@@ -80,6 +98,8 @@ export function Sandbox(): ReactElement {
               size.width > 0 && (
                 <SandboxPicture
                   size={size}
+                  hasSidebar={arrangement.name === 'sidebar'}
+                  onSideChartChange={setHasSideChart}
                   panel={details && <details.DetailsPanel />}
                   drawer={details && <details.Drawer />}
                 />
@@ -95,7 +115,7 @@ export function Sandbox(): ReactElement {
       <footer className="sandbox-footer">
         <ErrorBoundary name="The playback bar">
           <ThrottledRender pace="close">
-            <PlaybackBar />
+            <PlaybackBar isCompact={isCompact} />
           </ThrottledRender>
         </ErrorBoundary>
       </footer>

@@ -6,20 +6,24 @@ import { WayBackButton } from '../../../page/course/WayBackButton';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSessionPart } from '../../../page/hooks/useSession';
+import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import { getGridColumns } from '../../../page/layout';
 import { NetworkFaults } from '../../../panels/cluster/NetworkMenu';
 import { ExplainValueButton } from '../../../panels/log/LogTools';
 import { PictureSwitch } from '../../../panels/timeline/PictureSwitch';
 import { FollowButton } from '../../../panels/timeline/TimelineTools';
+import { useLogWidth } from '../../../panels/timeline/useLogWidth';
 import { useTimelineView } from '../../../panels/timeline/useTimelineView';
 import { FullPageLink } from '../../presentation/embed/FullPageLink';
+import type { Arrangement } from '../layout/arrangement';
+import { SlideControls } from '../playback/SlideControls';
 import { DetailsToggle } from '../toolbar/DetailsToggle';
 import { SafetyStatus } from '../toolbar/SafetyStatus';
 import { useShowsOnePicture } from '../useShowsOnePicture';
 import './captionTools.css';
 
-/** What stands beside the caption: the picture's switch, and the state of the run. */
-export function CaptionTools(): ReactElement {
+/** The titles' row: the picture's switch, and the state of the run. On a tight sheet it stands beside the caption. */
+export function CaptionTools({ arrangement }: { readonly arrangement: Arrangement }): ReactElement {
   const isEmbedded = useEmbeddedIn() !== null;
   const hasTimeline = useStore(
     useSessionPart('layout'),
@@ -27,9 +31,13 @@ export function CaptionTools(): ReactElement {
   );
   const showsOnePicture = useShowsOnePicture();
   const isNewRun = useIsNewRun();
+  const [{ logWidth }] = useLogWidth(useSessionPart('store'));
+  const { position } = useProtocolTerms();
+  const hasTitles = !arrangement.isTight;
   const view = useTimelineView();
   return (
     <div className="caption-tools">
+      {hasTitles && <b aria-hidden="true">Timeline</b>}
       {hasTimeline && <PictureSwitch offersCluster={showsOnePicture} />}
       {isEmbedded && (
         <div className="embed-commands">
@@ -38,14 +46,22 @@ export function CaptionTools(): ReactElement {
         </div>
       )}
       <div className="run-status">
+        {arrangement.name !== 'compact' && <SlideControls />}
+        {showsOnePicture && !isNewRun && <ExplainValueButton />}
         {!isEmbedded && <WayBackButton />}
         {!isEmbedded && <NetworkFaults />}
         {hasTimeline && <FollowButton view={view} />}
         <GoThereButton />
         <BackToLatestButton />
         <BranchesPopover />
-        {showsOnePicture && !isNewRun && <ExplainValueButton />}
-        <SafetyStatus />
+        <div className="titles-end" style={hasTitles ? { flexBasis: logWidth } : undefined}>
+          {hasTitles && logWidth > 0 && (
+            <span aria-hidden="true">
+              <b>Log</b> {`by ${position}`}
+            </span>
+          )}
+          <SafetyStatus />
+        </div>
       </div>
     </div>
   );

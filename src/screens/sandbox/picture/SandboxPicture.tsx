@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { type CSSProperties, type ReactElement, useEffect } from 'react';
+import { type CSSProperties, type ReactElement, useEffect, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Size } from '../../../lib/geometry';
 import { BarePanelsContext } from '../../../page/components/Panel';
@@ -7,6 +7,7 @@ import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { hasDetails } from '../../../page/layout';
+import { FRAME_FORM_ID } from '../../../panels/key-value/ClientCallForm';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
 import { getAskedPicture } from '../../../session/state/lookBack';
@@ -14,6 +15,7 @@ import { useDetailsGiveWay } from '../details/useDetailsGiveWay';
 import { ClusterBesideLog, PANEL_COMPONENTS } from '../layout/panelComponents';
 import { ExperimentButtons } from '../toolbar/experiments/ExperimentButtons';
 import { ExperimentCards } from '../toolbar/experiments/ExperimentCards';
+import { useRequestControls } from '../toolbar/useRequestControls';
 import { ClickInvitation } from './ClickInvitation';
 import { useMachines } from './useMachines';
 import { countRows } from './usePictureFit';
@@ -24,10 +26,14 @@ interface SandboxPictureProps {
   readonly size: Size;
   readonly panel: ReactNode;
   readonly drawer: ReactNode;
+  /** The sidebar has the experiments, so a new run need not offer them. */
+  readonly hasSidebar: boolean;
+  onSideChartChange(isOpen: boolean): void;
 }
 
 /** The timeline and the log above the state machines, with places for a panel and a drawer. */
-export function SandboxPicture({ size, panel, drawer }: SandboxPictureProps): ReactElement {
+export function SandboxPicture(props: SandboxPictureProps): ReactElement {
+  const { size, panel, drawer, hasSidebar, onSideChartChange } = props;
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const rowCount = useSession(countRows);
   const showsCluster = useSession(getAskedPicture) === 'cluster';
@@ -38,8 +44,10 @@ export function SandboxPicture({ size, panel, drawer }: SandboxPictureProps): Re
     useSessionPart('layout'),
     (layout) => hasDetails(layout) && layout.details.drawer !== 'closed',
   );
-  const offersExperiments = isNewRun && !isEmbedded && !hasOpenDrawer;
+  const offersExperiments = isNewRun && !isEmbedded && !hasOpenDrawer && !hasSidebar;
   const machines = useMachines(size, Boolean(panel));
+  const hasSideChart = Boolean(machines.side);
+  useLayoutEffect(() => onSideChartChange(hasSideChart), [hasSideChart, onSideChartChange]);
   const detailsGiveWay = useDetailsGiveWay(size);
   const fit = detailsGiveWay ? { isStacked: false, isPanelBelow: true } : machines.fit;
   const sideContent = panel ?? machines.side;
@@ -61,6 +69,7 @@ export function SandboxPicture({ size, panel, drawer }: SandboxPictureProps): Re
                   overlay={
                     <>
                       {offersExperiments && <ExperimentCards />}
+                      {isNewRun && hasSidebar && <FirstRequest />}
                       {between}
                     </>
                   }
@@ -89,6 +98,18 @@ function useClusterForRoles(): void {
   useEffect(() => {
     if (expandedServer !== null) choosePicture('cluster');
   }, [expandedServer, choosePicture, scenario]);
+}
+
+function FirstRequest(): ReactNode {
+  if (!useRequestControls().hasForm) return null;
+  return (
+    <p className="first-request">
+      <button type="submit" form={FRAME_FORM_ID} className="button button-primary">
+        Send a first request
+      </button>
+      and watch the servers agree on it.
+    </p>
+  );
 }
 
 function ClusterAndLog({ children }: { readonly children: ReactNode }): ReactElement {

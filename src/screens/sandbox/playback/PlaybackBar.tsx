@@ -12,35 +12,29 @@ import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { CommandButton } from '../../../page/components/CommandButton';
 import { Dock } from '../../../page/components/Dock';
-import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../../page/hooks/useIsRunOver';
-import { usePageSession, useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { showsOnePicture } from '../../../page/layout';
+import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { KeepSendingSwitch } from '../../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
-import { openNewRun } from '../../../session/sandbox/newRun';
+import { useRequestControls } from '../toolbar/useRequestControls';
 import { PlaybackButton } from './PlaybackButton';
 import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
 import './playbackBar.css';
 
-/** The sandbox's dock. */
-export function PlaybackBar(): ReactElement {
-  const layout = useSessionPart('layout');
-
-  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const hasRequests = useStore(layout, showsOnePicture) && hasClients;
+/** The sandbox's dock. A compact one also has the requests, Undo and a script's slide buttons. */
+export function PlaybackBar({ isCompact }: { readonly isCompact: boolean }): ReactElement {
+  const { hasForm, hasSwitch } = useRequestControls();
   // The editor has an Undo button of its own.
-  const isEditing = useStore(layout, ({ view }) => view === 'write');
-  const isEmbedded = useEmbeddedIn() !== null;
-  const offersKeepSending = hasRequests || (hasClients && !isEditing && !isEmbedded);
+  const isEditing = useStore(useSessionPart('layout'), ({ view }) => view === 'write');
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
       <Dock
-        requests={hasRequests && <RequestBar />}
-        keepSending={offersKeepSending && <KeepSendingSwitch />}
+        layout={isCompact ? 'compact' : 'row'}
+        requests={isCompact && hasForm && <RequestBar />}
+        keepSending={isCompact && hasSwitch && <KeepSendingSwitch />}
         transport={
           <>
             <PlaybackButton command="previous-phase" shape="words">
@@ -60,14 +54,14 @@ export function PlaybackBar(): ReactElement {
             <ChevronLast />
           </PlaybackButton>
         }
-        slides={<SlideControls />}
+        slides={isCompact && <SlideControls />}
         steps={
           <>
             <PlaybackButton command="step-back">
               <StepBack />
             </PlaybackButton>
-            <PlaybackButton command="step">
-              <span className="dock-optional">Step</span>
+            <PlaybackButton command="step" shape={isCompact ? 'icon' : 'words'}>
+              {!isCompact && 'Step'}
               <StepForward />
             </PlaybackButton>
           </>
@@ -75,21 +69,11 @@ export function PlaybackBar(): ReactElement {
         extras={
           <>
             <SpeedSelect />
-            {!isEditing && <CommandButton command="undo">Undo</CommandButton>}
-            {!isEditing && !isEmbedded && <StartOverButton />}
+            {isCompact && !isEditing && <CommandButton command="undo">Undo</CommandButton>}
           </>
         }
       />
     </div>
-  );
-}
-
-function StartOverButton(): ReactElement {
-  const session = usePageSession();
-  return (
-    <button type="button" className="button dock-optional" onClick={() => openNewRun(session, {})}>
-      Start over
-    </button>
   );
 }
 

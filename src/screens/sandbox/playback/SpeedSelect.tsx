@@ -21,7 +21,7 @@ export function SpeedSelect() {
     : [...SPEEDS, speed].sort((a, b) => a - b);
   return (
     <select
-      className="select"
+      className="select select-plain"
       aria-label="Speed"
       title="How fast virtual time passes: 1/10 speed shows 100 ms of the cluster's time in a second"
       value={speed}

@@ -1,10 +1,11 @@
+import { PanelRight } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useCommand } from '../../../page/hooks/useCommand';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { showDetailsTab, showPlainSandbox } from '../../../page/layout';
 
 /** Opens the side panel at its last tab, or closes it. After a violation, it opens on Safety. */
-export function DetailsToggle(): ReactElement {
+export function DetailsToggle({ hasIcon = false }: { readonly hasIcon?: boolean }): ReactElement {
   const layout = useSessionPart('layout');
   const close = useCommand('close-details');
   const isOpen = useHasDetails();
@@ -26,6 +27,7 @@ export function DetailsToggle(): ReactElement {
       title="Inspector, events, safety checks, bugs, Explore and the list of scenarios"
       onClick={toggle}
     >
+      {hasIcon && <PanelRight size={16} aria-hidden="true" />}
       Details
     </button>
   );

@@ -11,7 +11,7 @@ import { usePageSession, useSessionPart } from '../../../page/hooks/useSession';
 import { LogFieldToggles } from '../../../panels/log/LogTools';
 import { TimelineToggles } from '../../../panels/timeline/TimelineTools';
 import { useTimelineView } from '../../../panels/timeline/useTimelineView';
-import { Menu, MenuHeading, MenuItem } from '../../../ui/Menu';
+import { Menu, MenuGroup, MenuItem } from '../../../ui/Menu';
 import { ViewSettingsDialog } from './ViewSettingsDialog';
 
 const loadComparison = () => import('../../../dialogs/compare/CompareProtocolsDialog');
@@ -46,13 +46,23 @@ export function MoreMenu(): ReactElement {
           </button>
         }
       >
-        <CommandMenuItem command="redo" />
-        <MenuItem label="New run…" onSelect={() => openForm({ kind: 'newRun' })} />
-        <MenuItem label="Open a file…" onSelect={() => openFile.current?.click()} />
-        <MenuItem label="Compare protocols on this run…" onSelect={compare} />
-        <CommandMenuItem command="write" />
-        <MenuItem label="View settings…" onSelect={() => setDialog('view')} />
-        {!isEditing && <PictureToggles />}
+        <div className="menu-columns">
+          <div>
+            <MenuGroup title="This run">
+              <CommandMenuItem command="redo" />
+              <MenuItem label="Compare protocols on this run…" onSelect={compare} />
+              <CommandMenuItem command="write" />
+            </MenuGroup>
+            <MenuGroup title="Another run">
+              <MenuItem label="New run…" onSelect={() => openForm({ kind: 'newRun' })} />
+              <MenuItem label="Open a file…" onSelect={() => openFile.current?.click()} />
+            </MenuGroup>
+            <MenuGroup title="Theme, words and keys">
+              <MenuItem label="View settings…" onSelect={() => setDialog('view')} />
+            </MenuGroup>
+          </div>
+          {!isEditing && <PictureToggles />}
+        </div>
       </Menu>
       <OpenFileButton ref={openFile} hidden />
       {/* Outside the toolbar, whose styles they must not inherit. */}
@@ -64,12 +74,14 @@ export function MoreMenu(): ReactElement {
 /** What the picture shows. */
 function PictureToggles(): ReactElement {
   return (
-    <>
-      <MenuHeading>Show in the timeline</MenuHeading>
-      <TimelineToggles view={useTimelineView()} />
-      <MenuHeading>Show in the log</MenuHeading>
-      <LogFieldToggles />
-    </>
+    <div>
+      <MenuGroup title="Show in the timeline">
+        <TimelineToggles view={useTimelineView()} />
+      </MenuGroup>
+      <MenuGroup title="Show in the log">
+        <LogFieldToggles />
+      </MenuGroup>
+    </div>
   );
 }
 

@@ -15,19 +15,6 @@ export function ClusterPickers(): ReactElement {
     <>
       <select
         className="select"
-        aria-label="Servers"
-        title="Start a new run with this many servers"
-        value={peers}
-        onChange={(event) => openNewRun(session, { peers: Number(event.target.value) })}
-      >
-        {SERVER_COUNTS.map((count) => (
-          <option key={count} value={count}>
-            {pluralize(count, 'server')}
-          </option>
-        ))}
-      </select>
-      <select
-        className="select"
         aria-label="Protocol"
         title="Start again with another protocol"
         value={protocol}
@@ -36,6 +23,19 @@ export function ClusterPickers(): ReactElement {
         {PROTOCOL_OPTIONS.map(({ value, label }) => (
           <option key={value} value={value}>
             {label}
+          </option>
+        ))}
+      </select>
+      <select
+        className="select"
+        aria-label="Servers"
+        title="Start a new run with this many servers"
+        value={peers}
+        onChange={(event) => openNewRun(session, { peers: Number(event.target.value) })}
+      >
+        {SERVER_COUNTS.map((count) => (
+          <option key={count} value={count}>
+            {pluralize(count, 'server')}
           </option>
         ))}
       </select>

@@ -1,24 +1,71 @@
-import { type ComponentProps, type ReactElement, useId } from 'react';
+import type { LucideIcon } from 'lucide-react';
+import { Bug, FlaskConical, Split, SquareDashed, Swords, Trash2, ZapOff } from 'lucide-react';
+import type { ComponentProps, ReactElement } from 'react';
+import { useId } from 'react';
+import { useSession } from '../../../../page/hooks/useSession';
 import { Menu } from '../../../../ui/Menu';
 import { BugMenuItems } from './BugMenuItems';
 import { useExperiments } from './useExperiments';
 import './experiments.css';
 
-/** The experiments as cards between a new run's lanes. */
+const ICONS: Readonly<Record<string, LucideIcon>> = {
+  'Race two proposers': Swords,
+  'Make a hole': SquareDashed,
+  'Block garbage collection': Trash2,
+  'Crash the proposer': ZapOff,
+  'Crash the leader': ZapOff,
+  'Split the network': Split,
+  'See a bug': Bug,
+};
+
+/** Where room is short, the later experiments are only in the menu. */
+const MAIN_EXPERIMENT_COUNT = 3;
+
+/** The experiments between a new run's lanes, where there is no sidebar. */
 export function ExperimentCards(): ReactElement {
-  const experiments = useExperiments();
   return (
     <div className="experiment-cards">
-      <div>
-        {experiments.map(({ title, summary, play }) => (
-          <Card key={title} name={title} summary={summary} onClick={play} />
-        ))}
-        <Menu
-          trigger={<Card name="See a bug" summary="Break one rule, and watch what goes wrong." />}
-        >
-          <BugMenuItems />
-        </Menu>
-      </div>
+      <Cards />
+    </div>
+  );
+}
+
+/** The experiments in the sidebar. */
+export function ExperimentList(): ReactElement {
+  return (
+    <div className="experiment-list">
+      <Cards />
+    </div>
+  );
+}
+
+function Cards(): ReactElement {
+  const experiments = useExperiments();
+  const runningTitle = useSession(({ scenario }) => scenario.title);
+  const hasBug = useSession(({ snapshot }) => Boolean(snapshot.world.broken?.length));
+  return (
+    <div>
+      {experiments.map(({ title, summary, play }, index) => (
+        <Card
+          key={title}
+          name={title}
+          summary={summary}
+          aria-current={title === runningTitle || undefined}
+          data-optional={index >= MAIN_EXPERIMENT_COUNT || undefined}
+          onClick={play}
+        />
+      ))}
+      <Menu
+        trigger={
+          <Card
+            name="See a bug"
+            summary="Break one rule of Paxos"
+            aria-current={hasBug || undefined}
+          />
+        }
+      >
+        <BugMenuItems />
+      </Menu>
     </div>
   );
 }
@@ -30,6 +77,7 @@ interface CardProps extends ComponentProps<'button'> {
 
 function Card({ name, summary, ...button }: CardProps): ReactElement {
   const summaryId = useId();
+  const Icon = ICONS[name] ?? FlaskConical;
   return (
     <button
       type="button"
@@ -38,6 +86,7 @@ function Card({ name, summary, ...button }: CardProps): ReactElement {
       aria-describedby={summaryId}
       {...button}
     >
+      <Icon size={16} aria-hidden="true" />
       <b>{name}</b>
       <span id={summaryId}>{summary}</span>
     </button>

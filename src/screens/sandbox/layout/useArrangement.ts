@@ -1,0 +1,62 @@
+import { useLayoutEffect, useMemo, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
+import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { hasDetails } from '../../../page/layout';
+import { restoreFocus } from '../../../ui/focusTracking';
+import { useShowsOnePicture } from '../useShowsOnePicture';
+import { type Arrangement, arrangeSandbox } from './arrangement';
+import { useTextScale } from './useTextScale';
+
+/** The sandbox's arrangement in this window. */
+export function useArrangement(hasSidePanel: boolean): Arrangement {
+  const width = useSyncExternalStore(subscribeToResize, () => window.innerWidth);
+  const height = useSyncExternalStore(subscribeToResize, () => window.innerHeight);
+  const textScale = useTextScale();
+  const picture = hasSidePanel ? 'side panel' : 'picture';
+  const body = useShowsOnePicture() ? picture : 'grid';
+  const page = useStore(
+    useSessionPart('layout'),
+    useShallow((layout) => ({
+      isEmbedded: layout.embeddedIn !== null,
+      isSidebarFolded: layout.isSidebarFolded,
+      hasOpenDrawer: hasDetails(layout) && layout.details.drawer !== 'closed',
+    })),
+  );
+  const run = useSession(
+    useShallow(({ snapshot: { world }, lesson }) => ({
+      serverCount: world.nodes.length,
+      clientCount: world.clerks.length,
+      hasBanner: lesson.stepping === 'beats' || Boolean(world.broken?.length),
+    })),
+  );
+  const arrangement = arrangeSandbox({ width, height }, { ...page, ...run, body, textScale });
+  useFocusOnMovedControl(arrangement.name);
+  return arrangement;
+}
+
+function subscribeToResize(onResize: () => void): () => void {
+  window.addEventListener('resize', onResize);
+  return () => window.removeEventListener('resize', onResize);
+}
+
+const getControlName = (control: Element): string | null =>
+  control.getAttribute('aria-label') ?? control.getAttribute('name') ?? control.textContent;
+
+/** React creates a control anew when it moves to another parent, which would lose the focus. */
+function useFocusOnMovedControl(name: Arrangement['name']): void {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the focus has to be read before React removes the old control
+  const focused = useMemo(() => document.activeElement, [name]);
+  useLayoutEffect(() => {
+    if (!(focused instanceof HTMLElement) || focused.isConnected) return;
+    const candidates = [...document.querySelectorAll<HTMLElement>(focused.localName)];
+    const moved = candidates.find((one) => getControlName(one) === getControlName(focused));
+    restoreFocus(moved ?? null, focused);
+    if (
+      moved instanceof HTMLInputElement &&
+      focused instanceof HTMLInputElement &&
+      moved.type === 'text'
+    )
+      moved.setSelectionRange(focused.selectionStart, focused.selectionEnd);
+  }, [focused]);
+}

@@ -1,0 +1,20 @@
+import { useStore } from 'zustand';
+import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useShowsOnePicture } from '../useShowsOnePicture';
+
+interface RequestControls {
+  /** A grid of panels has the form in a panel, if it is wanted. */
+  readonly hasForm: boolean;
+  /** Whether to offer Keep sending. */
+  readonly hasSwitch: boolean;
+}
+
+export function useRequestControls(): RequestControls {
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const hasForm = useShowsOnePicture() && hasClients;
+  const isFullSandbox = useStore(
+    useSessionPart('layout'),
+    ({ view, embeddedIn }) => view !== 'write' && embeddedIn === null,
+  );
+  return { hasForm, hasSwitch: hasForm || (hasClients && isFullSandbox) };
+}
