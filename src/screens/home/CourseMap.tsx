@@ -40,27 +40,28 @@ export function CourseMap({ isStarted }: CourseMapProps): ReactElement {
   const parts = COURSE_PARTS.map((part) => (
     <div key={part.title}>
       <div className="course-part">
-        <h2>{part.title}</h2>
+        <h3>{part.title}</h3>
         <span className="muted">{part.lab}</span>
+        <button
+          type="button"
+          className="button button-link"
+          aria-label={`Lecture playlist: ${part.title}`}
+          onClick={() => void openPlaylist(part.playlist)}
+        >
+          Lecture playlist
+        </button>
       </div>
       <ol>
         {COURSE_LESSONS.filter((lesson) => lesson.part === part).map((lesson) => (
           <LessonCard key={lesson.id} lesson={lesson} slides={countSlides(lesson)} />
         ))}
       </ol>
-      <button
-        type="button"
-        className="button button-link"
-        aria-label={`Lecture playlist: ${part.title}`}
-        onClick={() => void openPlaylist(part.playlist)}
-      >
-        Lecture playlist
-      </button>
     </div>
   ));
   return (
     <>
       <div className="course-intro">
+        <h2>The course</h2>
         <p className="course-length muted" title={LENGTH_METHOD}>
           The course takes about {formatLength(COURSE_LESSONS)}. With no lab to do, follow the{' '}
           <b>

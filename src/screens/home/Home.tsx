@@ -1,3 +1,4 @@
+import { ChevronDown } from 'lucide-react';
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
@@ -6,6 +7,7 @@ import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { useContinue } from '../../page/course/useContinue';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { createHash } from '../../page/url/urlOptions';
+import { COURSE_LESSONS } from '../../scenario/course/course';
 import { TOUR_ID } from '../../scenario/course/tour';
 import { onPlainClick } from '../../ui/onPlainClick';
 import { CourseMap } from './CourseMap';
@@ -17,7 +19,7 @@ import './home.css';
 /** The first screen: what this is, a running cluster, and the course. */
 export function Home(): ReactElement {
   const { openInView } = useSessionPart('scenarios');
-  const { homeRequest, continueInSandbox, showSandbox } = useSessionPart('screens');
+  const { homeRequest, continueInSandbox, showSandbox, showHome } = useSessionPart('screens');
   const place = useContinue();
   const [run] = useState(() => createLiveRun(browserFrameScheduler));
   const page = useRef<HTMLElement>(null);
@@ -41,15 +43,32 @@ export function Home(): ReactElement {
     <>
       <main ref={page} className="home">
         <div className="hero">
-          <div className="hero-intro">
+          <div className="hero-intro frame">
             <div className="hero-text">
-              <h1>See how Paxos agrees</h1>
+              <h1>
+                See how <span className="hero-subject">Paxos agrees</span>
+              </h1>
               <p>
-                Click an arrow to drop a message, or a server’s line to crash it. The logs still
-                agree.
+                Three servers keep one log. Click an arrow to drop a message, or a server to crash
+                it. They still agree.
               </p>
             </div>
             <div className="hero-actions">
+              <a
+                className="button button-primary button-large"
+                href={createHash('stage', [`scenario=${TOUR_ID}`])}
+                onClick={onPlainClick(() => void openInView(TOUR_ID, 'stage'))}
+              >
+                Paxos in ten minutes
+              </a>
+              <button
+                type="button"
+                className="button button-large"
+                title="Return to your own run, or start one"
+                onClick={openSandbox}
+              >
+                Open the sandbox
+              </button>
               {place && (
                 <button
                   type="button"
@@ -60,29 +79,24 @@ export function Home(): ReactElement {
                   Continue
                 </button>
               )}
-              <button
-                type="button"
-                className="button button-large"
-                title="Return to your own run, or start one"
-                onClick={openSandbox}
-              >
-                Open the sandbox
-              </button>
-              <a
-                className="button button-primary button-large"
-                href={createHash('stage', [`scenario=${TOUR_ID}`])}
-                onClick={onPlainClick(() => void openInView(TOUR_ID, 'stage'))}
-              >
-                Paxos in ten minutes
-              </a>
               {place && <small id="hero-note">{place.description}</small>}
             </div>
           </div>
           <ErrorBoundary name="The live cluster">
             <LiveCluster run={run} />
           </ErrorBoundary>
+          <div className="hero-course frame">
+            <button
+              type="button"
+              className="button button-plain"
+              onClick={() => showHome('course')}
+            >
+              {`The course: ${COURSE_LESSONS.length} lessons`}
+              <ChevronDown size={16} aria-hidden="true" />
+            </button>
+          </div>
         </div>
-        <section ref={course} className="course-map" aria-label="Course" tabIndex={-1}>
+        <section ref={course} className="course-map sheet" aria-label="Course" tabIndex={-1}>
           <CourseMap isStarted={place !== null} />
         </section>
       </main>

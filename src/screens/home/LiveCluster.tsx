@@ -1,4 +1,5 @@
 import { Pause, Play } from 'lucide-react';
+import type { CSSProperties } from 'react';
 import { type ReactElement, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { RunCaption } from '../../page/components/RunCaption';
@@ -9,6 +10,7 @@ import { useCaptionSubject } from '../../panels/state-machines/useCaptionSubject
 import { useIsOnScreen } from '../../ui/useIsOnScreen';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ChapterBar } from './ChapterBar';
+import { findFilmPosition } from './chapters';
 import { LivePicture, type LiveProps } from './LivePicture';
 import './live.css';
 
@@ -18,6 +20,10 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
   const prefersStill = useMediaQuery('(prefers-reduced-motion: reduce)');
   const [isPaused, setPaused] = useState(prefersStill);
   const isVisible = useIsPageVisible();
+  const currentChapter = useStore(
+    run.session.store,
+    (state) => findFilmPosition(state).chapter ?? 0,
+  );
   const sentence = useStore(run.session.store, run.getSentence);
   // If a statechart cannot be downloaded, it is the page that has to say so.
   const reportError = useSessionPart('reportError');
@@ -38,10 +44,13 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
   return (
     <section ref={ref} className="live" aria-label="Live cluster">
       <SessionProvider value={session}>
-        <div className="live-controls">
+        <div
+          className="live-controls frame"
+          style={{ '--chapter': currentChapter } as CSSProperties}
+        >
           <button
             type="button"
-            className="button"
+            className="button button-round"
             aria-label={isPaused ? 'Play' : 'Pause'}
             title={isPaused ? 'Play' : 'Pause'}
             onClick={() => setPaused(!isPaused)}
@@ -54,12 +63,20 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
           </button>
           <ChapterBar onChoose={playChapter} />
         </div>
-        {/* A screen reader would talk without end about a running cluster. */}
-        <p className="live-caption" aria-live={isPaused ? 'polite' : 'off'}>
-          <RunCaption text={sentence} />
-        </p>
-        <LivePicture run={run} />
-        <LiveMachines run={run} />
+        <div className="live-sheet sheet">
+          {/* A screen reader would talk without end about a running cluster. */}
+          <p className="live-caption" aria-live={isPaused ? 'polite' : 'off'}>
+            <RunCaption text={sentence} />
+          </p>
+          <p className="live-titles" aria-hidden="true">
+            <b>Timeline</b>
+            <span>
+              <b>Log</b> by instance
+            </span>
+          </p>
+          <LivePicture run={run} />
+          <LiveMachines run={run} />
+        </div>
       </SessionProvider>
     </section>
   );
