@@ -12,13 +12,15 @@ export interface SharedRows {
    * adjacent. A lane runs through the middle of its band, where the row's cells are centred.
    */
   readonly scale: ScaleBand<number>;
+  /** The width of both diagrams together, in em. */
+  readonly pictureWidth: number;
 }
 
 /** The least width of the timeline with its names, in em. */
 const MIN_TIMELINE_WIDTH = 17.5;
 
 /** A timeline of this width has room for a few closed bands beside a round. */
-const STORY_WIDTH = 49;
+const STORY_WIDTH = 48;
 const SLIDE_TIMELINE_WIDTH = 37;
 
 /** What the timeline would like to have, in em. */
@@ -27,6 +29,8 @@ export interface TimelineRoom {
   readonly enlargingWidth: number;
   /** The room above the first lane. */
   readonly headingMargin: number;
+  /** Fixes the log's share of the width. */
+  readonly logShare?: number;
 }
 
 const SLIDE_ROOM: TimelineRoom = {
@@ -81,7 +85,7 @@ export function layoutSharedRows(
   lanes: readonly number[],
   serverCount: number,
   log: LogMeasures,
-  { enlargingWidth, headingMargin }: TimelineRoom = SLIDE_ROOM,
+  { enlargingWidth, headingMargin, logShare }: TimelineRoom = SLIDE_ROOM,
 ): { readonly rows: SharedRows; readonly logShare: number } {
   const getBottom = (fontSize: number): number =>
     box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
@@ -112,5 +116,5 @@ export function layoutSharedRows(
   const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
   const wanted = Math.max(least, Math.min(log.width + added, width - timelineWidth, width / 2));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
-  return { rows: { fontSize, scale }, logShare: logWidth / width };
+  return { rows: { fontSize, scale, pictureWidth: width }, logShare: logShare ?? logWidth / width };
 }

@@ -47,6 +47,8 @@ export interface TimelineModel {
     | undefined;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
+  /** Columns draw no messages of clients, so each client's latest request stands in their room. */
+  readonly clientRequests?: readonly { readonly lane: TimelineLane; readonly label: Label }[];
   /** Missing if a picture of columns has none yet. */
   readonly columns?: ColumnsModel | undefined;
   /** The picture is *Ballots* or *Instances*, which have no arrows. */

@@ -1,9 +1,13 @@
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useContext, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { LogMeasures } from '../../diagrams/log/layout/sizes';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
 import type { LogHighlights, LogSource } from '../../diagrams/log/model/logSource';
-import { listKeptColumns, measureRunningLog } from '../../diagrams/log/model/runningLog';
+import {
+  listBandSlots,
+  listKeptColumns,
+  measureRunningLog,
+} from '../../diagrams/log/model/runningLog';
 import { inviteFirstRequest, SANDBOX_NOTES } from '../../diagrams/log/model/sandboxNotes';
 import type { LogHighlight, LogTarget } from '../../diagrams/log/types';
 import { LogGrid, type LogGridActions } from '../../diagrams/log/view/LogGrid';
@@ -23,6 +27,7 @@ import { listNamedSlots } from '../../session/views/namedSlots';
 import { LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
 import { findLogOffer, LOG_OFFER_LABELS } from './logOffers';
+import { TitlesAboveContext } from './titlesContext';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
 
@@ -117,14 +122,20 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed, isHalted],
   );
   const namedSlots = useSession(useShallow((state) => listNamedSlots(state, session.record)));
+  const bandSlots = useSession(useShallow(listBandSlots));
+  const hasTitleAbove = useContext(TitlesAboveContext) && rows !== undefined;
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
     // A selected slot is revealed only once, so that Newest can leave it.
     const named = revealColumn === null ? namedSlots.map((slot) => slot - labels.first) : [];
     // The end of the log comes first if a reconfiguration takes effect there.
     const followsEnd = newest + labels.first > getHighestSlot(snapshot);
-    return listKeptColumns(model, followsEnd ? [newest, ...named] : named);
-  }, [model, snapshot, labels, namedSlots, revealColumn]);
+    return listKeptColumns(
+      model,
+      followsEnd ? [newest, ...named] : named,
+      bandSlots.map((slot) => slot - labels.first),
+    );
+  }, [model, snapshot, labels, namedSlots, bandSlots, revealColumn]);
   const actions = useMemo<LogGridActions>(
     () => ({
       onSelect(target) {
@@ -157,6 +168,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       model={model}
       density="compact"
       showsTitle={!isDetailed}
+      hasTitleAbove={hasTitleAbove}
       rows={rows}
       renderCellOverlay={renderClickLabel}
       renderNumberOverlay={(slot) => renderClickLabel(null, slot)}

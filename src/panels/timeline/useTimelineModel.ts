@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { isRoutineMessage } from '../../cluster/presenters';
 import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
+import { withClientRequests } from '../../diagrams/timeline/model/clientRequests';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
@@ -44,20 +45,26 @@ export function useTimelineModel(
   );
   const model = useMemo(() => {
     if (picture === 'instances')
-      return buildInstancesTimeline(source, {
-        pannedBy,
-        isBusy,
-        showsMessages: true,
-        explainsWaiting: true,
-      });
+      return withClientRequests(
+        buildInstancesTimeline(source, {
+          pannedBy,
+          isBusy,
+          showsMessages: true,
+          explainsWaiting: true,
+        }),
+        source,
+      );
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
-    return buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
-      pannedBy,
-      describedEvent,
-      followsLosers: true,
-      marksBrokenRule: true,
-      showsElections: isManualExperiment(source.scenario),
-    });
+    return withClientRequests(
+      buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
+        pannedBy,
+        describedEvent,
+        followsLosers: true,
+        marksBrokenRule: true,
+        showsElections: isManualExperiment(source.scenario),
+      }),
+      source,
+    );
   }, [source, picture, slot, pannedBy, isBusy, describedEvent, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions, forecast);
   return useMemo(

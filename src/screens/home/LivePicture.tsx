@@ -7,6 +7,7 @@ import {
   RUNNING_LOG_OPTIONS,
 } from '../../diagrams/log/model/runningLog';
 import { LogGrid } from '../../diagrams/log/view/LogGrid';
+import type { TimelineRoom } from '../../diagrams/rowScale';
 import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
 import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
 import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
@@ -34,6 +35,9 @@ const STILL_SIZES = {
   wide: { width: 760, height: 290, em: 14 },
   narrow: { width: 370, height: 270, em: 14 },
 };
+
+/** The film plays by itself, so the line between its diagrams never moves. */
+const HOME_ROOM: TimelineRoom = { ...SANDBOX_ROOM, logShare: 1 / 3 };
 
 export interface LiveProps {
   readonly run: LiveRun;
@@ -91,7 +95,7 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
       lanes={lanes}
       serverCount={serverCount}
       log={log}
-      room={SANDBOX_ROOM}
+      room={HOME_ROOM}
       renderTimeline={(rows) => <LiveTimeline run={run} rows={rows} />}
       renderLog={(rows) => <LiveLog rows={rows} />}
     />
@@ -161,7 +165,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         keptColumns={listKeptColumns(model, [currentSlot - labels.first])}
         pace={isPlaying ? 'watched' : 'still'}
         folds
-        showsTitle
+        hasTitleAbove={rows !== undefined}
       />
     </section>
   );

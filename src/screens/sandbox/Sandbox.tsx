@@ -9,6 +9,7 @@ import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { usePageSession } from '../../page/hooks/useSession';
 import { showPlainSandbox } from '../../page/layout';
+import { TitlesAboveContext } from '../../panels/log/titlesContext';
 import { ActiveBugsBanner } from '../../panels/safety/bugs/ActiveBugsBanner';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -96,13 +97,15 @@ export function Sandbox(): ReactElement {
               <LessonEditor menu={!isEmbedded && <MoreMenu />} />
             ) : showsOnePicture ? (
               size.width > 0 && (
-                <SandboxPicture
-                  size={size}
-                  hasSidebar={arrangement.name === 'sidebar'}
-                  onSideChartChange={setHasSideChart}
-                  panel={details && <details.DetailsPanel />}
-                  drawer={details && <details.Drawer />}
-                />
+                <TitlesAboveContext value={!arrangement.isTight}>
+                  <SandboxPicture
+                    size={size}
+                    hasSidebar={arrangement.name === 'sidebar'}
+                    onSideChartChange={setHasSideChart}
+                    panel={details && <details.DetailsPanel />}
+                    drawer={details && <details.Drawer />}
+                  />
+                </TitlesAboveContext>
               )
             ) : (
               details && <details.PanelGrid />

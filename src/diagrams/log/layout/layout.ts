@@ -81,6 +81,8 @@ const ESSENTIAL_FIELDS = 2;
 /** How much wider than it needs a slide's cell may get. */
 const CELL_STRETCH = 1.2;
 const STORE_STRETCH = 3;
+/** Spare room first sets the store apart from the slots. */
+const STORE_GUTTER = 0.8;
 const MAX_NAME_WIDTH = 15;
 /** Names are larger than other text. */
 const NAME_SIZE = 1.15;
@@ -157,7 +159,7 @@ function fitColumns(
   // What is too little for another cell or a fold goes to the store.
   const remainder = (getRoom(fitting) - SPARE_WIDTH - gap) % (least + gap);
   const needsFold = keptCount > count(getRoom(fitting) - SPARE_WIDTH - gap);
-  const leftover = needsFold ? 0 : clamp(remainder, 0, STORE_STRETCH);
+  const leftover = needsFold ? 0 : clamp(remainder - STORE_GUTTER, 0, STORE_STRETCH);
   const fields = fitting.map((one) =>
     one.role === 'store' ? { ...one, width: one.width + leftover } : one,
   );

@@ -9,7 +9,7 @@
 import { range, sort, sum } from 'd3-array';
 import type { LogGridModel } from '../types';
 import type { LogLayout } from './layout';
-import { FOLD_WIDTH, NARROW_CELL_WIDTH, SPARE_WIDTH } from './sizes';
+import { FOLD_WIDTH, getForgottenWidth, NARROW_CELL_WIDTH, SPARE_WIDTH } from './sizes';
 
 /** A column in view, or a fold. It stands for the columns from `first` to `last`. */
 export interface Track {
@@ -21,7 +21,16 @@ export interface Track {
 }
 
 type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap'>;
-type Extent = Pick<LogGridModel, 'columnCount' | 'forgottenCount'>;
+interface Extent extends Pick<LogGridModel, 'columnCount' | 'forgottenCount'> {
+  readonly valueWidth?: number;
+  /** The columns before this one are only as wide as their values. */
+  readonly narrowCount?: number;
+}
+
+/** A new log shows this many columns. */
+const FIRST_COLUMNS = 3;
+/** A folded log narrows its cells to show this many, or it would not be seen to grow. */
+const LONG_LOG_COLUMNS = 5;
 
 const toTrack = (column: number, width: number): Track => ({
   first: column,
@@ -49,18 +58,25 @@ export function addEmptyColumns(
   const count = Math.floor(free / (room.cellWidth + room.gap));
   const full = [...tracks, ...listWindow(next, count, room)];
   const width = getFreeWidth(full, room) - room.gap;
-  const needsNarrow = count < 2 && width >= SPARE_WIDTH;
+  const needsNarrow = (count < 2 || full.length < FIRST_COLUMNS) && width >= SPARE_WIDTH;
   return needsNarrow ? [...full, toTrack(next + count, width)] : full;
 }
 
 /** Every stretch that is left out gets a fold, apart from the oldest forgotten columns. */
 function listTracks(columns: readonly number[], extent: Extent, room: Room): readonly Track[] {
   const tracks: Track[] = [];
+  const narrow = columns.filter((column) => column < (extent.narrowCount ?? 0));
+  // The word "forgotten" needs two narrow columns below it, or one wide one.
+  const narrowWidth = Math.min(
+    room.cellWidth,
+    narrow.length > 1 ? getForgottenWidth(extent) : Infinity,
+  );
   let next = Math.min(extent.forgottenCount ?? 0, ...columns);
   for (const column of sort(new Set([...columns, extent.columnCount]))) {
     if (column > next)
       tracks.push({ first: next, last: column - 1, isFold: true, width: FOLD_WIDTH });
-    if (column < extent.columnCount) tracks.push(toTrack(column, room.cellWidth));
+    if (column < extent.columnCount)
+      tracks.push(toTrack(column, narrow.includes(column) ? narrowWidth : room.cellWidth));
     next = column + 1;
   }
   return tracks;
@@ -82,7 +98,12 @@ export function fitCellWidth(
     const free = getFreeWidth(tracks, room);
     return free >= 0 ? room.cellWidth : room.cellWidth + (free - TOLERANCE) / count;
   });
-  return widths.find((width) => width >= least) ?? room.cellWidth;
+  const forKept = widths.find((width) => width >= least) ?? room.cellWidth;
+
+  const isLong = model.columnCount - (model.forgottenCount ?? 0) > LONG_LOG_COLUMNS;
+  const cellsWidth = room.slotsWidth - FOLD_WIDTH - SPARE_WIDTH - 2 * room.gap;
+  const forLongLog = cellsWidth / LONG_LOG_COLUMNS - room.gap;
+  return isLong && forLongLog >= least ? Math.min(forKept, forLongLog) : forKept;
 }
 
 /**
@@ -99,7 +120,9 @@ export function foldLog(
   const { columnCount } = extent;
   const getFree = (columns: readonly number[]): number =>
     getFreeWidth(listTracks(columns, extent, room), room);
-  const maxCells = Math.floor(room.slotsWidth / (room.cellWidth + room.gap));
+  const maxCells = Math.floor(
+    room.slotsWidth / (Math.min(room.cellWidth, getForgottenWidth(extent)) + room.gap),
+  );
   const oldest = Math.max(columnCount - 1 - maxCells, Math.min(start, extent.forgottenCount ?? 0));
   const newest = range(columnCount - 1, oldest - 1, -1);
   const candidates = [...new Set([...kept, ...newest])].filter(

@@ -18,6 +18,13 @@ export const SPARE_WIDTH = 1.75;
 /** A cell that is narrowed to make room for another still holds "decided". */
 export const NARROW_CELL_WIDTH = 4.2;
 
+/** Holds "no-op". */
+const MIN_FORGOTTEN_WIDTH = 3.3;
+
+/** A column that every server has forgotten shows only its value. */
+export const getForgottenWidth = ({ valueWidth = 0 }: { readonly valueWidth?: number }): number =>
+  Math.max(MIN_FORGOTTEN_WIDTH, valueWidth);
+
 /** One way to use a row's height. */
 export interface RowForm {
   readonly minCell: number;

@@ -1,21 +1,35 @@
 /* The log of a run that goes on, as the sandbox, Present and Home draw it. */
 
 import { min } from 'd3-array';
+import { clamp } from '../../../lib/geometry';
 import { getRequestedAt } from '../../../narration/facts/openRound';
 import type { HistorySource } from '../../../narration/facts/slotHistory';
 import type { SlotEvent } from '../../../run/history/slotTrace';
-import { countSlotEvents, listBetween, sliceBetween } from '../../../run/history/traceQueries';
+import type { Position } from '../../../run/history/traceQueries';
+import { countSlotEvents, getStanding } from '../../../run/history/traceQueries';
 import { getHighestSlot } from '../../../run/snapshot/logCells';
 import type { SessionState } from '../../../session/state/state';
-import { divideIntoBands, isRecovering } from '../../timeline/bands/model/divideIntoBands';
+import {
+  divideIntoBands,
+  getBandSlot,
+  isRecovering,
+} from '../../timeline/bands/model/divideIntoBands';
 import { USUAL_COLUMNS, USUAL_KEYS } from '../layout/layout';
-import { FOLD_WIDTH, type LogMeasures, measureLog, SPARE_WIDTH } from '../layout/sizes';
+import {
+  FOLD_WIDTH,
+  GAP,
+  getForgottenWidth,
+  type LogMeasures,
+  measureLog,
+  SPARE_WIDTH,
+} from '../layout/sizes';
 import { createStoreField, getKeyWidth, limitKeys } from '../layout/storeField';
 import type { LogField, LogGridModel, LogShape } from '../types';
 import { getLogShape } from './buildLogModel';
 import { chooseNote, describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
 import { describeKeptEntries, describeLowestMin, introduceMin } from './minNote';
+import { needsWideTimeline } from './needsWideTimeline';
 
 export const RUNNING_LOG_OPTIONS = {
   fields: ['done', 'applied', 'min', 'store'],
@@ -33,74 +47,79 @@ export const RUNNING_LOG_OPTIONS = {
   ],
 } as const;
 
-/** The caption's slots, the newest, the first hole and the lowest Min, in the order of their importance. */
-export function listKeptColumns(model: LogGridModel, named: readonly number[]): readonly number[] {
+/** The caption's slots, the newest, the first hole, the bands' slots and the lowest Min, in the order of their importance. */
+export function listKeptColumns(
+  model: LogGridModel,
+  named: readonly number[],
+  ofBands: readonly number[] = [],
+): readonly number[] {
   const { columnCount, firstHole, forgottenCount = 0 } = model;
   // A replica of PMMC keeps its decisions behind the line, so the line may be ahead of what is forgotten.
   const lowestMin = min(model.rows, ({ boundary }) => boundary?.column) ?? forgottenCount;
-  const columns = [...named, columnCount - 1, firstHole ?? -1, lowestMin];
+  const columns = [...named, columnCount - 1, firstHole ?? -1, ...ofBands, lowestMin];
   return columns.filter((column) => column >= 0 && column < columnCount);
 }
 
-/** The widths in em that the timeline keeps before the log gets more than it needs. */
-const TIMELINE_WIDTHS = { round: 43, wide: 64 };
+/** The timeline has room for about this many bands. */
+const MAX_DRAWN_BANDS = 4;
 
-/** Bounds the work for a request that never ends. */
-const MAX_ATTEMPTS = 100;
+/** The slots that the latest bands of a recovery name, newest first. */
+export function listBandSlots(run: Position): readonly number[] {
+  const { bands } = divideIntoBands(run);
+  if (!isRecovering(run, bands)) return [];
+  return bands
+    .slice(-MAX_DRAWN_BANDS)
+    .flatMap((band) => getBandSlot(band) ?? [])
+    .reverse();
+}
+
+/** The widths in em that the timeline keeps from the log's used columns, from its empty ones, and in a recovery or contest. */
+const TIMELINE_WIDTHS = { round: 36, besideEmptyColumns: 48, wide: 68 };
 /** The slots that the log has in the narrowest window, in a new run, and beside a wide timeline. */
 const COLUMNS = { least: 2, first: 3, needed: USUAL_COLUMNS };
 
 /**
- * The room for the log beside the timeline. Once it has outgrown its first columns, it takes what
- * one round leaves. It gives way only to the bands of a recovery, or to the user's choice
- * of columns, so no fault alone moves its edge.
+ * The room for the log beside the timeline. It grows with the used columns. Only a recovery, a
+ * contest or the user's choice of columns takes width back, so no fault alone moves its edge.
  */
 export function measureRunningLog(
   source: LogSource,
   run: HistorySource & Partial<Pick<SessionState, 'keepsSending' | 'picture'>>,
 ): LogMeasures {
-  const whole = getLogShape(source);
-  const shape = { ...whole, fields: whole.fields.map((field) => limitKeys(field, USUAL_KEYS)) };
+  const { trace, eventIndex, keepsSending = false } = run;
+  const used = keepsSending ? Infinity : countUsedSlots(source, run);
+  const shape = getSteadyShape(getLogShape(source), used);
   const measure = (count: number): LogMeasures => measureLog(shape, count, 'compact');
-  const used = run.keepsSending ? Infinity : countUsedSlots(source, run);
-  const isLong = used > COLUMNS.first;
+  const getWidth = (kept: number, forgotten: number): number =>
+    measure(kept).minWidth + forgotten * (getForgottenWidth(shape) + GAP.compact);
+
+  // Min moves during a round, when the edge must stay, so this is Min as the latest request found it.
+  const { min: requestMin } = getStanding(run, getRequestedAt(trace, eventIndex));
+  const forgotten = clamp(requestMin - source.labels.first, 0, used - COLUMNS.first);
   const asksForColumns = run.picture === 'instances' || run.picture === 'ballots';
-  const needsColumns = asksForColumns || hasRivalRounds(run);
-  const { bands } = divideIntoBands(run);
-  const givesWay = isRecovering(run, bands) || (needsColumns && !run.keepsSending);
-  const hasEmptyColumns = used < COLUMNS.first;
+  const givesWay = needsWideTimeline(run, keepsSending) || (asksForColumns && !keepsSending);
+
+  const leastCount = givesWay ? Math.min(used, COLUMNS.least) : COLUMNS.least;
   // In the narrowest log, a fold takes the place of the empty column.
   const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;
-  const needed =
-    used > COLUMNS.needed ? measureFullLog(whole) : measure(Math.max(used, COLUMNS.least));
+  const needed = {
+    ...measure(clamp(used, leastCount, COLUMNS.needed)),
+    compactWidth: measure(leastCount).minWidth + foldRoom,
+  };
+  const hasEmptyColumns = used < COLUMNS.first;
+  const routineWidth = TIMELINE_WIDTHS[hasEmptyColumns ? 'besideEmptyColumns' : 'round'];
   return {
     ...needed,
-    compactWidth: measure(COLUMNS.least).minWidth + foldRoom,
-    width: isLong ? Infinity : measure(COLUMNS.first).minWidth,
-    timelineWidth: givesWay || hasEmptyColumns ? TIMELINE_WIDTHS.wide : TIMELINE_WIDTHS.round,
+    width: getWidth(Math.max(COLUMNS.first, used - forgotten), forgotten),
+    timelineWidth: givesWay ? TIMELINE_WIDTHS.wide : routineWidth,
   };
 }
 
-/** Whether the latest request overlaps another, or the round of another server or slot. In a workload that is so all the time. */
-function hasRivalRounds({ trace, eventIndex, snapshot }: HistorySource): boolean {
-  const [request] = listBetween(trace.requests, 0, eventIndex, 1);
-  if (!request || request.isInWorkload) return false;
-  const waiting = snapshot.world.clerks.filter(({ state }) => state?.context.operation);
-  if (waiting.length > 1) return true;
-  const rounds = sliceBetween(
-    trace.attempts,
-    ({ startedAt }) => startedAt,
-    request.eventIndex,
-    eventIndex,
-    MAX_ATTEMPTS,
-  ).filter(({ slot }) => slot !== null);
-  return new Set(rounds.map(({ server, slot }) => `${server} ${slot}`)).size > 1;
-}
-
 /** Values come and go in a log that has filled its columns, so its room is measured for short ones. */
-function measureFullLog(shape: LogShape): LogMeasures {
-  const usual = { ...shape, valueWidth: 0, fields: shape.fields.map(withUsualValues) };
-  return measureLog(usual, COLUMNS.needed, 'compact');
+function getSteadyShape(shape: LogShape, usedCount: number): LogShape {
+  if (usedCount > COLUMNS.needed)
+    return { ...shape, valueWidth: 0, fields: shape.fields.map(withUsualValues) };
+  return { ...shape, fields: shape.fields.map((field) => limitKeys(field, USUAL_KEYS)) };
 }
 
 function withUsualValues(field: LogField): LogField {

@@ -11,6 +11,8 @@ interface LogCellViewProps extends CellRoom {
   readonly slot: number;
   /** It is the first cell that its server has kept. */
   readonly isBoundary: boolean;
+  /** It is in the narrow empty column, which is there only to propose in. */
+  readonly isSpare: boolean;
   readonly gridProps: GridCellProps;
   readonly children: ReactNode;
 }
@@ -52,6 +54,7 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       {...getReasonProps(cell.reason)}
       aria-label={cell.highlight === 'difference' ? `${accessibleName}, differs` : accessibleName}
       aria-selected={cell.isSelected}
+      data-spare={props.isSpare || undefined}
       data-server={row}
       data-seq={slot}
       data-state={kind}

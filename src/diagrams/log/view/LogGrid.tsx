@@ -43,6 +43,8 @@ interface LogGridProps extends LogOverlays, ColumnWindowOptions {
   readonly hasAutoHeight?: boolean;
   /** Beside a timeline, says what this is in the room that the clients' lanes leave above it. */
   readonly showsTitle?: boolean;
+  /** The screen has that title in a row above the picture. */
+  readonly hasTitleAbove?: boolean;
   readonly maxColumns?: number;
   /** While a run is watched, what has to move slides. While it is fast, nothing is animated. */
   readonly pace?: Pace;
@@ -64,7 +66,7 @@ const TITLE_HEIGHT = 1.9;
 
 /** Each server's state in each slot, with its markers and store. Renders only visible columns. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { model, density, hasAutoHeight, maxColumns, actions, rows } = props;
+  const { model, density, hasAutoHeight, maxColumns, actions, rows, hasTitleAbove = false } = props;
   const [box, size] = useElementSize<HTMLDivElement>();
   const [probe, { width: probeWidth }] = useElementSize<HTMLElement>();
   const em = probeWidth / PROBE_WIDTH || 1;
@@ -110,7 +112,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 
   const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
   const hasTitle = props.showsTitle === true && top !== undefined && top >= TITLE_HEIGHT;
-  const source = { model, layout, tracks, scale, termPlace: getTermPlace(model, layout, hasTitle) };
+  const source = {
+    model,
+    layout,
+    tracks,
+    scale,
+    termPlace: getTermPlace(model, layout, hasTitle || hasTitleAbove),
+  };
   const getCellProps = actions ? focus.getCellProps : getStaticCellProps;
   const context: RowContext = {
     ...source,
@@ -143,7 +151,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       style={rows && { fontSize: rows.fontSize }}
     >
       <i className="log-probe" ref={probe} />
-      {hasTitle && (
+      {hasTitle && !hasTitleAbove && (
         <span className="log-title" aria-hidden="true">
           <b>Log</b> {`by ${model.slotTerm}`}
         </span>

@@ -97,7 +97,7 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
         {row.detail && <span>{row.detail}</span>}
         {layout.nameWidth > 0 && overlays.renderNameOverlay?.(row.id)}
       </div>
-      {tracks.map(({ first, isFold, column: { slot, cells } }, i) => {
+      {tracks.map(({ first, isFold, width, column: { slot, cells } }, i) => {
         const cell = cells[index];
         if (isFold || !cell)
           return (
@@ -110,7 +110,8 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
           <LogCellView
             key={columnKeys[i]}
             cell={cell}
-            cellWidth={layout.cellWidth}
+            cellWidth={width}
+            isSpare={first >= model.columnCount && width < layout.cellWidth}
             cellLines={layout.cellLines}
             namesEveryState={layout.namesEveryState || namesGround}
             isBoundary={first === row.boundary?.column}

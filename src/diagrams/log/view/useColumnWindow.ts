@@ -66,7 +66,11 @@ export function useColumnWindow(
   );
   const kept = pinned?.columnCount === columnCount ? pinned.kept : (options.keptColumns ?? []);
   /** Going to a column shortens the log, and older entries must not push that column from under the pointer. */
-  const [anchor, setAnchor] = useState<{ column: number; start: number } | null>(null);
+  const [anchor, setAnchor] = useState<{
+    column: number;
+    start: number;
+    narrowCount: number;
+  } | null>(null);
   const isAnchored = anchor !== null && [columnCount - 1, columnCount].includes(anchor.column);
 
   const end = isOpenEnded ? Math.max(columnCount, layout.visibleColumns) : columnCount;
@@ -82,9 +86,15 @@ export function useColumnWindow(
   const isFolded = folds && scrolledStart === null;
   const cellWidth = isFolded ? fitCellWidth(model, kept, layout) : layout.cellWidth;
 
+  const narrowCount = isAnchored ? anchor.narrowCount : (model.forgottenCount ?? 0);
   function listTracks(): readonly Track[] {
     if (isFolded)
-      return foldLog(model, kept, { ...layout, cellWidth }, isAnchored ? anchor.start : 0);
+      return foldLog(
+        { ...model, narrowCount },
+        kept,
+        { ...layout, cellWidth },
+        isAnchored ? anchor.start : 0,
+      );
     const window = listWindow(start, visible, layout);
     const lacksSpare = hasSpareColumn && start + visible === columnCount;
     return lacksSpare ? addEmptyColumns(window, columnCount, layout) : window;
@@ -105,7 +115,7 @@ export function useColumnWindow(
     if (column !== start) setScrolledStart(column === defaultStart ? null : column);
   }
 
-  const drawn = useRef({ kept, tracks });
+  const drawn = useRef({ kept, tracks, narrowCount });
   const [previous, setPrevious] = useState({ focus, reveal });
   if (previous.focus !== focus || previous.reveal !== reveal) {
     setPrevious({ focus, reveal });
@@ -113,7 +123,15 @@ export function useColumnWindow(
       const place = drawn.current.tracks.findIndex(
         ({ first, isFold }) => first === focus && !isFold,
       );
-      setAnchor(place < 0 ? null : { column: focus, start: focus - place });
+      setAnchor(
+        place < 0
+          ? null
+          : {
+              column: focus,
+              start: focus - place,
+              narrowCount: Math.min(focus, drawn.current.narrowCount),
+            },
+      );
     }
     if (previous.focus !== focus || reveal === null) follow();
     else if (hasColumn(drawn.current.tracks, reveal))
@@ -121,7 +139,7 @@ export function useColumnWindow(
     else show(reveal);
   }
   useLayoutEffect(() => {
-    drawn.current = { kept, tracks };
+    drawn.current = { kept, tracks, narrowCount };
   });
   useLayoutEffect(() => {
     const element = scroller.current;

@@ -10,6 +10,7 @@ import { getLogEntryLabel } from '../../../paxos/valueLabels';
 import type { ClusterEvent } from '../../../protocol-api/world';
 import type { Action } from '../../../run/history/externalEvents';
 import type { TracedRequest } from '../../../run/history/runTrace';
+import { listActionsBetween } from '../../../run/history/traceQueries';
 import { formatAddress } from '../../../sim/address';
 import { fitEntryLabel } from '../../fitEntryLabel';
 import { getTextWidth } from '../../textWidth';
@@ -88,7 +89,7 @@ function labelAction(
 /** Faults and repairs get their labels first, and a request gets one if its segment still has room. */
 export function placeMapLabels(source: MapSource, width: number): readonly MapLabel[] {
   const toX = scaleLinear([0, Math.max(1, source.length)], [0, width]);
-  const labels = placeActions(source, toX);
+  const labels = placeMostActions(source, toX);
   for (const { requests, to } of listSegments(source, width))
     for (const request of requests) {
       const index = labels.findLastIndex(({ eventIndex }) => eventIndex < request.eventIndex) + 1;
@@ -97,7 +98,8 @@ export function placeMapLabels(source: MapSource, width: number): readonly MapLa
         Math.max(toX(request.eventIndex), getRight(labels[index - 1])),
       );
       const limit = Math.min(toX(to), labels[index]?.left ?? width);
-      if (getRight(label) <= limit) labels.splice(index, 0, label);
+      const fitting = [label, toMark(label)].find((one) => getRight(one) <= limit);
+      if (fitting) labels.splice(index, 0, fitting);
     }
   return labels.map((label, i) => {
     const segmentEnd = toX(findSegment(source, label.eventIndex)?.to ?? 0);
@@ -125,7 +127,26 @@ function getActionLeft(source: MapSource, eventIndex: number, toX: ToX): number 
   return Math.max(toX(eventIndex), fitsBoth ? right : 0);
 }
 
-function placeActions(source: MapSource, toX: ToX): MapLabel[] {
+const MARKS = { request: '•', fault: '✕', repair: '↻' };
+
+/** Pointing at a mark says what its label would. */
+const toMark = (label: MapLabel): MapLabel => ({
+  ...label,
+  text: MARKS[label.kind],
+  width: MIN_WIDTH,
+});
+
+/** Before an action is left out, the repairs shrink to marks, and then the faults. */
+function placeMostActions(source: MapSource, toX: ToX): MapLabel[] {
+  const count = listActionsBetween(source.trace, 0, source.length).length;
+  for (const marked of [[], ['repair']]) {
+    const labels = placeActions(source, toX, marked);
+    if (labels.length === count) return labels;
+  }
+  return placeActions(source, toX, ['repair', 'fault']);
+}
+
+function placeActions(source: MapSource, toX: ToX, markedKinds: readonly string[]): MapLabel[] {
   const pushed: MapLabel[] = [];
   for (const at of source.trace.actions) {
     const taken = getRight(pushed.at(-1));
@@ -135,7 +156,7 @@ function placeActions(source: MapSource, toX: ToX): MapLabel[] {
     const event = source.records.eventAt(at);
     if (!event || ('wire' in event && shift > MAX_SHIFT.onMessage)) continue;
     const label = labelAction(source, event, at, Math.max(taken, getActionLeft(source, at, toX)));
-    pushed.push(label);
+    pushed.push(markedKinds.includes(label.kind) ? toMark(label) : label);
   }
   // The latest fault is at the track's end, so the last labels have to move back.
   const placed: MapLabel[] = [];

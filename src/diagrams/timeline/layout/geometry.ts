@@ -52,9 +52,9 @@ function getTextScale({ width, height }: Size, laneCount: number, max: number): 
 }
 
 const NAME_SCALE = 1.15;
-/** A plot of this width can spare the room for larger discs. A slide's large text makes them large enough. */
+/** A picture of this width can spare the room for larger discs. A slide's large text makes them large enough. */
 const WIDE_PLOT = 60;
-const NAME_MARGIN = { narrow: 0.8, wide: 1.5 };
+const NAME_MARGIN = { narrow: 0.8, wide: 1.2 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
 /** Keeps the last arrow clear of the edge, or of the log. */
 const END_MARGIN = 0.5;
@@ -62,18 +62,20 @@ const END_MARGIN = 0.5;
 /**
  * The size of the text in px, and the widths of the names and of the plot beside them.
  * @param box in px, with the smallest allowed size of text
+ * @param pictureWidth in em, with the log, so that the discs keep their size as the log grows
  */
 export function measurePlot(
   box: Size & { readonly em: number },
   lanes: readonly TimelineLane[],
   density: keyof typeof MAX_TEXT_SCALE,
   fixedFontSize?: number,
+  pictureWidth?: number,
 ): { readonly fontSize: number; readonly nameWidth: number; readonly plotWidth: number } {
   const size = { width: box.width / box.em, height: box.height / box.em };
   const fontSize =
     fixedFontSize ?? box.em * getTextScale(size, lanes.length, MAX_TEXT_SCALE[density]);
   const longestName = Math.max(...lanes.map(({ name, roles = '' }) => getTextWidth(name + roles)));
-  const isWide = density === 'compact' && box.width / fontSize >= WIDE_PLOT;
+  const isWide = density === 'compact' && (pictureWidth ?? box.width / fontSize) >= WIDE_PLOT;
   const nameWidth = NAME_SCALE * longestName + (isWide ? NAME_MARGIN.wide : NAME_MARGIN.narrow);
   return {
     fontSize,

@@ -34,6 +34,7 @@ import {
 import type { TimelineModel } from '../types';
 import { fitToPlan } from './fitToPlan';
 import { createLaneScale, type LaneLayout, layoutLanes } from './geometry';
+import { moveHeadingsToProposer } from './headingsAtProposer';
 import { moveCrosses } from './moveCrosses';
 import { omitRepeatedLabels, type PlacedPhase } from './placePhases';
 import { placeStub } from './placeStubs';
@@ -137,6 +138,15 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     labels: openLabels,
   });
   const labels = [...closedLabels, ...openLabels];
+  const fixedTexts = [
+    ...labels.map(({ box }) => box),
+    ...phases.map(({ tally }) => tally),
+    ...bands.map(({ title }) => title.box),
+  ];
+  const shownPhases =
+    bands.length > 0
+      ? moveHeadingsToProposer(phases, fit, { lanes, texts: fixedTexts, width: storyFit.right })
+      : phases;
   const firstStep = bands[0]?.band.firstStep ?? model.firstStep;
   const edges = bands.map(({ band }) => band.firstStep - 1);
   const steps = sort(
@@ -148,7 +158,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     arrows,
     labels,
     ticks: options.spacing === 'time' ? getTimeTicks(model, options) : getStepTicks(model, xOf),
-    phases,
+    phases: shownPhases,
     width: options.width,
     columns,
     bands,
@@ -162,9 +172,10 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     },
     placeExtraLabels(ids) {
       const all = [...labels];
+      const blocked = [...texts, ...shownPhases.map(({ heading }) => heading)];
       for (const arrow of model.arrows.filter(({ id }) => ids.includes(id))) {
         const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
-        const position = findPosition(request, drawnXOf, { ...area, labels: all });
+        const position = findPosition(request, drawnXOf, { ...area, blocked, labels: all });
         if (position) all.push(position);
       }
       return all.slice(labels.length);

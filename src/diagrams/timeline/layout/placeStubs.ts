@@ -7,8 +7,8 @@ import type { TimelineLayout } from './layout';
 /** A stub goes this share of the way to the next lane, and is steeper than any arrow. */
 const STUB_SHARE = 0.42;
 const STUB_WIDTH = 0.15;
-/** In em. */
-const LABEL = { gap: 0.4, height: 1 };
+/** In em. Without the clearance, it would be read as a line of another label. */
+const LABEL = { gap: 0.4, height: 1, clearance: 1.1 };
 
 export function placeStub(
   { lanes, xOf }: Pick<TimelineLayout, 'lanes' | 'xOf'>,
@@ -28,8 +28,8 @@ interface StubLabel {
 
 /** A stub seems to point at the next lane, so the first one that has room names its receivers. */
 export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
-  const { model, labels, arrows, left, width } = layout;
-  const stubs = (model.namesFirstStub && model.stubs) || [];
+  const { model, labels, phases, arrows, left, width } = layout;
+  const stubs = (model.story && model.stubs) || [];
   const candidates = stubs.flatMap((stub) => {
     const { x2, y2 } = placeStub(layout, stub);
     const alike = stubs.filter(
@@ -44,9 +44,10 @@ export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
       box: { ...box, x },
     }));
   });
+  const texts = [...labels.map(({ box }) => box), ...phases.map(({ heading }) => heading)];
   return candidates.find(({ box }) => {
     const isInPlot = box.x >= left && box.x + box.width <= width;
-    const coversLabel = labels.some((label) => boxesOverlap(label.box, box));
+    const coversLabel = texts.some((text) => boxesOverlap(text, box, LABEL.clearance));
     return isInPlot && !coversLabel && !arrows.some((arrow) => segmentCrossesBox(arrow, box));
   });
 }

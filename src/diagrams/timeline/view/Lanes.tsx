@@ -2,6 +2,7 @@ import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from '../layout/layout';
 import { getCrossPoints } from '../layout/paths';
 import { placeStub, placeStubLabel } from '../layout/placeStubs';
+import { formatTimelineKey } from '../layout/timelineKey';
 import type { TimelineLane, TimelineSpan, TimelineWait } from '../types';
 import { BASELINE, createToPixels } from './LabelText';
 import { LaneName } from './LaneName';
@@ -41,11 +42,10 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   );
   const axisY = px(lanes.bottom + 0.6 + BASELINE);
   const hasTicks = ticks.length > 0;
-  const axisName = hasTicks || model.hasOnlyColumns ? '' : 'time →';
   const isAxisCovered =
     bands.some(({ ground }) => ground.height > lanes.bottom + 0.1) ||
     layout.phases.some(({ tally }) => tally.y + tally.height > lanes.bottom);
-  const caption = isAxisCovered ? '' : [axisName, model.footnote].filter(Boolean).join(' · ');
+  const caption = isAxisCovered ? '' : formatTimelineKey(layout);
   const shownEdge = Number.isFinite(shownStep) ? layout.getEdgeAfter(shownStep) : width;
   const spans = [
     ...(columns?.stretches ?? []).map((stretch) => ({

@@ -17,6 +17,8 @@ interface PhaseViewProps {
   /** Replies after this step are not counted yet. */
   readonly shownStep: number;
   readonly fontSize: number;
+  /** A band keeps one steady ground, so its phases have no tint. */
+  readonly isInBand: boolean;
 }
 
 /** How far the tint reaches beyond the heading and the tally, sideways and vertically, in em. */
@@ -24,7 +26,7 @@ const TINT_PADDING = 0.35;
 const TINT_MARGIN = 0.15;
 
 /** One phase of a round: its heading, its tally, and a tint while it is in progress. */
-export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): ReactElement {
+export function PhaseView({ placed, shownStep, fontSize, isInBand }: PhaseViewProps): ReactElement {
   const { phase, headingForm, hasBriefTally, heading, tally: row } = placed;
   const px = createToPixels(fontSize);
   const tally = getTallyAt(phase.tally, shownStep);
@@ -42,16 +44,18 @@ export function PhaseView({ placed, shownStep, fontSize }: PhaseViewProps): Reac
       data-waiting={phase.firstStep > shownStep || undefined}
       {...{ role: 'img', 'aria-label': `Phase ${name}`, 'aria-description': getText([result]) }}
     >
-      <rect
-        className="timeline-tint"
-        data-look={getLook(tally.value)}
-        data-waiting={!tally.isInProgress || undefined}
-        x={px(left)}
-        width={px(right - left)}
-        y={px(heading.y - TINT_MARGIN)}
-        height={px(row.y + LINE_HEIGHT - heading.y + 2 * TINT_MARGIN)}
-        rx={px(0.8)}
-      />
+      {!isInBand && (
+        <rect
+          className="timeline-tint"
+          data-look={getLook(tally.value)}
+          data-waiting={!tally.isInProgress || undefined}
+          x={px(left)}
+          width={px(right - left)}
+          y={px(heading.y - TINT_MARGIN)}
+          height={px(row.y + LINE_HEIGHT - heading.y + 2 * TINT_MARGIN)}
+          rx={px(0.8)}
+        />
+      )}
       <g
         className="timeline-label"
         data-kind="heading"

@@ -6,6 +6,7 @@ import { getPace } from '../../pace';
 import type { SharedRows } from '../../rowScale';
 import { BandView } from '../bands/view/BandView';
 import { holdBackColumns } from '../columns/layout/holdBackColumns';
+import { ClientRequests } from '../columns/view/ClientRequests';
 import { Columns, type GetTargetProps } from '../columns/view/Columns';
 import type { LabelRequest } from '../labels/labelRequests';
 import { liesOnNothing } from '../labels/placement';
@@ -112,6 +113,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     model.lanes,
     density,
     props.rows?.fontSize,
+    props.rows?.pictureWidth,
   );
   const laneScale = props.rows?.scale;
   const isSwitchable = density === 'compact' && laneScale !== undefined;
@@ -255,7 +257,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             />
           ))}
           {layout.phases.map((placed) => (
-            <PhaseView key={placed.phase.key} {...{ placed, shownStep, fontSize }} />
+            <PhaseView
+              key={placed.phase.key}
+              isInBand={layout.bands.length > 0}
+              {...{ placed, shownStep, fontSize }}
+            />
           ))}
           <Lanes
             layout={layout}
@@ -264,6 +270,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             shownStep={shownStep}
             fontSize={fontSize}
           />
+          {isSwitchable && <ClientRequests {...{ layout, nameWidth, fontSize }} />}
           {motion && isWatched && !hop && <TimerProgress {...{ layout, motion, px }} />}
           <Tokens ref={tokensRef} {...{ tokens, layout, motion, px }}>
             {layout.columns && (

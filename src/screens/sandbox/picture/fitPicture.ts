@@ -21,10 +21,10 @@ const MIN_LOW_JOINED_WIDTH = 600;
 const MIN_STACKED_HEIGHT = 366;
 
 /** The log's head and footer, and the whole strip. */
-const FIXED_HEIGHT = 166;
-const MIN_ROW_HEIGHT = 65;
+const FIXED_HEIGHT = 215;
+const MIN_ROW_HEIGHT = 56;
 /** What the statecharts take beyond the strip's height, and what keeps the lanes from being tight. */
-const CHARTS_HEIGHT = 365;
+const CHARTS_HEIGHT = 345;
 const MIN_CHARTS_WIDTH = 1200;
 const MIN_ALL_CHARTS_WIDTH = 1700;
 

@@ -75,7 +75,7 @@ export interface PlacedFold extends Extent, Fold {
 
 export interface ColumnsRoom {
   readonly width: number;
-  /** The columns spread over the plot, with their headings and tallies in the rows of a round's. */
+  /** The columns spread over the plot, with their tallies in the row of a round's. */
   readonly fillsPlot: boolean;
   readonly height: number;
   /** The room left of the plot, where the lanes have their names. */
@@ -173,19 +173,17 @@ interface Rows {
   readonly footerTop: number;
 }
 
-/** Moves the headings and the tallies of phases to where a round of arrows has them, as far as they fit. */
+/** Moves the tallies of phases to where a round of arrows has them, as far as they fit. */
 function alignWithRound(model: ColumnsModel, rows: Rows, pitch: number): Rows {
   const round = getPhaseRows(rows.lanes);
   const tallied = model.columns.filter(({ tally }) => tally);
   if (!round || tallied.length === 0) return rows;
-  const headingRows = Math.max(2, ...model.columns.map(({ heading }) => heading.length));
-  const headingBottom = Math.min(rows.headingBottom, round.headingY + headingRows * LINE_HEIGHT);
   const fitsLine = tallied.every(
     (column) => getDotsWidth(column) + (column.minWidth ?? Infinity) <= pitch,
   );
-  if (!fitsLine) return { ...rows, headingBottom };
+  if (!fitsLine) return rows;
   const tallyY = round.tallyY + LINE_HEIGHT / 2;
-  return { ...rows, headingBottom, tallyY, hasOneTallyLine: true, footerTop: round.tallyY };
+  return { ...rows, tallyY, hasOneTallyLine: true, footerTop: round.tallyY };
 }
 
 const getDotsWidth = ({ tally }: Column): number =>

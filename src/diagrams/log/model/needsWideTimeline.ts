@@ -1,0 +1,50 @@
+import type { Attempt } from '../../../run/history/attemptTrace';
+import { listLagsBetween } from '../../../run/history/lagTrace';
+import {
+  countRequests,
+  listBetween,
+  type Position,
+  sliceBetween,
+} from '../../../run/history/traceQueries';
+
+/** Bounds the work for a request that never ends. */
+const MAX_ATTEMPTS = 100;
+
+/**
+ * Whether a recovery or a contest has happened during the latest request or the one before it. It
+ * follows from the trace alone, so the answer can only turn to false when a request is sent.
+ */
+export function needsWideTimeline(run: Position, keepsSending: boolean): boolean {
+  const { trace, eventIndex, snapshot } = run;
+  const clientCount = Math.max(1, snapshot.world.clerks.length);
+  const [latest] = listBetween(trace.requests, 0, eventIndex, 1);
+  // In a stream, each client sends all the time, and rounds overlap without being a contest.
+  const isStream = (keepsSending && clientCount > 1) || latest?.isInWorkload === true;
+  const requests = listBetween(trace.requests, 0, eventIndex, isStream ? 2 * clientCount : 2);
+  const since = requests.length > 1 ? (requests[0]?.eventIndex ?? 0) : 0;
+  const attempts = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    since,
+    eventIndex,
+    MAX_ATTEMPTS,
+  );
+
+  const firstActionAt = trace.actions[0] ?? Infinity;
+  const hasTakeover = attempts.some(
+    ({ slot, startedAt }) => slot === null && startedAt > firstActionAt,
+  );
+  const hasCatchUp = listLagsBetween(trace, since, eventIndex).some(
+    ({ learned }) => listBetween(learned, since, eventIndex, 1).length > 0,
+  );
+  if (hasTakeover || hasCatchUp) return true;
+  if (isStream) return false;
+
+  const rounds = attempts.filter(({ slot }) => slot !== null);
+  const countDistinct = (getKey: (round: Attempt) => unknown): number =>
+    new Set(rounds.map(getKey)).size;
+  const sharesRequest =
+    countDistinct(({ startedAt }) => countRequests(trace, startedAt)) < rounds.length;
+  const sharesSlot = countDistinct(({ slot }) => slot) < rounds.length;
+  return sharesRequest || sharesSlot;
+}

@@ -1,0 +1,34 @@
+import { getTextWidth } from '../../textWidth';
+import type { TimelineLayout } from './layout';
+
+/** Between signs, a dot would look like another sign. */
+const SIGN_GAP = '\u00a0'.repeat(5);
+const BALLOT_NAME = /^(?:.* )?((\d+)\.(S\d))\b/;
+
+/** The line under the lanes. Among bands it explains the signs that are drawn, as far as they fit. */
+export function formatTimelineKey(layout: TimelineLayout): string {
+  const { model, ticks, bands, width } = layout;
+  const axisName = ticks.length > 0 || model.hasOnlyColumns ? '' : 'time →';
+  const join = (signs: readonly string[]): string =>
+    [axisName, ...signs, model.footnote].filter(Boolean).join(bands.length > 0 ? SIGN_GAP : ' · ');
+  const signs = bands.length > 0 ? listSigns(layout) : [];
+  while (signs.length > 0 && getTextWidth(join(signs)) > width) signs.pop();
+  return join(signs);
+}
+
+function listSigns({ model, arrows, labels, phases, bands }: TimelineLayout): string[] {
+  const parts = [
+    ...phases.flatMap(({ phase, headingForm }) => phase[headingForm]),
+    ...labels.flatMap(({ request }) => request.rows.flat()),
+    ...bands.flatMap(({ result }) => result?.rows.flat() ?? []),
+  ];
+  const words = parts.filter(({ kind }) => kind !== 'value').map(({ text }) => text);
+  const [, ballot, round, server] = words.map((text) => BALLOT_NAME.exec(text)).find(Boolean) ?? [];
+  const signs: string[] = [];
+  if (ballot) signs.push(`${ballot}: round ${round} of ${server}`);
+  if (words.some((text) => text.includes('★'))) signs.push('★ chosen');
+  const hasDrop = arrows.some(({ arrow }) => arrow.status === 'dropped');
+  if (hasDrop || model.stubs?.length) signs.push('✕ lost');
+  if (phases.length > 0) signs.push('● agreed');
+  return signs;
+}

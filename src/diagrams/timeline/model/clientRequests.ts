@@ -1,0 +1,24 @@
+import { getValueBadge } from '../../../narration/facts/valueBadges';
+import { encodeOperation } from '../../../paxos/kv/operation';
+import { formatAddress } from '../../../sim/address';
+import type { Label, TimelineModel } from '../types';
+import type { TimelineSource } from './buildTimelineModel';
+
+/** Adds what each client has last asked for, and whether it has its answer. */
+export function withClientRequests(
+  model: TimelineModel,
+  { snapshot, scenario }: TimelineSource,
+): TimelineModel {
+  const clientRequests = snapshot.world.clerks.flatMap(({ address }) => {
+    const call = snapshot.facts.calls.findLast(({ clerk }) => clerk === address);
+    if (!call) return [];
+    const { text, styleIndex } = getValueBadge(scenario, encodeOperation(call));
+    const label: Label = [
+      { text: 'request' },
+      { kind: 'value', text, styleIndex },
+      { text: call.returnedAt === null ? 'waiting' : 'answered' },
+    ];
+    return { lane: { id: address, name: formatAddress(address), isClient: true }, label };
+  });
+  return { ...model, clientRequests };
+}
