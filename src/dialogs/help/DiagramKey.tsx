@@ -10,30 +10,54 @@ import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { useMediaQuery } from '../../ui/useMediaQuery';
-import { getKeyCluster, getKeyLog, getKeyVotes, KEY_TIMELINE } from './diagramKeyModels';
+import {
+  getKeyBallots,
+  getKeyCluster,
+  getKeyInstances,
+  getKeyLog,
+  getKeyVotes,
+  KEY_TIMELINE,
+} from './diagramKeyModels';
 import './diagramKey.css';
 
 const LABELS = {
-  Timeline:
+  Messages:
     'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A band is a round, an election or a catch-up.',
   Log: 'A row for each server. Done is the last instance that it has finished with. Min is the lowest Done that it has heard, plus one. It forgets everything before Min.',
-  Cluster: 'A card is a server, here in instance 2. S1’s first ballot is 1.S1.',
+  Ballots:
+    'One instance, with a column for each phase and each server’s answer. Ballot 1.S1 is round 1 of S1.',
+  Instances:
+    'The whole run, with a column for each instance, or slot. A solid number means that the server knows the decision.',
+  Cluster: 'Who is up, and which messages are in flight. A dashed server has crashed.',
   Votes:
-    'One instance, with a row for each ballot. The outline marks a majority that voted in one ballot.',
+    '“Why this value?” shows a row for each ballot. The outline marks a majority that voted in one ballot.',
 } as const;
 
-/** One moment of a run in the four diagrams, each with a label that says how to read it. */
+/** One moment of a run in the four pictures, the log and the votes, each with a label that says how to read it. */
 export function DiagramKey(): ReactElement {
   const terms = useProtocolTerms();
-  const [cluster, log, votes] = useMemo(
-    () => [getKeyCluster(terms), getKeyLog(terms), getKeyVotes(terms)] as const,
+  const [cluster, log, votes, ballots, instances] = useMemo(
+    () =>
+      [
+        getKeyCluster(terms),
+        getKeyLog(terms),
+        getKeyVotes(terms),
+        getKeyBallots(terms),
+        getKeyInstances(terms),
+      ] as const,
     [terms],
   );
   return (
-    <section className="diagram-key" aria-label="One moment in the four diagrams">
+    <section className="diagram-key" aria-label="One moment in every picture">
       <SandboxExample log={log} />
+      <Labelled names={['Ballots']}>
+        <Timeline model={ballots} density="compact" name="Example" />
+      </Labelled>
+      <Labelled names={['Instances']}>
+        <Timeline model={instances} density="compact" name="Example" />
+      </Labelled>
       <Labelled names={['Cluster']}>
-        <ClusterDiagram model={cluster} density="compact" />
+        <ClusterDiagram model={cluster} density="compact" prefersDiscs />
       </Labelled>
       <Labelled names={['Votes']}>
         <VotesDiagram model={votes} />
@@ -54,12 +78,12 @@ function SandboxExample({ log }: { readonly log: LogGridModel }): ReactElement {
   if (isStacked)
     return (
       <>
-        <Labelled names={['Timeline']}>{renderTimeline()}</Labelled>
+        <Labelled names={['Messages']}>{renderTimeline()}</Labelled>
         <Labelled names={['Log']}>{renderLog()}</Labelled>
       </>
     );
   return (
-    <Labelled names={['Timeline', 'Log']}>
+    <Labelled names={['Messages', 'Log']}>
       <TimelineWithLog
         lanes={KEY_TIMELINE.lanes.map(({ id }) => id)}
         serverCount={log.rows.length}

@@ -7,11 +7,17 @@ import type {
   LogRow,
 } from '../../diagrams/log/types';
 import type { TimelineStory } from '../../diagrams/timeline/bands/types';
-import type { TimelineArrow, TimelineLane, TimelineModel } from '../../diagrams/timeline/types';
+import type { Column, ColumnMark } from '../../diagrams/timeline/columns/types';
+import type {
+  Label,
+  TimelineArrow,
+  TimelineLane,
+  TimelineModel,
+} from '../../diagrams/timeline/types';
 import type { VoteCell, VotesModel } from '../../diagrams/votes/types';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 
-// One moment of basic Paxos in all four diagrams. S3 crashed before it could apply instance 1, so
+// One moment of basic Paxos in every picture. S3 crashed before it could apply instance 1, so
 // only instance 0 is forgotten. In instance 2, S1 and S2 have accepted a=z, which is therefore
 // chosen, but S2's vote is still in flight and no server knows it.
 
@@ -140,6 +146,61 @@ export const KEY_TIMELINE: TimelineModel = {
   firstStep: 0,
   currentStep: 3,
 };
+
+const toColumnsTimeline = (unit: string, columns: readonly Column[]): TimelineModel => ({
+  lanes: KEY_TIMELINE.lanes,
+  arrows: [],
+  notes: [],
+  spans: [],
+  markers: [],
+  firstStep: 4,
+  currentStep: 3,
+  hasOnlyColumns: true,
+  columns: { columns, stretches: [], unit, earlierCount: 0, key: [] },
+});
+
+type Mark = Omit<ColumnMark, 'lane'>;
+
+/** S1 proposes in every column, and S2 has the same mark. */
+const createColumn = (
+  key: string,
+  heading: readonly Label[],
+  running: Mark,
+  crashed: Mark,
+  styleIndex?: number,
+): Column => ({
+  key,
+  name: key,
+  firstStep: 0,
+  lastStep: 3,
+  heading,
+  proposer: PROPOSER,
+  line: { kind: 'solid', ...(styleIndex === undefined ? { tone: 'phase-1' } : { styleIndex }) },
+  marks: NAMES.map((_, lane) => ({ lane, ...(lane === CRASHED ? crashed : running) })),
+});
+
+const LOST: Mark = { kind: 'lost' };
+
+export function getKeyBallots({ promised }: Terms): TimelineModel {
+  const promise: Mark = { kind: 'promised', label: [{ text: promised }] };
+  const vote: Mark = { kind: 'accepted', label: [{ text: VALUE.text }] };
+  return toColumnsTimeline('ballot', [
+    createColumn('prepare', [[{ text: `prepare ${BALLOT}` }]], promise, LOST),
+    createColumn('accept', [[{ text: `accept ${BALLOT}` }, CHIP]], vote, LOST, VALUE.styleIndex),
+  ]);
+}
+
+export function getKeyInstances({ accepted }: Terms): TimelineModel {
+  const vote: Mark = { kind: 'accepted', label: [{ text: accepted }] };
+  const columns = [FORGOTTEN_VALUE, APPLIED_VALUE, VALUE].map((value, slot) => {
+    const chip = { ...value, kind: 'value' } as const;
+    const decided: Mark = { kind: 'decided', label: [{ ...chip, text: String(slot) }] };
+    const running = value === VALUE ? vote : decided;
+    const crashed = [decided, vote][slot] ?? LOST;
+    return createColumn(value.text, [[chip]], running, crashed, value.styleIndex);
+  });
+  return toColumnsTimeline('instance', columns);
+}
 
 const createField = (heading: string, role: LogField['role']): LogField => ({
   id: heading.toLowerCase(),
