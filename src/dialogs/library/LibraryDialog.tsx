@@ -1,4 +1,4 @@
-import { sum } from 'd3-array';
+import { range, sum } from 'd3-array';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { OpenFileButton } from '../../page/components/OpenFileButton';
@@ -10,7 +10,7 @@ import {
 } from '../../page/course/catalogueSections';
 import { parseQuery } from '../../page/course/searchQuery';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
-import { useSessionPart } from '../../page/hooks/useSession';
+import { usePageSession, useSessionPart } from '../../page/hooks/useSession';
 import type { LibraryMode } from '../../page/layout';
 import type { CatalogueEntry } from '../../page/scenarios/loadScenario';
 import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
@@ -20,9 +20,11 @@ import { useMediaQuery } from '../../ui/useMediaQuery';
 import { TermDefinition } from '../help/TermDefinition';
 import { useDefinitions } from '../help/useDefinitions';
 import { DraftList } from './DraftList';
-import { LibraryItem } from './LibraryItem';
+import { LibraryItem, LibraryOption } from './LibraryItem';
 import { ResetProgressButton } from './ResetProgressButton';
 import { addRecentScenario, getRecentScenarioIds } from './recentScenarios';
+import type { FoundCommand } from './searchCommands';
+import { searchCommands } from './searchCommands';
 import { useFullCatalogue } from './useFullCatalogue';
 import './libraryDialog.css';
 
@@ -54,13 +56,18 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   const entries = useMemo(() => groups.flatMap((group) => group.entries), [groups]);
   const { scenarioId } = useSessionPart('store').getState();
   const [activeIndex, setActiveIndex] = useState(() => getFirstIndex(groups, from, scenarioId));
+  const session = usePageSession();
+  const commands = isWaiting ? [] : searchCommands(session, text);
   const progress = useCourseProgress();
+  // Commands stand above the entries, at negative indexes. Enter runs one only if it was chosen, or if nothing else matches.
+  const shownIndex = entries.length === 0 && activeIndex >= 0 ? -commands.length : activeIndex;
   const list = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
   // On a touch screen, focusing the search field would cover the list with the keyboard.
   const hasMouse = !useMediaQuery('(hover: none)');
   const name = useId();
   const getListId = (groupIndex: number) => `${name}-list-${groupIndex}`;
+  const listIds = range(commands.length > 0 ? -1 : 0, groups.length).map(getListId);
   useCloseWhenOpened(onClose);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the summaries make the entries taller
   useEffect(() => {
@@ -71,8 +78,10 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   useEffect(() => {
     if (!isEnterPending || isWaiting) return;
     setIsEnterPending(false);
-    const entry = entries[activeIndex];
-    if (entry) choose(entry);
+    const entry = entries[shownIndex];
+    const command = commands[commands.length + shownIndex];
+    if (command) run(command);
+    else if (entry) choose(entry);
     else if (shownDrafts[0]) void drafts.open(shownDrafts[0].id);
   });
 
@@ -84,17 +93,22 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
     }
   }
 
+  function run(command: FoundCommand): void {
+    onClose();
+    command.perform();
+  }
+
   function moveTo(next: number): void {
-    const clamped = Math.max(0, Math.min(entries.length - 1, next));
+    const clamped = Math.max(-commands.length, Math.min(entries.length - 1, next));
     setActiveIndex(clamped);
     list.current
       ?.querySelectorAll('[role="option"]')
-      [clamped]?.scrollIntoView({ block: 'nearest' });
+      [commands.length + clamped]?.scrollIntoView({ block: 'nearest' });
   }
 
   function onKeyDown(event: KeyboardEvent): void {
     const move = KEY_OFFSETS[event.key];
-    if (move) moveTo(activeIndex + move);
+    if (move) moveTo(shownIndex + move);
     else if (event.key === 'Enter') setIsEnterPending(true);
     else return;
     event.preventDefault();
@@ -109,10 +123,10 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
           className="library-search"
           role="combobox"
           aria-label="Search"
-          aria-expanded={groups.length > 0}
-          aria-controls={groups.map((_, i) => getListId(i)).join(' ') || undefined}
-          aria-activedescendant={entries[activeIndex] && `${name}-${activeIndex}`}
-          placeholder="no-op, stale read, bugs, lab tests …"
+          aria-expanded={listIds.length > 0}
+          aria-controls={listIds.join(' ') || undefined}
+          aria-activedescendant={listIds.length > 0 ? `${name}-${shownIndex}` : undefined}
+          placeholder="no-op, stale read, bugs, dark theme …"
           autoComplete="off"
           spellCheck={false}
           enterKeyHint="go"
@@ -159,8 +173,27 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
           </p>
         )}
         {isWaiting && <p>Searching…</p>}
-        {!isWaiting && entries.length + shownDrafts.length === 0 && (
+        {!isWaiting && entries.length + shownDrafts.length + commands.length === 0 && (
           <p role="status">No lesson or scenario matches. Try fewer words.</p>
+        )}
+        {commands.length > 0 && (
+          <div>
+            <div className="library-section" aria-hidden="true">
+              Commands
+            </div>
+            <div id={getListId(-1)} role="listbox" aria-label="Commands">
+              {commands.map((command, i) => (
+                <LibraryOption
+                  key={command.label}
+                  id={`${name}-${i - commands.length}`}
+                  title={command.label}
+                  summary={command.hint}
+                  isActive={i - commands.length === shownIndex}
+                  onChoose={() => run(command)}
+                />
+              ))}
+            </div>
+          </div>
         )}
         {groups.map(({ title, playlist, entries: listed }, groupIndex) => (
           // biome-ignore lint/a11y/useSemanticElements: a group of links, not a form fieldset

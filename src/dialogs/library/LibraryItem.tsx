@@ -1,3 +1,4 @@
+import type { ReactElement, ReactNode } from 'react';
 import { formatScenarioLength } from '../../page/course/catalogueSections';
 import { type CourseProgress, getLessonProgress } from '../../page/course/courseProgress';
 import type { CatalogueEntry } from '../../page/scenarios/loadScenario';
@@ -17,6 +18,32 @@ export function LibraryItem({ id, entry, progress, isActive, onChoose }: Library
   const lesson = findLesson(entry.id);
   const { started, finished, solved } = lesson ? getLessonProgress(lesson, progress) : NO_PROGRESS;
   return (
+    <LibraryOption title={entry.title} summary={entry.says} {...{ id, isActive, onChoose }}>
+      {' '}
+      <span className="library-length">
+        {finished ? <b>✓ Finished</b> : started ? 'Started' : formatScenarioLength(entry)}
+        {solved && <b>✓ Exercise solved</b>}
+      </span>
+    </LibraryOption>
+  );
+}
+
+interface LibraryOptionProps extends Pick<LibraryItemProps, 'id' | 'isActive' | 'onChoose'> {
+  readonly title: string;
+  readonly summary: ReactNode;
+  readonly children?: ReactNode;
+}
+
+/** A row of Search's list. */
+export function LibraryOption({
+  id,
+  title,
+  summary,
+  isActive,
+  onChoose,
+  children,
+}: LibraryOptionProps): ReactElement {
+  return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: focus stays in the search field, which handles Enter
     <div
       id={id}
@@ -26,12 +53,9 @@ export function LibraryItem({ id, entry, progress, isActive, onChoose }: Library
       aria-selected={isActive}
       onClick={onChoose}
     >
-      <b>{entry.title}</b>
-      <span className="library-summary">{entry.says}</span>
-      <span className="library-length">
-        {finished ? <b>✓ Finished</b> : started ? 'Started' : formatScenarioLength(entry)}
-        {solved && <b>✓ Exercise solved</b>}
-      </span>
+      <b>{title}</b>
+      <span className="library-summary">{summary}</span>
+      {children}{' '}
     </div>
   );
 }

@@ -1,0 +1,134 @@
+import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
+import type { Command } from '../../page/commands/command';
+import { getCommand } from '../../page/commands/command';
+import { NETWORK_COMMANDS } from '../../page/commands/networkCommands';
+import type { PageCommandId } from '../../page/commands/pageCommands';
+import { getPageCommand } from '../../page/commands/pageCommands';
+import { splitWords } from '../../page/course/searchQuery';
+import { getCommandContext } from '../../page/hooks/useCommand';
+import { showDetailsTab, updateDetails } from '../../page/layout';
+import type { PageSession } from '../../page/pageSession';
+import { formatAddress } from '../../sim/address';
+
+/** A command that Search offers beside the lessons. */
+export interface FoundCommand {
+  readonly label: string;
+  readonly hint: string;
+  /** Other words that one might look for it by. */
+  readonly keywords: string;
+  perform(): void;
+}
+
+/** A shorter query is the start of too many words. */
+const MIN_QUERY_LENGTH = 3;
+const MAX_RESULTS = 9;
+
+/** The commands that have a word for each word of the query to begin. */
+export function searchCommands(session: PageSession, query: string): readonly FoundCommand[] {
+  if (query.trim().length < MIN_QUERY_LENGTH) return [];
+  const wanted = splitWords(query);
+  function matches({ label, keywords }: FoundCommand): boolean {
+    const words = splitWords(`${label} ${keywords}`);
+    return wanted.every((start) => words.some((word) => word.startsWith(start)));
+  }
+  return [...listThemeCommands(session), ...listSandboxCommands(session)]
+    .filter(matches)
+    .slice(0, MAX_RESULTS);
+}
+
+const THEMES = [
+  { theme: 'dark', hint: 'Light text on a dark sheet' },
+  { theme: 'light', hint: 'Dark text on a white sheet' },
+  { theme: 'projector', hint: 'Larger text and higher contrast' },
+  { theme: 'system', hint: 'Light or dark, as your system is' },
+] as const;
+
+function listThemeCommands({ updatePreferences }: PageSession): readonly FoundCommand[] {
+  return THEMES.map(({ theme, hint }) => ({
+    label: `Use the ${theme} theme`,
+    hint,
+    keywords: 'mode colours colors',
+    perform: () => updatePreferences({ theme }),
+  }));
+}
+
+/** The others only make sense as keys, or are on the screen all the time. */
+const PAGE_COMMAND_IDS: readonly PageCommandId[] = [
+  'undo',
+  'redo',
+  'go-to',
+  'stage',
+  'share',
+  'code',
+  'help',
+];
+
+function listSandboxCommands(session: PageSession): readonly FoundCommand[] {
+  const { layout, store, screens, imported } = session;
+  const { view } = layout.getState();
+  const isInSandbox = (view === 'sandbox' || view === 'bench') && imported.getState() === null;
+  /** On another screen, the command first opens the sandbox. */
+  const inSandbox = (perform: () => void) => (): void => {
+    if (isInSandbox) perform();
+    else screens.showSandbox().then(perform, session.reportError);
+  };
+  const general: readonly FoundCommand[] = [
+    {
+      label: 'Show a statechart',
+      hint: 'The XState machine that runs a role, in Details',
+      keywords: 'statecharts xstate',
+      perform: inSandbox(() => {
+        showDetailsTab(layout, 'inspector');
+        updateDetails(layout, { showsChart: true });
+      }),
+    },
+    {
+      label: 'New run…',
+      hint: 'Choose the protocol, the servers and the clients',
+      keywords: 'reset',
+      perform: inSandbox(() => session.openForm({ kind: 'newRun' })),
+    },
+  ];
+  // The run that the other commands act on is not in view, so they only lead to it.
+  if (!isInSandbox) {
+    const label = 'Open the sandbox';
+    const hint = 'Crash servers, drop messages and split the network';
+    return [
+      ...general,
+      {
+        label,
+        hint,
+        keywords: 'kill crash restart drop partition network',
+        perform: inSandbox(() => {}),
+      },
+    ];
+  }
+
+  const state = store.getState();
+  const context = getCommandContext(session);
+  const ofPage = PAGE_COMMAND_IDS.map(getPageCommand)
+    .filter((command) => command.isEnabled(state, context))
+    .map((command) => bind(session, command, context));
+  const ofNetwork = NETWORK_COMMANDS.filter((command) =>
+    command.isEnabled(state.snapshot, null),
+  ).map((command) => bind(session, command, null));
+  const ofServers = state.snapshot.world.nodes.flatMap(({ address }) =>
+    ['kill', 'restart']
+      .map((id) => getCommand(SERVER_COMMANDS, id))
+      .filter((command) => command.isEnabled(state.snapshot, address))
+      .map((command) => ({
+        ...bind(session, command, address),
+        label: `${command.label} server ${formatAddress(address)}`,
+      })),
+  );
+  return [...general, ...ofPage, ...ofNetwork, ...ofServers];
+}
+
+function bind<Target>(
+  session: PageSession,
+  command: Command<Target, never>,
+  target: Target,
+): FoundCommand {
+  const { id, label, hint } = command;
+  return { label, hint, keywords: id, perform: () => command.perform(session, target) };
+}
