@@ -1,5 +1,5 @@
 import { Tabs } from 'radix-ui';
-import type { ReactNode } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import './tabBar.css';
 
 export interface Tab {
@@ -14,6 +14,7 @@ interface TabBarProps {
   readonly open: string;
   /** A tab opens only when it is pressed, and not as soon as it has the focus. */
   readonly isManual?: boolean;
+  readonly isVertical?: boolean;
   onOpen(id: string): void;
   /** Prefix for the ids of the tabs and their panel; see {@link getTabPanelProps}. */
   readonly prefix: string;
@@ -23,11 +24,20 @@ interface TabBarProps {
  * A tab list. Its panel is linked by id instead of `Tabs.Content`, because a panel header can hold
  * two tab lists, and nested Radix roots would capture each other's tabs.
  */
-export function TabBar({ name, tabs, open, isManual = false, onOpen, prefix }: TabBarProps) {
+export function TabBar({
+  name,
+  tabs,
+  open,
+  isManual = false,
+  isVertical = false,
+  onOpen,
+  prefix,
+}: TabBarProps) {
   return (
     <Tabs.Root
       asChild
       value={open}
+      orientation={isVertical ? 'vertical' : 'horizontal'}
       activationMode={isManual ? 'manual' : 'automatic'}
       onValueChange={onOpen}
     >
@@ -41,6 +51,7 @@ export function TabBar({ name, tabs, open, isManual = false, onOpen, prefix }: T
             aria-controls={`${prefix}-panel`}
             // Radix reports only tab changes, but `onOpen` must also run for a click on the open tab.
             onClick={() => onOpen(id)}
+            onKeyDown={isVertical ? moveSideways : undefined}
           >
             {label}
           </Tabs.Trigger>
@@ -48,6 +59,15 @@ export function TabBar({ name, tabs, open, isManual = false, onOpen, prefix }: T
       </Tabs.List>
     </Tabs.Root>
   );
+}
+
+/** The same tabs may be a row in another window, so left and right work in a column too. */
+function moveSideways({ key, currentTarget }: KeyboardEvent<HTMLElement>): void {
+  const offset = { ArrowLeft: -1, ArrowRight: 1 }[key];
+  const tabs = [
+    ...(currentTarget.parentElement?.querySelectorAll<HTMLElement>('[role="tab"]') ?? []),
+  ];
+  if (offset) tabs.at((tabs.indexOf(currentTarget) + offset) % tabs.length)?.focus();
 }
 
 /** ARIA attributes for the element that shows the open tab's content. */

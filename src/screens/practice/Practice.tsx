@@ -1,3 +1,4 @@
+import { FileDiff, StepForward, Table2 } from 'lucide-react';
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
@@ -18,8 +19,10 @@ import {
   SEED_LIMIT,
 } from '../../practice/problems';
 import { TABLE_SIZES } from '../../practice/table';
+import { BREAKPOINTS } from '../../ui/breakpoints';
 import { copyText } from '../../ui/copyText';
 import { getTabPanelProps, TabBar } from '../../ui/TabBar';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ChangeProblem } from './ChangeProblem';
 import { ChangeResults } from './ChangeResults';
 import { NextProblemView } from './NextProblemView';
@@ -29,7 +32,19 @@ import { TableProblem } from './TableProblem';
 import { startEditing } from './tableDraft';
 import './practice.css';
 
-const TABS = PROBLEM_KINDS.map((id) => ({ id, label: PRACTICE_TITLES[id] }));
+const ICONS = { table: Table2, next: StepForward, change: FileDiff };
+const TABS = PROBLEM_KINDS.map((id) => {
+  const Icon = ICONS[id];
+  return {
+    id,
+    label: (
+      <>
+        <Icon size={16} aria-hidden="true" />
+        {PRACTICE_TITLES[id]}
+      </>
+    ),
+  };
+});
 
 const startSeries = (kind: ProblemKind, size?: number): string =>
   getFirstProblemId(kind, keyedHash(randomId()) % SEED_LIMIT, size);
@@ -59,6 +74,8 @@ export function Practice(): ReactElement {
   const [answeredLink, setAnsweredLink] = useState<typeof link | null>(null);
   // Until then, the button for the next problem would skip this one.
   const isFinished = answeredLink === link || problem?.id === END_OF_CHANGES;
+  const isShort = useMediaQuery(BREAKPOINTS.short);
+  const hasSidebar = useMediaQuery(BREAKPOINTS.laptop) && !isShort;
   const page = useRef<HTMLElement>(null);
   const hash = createPracticeHash(link);
   const kind = problem?.kind ?? 'table';
@@ -96,33 +113,75 @@ export function Practice(): ReactElement {
     else openForm({ kind: 'share' });
   }
 
+  const kinds = (
+    <TabBar
+      name="Kind of problem"
+      prefix="practice"
+      tabs={TABS}
+      isVertical={hasSidebar}
+      open={kind}
+      onOpen={(id) => id !== problem?.kind && open(resume(id as ProblemKind))}
+    />
+  );
+  const position = <span className="muted">{describePosition(problem)}</span>;
+  const linkClass = hasSidebar ? 'button' : 'button button-link';
+  const links = (
+    <>
+      {kind === 'table' && (
+        <button type="button" className={linkClass} onClick={editTable}>
+          Enter your own table
+        </button>
+      )}
+      {problem?.kind === 'change' && problem.change && (
+        <button type="button" className={linkClass} onClick={() => open(END_OF_CHANGES)}>
+          Your results
+        </button>
+      )}
+    </>
+  );
+  const settings = (
+    <>
+      {problem?.kind === 'table' && (
+        <select
+          className="select"
+          aria-label="Acceptors"
+          value={problem.table.length}
+          onChange={(event) => open(startSeries('table', Number(event.target.value)))}
+        >
+          {TABLE_SIZES.map((size) => (
+            <option key={size} value={size}>{`${size} acceptors`}</option>
+          ))}
+        </select>
+      )}
+      <button type="button" className="button practice-copy" onClick={() => void copyLink()}>
+        Copy link
+      </button>
+    </>
+  );
+
   return (
     <>
-      <main ref={page} className="practice">
-        <div className="practice-top">
-          <TabBar
-            name="Kind of problem"
-            prefix="practice"
-            tabs={TABS}
-            open={kind}
-            onOpen={(id) => id !== problem?.kind && open(resume(id as ProblemKind))}
-          />
-          <span className="muted">{describePosition(problem)}</span>
-          {kind === 'table' && (
-            <button type="button" className="button button-link" onClick={editTable}>
-              Enter your own table
-            </button>
-          )}
-          {problem?.kind === 'change' && problem.change && (
-            <button
-              type="button"
-              className="button button-link"
-              onClick={() => open(END_OF_CHANGES)}
-            >
-              Your results
-            </button>
-          )}
-        </div>
+      {hasSidebar && (
+        <aside className="sidebar frame unscaled practice-sidebar" aria-label="Problems">
+          <div className="sidebar-group">
+            <p className="sidebar-title">Kind of problem</p>
+            {kinds}
+          </div>
+          <div className="sidebar-group">
+            <p className="sidebar-title">This problem</p>
+            {settings}
+            {links}
+          </div>
+        </aside>
+      )}
+      <main ref={page} className="practice sheet-top">
+        {!hasSidebar && (
+          <div className="practice-top">
+            {kinds}
+            {position}
+            {links}
+          </div>
+        )}
         <div key={hash} className="practice-problem" {...getTabPanelProps('practice', kind)}>
           {link.table !== null && (
             <OwnTable text={link.table} onOpen={openTable} onEdit={editTable} />
@@ -155,25 +214,7 @@ export function Practice(): ReactElement {
             </button>
           )}
         </p>
-        {problem?.kind === 'table' && (
-          <select
-            className="select"
-            aria-label="Acceptors"
-            value={problem.table.length}
-            onChange={(event) => open(startSeries('table', Number(event.target.value)))}
-          >
-            {TABLE_SIZES.map((size) => (
-              <option key={size} value={size}>{`${size} acceptors`}</option>
-            ))}
-          </select>
-        )}
-        <button
-          type="button"
-          className="button button-plain practice-copy"
-          onClick={() => void copyLink()}
-        >
-          Copy link
-        </button>
+        {hasSidebar ? position : settings}
       </footer>
       <ScreenDialogs hash={hash} shares="Opens this problem, without your answer.">
         These problems are about Paxos, as exams ask them. They grow harder as you go on. Your first
