@@ -154,6 +154,35 @@ test('a hole is made and filled by clicks on the log, presented and reloaded', {
   }
 });
 
+test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page }) => {
+  const user = await openSandbox(page);
+  const sidebar = page.getByRole('complementary', { name: 'Controls' });
+  const control = (name) => sidebar.getByRole('button', { name, exact: true });
+
+  await control('Put').click();
+  await user.playUntil(user.request('a=x ok'));
+  await user.playUntil(user.button('Play'));
+  await user.pointAtArrow(/^reply C1\.1/);
+  await page.mouse.down();
+  await page.mouse.up();
+  await playUntilCaption(user, 'a=x was applied only once');
+
+  await control('Crash server S3').click();
+  await user.send('Put', 'a=y ok');
+  await expect(store(user, 'S3', 'a: x')).toBeVisible();
+  await control('Restart server S3').click();
+  await user.playUntil(store(user, 'S3', 'a: y'));
+
+  await control('Make a hole').click();
+  await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
+  await user.button('Details').click();
+  await user.playUntil(user.panel('Inspector'));
+  await expect(control('Make a hole')).toHaveCount(0);
+  await expect(control('Restart server S1')).toBeVisible();
+  await user.button('Details').click();
+  await expect(control('Make a hole')).toHaveAttribute('aria-current', 'true');
+});
+
 test('the README’s first minute works as written', { tag: '@ci' }, async ({ page }) => {
   const user = await openSandbox(page);
   const keepSending = page.getByRole('switch', { name: 'Keep sending' });

@@ -23,6 +23,44 @@ test('media queries name their breakpoints', () => {
   expect(queries.filter(({ value }) => /\d/.test(value))).toEqual([]);
 });
 
+/** Diagrams take their sizes from their layouts, which measure in em. */
+const DIAGRAM_SHEET =
+  /^(diagrams|panels.state-machines|panels.inspector.roles|ui.(badges|clickLabel)|slides.(presentationCluster|presentationLog|quorumFrames|slideMarks))/;
+
+function findOutsideDiagrams(pattern) {
+  const found = findAll(pattern).filter(({ file }) => !DIAGRAM_SHEET.test(file));
+  expect(found.length).toBeGreaterThan(10);
+  return found;
+}
+
+test('container queries name their sizes', () => {
+  const queries = findOutsideDiagrams(/@container ([^{]+)\{/g);
+  expect(queries.filter(({ value }) => /\d/.test(value))).toEqual([]);
+});
+
+test('every spacing in px or em comes from a token, apart from a border’s width', () => {
+  const spacings = findOutsideDiagrams(
+    /\s(?:padding|margin|(?:row-|column-)?gap)[a-z-]*: ([^;]+);/g,
+  );
+  const isLiteral = ({ value }) => /\d(px|r?em)/.test(value.replace(/(?<![\d.])[01]px/g, ''));
+  expect(spacings.filter(isLiteral)).toEqual([]);
+});
+
+test('every radius and weight comes from a token', () => {
+  const radii = findOutsideDiagrams(/\sborder[a-z-]*-radius: ([^;]+);/g);
+  expect(radii.filter(({ value }) => /\d(px|r?em)/.test(value))).toEqual([]);
+  const weights = findOutsideDiagrams(/\sfont-weight: ([^;]+);/g);
+  expect(weights.filter(({ value }) => !/^(inherit|var\(--weight-\w+\))$/.test(value))).toEqual([]);
+});
+
+test('only button.css says what a button looks like', () => {
+  const rules = findOutsideDiagrams(/(\.button\b[^ {}]*(?:,[^{}]*)? \{[^{}]*)/g);
+  const restyles = /\s(padding|border|background|color|font|min-height)[a-z-]*:/;
+  expect(
+    rules.filter(({ file, value }) => !file.endsWith('button.css') && restyles.test(value)),
+  ).toEqual([]);
+});
+
 test('on screen, no rule styles any child of an element that has something', () => {
   // The browser would restyle the whole page whenever any element is added.
   const rules = findAll(/(:has\(.*\) >? ?(\*|:not\().*)\{/g);

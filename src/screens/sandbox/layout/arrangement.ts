@@ -29,6 +29,7 @@ const MAX_COMPACT: Size = { width: 760, height: 560 };
 const MIN_SIDEBAR_WIDTH = 1260;
 /** In a narrower window, the log lies below the timeline. */
 const MIN_JOINED_WIDTH = { alone: 984, withPanel: 1260 };
+const MIN_ONE_ROW_TOOLBAR_WIDTH = 1000;
 const TOOLBAR_WIDTHS = { menus: 560, requests: 550, server: 56 };
 /** `fixed` is the header, the sheet's other rows with one line of machines, and the picture's own text. */
 const HEIGHTS = {
@@ -50,7 +51,8 @@ export function arrangeSandbox(window: Size, contents: SandboxContents): Arrange
   const hasRoomForSidebar = body === 'picture' && scaled.width >= MIN_SIDEBAR_WIDTH;
   const hasSidebar = hasRoomForSidebar && !isSidebarFolded;
   const { menus, requests, server } = TOOLBAR_WIDTHS;
-  const toolbarWidth = menus + (clientCount > 0 ? requests : 0) + serverCount * server;
+  const sharesRowWithRequests = clientCount > 0 && window.width >= MIN_ONE_ROW_TOOLBAR_WIDTH;
+  const toolbarWidth = menus + (sharesRowWithRequests ? requests : 0) + serverCount * server;
   return {
     name: hasSidebar ? 'sidebar' : 'toolbar',
     hasRoomForSidebar,

@@ -9,7 +9,7 @@
  */
 
 import type { Column, ColumnMark, ColumnsModel } from '../types';
-import { measureColumns } from './layoutColumns';
+import { measureColumns, NARROW_GAP } from './layoutColumns';
 
 /** In em. Tablets and phones have narrower plots than this. */
 export const THREE_ROW_PLOT = 38;
@@ -23,6 +23,18 @@ export function abbreviateColumns(model: ColumnsModel, width: number): ColumnsMo
   const hasBriefWording = model.columns.some(({ brief }) => brief);
   if (!hasBriefWording || measureColumns({ ...model, columns: needed, earlierCount }) <= width)
     return model;
+  // Room that is only reserved goes before any word does, and a heading's words before an answer's.
+  const unreserve = (column: Column): Column => ({ ...column, minWidth: undefined });
+  const shortenHeading = (column: Column): Column => ({
+    ...toBriefColumn(column),
+    marks: column.marks,
+  });
+  const milder = [unreserve, shortenHeading].find(
+    (shorten) =>
+      !isNarrow &&
+      measureColumns({ ...model, columns: model.columns.map(shorten) }, NARROW_GAP) <= width,
+  );
+  if (milder) return { ...model, columns: model.columns.map(milder) };
   const abbreviate = isNarrow ? toNarrowColumn : toBriefColumn;
   return { ...model, columns: model.columns.map(abbreviate), isAbbreviated: true };
 }

@@ -1,0 +1,126 @@
+import { findLayoutProblems } from '../support/layoutProblems';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+const PROMISED_NAMES = {
+  button: [
+    'Step back',
+    'Play',
+    'Step',
+    'Go to start',
+    'Go to end',
+    'Next phase',
+    'Share',
+    'Details',
+    'Present',
+    'Put',
+    'Append',
+    'Get',
+    'Race two proposers',
+    'Make a hole',
+    'Block garbage collection',
+  ],
+  combobox: ['Speed', 'Protocol', 'Servers'],
+  textbox: ['Key', 'Value'],
+  link: ['Course', 'Sandbox', 'Check your lab'],
+  region: ['Timeline', 'Log', 'Key/value', 'State machines'],
+  radio: ['Messages', 'Ballots', 'Instances', 'Cluster'],
+  switch: ['Keep sending'],
+  slider: ['Position'],
+  toolbar: ['Playback'],
+};
+
+const WINDOWS = [
+  [1260, 720, 'sidebar'],
+  [1259, 720, 'toolbar'],
+  [1000, 768, 'toolbar'],
+  [999, 768, 'toolbar'],
+  [761, 900, 'toolbar'],
+  [760, 900, 'compact'],
+  [1280, 561, 'sidebar'],
+  [1280, 560, 'compact'],
+];
+
+async function openSandbox(page) {
+  await page.goto('./#view=sandbox');
+  const scope = new Paxoscope(page);
+  await expect(scope.panel('Timeline')).toBeVisible();
+  return scope;
+}
+
+const expectArrangement = (page, name) =>
+  expect(page.getByRole('main')).toHaveAttribute('data-arrangement', name);
+
+test('on both sides of each threshold, every promised name is there once and nothing overlaps', {
+  tag: '@ci',
+}, async ({ page }) => {
+  await openSandbox(page);
+  const key = page.getByRole('textbox', { name: 'Key', exact: true });
+  await key.fill('typed');
+  for (const [width, height, arrangement] of WINDOWS)
+    await test.step(`${width} by ${height}`, async () => {
+      await page.setViewportSize({ width, height });
+      await expectArrangement(page, arrangement);
+      await expect.poll(() => findLayoutProblems(page)).toEqual([]);
+      const tree = await page.locator('body').ariaSnapshot();
+      const entries = Object.entries(PROMISED_NAMES).flatMap(([role, names]) =>
+        names.map((name) => `- ${role} "${name}"`),
+      );
+      expect(entries.filter((entry) => tree.split(entry).length !== 2)).toEqual([]);
+      await expect(key).toBeFocused();
+      await expect(key).toHaveValue('typed');
+    });
+});
+
+test('nine servers and two clients fit on both sides of each threshold', async ({ page }) => {
+  const scope = await openSandbox(page);
+  await scope.select('Servers', '9');
+  await scope.button('Race two proposers').click();
+  await scope.toEnd();
+  for (const [width, height, arrangement] of WINDOWS) {
+    await page.setViewportSize({ width, height });
+    await expectArrangement(page, arrangement);
+    await expect.poll(() => findLayoutProblems(page), `${width} by ${height}`).toEqual([]);
+  }
+});
+
+test('the fold of the sidebar is remembered', async ({ page }) => {
+  const scope = await openSandbox(page);
+  await scope.button('Hide the sidebar').click();
+  await page.reload();
+  await expectArrangement(page, 'toolbar');
+  await expect(scope.button('Crash server S3')).toBeVisible();
+  expect(await findLayoutProblems(page)).toEqual([]);
+  await scope.button('Show the sidebar').click();
+  await expectArrangement(page, 'sidebar');
+});
+
+test('an empty timeline sends what has been typed', async ({ page }) => {
+  const scope = await openSandbox(page);
+  await page.getByRole('textbox', { name: 'Value', exact: true }).fill('7');
+  await scope.button('Send a first request').click();
+  await scope.toEnd();
+  await expect(scope.cell('S3, key/value store: a: 7')).toBeVisible();
+  await expect(scope.button('Send a first request')).toHaveCount(0);
+});
+
+test('Search runs commands, and Network says what they did', async ({ page }) => {
+  const scope = await openSandbox(page);
+  async function run(query, name) {
+    await scope.button('Search').click();
+    await page.getByRole('combobox', { name: 'Search' }).fill(query);
+    await page.getByRole('listbox', { name: 'Commands' }).getByRole('option', { name }).click();
+  }
+  await run('dark', 'Use the dark theme');
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await run('kill', 'Crash server S2');
+  await expect(scope.button('Restart server S2')).toBeVisible();
+
+  await expect(scope.button('Network')).toHaveAccessibleDescription('reliable');
+  await run('partition', 'Partition…');
+  await page.getByRole('dialog').locator('[type="submit"]').click();
+  await expect(scope.button('Network')).toHaveAccessibleDescription('partitioned');
+
+  await run('statechart', 'Show a statechart');
+  await expect(scope.panel('Inspector')).toContainText('XState');
+});

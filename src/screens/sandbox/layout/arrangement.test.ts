@@ -1,0 +1,44 @@
+import { cross, range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { arrangeSandbox } from './arrangement';
+
+const USUAL = {
+  isEmbedded: false,
+  isSidebarFolded: false,
+  body: 'picture',
+  hasOpenDrawer: false,
+  hasBanner: false,
+  serverCount: 3,
+  clientCount: 1,
+  textScale: 1,
+};
+const arrange = (width, height, contents = {}) =>
+  arrangeSandbox({ width, height }, { ...USUAL, ...contents });
+
+test.each([
+  [1260, 561, {}, 'sidebar'],
+  [1259, 800, {}, 'toolbar'],
+  [761, 800, {}, 'toolbar'],
+  [760, 800, {}, 'compact'],
+  [1400, 560, {}, 'compact'],
+  [1400, 800, { isEmbedded: true }, 'compact'],
+  [1400, 800, { isSidebarFolded: true }, 'toolbar'],
+  [1400, 800, { body: 'side panel' }, 'toolbar'],
+  [1400, 800, { body: 'grid' }, 'toolbar'],
+  [1574, 900, { textScale: 1.25 }, 'toolbar'],
+  [1575, 900, { textScale: 1.25 }, 'sidebar'],
+])('%i by %i with %o has the %s arrangement', (width, height, contents, name) => {
+  expect(arrange(width, height, contents).name).toBe(name);
+});
+
+test('a sheet that is tight stays so in a lower window and with more servers', () => {
+  const tight = cross([800, 1024, 1366], range(570, 1100, 30), range(1, 9)).filter(
+    ([width, height, serverCount]) => arrange(width, height, { serverCount }).isTight,
+  );
+  expect(tight.length).toBeGreaterThan(20);
+  for (const [width, height, serverCount] of tight) {
+    expect(arrange(width, height - 30, { serverCount }).isTight).toBe(true);
+    expect(arrange(width, height, { serverCount: serverCount + 1 }).isTight).toBe(true);
+  }
+  expect(arrange(1280, 650).isTight).toBe(false);
+});
