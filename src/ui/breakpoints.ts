@@ -39,7 +39,7 @@ export const CONTAINER_SIZES = {
   'low-figure': '(height < 21em)',
   'upright-figure': '(aspect-ratio < 1.3)',
   'narrow-figure': '(width < 38em)',
-  'no-event-details': '(width < 820px)',
-  'narrow-events': '(width < 480px)',
+  'two-line-events': '(width < 820px)',
+  'three-line-events': '(width < 480px)',
   'wide-safety': '(min-width: 640px)',
 } as const;

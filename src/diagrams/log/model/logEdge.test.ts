@@ -73,6 +73,11 @@ function put(run, count): void {
   }
 }
 
+function expectGrownFrom(widths, run): void {
+  for (const [index, width] of measure(run).entries())
+    expect(width).toBeGreaterThanOrEqual(widths[index]);
+}
+
 function actInPlace(run, event): void {
   const before = measure(run);
   run.act(event);
@@ -94,11 +99,11 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
       actInPlace(run, { type: 'crash', node, storage: 'kept' });
       expect(finish(run)).toBeLessThan(2);
       put(run, 2);
-      expect(measure(run)).toEqual(usual);
+      expectGrownFrom(usual, run);
       run.act({ type: 'restart', node });
       expect(finish(run)).toBeLessThan(2);
       put(run, 2);
-      expect(measure(run)).toEqual(usual);
+      expectGrownFrom(usual, run);
     });
 });
 

@@ -2,6 +2,7 @@ import type { Attempt } from '../../../run/history/attemptTrace';
 import { listLagsBetween } from '../../../run/history/lagTrace';
 import {
   countRequests,
+  getStanding,
   listBetween,
   type Position,
   sliceBetween,
@@ -46,5 +47,9 @@ export function needsWideTimeline(run: Position, keepsSending: boolean): boolean
   const sharesRequest =
     countDistinct(({ startedAt }) => countRequests(trace, startedAt)) < rounds.length;
   const sharesSlot = countDistinct(({ slot }) => slot) < rounds.length;
-  return sharesRequest || sharesSlot;
+  const [decidedAtFirst, decidedAtSecond] = requests.map(
+    (one) => getStanding(run, one.eventIndex).decidedCount,
+  );
+  const requestsOverlap = requests.length > 1 && decidedAtFirst === decidedAtSecond;
+  return sharesRequest || sharesSlot || requestsOverlap;
 }

@@ -127,30 +127,39 @@ function getActionLeft(source: MapSource, eventIndex: number, toX: ToX): number 
   return Math.max(toX(eventIndex), fitsBoth ? right : 0);
 }
 
-const MARKS = { request: '•', fault: '✕', repair: '↻' };
-
 /** Pointing at a mark says what its label would. */
 const toMark = (label: MapLabel): MapLabel => ({
   ...label,
-  text: MARKS[label.kind],
+  text: (label.kind !== 'request' && /^[✕↻]/.exec(label.text)?.[0]) || '•',
   width: MIN_WIDTH,
 });
 
 /** Before an action is left out, the repairs shrink to marks, and then the faults. */
 function placeMostActions(source: MapSource, toX: ToX): MapLabel[] {
-  const count = listActionsBetween(source.trace, 0, source.length).length;
+  const actions = listActionsBetween(source.trace, 0, source.length);
+  const mayAllFit = actions.length * MIN_WIDTH <= toX(source.length);
+  if (!mayAllFit) return placeActions(source, toX, ['repair', 'fault']);
+
+  // Reading an event may take a replay, so each is read once for all three tries.
+  const events = new Map(actions.map((at) => [at, source.records.eventAt(at)]));
+  const read = {
+    ...source,
+    records: { ...source.records, eventAt: (at: number) => events.get(at) },
+  };
   for (const marked of [[], ['repair']]) {
-    const labels = placeActions(source, toX, marked);
-    if (labels.length === count) return labels;
+    const labels = placeActions(read, toX, marked);
+    if (labels.length === actions.length) return labels;
   }
-  return placeActions(source, toX, ['repair', 'fault']);
+  return placeActions(read, toX, ['repair', 'fault']);
 }
 
 function placeActions(source: MapSource, toX: ToX, markedKinds: readonly string[]): MapLabel[] {
+  // A mark has no words to tell which event it means, so it must stay nearer to it.
+  const shiftWeight = markedKinds.includes('fault') ? 2 : 1;
   const pushed: MapLabel[] = [];
   for (const at of source.trace.actions) {
     const taken = getRight(pushed.at(-1));
-    const shift = taken - toX(at);
+    const shift = (taken - toX(at)) * shiftWeight;
     if (at > source.length || shift > MAX_SHIFT.other) continue;
     // A burst of drops must not crowd out the crash that follows it.
     const event = source.records.eventAt(at);

@@ -54,7 +54,7 @@ function getTextScale({ width, height }: Size, laneCount: number, max: number): 
 const NAME_SCALE = 1.15;
 /** A picture of this width can spare the room for larger discs. A slide's large text makes them large enough. */
 const WIDE_PLOT = 60;
-const NAME_MARGIN = { narrow: 0.8, wide: 1.2 };
+const NAME_MARGIN = { narrow: 0.8, wide: 1 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
 /** Keeps the last arrow clear of the edge, or of the log. */
 const END_MARGIN = 0.5;
