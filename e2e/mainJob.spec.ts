@@ -206,12 +206,12 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
   });
 
   await test.step('4. Min stands still until S3 is restarted', async () => {
-    await user.lane('S3').click();
+    await user.button('Crash server S3').click();
     await user.playUntil(user.cell(/^S1, instance 5, decided/));
     const heldMin = await readMin();
     await user.playUntil(user.cell(/^S1, instance 7, decided/));
     expect(await readMin()).toBe(heldMin);
-    await user.lane('S3', 'restart').click();
+    await user.button('Restart server S3').click();
     await user.playUntil(user.cell(/^S1, instance 7, forgotten/));
   });
 
@@ -235,7 +235,8 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
   });
 
   await test.step('7. Make a hole', async () => {
-    await user.choose('Experiments', 'Make a hole');
+    await user.button('Details').click();
+    await user.button('Make a hole').click();
     await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
   });
 
@@ -262,6 +263,7 @@ test('a rival proposal, a hole and a crash are added to a finished Put', async (
     .cell(/^S1, instance \d, untouched/)
     .last()
     .click();
+  await page.getByRole('textbox', { name: 'Instance' }).fill('3');
   await user.button('Propose').click();
   const hole = user.cell(/^S1, instance 2, .*hole/);
   await user.playUntil(hole);

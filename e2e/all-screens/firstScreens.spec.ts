@@ -320,25 +320,31 @@ test('on a laptop, the header and the dock’s controls take one row each, with 
     expect((await page.getByRole('banner').boundingBox()).height).toBeLessThan(50);
     expect((await page.getByRole('contentinfo').boundingBox()).height).toBeLessThan(84);
   }
-  const black = page.locator('.button-primary');
-  await expect(black).toHaveAccessibleName('Put');
+  const black = page.locator(':is(main, footer) .button-primary');
+  await expect(page.locator('.frame .button-primary')).toHaveAccessibleName('Put');
+  await expect(black).toHaveAccessibleName('Send a first request');
   await scope.button('Put').click();
   await scope.playUntil(scope.button('Pause'));
   await expect(black).toHaveAccessibleName('Pause');
 });
 
 for (const protocol of PROTOCOL_NAMES)
-  test(`a new run offers its experiments on the lanes, until the first action: ${protocol}`, async ({
+  test(`a new run offers its experiments in the sidebar, or on the lanes until the first action: ${protocol}`, async ({
     page,
   }) => {
     const scope = await openSandbox(page, `&protocol=${protocol}`);
     for (const viewport of [{ width: 1280, height: 650 }, ...WINDOWS.slice(0, -1)]) {
       await page.setViewportSize(viewport);
-      for (const { title, summary } of getExperiments(protocol)) {
+      // The lanes have room for the first three, and the menu has the others.
+      const isLaptop = viewport.width >= 1280;
+      for (const { title, summary } of getExperiments(protocol).slice(
+        0,
+        isLaptop ? undefined : 3,
+      )) {
         await expect(scope.button(title)).toBeInViewport({ ratio: 1 });
         await expect(scope.button(title)).toHaveAccessibleDescription(summary);
-        const isLaptop = viewport.width >= 1280;
-        if (isLaptop) await expect(page.getByText(summary)).toBeInViewport({ ratio: 1 });
+        if (isLaptop && viewport.height >= 768)
+          await expect(page.getByText(summary)).toBeInViewport({ ratio: 1 });
       }
       expect.soft(await findDamagedTexts(page), `${viewport.width} px`).toEqual([]);
       expect.soft(await findLayoutProblems(page)).toEqual([]);

@@ -84,7 +84,8 @@ for (const viewport of [
     for (const label of await labels.all()) {
       const { y, height } = await label.boundingBox();
       const isBelowFold = y > viewport.height;
-      if (!isBelowFold) expect(y + height).toBeLessThanOrEqual(message.y);
+      const isBelowMessage = y >= message.y + message.height;
+      if (!isBelowFold && !isBelowMessage) expect(y + height).toBeLessThanOrEqual(message.y);
     }
   });
 

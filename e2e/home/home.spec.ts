@@ -84,8 +84,8 @@ test('a first visit has two buttons, and a click on a chapter plays from there',
   const chapters = live.getByRole('list', { name: 'Chapters' });
   const current = chapters.locator('[aria-current="step"]');
   await expect(page.locator('.hero-actions .button')).toHaveText([
-    'Open the sandbox',
     'Paxos in ten minutes',
+    'Open the sandbox',
   ]);
   await expect(chapters.getByRole('button')).toHaveCount(5);
   await expect(current).toHaveText('One request');

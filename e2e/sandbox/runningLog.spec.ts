@@ -161,16 +161,16 @@ test.describe('at rest', () => {
     expect(words).toEqual(expect.arrayContaining(['prepare', 'promise', 'accept', 'accepted']));
   });
 
-  test('a toast takes the place of the log’s title', async ({ page }) => {
+  test('a toast takes the place of the timeline’s key', async ({ page }) => {
     const scope = new Paxoscope(page);
     await page.clock.install();
     await page.goto('./#view=sandbox');
     await sendAll(scope, ['a=1']);
-    await expect(page.locator('.log-title')).toBeVisible();
+    await expect(page.locator('.timeline-axis')).toBeVisible();
     await scope.stopClock();
     await scope.lane('S3').click();
     await scope.playUntil(page.locator('.toast'));
-    await expect(page.locator('.log-title')).toBeHidden();
+    await expect(page.locator('.timeline-axis')).toBeHidden();
   });
 
   test('a toast stays off a log that has no room for a title', async ({ page }) => {
@@ -208,12 +208,12 @@ test.describe('at rest', () => {
       [...'123456789'].map((value) => `a=${value}`),
     );
     const values = page.locator('.log-cell[data-server="1"] .log-value');
-    await expect(values).toHaveText(['a=1', 'a=5', 'a=6', 'a=7', 'a=8', 'a=9']);
+    await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
     await expectLegible(scope);
-    await scope.button('Show 3 more instances').click();
-    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6', 'a=7', 'a=8']);
+    await scope.button('Show 4 more instances').click();
+    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6']);
     await scope.button('Newest').click();
-    await expect(scope.button('Show 3 more instances')).toBeVisible();
+    await expect(scope.button('Show 4 more instances')).toBeVisible();
   });
 });
 
@@ -242,6 +242,7 @@ test('beside the cluster’s discs, the log has about two thirds of the width', 
   await page.setViewportSize({ width: 1366, height: 650 });
   const user = new Visitor(page, 'mouse');
   await user.enterSandbox();
+  await user.button('Hide the sidebar').click();
   await page.getByRole('radio', { name: 'Cluster' }).check({ force: true });
   await user.server('S2, up').click();
   await expect(user.server('S2, crashed')).toHaveText('S2crashed');

@@ -27,7 +27,9 @@ export async function findLayoutProblems(page: Page | Frame): Promise<string[]> 
       const fitsColumns = panel.matches('.slide-diagrams .timeline-with-log [data-region="Log"]');
       // The low drawer is meant to show one event.
       const minHeight = panel.closest('.drawer[data-state="low"]') ? 24 : 120;
-      if ((width < 220 && !fitsColumns) || height < minHeight)
+      // Beside a contest for the first slot, a log has only that slot, the next one and the store.
+      const minWidth = panel.matches('.timeline-and-log [data-region="Log"]') ? 160 : 220;
+      if ((width < minWidth && !fitsColumns) || height < minHeight)
         fail('small', panel, `${width}x${height}`);
     }
 

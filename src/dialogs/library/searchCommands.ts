@@ -8,6 +8,7 @@ import { splitWords } from '../../page/course/searchQuery';
 import { getCommandContext } from '../../page/hooks/useCommand';
 import { showDetailsTab, updateDetails } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
+import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 
 /** A command that Search offers beside the lessons. */
@@ -78,6 +79,8 @@ function listSandboxCommands(session: PageSession): readonly FoundCommand[] {
       hint: 'The XState machine that runs a role, in Details',
       keywords: 'statecharts xstate',
       perform: inSandbox(() => {
+        session.select({ kind: 'server', server: 1 });
+        session.pickRole(getProtocol(store.getState().snapshot.protocol).commandRole);
         showDetailsTab(layout, 'inspector');
         updateDetails(layout, { showsChart: true });
       }),

@@ -100,9 +100,13 @@ export function fitCellWidth(
   });
   const forKept = widths.find((width) => width >= least) ?? room.cellWidth;
 
-  const isLong = model.columnCount - (model.forgottenCount ?? 0) > LONG_LOG_COLUMNS;
-  const cellsWidth = room.slotsWidth - FOLD_WIDTH - SPARE_WIDTH - 2 * room.gap;
-  const forLongLog = cellsWidth / LONG_LOG_COLUMNS - room.gap;
+  const heldCount = model.columnCount - (model.forgottenCount ?? 0);
+  // A fold that hides a single column would save hardly any room.
+  const needsFold = heldCount > LONG_LOG_COLUMNS + 1;
+  const foldRoom = needsFold ? FOLD_WIDTH + room.gap : 0;
+  const cellsWidth = room.slotsWidth - foldRoom - SPARE_WIDTH - room.gap;
+  const forLongLog = cellsWidth / (needsFold ? LONG_LOG_COLUMNS : heldCount) - room.gap;
+  const isLong = heldCount >= LONG_LOG_COLUMNS;
   return isLong && forLongLog >= least ? Math.min(forKept, forLongLog) : forKept;
 }
 

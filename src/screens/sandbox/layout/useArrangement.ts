@@ -46,8 +46,9 @@ const getControlName = (control: Element): string | null =>
 /** React creates a control anew when it moves to another parent, which would lose the focus. */
 function useFocusOnMovedControl(name: Arrangement['name']): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the focus has to be read before React removes the old control
-  const focused = useMemo(() => document.activeElement, [name]);
+  const before = useMemo(() => ({ focused: document.activeElement }), [name]);
   useLayoutEffect(() => {
+    const { focused } = before;
     if (!(focused instanceof HTMLElement) || focused.isConnected) return;
     const candidates = [...document.querySelectorAll<HTMLElement>(focused.localName)];
     const moved = candidates.find((one) => getControlName(one) === getControlName(focused));
@@ -58,5 +59,5 @@ function useFocusOnMovedControl(name: Arrangement['name']): void {
       moved.type === 'text'
     )
       moved.setSelectionRange(focused.selectionStart, focused.selectionEnd);
-  }, [focused]);
+  }, [before]);
 }
