@@ -26,7 +26,7 @@ import { FOLLOWING, type LookBack } from './state/lookBack';
 import type { Preferences } from './state/preferences';
 import type { RequestOptions } from './state/requestOptions';
 import type { OpenDialog, Problem, SessionState } from './state/state';
-import { getCaption } from './views/caption';
+import { getCaption, getCitedSlot } from './views/caption';
 
 /** An open run: its state, and the actions for navigating and changing it. */
 export interface Session extends Pick<RunLoader, 'openRunPath' | 'isPartlyLoaded' | 'keepRun'> {
@@ -102,7 +102,7 @@ export function createSession(
   id: string | null,
   options: SessionOptions,
 ): Session {
-  const core = createSessionCore(scenario, id, options);
+  const core = createSessionCore(scenario, id, options, (state) => getCitedSlot(state, record));
   const { store, branch } = core;
   const playback = createPlayback(core, (captionTopic = store.getState().captionTopic) =>
     (options.getCaption ?? getCaption)({ ...store.getState(), captionTopic }, record),

@@ -182,6 +182,8 @@ export interface TimelineArrow extends Journey {
   readonly focus?: 'past' | 'evidence' | 'pointed' | undefined;
   /** It has no label, but is not pale: it has completed a majority, or is a closed band's own. */
   readonly keepsColor?: boolean;
+  /** The caption rests on it, so its label is placed first and never left out. */
+  readonly isCited?: boolean;
   /** It stands for many messages, and is thick. */
   readonly isBundle?: boolean;
   /** The accessible name. */

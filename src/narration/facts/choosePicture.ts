@@ -1,3 +1,4 @@
+import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
 import { getProtocol } from '../../protocols/registry';
 import { getMessageFateAt, type TracedRequest } from '../../run/history/runTrace';
@@ -11,7 +12,7 @@ import {
 } from '../../run/history/traceQueries';
 import { findIgnoredProposal, getRequestedAt } from './openRound';
 import type { TimelinePicture } from './pictures';
-import { completesRecovery, listCatchUpProposals } from './recovery';
+
 import { listMessagesSentAt } from './traceSelections';
 
 /** The picture that suits a run at its cursor. */
@@ -36,7 +37,7 @@ const MESSAGES: Verdict = { picture: 'messages', contestedSlot: null };
  * Whichever happens first decides,
  * until a request begins with nothing else running. After a change, the picture stays until the next
  * request, fault or repair, and a workload keeps one picture throughout. A request that would stay on
- * *Messages* ends on *Instances* if it completes a recovery, if it is ignored and so has no messages,
+ * *Messages* ends on *Instances* if it is ignored and so has no messages,
  * or if it is the user's own proposal and is decided out of order.
  */
 export function choosePicture(position: Position): PictureChoice {
@@ -135,16 +136,12 @@ function scanSlotEvents(position: Position): PictureChoice {
         );
       continue;
     }
-    // A client that loses patience with a server that is catching up starts no contest.
-    const isRetry =
-      undecided.some(({ value }) => value === event.value) &&
-      listCatchUpProposals({ ...position, eventIndex: event.eventIndex }).length > 1;
     // A contest within a minority may be in another slot than the one that the request will get.
     const isAside =
       isInMinority(event) &&
       !isUsers(event) &&
       undecided.some((one) => one.eventIndex < since && isInMinority(one));
-    if (choice === MESSAGES && !isRetry)
+    if (choice === MESSAGES && !isRetryAfterFault(position, event, undecided))
       changeTo(isAside ? INSTANCES : judge(event), event.eventIndex);
     undecided.push(event);
     running.push(event);
@@ -155,11 +152,22 @@ function scanSlotEvents(position: Position): PictureChoice {
     const mayOverlap = position.snapshot.world.clerks.length > 1;
     return { ...(mayOverlap ? INSTANCES : MESSAGES), since };
   }
-  const hasChanged = changedAt >= since;
-  const isSummedUp =
-    (!hasChanged && completesRecovery(position, events)) ||
-    (running.length === 0 && findIgnoredProposal(position) !== undefined);
-  return { ...(choice === MESSAGES && isSummedUp ? INSTANCES : choice), since };
+  const isIgnored = running.length === 0 && findIgnoredProposal(position) !== undefined;
+  return { ...(choice === MESSAGES && isIgnored ? INSTANCES : choice), since };
+}
+
+/** A client that a fault has kept waiting takes its request to another server, which starts no contest. */
+function isRetryAfterFault(
+  { trace, snapshot }: Position,
+  { value, eventIndex }: ProposalEvent,
+  undecided: readonly ProposalEvent[],
+): boolean {
+  // With a leader, a value is proposed a second time by a takeover, and not by its client.
+  if (getProtocol(snapshot.protocol).hasLeader) return false;
+  const followsFault = (trace.actions[0] ?? Infinity) < eventIndex;
+  return (
+    followsFault && Boolean(decodeOperation(value)) && undecided.some((one) => one.value === value)
+  );
 }
 
 /** An old leader competes for a slot while it asks for another value there, or if its accept is still in flight at the election. */

@@ -35,7 +35,11 @@ export interface MinFormula extends MinView {
 /** Why one server holds Min back: it is behind, or is further than the observer has heard. */
 export type HolderFact =
   | { readonly kind: 'holderBehind' }
-  | { readonly kind: 'holderUnheard'; readonly lastHeard: number | null };
+  | {
+      readonly kind: 'holderUnheard';
+      readonly observer: Address;
+      readonly lastHeard: number | null;
+    };
 
 /** Nothing more can be forgotten without these servers. */
 interface CollectionHeld {
@@ -74,7 +78,7 @@ export type SlotFact =
   /** The decision of slot `later` has just left these holes. */
   | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
   /** Only this server has the hole, because it has missed the decision. */
-  | { readonly kind: 'ownHole'; readonly server: Address; readonly slot: number }
+  | { readonly kind: 'ownHoles'; readonly server: Address; readonly slots: readonly number[] }
   | {
       readonly kind: 'fillingOwnHole';
       readonly server: Address;

@@ -105,7 +105,11 @@ export function findHolderFact(
   const { applied, done } = getLogProgress(snapshot, server);
   const progress = (hasLeader ? applied : done) ?? -1;
   if (progress < min) return { kind: 'holderBehind' };
-  return { kind: 'holderUnheard', lastHeard: lowestHeard < first ? null : lowestHeard };
+  return {
+    kind: 'holderUnheard',
+    observer: standing.observer,
+    lastHeard: lowestHeard < first ? null : lowestHeard,
+  };
 }
 
 /** Null unless the observer is done with slots that it has to keep for a server that is out of reach. */

@@ -1,10 +1,8 @@
 import { getFirstChosenSlot } from '../../check/recordFacts';
-import { getMessageSlots } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import { isProposingInSlot } from '../../cluster/serverQueries';
 import type { Branch } from '../../run/history/branch';
 import type { RunTrace } from '../../run/history/runTrace';
-import { getLessonPosition } from '../../run/history/slides';
 import { getHighestSlot } from '../../run/snapshot/logCells';
 import { getMessageSlot } from '../../run/snapshot/messageTitles';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
@@ -13,52 +11,33 @@ import type { Snapshot } from '../../scenario/run';
 import { findCurrentSlot } from './currentSlot';
 import type { EventLookup } from './highlight';
 import type { PictureName } from './pictures';
-import { resolveSlideHighlight } from './slideHighlight';
 
 /**
  * The slot that the cluster, the state machines and the log show: the selected one, otherwise the one
  * that the caption and the timeline's picture are about.
- * @param eventIndex the event that the caption describes, if it describes one
+ * @param getCitedSlot gives the slot of the caption's evidence
  */
 export function getShownSlot(
   selection: SelectionTarget | null,
   branch: Branch,
-  eventIndex?: number,
+  getCitedSlot: () => number | null = () => null,
   picture: PictureName = 'messages',
 ): number {
   const { snapshot, trace, eventAt } = branch;
   const selected =
     selection?.kind === 'call'
       ? getFirstChosenSlot(snapshot.facts, selection)
-      : (selectedInstance(selection, snapshot, trace, eventAt) ?? getPointedSlot(branch) ?? -1);
+      : (selectedInstance(selection, snapshot, trace, eventAt) ?? -1);
   if (selected >= 0) return selected;
   const slot = isFollowingLesson(branch)
     ? getNewestActiveSlot(snapshot)
-    : (getEventSlot(branch, eventIndex) ??
-      findCurrentSlot({ ...branch, records: branch }, picture));
+    : (getCitedSlot() ?? findCurrentSlot({ ...branch, records: branch }, picture));
   return Math.max(getProtocolLabels(snapshot.protocol).first, slot ?? getHighestSlot(snapshot));
 }
 
 const isFollowingLesson = ({ run: { scenario }, departures, eventIndex }: Branch): boolean =>
   scenario.playback?.step === 'beats' &&
   (scenario.challenge !== undefined || (departures[0] ?? Infinity) > eventIndex);
-
-/** The one slot of the first message that the event sent or delivered. */
-function getEventSlot({ recordAt }: Branch, eventIndex = 0): number | undefined {
-  const { posted = [], ended } = recordAt(eventIndex) ?? {};
-  const slots = [...posted, ...(ended ? [ended] : [])].map(({ wire }) =>
-    getMessageSlots(wire.message),
-  );
-  return slots.find((range) => range && range[0] === range[1])?.[0];
-}
-
-/** A presentation resolves its slides' targets itself. */
-function getPointedSlot(branch: Branch): number | null {
-  if (branch.run.scenario.playback?.step === 'beats') return null;
-  const { point, slide, slides, isAtSlideStart, leftAtEvent } = getLessonPosition(branch, 'events');
-  if (leftAtEvent !== null || (!isAtSlideStart && slide < slides - 1)) return null;
-  return resolveSlideHighlight(branch.snapshot, point)?.seq ?? null;
-}
 
 function selectedInstance(
   selection: SelectionTarget | null,

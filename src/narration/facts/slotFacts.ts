@@ -1,8 +1,12 @@
 import { range } from 'd3-array';
+import { isHole } from '../../cluster/serverQueries';
 import type { Value } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getServerState } from '../../protocol-api/world';
+import { getProtocol } from '../../protocols/registry';
 import { getHighestMin, getLogProgress } from '../../run/snapshot/logMarkers';
 import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
 import type { ExplainedRun } from './explainRun';
 
 /** Bounds the work for a decision far beyond the log's end. */
@@ -17,6 +21,16 @@ export function listHolesBelow(snapshot: Snapshot, decided: number): readonly nu
   const start = Math.max(getHighestMin(snapshot), decided - MAX_SLOTS_BACK);
   return range(start, decided).filter((slot) => isUndecided(snapshot, slot));
 }
+
+/** A server's holes up to and including this slot. */
+export function listOwnHoles(snapshot: Snapshot, server: Address, last: number): readonly number[] {
+  const state = getServerState(snapshot.world, server);
+  const start = Math.max(getProtocol(snapshot.protocol).first, last - MAX_SLOTS_BACK);
+  return range(start, last + 1).filter((slot) => state && isHole(state, slot));
+}
+
+export const isForgottenByAll = (snapshot: Snapshot, slot: number): boolean =>
+  snapshot.world.nodes.every(({ address }) => getLogProgress(snapshot, address).firstKept > slot);
 
 export const getDecidedValue = ({ facts }: Snapshot, slot: number): Value | undefined =>
   getSlotFacts(facts, slot).learned[0]?.value;

@@ -1,26 +1,31 @@
 import { formatServers } from '../../paxos/ruleText';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { type Address, formatAddress } from '../../sim/address';
-import type { CatchUp } from '../facts/catchUps';
+import { type CatchUp, listCatchUps } from '../facts/catchUps';
+import { cite, type Statement } from '../facts/evidence';
+import type { RunSource } from '../facts/recentEvents';
 import type { Backlog } from '../stops/followLags';
 import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { describeLostSlot } from './describeLostSlot';
+import { getPartEvidence } from './milestoneEvidence';
 
 /** One sentence that stays true through a routine round, or a catch-up on several slots. Undefined for other milestones. */
-export function describeFold(
-  { parts }: Milestone,
-  catchUps: readonly CatchUp[],
-): string | undefined {
-  const { fold, step, slot } = parts.find((part) => part.fold) ?? (parts[0] as MilestonePart);
+export function describeFold({ parts }: Milestone, source: RunSource): Statement | undefined {
+  const opening = parts.find((part) => part.fold) ?? (parts[0] as MilestonePart);
+  const { fold, step, slot } = opening;
   const server = step.outcome.node ?? 0;
   const { position } = getProtocolLabels(step.after.protocol);
   if (fold?.kind === 'round')
-    return `${formatAddress(server)} runs an ordinary round in ${position} ${slot}.`;
+    return cite(
+      `${formatAddress(server)} runs an ordinary round in ${position} ${slot}.`,
+      getPartEvidence(opening, source),
+    );
+  const catchUps = listCatchUps(source);
   const lags = fold?.lags ?? listShortLags(parts, catchUps);
   if (lags.length === 0) return undefined;
   const loss = describeLostSlot(step.after, server);
-  if (loss) return `${loss}.`;
+  if (loss) return cite(`${loss}.`, { server, state: 'cells' });
 
   const servers = lags.map((lag) => lag.server);
   const [count, otherCount] = new Set(lags.map((lag) => countMissed(lag, catchUps)));
@@ -30,7 +35,10 @@ export function describeFold(
       ? `catches up on the ${slots} that it missed`
       : `catch up on the ${slots} that they missed`;
   const leader = parts.find(({ kind }) => kind === 'elected')?.step.outcome.node ?? null;
-  return `${describeSubject(servers, leader)} ${predicate}.`;
+  return cite(
+    `${describeSubject(servers, leader)} ${predicate}.`,
+    getPartEvidence(opening, source),
+  );
 }
 
 /** Empty unless the milestone has nothing but the first of several slots that servers have missed. */

@@ -1,6 +1,7 @@
 import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { findHighestVote, isAdopted } from '../facts/adoptionFacts';
+import { joinEvidence, type Statement } from '../facts/evidence';
 import { isNotableForgetting } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { isUndecided } from '../facts/slotFacts';
@@ -8,6 +9,7 @@ import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { summarizeEvent } from './eventSummary';
 import { describeFact } from './factWords';
+import { getPartEvidence } from './milestoneEvidence';
 import { getWording, isInMinority, type Wording } from './milestoneWords';
 import { countArticles } from './nameValue';
 import { describeSummaryItem } from './narrator';
@@ -16,37 +18,48 @@ import { toSentence } from './toSentence';
 /** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
 const MAX_WORDS = 14;
 
-/** The caption is read on every change of the session's state. */
-const CAPTIONS = new WeakMap<Milestone, PhraseOrString>();
-
-/** One short sentence on a milestone's most important part, and on a second one if that fits. */
-export function describeMilestone(milestone: Milestone, vocabulary: VocabularyName): string {
-  const caption = CAPTIONS.get(milestone) ?? describeParts(milestone.parts);
-  CAPTIONS.set(milestone, caption);
-  return renderPhrase(caption, vocabulary);
+/** A sentence, and the parts of its milestone that it tells. */
+interface Summary {
+  readonly text: PhraseOrString;
+  readonly told: readonly MilestonePart[];
 }
 
-/** The caption for the start of a phase 2 whose proposer has heard of votes for different values; otherwise null. */
-export function describeHighestVote(
-  { eventIndex, parts }: Milestone,
-  source: RunSource,
-): string | null {
-  const fact = parts[0]?.kind === 'accept' ? findHighestVote(source, eventIndex) : null;
-  return fact && `${renderPhrase(describeFact(fact, source.snapshot.protocol))}.`;
+/** A milestone's caption stays for many events. */
+const SUMMARIES = new WeakMap<Milestone, Summary>();
+
+function summarize(milestone: Milestone): Summary {
+  const summary = SUMMARIES.get(milestone) ?? summarizeParts(milestone.parts);
+  SUMMARIES.set(milestone, summary);
+  return summary;
+}
+
+/** One short sentence on a milestone's most important part, and on a second one if that fits. */
+export const describeMilestone = (milestone: Milestone, vocabulary: VocabularyName): string =>
+  renderPhrase(summarize(milestone).text, vocabulary);
+
+/** The same with its evidence. If a proposer has heard of votes for different values, it compares them instead. */
+export function explainMilestone(milestone: Milestone, source: RunSource): Statement {
+  const first = milestone.parts[0] as MilestonePart;
+  const vote = first.kind === 'accept' ? findHighestVote(source, milestone.eventIndex) : null;
+  const { text, told } = vote
+    ? { text: `${renderPhrase(describeFact(vote, source.snapshot.protocol))}.`, told: [first] }
+    : summarize(milestone);
+  return { text, evidence: told.map((part) => getPartEvidence(part, source)).reduce(joinEvidence) };
 }
 
 const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;
 
-function describeParts(parts: readonly MilestonePart[]): PhraseOrString {
+function summarizeParts(parts: readonly MilestonePart[]): Summary {
   const main = findMainPart(parts);
   const first = getWording(main, parts);
-  if (!first) return describeEvent(main);
+  if (!first) return { text: describeEvent(main), told: [main] };
   // A routine forgetting is plain from the log.
-  const others = parts.filter((part) => part !== main && part.kind !== 'min');
-  const pair = others
-    .flatMap((part) => join(first, getWording(part, parts), part.kind === main.kind) ?? [])
-    .find((text) => countWords(text) - countArticles(text) <= MAX_WORDS);
-  return toSentence(pair ?? first.full);
+  for (const other of parts.filter((part) => part !== main && part.kind !== 'min')) {
+    const pair = join(first, getWording(other, parts), other.kind === main.kind);
+    if (pair && countWords(pair) - countArticles(pair) <= MAX_WORDS)
+      return { text: toSentence(pair), told: [main, other] };
+  }
+  return { text: toSentence(first.full), told: [main] };
 }
 
 /** A hole is bigger news than the decision that leaves it, and a notable forgetting than a routine phase. */

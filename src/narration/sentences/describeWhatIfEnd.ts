@@ -30,8 +30,10 @@ export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): P
   const faults = actions.filter((action) => trace.actions.includes(action.eventIndex));
   const scope = getOutcomeScope({ ...cursor, ...explainRun(cursor), actions: faults }, run, leftAt);
   return (
-    describeOutcome(scope) ??
-    toSentence(describeProposalResult(scope) ?? describeAnswer(scope) ?? describeReadiness(scope))
+    describeOutcome(scope)?.text ??
+    toSentence(
+      (describeProposalResult(scope) ?? describeAnswer(scope) ?? describeReadiness(scope)).text,
+    )
   );
 }
 

@@ -61,13 +61,15 @@ const FACT_WORDS: FactWords = {
   },
   // These two follow the label of the server's bar in the log.
   holderBehind: (_fact, { hasLeader }) => (hasLeader ? 'holds clearing back' : 'holds Min back'),
-  holderUnheard: ({ lastHeard }) =>
-    lastHeard === null ? 'but not heard' : `but last heard as ${lastHeard}`,
+  holderUnheard: ({ observer, lastHeard }) =>
+    lastHeard === null
+      ? `unknown to ${formatAddress(observer)}`
+      : `but ${formatAddress(observer)} knows only ${lastHeard}`,
 
   newHoles: ({ slots, later }, terms) =>
     phrase`${describeHoles(slots, terms)}, because ${terms.position} ${later} is decided first`,
-  ownHole: ({ server, slot }, { position }) =>
-    `${formatAddress(server)} has a hole in ${position} ${slot}`,
+  ownHoles: ({ server, slots }, terms) =>
+    `${formatAddress(server)} has ${slots.length === 1 ? 'a hole' : 'holes'} in ${formatSlots(slots, terms)}`,
   holeAwaited: ({ servers, slot }, { position }) =>
     `${formatServers(servers)} ${isOrAre(servers.length)} waiting for the hole in ${position} ${slot}`,
   applyingBlocked: ({ slot }, { position }) =>

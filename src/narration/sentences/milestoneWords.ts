@@ -21,7 +21,7 @@ import { type Envelope, findEnvelope, findServer } from '../../sim/world';
 import { findTakeover, isAdopted } from '../facts/adoptionFacts';
 import { toFault } from '../facts/faults';
 import { findForgetting } from '../facts/minFacts';
-import { isUndecided, listHolesBelow } from '../facts/slotFacts';
+import { isUndecided, listHolesBelow, listOwnHoles } from '../facts/slotFacts';
 import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts';
 import { describeLostSlot } from './describeLostSlot';
 import { describeFact } from './factWords';
@@ -313,8 +313,11 @@ function describeAnswer(context: Context): Wording | null {
 function describeHole({ after, node, slot }: Context): Wording {
   const { protocol } = after;
   if (!isUndecided(after, slot)) {
-    const ownHole = describeFact({ kind: 'ownHole', server: node, slot }, protocol);
-    return { full: ownHole, brief: ownHole };
+    const holes = describeFact(
+      { kind: 'ownHoles', server: node, slots: listOwnHoles(after, node, slot) },
+      protocol,
+    );
+    return { full: holes, brief: holes };
   }
   const later = slot + 1;
   const slots = listHolesBelow(after, later);

@@ -3,8 +3,9 @@
  * table. It does not recount the faults, which the picture shows.
  */
 
-import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { phrase } from '../../paxos/phrase';
 import { describeDownServers, describeNetworkFault } from '../../run/snapshot/obstacles';
+import { joinEvidence, type Statement } from '../facts/evidence';
 import type { OutcomeScope } from '../facts/outcomeScope';
 import {
   describeAnswer,
@@ -18,8 +19,10 @@ import {
   describeBlockedMin,
   describeCollection,
   describeDifferingMins,
+  describeFreedSlots,
 } from './outcomes/forgetting';
 import {
+  describeDelay,
   describeLostHeartbeat,
   describeMajority,
   describeMissedFault,
@@ -32,11 +35,10 @@ import {
   describeRelease,
 } from './outcomes/lateMessages';
 import type { Sentence } from './outcomes/names';
-import { describeNoMajority, describeReadiness, describeStall } from './outcomes/readiness';
+import { describeObstacle, describeReadiness, describeStall } from './outcomes/readiness';
 import {
   describeCatchUp,
   describeDeposedLeader,
-  describeFreedSlots,
   describeLags,
   describeLaterLeader,
   describeLostDisk,
@@ -58,13 +60,13 @@ import {
 import { toSentence } from './toSentence';
 
 /** The second sentence is never on a topic that the first has covered. */
-type Topic = 'choice' | 'leader' | 'retry' | 'lag' | 'hole' | 'answer' | 'min' | 'collection';
+type Topic = 'choice' | 'leader' | 'retry' | 'lag' | 'hole' | 'answer' | 'collection';
 
 type Row = readonly [describe: (scope: OutcomeScope) => Sentence, ...topics: Topic[]];
 
 /** The most important first. */
 const EVENTS: readonly Row[] = [
-  [describeNoMajority, 'choice'],
+  [describeObstacle, 'choice'],
   [describeReturn, 'collection'],
   [describeScatteredVotes, 'choice'],
   [describeFilledHoles, 'choice', 'leader'],
@@ -78,7 +80,7 @@ const EVENTS: readonly Row[] = [
   [describeLostHeartbeat, 'lag'],
   [describeRegainedMajority, 'choice'],
   [describeCatchUp, 'choice'],
-  [describeFreedSlots, 'collection'],
+  [describeFreedSlots, 'collection', 'choice'],
   [describeLostDisk, 'lag'],
   [describeDuplicate, 'retry'],
   [describeRetry, 'retry'],
@@ -87,18 +89,20 @@ const EVENTS: readonly Row[] = [
   [describeUnknownChoice, 'choice'],
   [describeOpenHoles, 'choice', 'hole'],
   [describeReversedOrder, 'choice'],
-  [describeDifferingMins, 'min', 'lag'],
-  [describeBlockedMin, 'min'],
+  [describeDifferingMins, 'lag'],
+  [describeBlockedMin],
 ];
 
 /** A fault gets an answer even if nothing has come of it. */
 const NON_EVENTS: readonly Row[] = [
   [describeLags, 'lag'],
   [describeSecondTry, 'choice'],
+  [describeDelay, 'choice'],
   [describeMissedFault, 'choice'],
   [describeMajority, 'choice'],
   [describeWaitingClients, 'answer'],
   [describeProposalResult, 'choice'],
+  [describeLogOrder, 'choice'],
   [describeAnswer],
   [describeReadiness],
 ];
@@ -121,16 +125,17 @@ const SECOND_SENTENCES: readonly Row[] = [
 ];
 
 /** Null for a run without a fault, a race or anything else to remark on. */
-export function describeOutcome(scope: OutcomeScope): PhraseOrString | null {
+export function describeOutcome(scope: OutcomeScope): Statement | null {
   const first = choose([...EVENTS, ...(isDisturbed(scope) ? NON_EVENTS : CALM_RESULTS)], scope);
   if (!first) return null;
   const untold = SECOND_SENTENCES.filter(([, topic]) => !topic || !first.topics.includes(topic));
   const second = choose(untold, scope);
-  return second ? phrase`${first.text} ${second.text}` : first.text;
+  if (!second) return first;
+  return {
+    text: phrase`${first.text} ${second.text}`,
+    evidence: joinEvidence(first.evidence, second.evidence),
+  };
 }
-
-export const isAboutMin = (scope: OutcomeScope): boolean =>
-  choose(EVENTS, scope)?.topics.includes('min') ?? false;
 
 function isDisturbed({ actions, request, snapshot: { world } }: OutcomeScope): boolean {
   const hasFault = (describeDownServers(world) ?? describeNetworkFault(world)) !== null;
@@ -140,10 +145,10 @@ function isDisturbed({ actions, request, snapshot: { world } }: OutcomeScope): b
 function choose(
   rows: readonly Row[],
   scope: OutcomeScope,
-): { readonly text: PhraseOrString; readonly topics: readonly Topic[] } | null {
+): (Statement & { readonly topics: readonly Topic[] }) | null {
   for (const [describe, ...topics] of rows) {
     const sentence = describe(scope);
-    if (sentence !== null) return { text: toSentence(sentence), topics };
+    if (sentence !== null) return { ...sentence, text: toSentence(sentence.text), topics };
   }
   return null;
 }

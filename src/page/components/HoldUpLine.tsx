@@ -1,7 +1,7 @@
-import { type ReactElement, useMemo } from 'react';
-import { findHoldUp, findWipedServers } from '../../narration/sentences/holdUp';
+import type { ReactElement } from 'react';
 import { applyRemedy } from '../../session/playback/userActions';
 import { openNewRun } from '../../session/sandbox/newRun';
+import { getHoldUp } from '../../session/views/holdUp';
 import { usePageSession, useSession } from '../hooks/useSession';
 import './holdUpLine.css';
 
@@ -9,17 +9,7 @@ import './holdUpLine.css';
 export function HoldUpLine(): ReactElement {
   const session = usePageSession();
   const { record, actions } = session;
-  const trace = useSession((state) => state.trace);
-  const eventIndex = useSession((state) => state.eventIndex);
-  const scenario = useSession((state) => state.scenario);
-  const snapshot = useSession((state) => state.snapshot);
-  const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);
-  const holdUp = useMemo(() => {
-    const { run } = record.getCurrentRun();
-    // A throttled view can still show the previous run.
-    if (isScripted || run.scenario !== scenario) return null;
-    return findHoldUp(run, snapshot, findWipedServers(trace, record.eventAt, eventIndex));
-  }, [record, scenario, snapshot, trace, eventIndex, isScripted]);
+  const holdUp = useSession((state) => getHoldUp(state, record));
   const { remedy, otherPolicy } = holdUp ?? {};
   return (
     <span className={holdUp?.isReminder ? 'held-reminder' : 'hold-up'} aria-live="polite">

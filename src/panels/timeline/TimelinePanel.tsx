@@ -38,6 +38,7 @@ import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import { comparesRequests } from '../../run/history/slides';
 import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
+import { resolveCaption } from '../../session/views/caption';
 import { getSubject } from '../../session/views/subject';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
@@ -213,9 +214,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));
   const at = useSession(({ lesson }) => session.record.getSlideEventIndex(lesson.slide));
   const isPaused = useSession(({ playing, captionTopic }) => !playing && captionTopic === 'event');
-  const milestone = useSession(({ captionTopic }) =>
-    typeof captionTopic === 'object' ? captionTopic : undefined,
-  );
+  const evidence = useSession((state) => resolveCaption(state, session.record).evidence);
   const column = useSession((state) =>
     state.selection?.kind === 'instance' ? state.selection.seq : null,
   );
@@ -246,7 +245,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       pinned,
       slide,
       isStepping: isPaused && isPresent,
-      milestone: isPresent ? milestone : undefined,
+      evidence: isPresent ? evidence : undefined,
       drawsBands,
       isBusy,
       openSlot,
@@ -260,7 +259,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     point,
     at,
     isPaused,
-    milestone,
+    evidence,
     drawsBands,
     isBusy,
     openSlot,

@@ -26,7 +26,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     run.wait(2000, () => listMissingSlots(run.branch.snapshot, server).length > 0);
     const [lag] = run.branch.trace.lags;
     expect(lag.closedAt).toBe(run.branch.eventIndex);
-    for (const { toldBy } of lag.learned) expect(others).toContain(toldBy);
+    for (const { report } of lag.learned) expect(others).toContain(report.from);
   });
 });
 

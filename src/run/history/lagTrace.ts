@@ -4,10 +4,11 @@
  * condition leaves out the followers of a calm run, which always learn a decision a little late.
  */
 
-import { bisector } from 'd3-array';
-import { getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
+import { bisector, least } from 'd3-array';
+import { getMessageBallot, getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { getTouchedSlots } from '../../cluster/serverQueries';
+import { isSameBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterMessage } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
@@ -38,8 +39,8 @@ interface MissedSlot {
 export interface LearnedSlot extends MissedSlot {
   /** The id of the message on whose arrival the server decided, if there was one. */
   readonly causeId: number | null;
-  /** The sender of the decision or, in a round of the server's own, of the promise that reported the value. */
-  readonly toldBy: Address | null;
+  /** The decision or, in a round of the server's own, the promise that reported the value in time to count. */
+  readonly report: Pick<TracedMessage, 'id' | 'from'> | undefined;
 }
 
 interface GrowingLag extends Lag {
@@ -228,26 +229,34 @@ function learn(replica: Replica, step: MarkedStep, { messages }: Past): void {
   for (const slot of getTouchedSlots(worlds, server)) {
     if (!lacking.has(slot) || isMissing(after, server, slot)) continue;
     lacking.delete(slot);
-    lag.learned.push({ slot, eventIndex, causeId, toldBy: findTeller(messages, causeId, slot) });
+    const found = findReport(messages, causeId, slot);
+    const report = found && { id: found.id, from: found.from };
+    lag.learned.push({ slot, eventIndex, causeId, report });
   }
   if (lacking.size > 0) return;
   lag.closedAt = eventIndex;
   replica.lag = undefined;
 }
 
-function findTeller(
+function findReport(
   messages: readonly TracedMessage[],
   causeId: number | null,
   slot: number,
-): Address | null {
+): TracedMessage | undefined {
   const cause = messages[(causeId ?? 0) - 1];
-  if (!cause) return null;
-  if (getMessageCategory(cause.message) !== 'accepted') return cause.from;
+  if (!cause || getMessageCategory(cause.message) !== 'accepted') return cause;
   // A vote may come from a server that knew nothing of the value before this round.
-  const isReport = ({ to, fate, message }: TracedMessage): boolean =>
-    to === cause.to &&
-    fate === 'received' &&
-    describeMessage(message).reports.some((vote) => vote.slot === slot);
-  const round = messages.slice(Math.max(0, cause.id - MAX_ROUND_MESSAGES), cause.id);
-  return round.findLast(isReport)?.from ?? null;
+  const ballot = getMessageBallot(cause.message);
+  const round = messages
+    .slice(Math.max(0, cause.id - MAX_ROUND_MESSAGES), cause.id)
+    .filter(({ message }) => isSameBallot(getMessageBallot(message), ballot));
+  const accept = round.find(
+    ({ message }) => getMessageCategory(message) === 'accept' && isMessageAboutSlot(message, slot),
+  );
+  const getArrival = ({ fate, endEventIndex }: TracedMessage): number =>
+    fate === 'received' ? (endEventIndex ?? Infinity) : Infinity;
+  const reports = round
+    .filter((one) => getArrival(one) <= (accept?.sentEventIndex ?? 0))
+    .filter(({ message }) => describeMessage(message).reports.some((vote) => vote.slot === slot));
+  return least(reports, getArrival);
 }

@@ -81,16 +81,19 @@ function nameOutage(world: ClusterWorld, servers: readonly Address[]): string {
   return [...new Set(words)].sort().join(' or ');
 }
 
+const nameAcceptors = ({ nodes }: ClusterWorld, acceptors: readonly Address[]): string =>
+  acceptors.length === nodes.length ? 'servers' : 'acceptors';
+
 function findMissingMajority(snapshot: Snapshot): Obstacle | null {
   const { world } = snapshot;
   const { acceptors, majority } = getCurrentAcceptors(snapshot);
   const up = acceptors.filter((address) => isUp(world, address)).length;
   if (up >= majority) return null;
-  const kind = acceptors.length === world.nodes.length ? 'servers' : 'acceptors';
+  const kind = nameAcceptors(world, acceptors);
   const count =
     up === 0
       ? `all ${kind} are ${nameOutage(world, acceptors)}`
-      : `only ${up} of ${acceptors.length} ${kind} ${isOrAre(up)} up`;
+      : `only ${up} of ${acceptors.length} ${kind} ${isOrAre(up)} up, and ${majority} are needed`;
   return {
     text: `no majority: ${count}`,
     remedy: createRestartRemedy(world, acceptors),
@@ -122,8 +125,24 @@ function findSplitNetwork(snapshot: Snapshot): Obstacle | null {
   const { world } = snapshot;
   const up = world.nodes.map(getAddress).filter((server) => isUp(world, server));
   if (getCutOffServers(snapshot, up).length < up.length) return null;
-  const faults = [describeDownServers(world), describeNetworkFault(world)].filter(Boolean);
-  return { text: `no server can reach a majority: ${faults.join(', and ')}`, remedy: HEAL_REMEDY };
+  return { text: describeSplit(snapshot), remedy: HEAL_REMEDY };
+}
+
+function describeSplit(snapshot: Snapshot): string {
+  const { world } = snapshot;
+  const { acceptors, majority } = getCurrentAcceptors(snapshot);
+  const down = describeDownServers(world);
+  const sizes = (getPartitionGroups(world) ?? []).map(
+    (side) => acceptors.filter((one) => side.includes(one)).length,
+  );
+  const largest = Math.max(0, ...sizes);
+  const isDueToPartition = down === null && largest > 0 && largest < majority;
+  if (isDueToPartition) {
+    const sides = sizes.every((size) => size === largest) ? 'each side' : 'the largest side';
+    return `${sides} has ${largest} of ${acceptors.length} ${nameAcceptors(world, acceptors)}, and a majority is ${majority}`;
+  }
+  const faults = [down, describeNetworkFault(world)].filter(Boolean);
+  return `no server can reach a majority of ${majority}: ${faults.join(', and ')}`;
 }
 
 /** Names those of the proposers that cannot reach a majority. */

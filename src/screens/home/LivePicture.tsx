@@ -23,6 +23,7 @@ import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
+import { resolveCaption } from '../../session/views/caption';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -109,12 +110,11 @@ function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const openSlot = round?.slot;
   const lastStep = round?.lastStep;
   const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
-  const milestone = useSession(({ captionTopic }) =>
-    typeof captionTopic === 'object' && !round ? captionTopic : undefined,
-  );
+  const record = useSessionPart('record');
+  const evidence = useSession((state) => resolveCaption(state, record).evidence);
   const options = useMemo(
-    () => ({ ...ROUND_OPTIONS, openSlot, lastStep, milestone }),
-    [openSlot, lastStep, milestone],
+    () => ({ ...ROUND_OPTIONS, openSlot, lastStep, evidence }),
+    [openSlot, lastStep, evidence],
   );
   const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
   const clicks = useTimelineClicks();

@@ -7,7 +7,8 @@ import { RunCaption } from '../../page/components/RunCaption';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
 import { BareTimelineAndLog } from '../../panels/timeline/TimelineAndLogPanel';
-import { getCaption, isScriptCaption } from '../../session/views/caption';
+import { isScriptCaption } from '../../session/views/caption';
+import { getCaptionBelowHoldUp } from '../../session/views/holdUp';
 import { PresentedMachines } from './PresentedMachines';
 
 export { RunControls } from './RunControls';
@@ -16,7 +17,7 @@ export { RunControls } from './RunControls';
 
 export function RunHeading(): ReactElement {
   const record = useSessionPart('record');
-  const text = useSession((state) => getCaption(state, record));
+  const text = useSession((state) => getCaptionBelowHoldUp(state, record));
   const isScripted = useSession((state) => isScriptCaption(state, record));
   return (
     <p className="presentation-caption" role="status" aria-live="polite">

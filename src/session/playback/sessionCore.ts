@@ -48,7 +48,13 @@ const DEFAULT_SPEED = 0.1;
 /** The current branch and the store updates that all of a session's actions share. */
 export type SessionCore = ReturnType<typeof createSessionCore>;
 
-export function createSessionCore(scenario: Scenario, id: string | null, options: SessionOptions) {
+/** @param getCitedSlot gives the slot that a state's caption is about */
+export function createSessionCore(
+  scenario: Scenario,
+  id: string | null,
+  options: SessionOptions,
+  getCitedSlot: (state: SessionState) => number | null,
+) {
   const clock = createVirtualClock();
   let branch = createBranch(createRun(scenario, { lenient: true }));
   const branchManager = createBranchManager(() => branch);
@@ -147,13 +153,19 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
       // After a change of branch, the events that led to the published snapshot cannot be read.
       const isOnBranch = published.idAt(published.eventIndex) === snapshotId;
       const position = isOnBranch ? published : branch;
-      const isStep = topic === 'event' && !playing;
-      const described = typeof topic === 'object' ? topic : isStep ? position : undefined;
       // Events that are played at full speed pass too quickly for the slot to follow each.
       const isAtFullSpeed = topic === 'event' && playing;
       const staysOnMessages = isAtFullSpeed || keepsSending;
       const shown = picture ?? (staysOnMessages ? 'messages' : choosePicture(position).picture);
-      return getShownSlot(selection, position, described?.eventIndex, shown);
+      const state = isOnBranch
+        ? { ...store.getState(), ...getBranchState(position), captionTopic: topic }
+        : store.getState();
+      return getShownSlot(
+        selection,
+        position,
+        () => (isAtFullSpeed ? null : getCitedSlot(state)),
+        shown,
+      );
     }
 
     return () => {

@@ -1,3 +1,4 @@
+import { getAcceptorsAt, getQuorumSizeAt } from '../../cluster/members';
 import { isLeading } from '../../cluster/serverQueries';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { NO_OP } from '../../paxos/value';
@@ -68,8 +69,9 @@ export function planHoleFill(run: Run, snapshot: Snapshot, hole: Hole): HoleFill
     const fill = PLANNERS[commandRole](run, snapshot, { ...hole, server });
     if (fill) return fill;
   }
+  const voters = getAcceptorsAt(snapshot.world, hole.slot).filter((one) => up.includes(one));
   const explanation =
-    up.length > snapshot.world.nodes.length / 2
+    voters.length >= getQuorumSizeAt(snapshot.world, hole.slot)
       ? `No server can propose a no-op for ${slotName} ${hole.slot} now: those that know of the hole are down or busy with it, or it is beyond their window.`
       : 'Too few servers are running to fill this hole. Restart one first.';
   return { explanation, actions: [] };

@@ -1,21 +1,21 @@
-import { listCatchUps } from '../../narration/facts/catchUps';
+import { cite, type Statement } from '../../narration/facts/evidence';
+import { isForgottenByAll } from '../../narration/facts/slotFacts';
 import { describeBusyCluster } from '../../narration/sentences/describeBusyCluster';
 import { describeCluster } from '../../narration/sentences/describeCluster';
 import { describeFold } from '../../narration/sentences/describeFold';
-import {
-  describeHighestVote,
-  describeMilestone,
-} from '../../narration/sentences/describeMilestone';
+import { explainMilestone, findMainPart } from '../../narration/sentences/describeMilestone';
 import { describeOpenedRound } from '../../narration/sentences/describeOpenedRound';
-import { hasPart, isScriptMilestone } from '../../narration/stops/milestones';
+import { hasPart, isScriptMilestone, type Milestone } from '../../narration/stops/milestones';
 import { findNextStop } from '../../narration/stops/stops';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import { isExperiment } from '../../run/history/slides';
 import { countSlotEvents, MAX_SLOT_EVENTS } from '../../run/history/traceQueries';
 import { findLastChange } from '../../run/history/visibleChanges';
 import { getFollowedProposer } from '../../run/snapshot/followedProposer';
+import { getHighestSlot } from '../../run/snapshot/logCells';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -23,6 +23,12 @@ import type { CurrentBranchReader } from '../state/currentBranchReader';
 import { endsEarly } from '../state/earlyEnd';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
+import {
+  type CaptionEvidence,
+  getEventEvidence,
+  getPointedEvidence,
+  placeAtPart,
+} from './captionEvidence';
 import { findOutcome } from './findOutcome';
 
 /**
@@ -62,24 +68,79 @@ function isSlotOver({ lesson, trace, eventIndex }: SessionState, saidAt: number)
   return slots.length > 0 && slots.every(isDecidedSince) && hasMovedOn;
 }
 
-/**
- * The sentence above the sandbox's diagrams.
- * @param describesRoutine whether a heartbeat that the user has stepped to gets its own sentence
- */
-export function getCaption(
+/** The sentence above the sandbox's diagrams, and what they have to show for it. */
+export interface Caption {
+  readonly text: string;
+  readonly evidence: CaptionEvidence;
+}
+
+interface KnownCaption {
+  readonly inputs: readonly unknown[];
+  readonly caption: Caption;
+}
+
+/** Most changes of the state leave the caption as it is. Throttled views and the pacer ask for a few others. */
+const LATEST_CAPTIONS = new WeakMap<CurrentBranchReader, readonly KnownCaption[]>();
+const MAX_LATEST_CAPTIONS = 12;
+
+/** @param describesRoutine whether a heartbeat that the user has stepped to gets its own sentence */
+export function resolveCaption(
   state: SessionState,
   record: CurrentBranchReader,
   describesRoutine = false,
-): string {
-  if (isScriptCaption(state, record)) return state.lesson.text ?? '';
-  return describeTopic(state, record, describesRoutine) ?? introduceRun(state);
+): Caption {
+  const { snapshot, captionTopic, player, playing, keepsSending, lesson, lookBack, narration } =
+    state;
+  const isScripted = isScriptCaption(state, record);
+  const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
+  const isRoutineStep = describesRoutine && isStepped && record.isRoutineAt(state.eventIndex);
+  const inputs = [
+    snapshot,
+    captionTopic,
+    isStepped,
+    isRoutineStep,
+    playing,
+    keepsSending,
+    isScripted && lesson,
+    lookBack.round,
+    narration,
+    state.scenario,
+    state.scenarioId,
+    state.preferences.words,
+  ];
+  const latest = LATEST_CAPTIONS.get(record) ?? [];
+  const known = latest.find((one) => one.inputs.every((input, index) => input === inputs[index]));
+  if (known) return known.caption;
+
+  const { text, evidence } = isScripted
+    ? { text: lesson.text ?? '', evidence: getPointedEvidence(state, record) }
+    : (describeTopic(state, record, isStepped, isRoutineStep) ?? cite(introduceRun(state), {}));
+  const caption = {
+    text: renderPhrase(text, state.preferences.words),
+    evidence,
+  };
+  LATEST_CAPTIONS.set(record, [{ inputs, caption }, ...latest].slice(0, MAX_LATEST_CAPTIONS));
+  return caption;
+}
+
+/** The caption's sentence alone. */
+export const getCaption = (
+  state: SessionState,
+  record: CurrentBranchReader,
+  describesRoutine = false,
+): string => resolveCaption(state, record, describesRoutine).text;
+
+/** The slot of the caption's evidence. Null if all servers have forgotten it, since no machine is left to show. */
+export function getCitedSlot(state: SessionState, record: CurrentBranchReader): number | null {
+  const { slot } = resolveCaption(state, record).evidence;
+  return slot !== null && isForgottenByAll(state.snapshot, slot) ? null : slot;
 }
 
 /** The hint is not part of a new run's summary, which is also shown where there are no such buttons. */
-function introduceRun({ scenario, scenarioId, snapshot, getCurrentSlot }: SessionState): string {
+function introduceRun({ scenario, scenarioId, snapshot }: SessionState): string {
   const { script, cluster, summary, title } = scenario;
   if (scenarioId !== null || script.length > 0) return summary ?? title;
-  const leader = formatAddress(getFollowedProposer(snapshot, getCurrentSlot()));
+  const leader = formatAddress(getFollowedProposer(snapshot, getHighestSlot(snapshot)));
   const leaders = getLeaders(snapshot.world);
   const elected =
     leaders.length > 1
@@ -98,39 +159,45 @@ function introduceRun({ scenario, scenarioId, snapshot, getCurrentSlot }: Sessio
 function describeTopic(
   state: SessionState,
   record: CurrentBranchReader,
-  describesRoutine: boolean,
-): string | undefined {
-  const { captionTopic, player, eventIndex, narration, preferences } = state;
+  isStepped: boolean,
+  isRoutineStep: boolean,
+): Statement | null {
+  const { captionTopic, eventIndex, snapshot } = state;
+  const source = { ...state, records: record };
   const { round } = state.lookBack;
-  if (round)
-    return renderPhrase(
-      describeOpenedRound(round, { ...state, records: record }),
-      preferences.words,
-    );
-  if (captionTopic === 'routine')
-    return renderPhrase(describeBusyCluster({ ...state, records: record }), preferences.words);
-  if (captionTopic === 'newRun') return undefined;
-  const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
-  if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
-  const fold =
-    typeof captionTopic === 'object' ? describeFold(captionTopic, listCatchUps(state)) : undefined;
-  // The last stop of a run has its outcome.
-  if (fold && (state.keepsSending || !endsAtCursor(state, record))) return fold;
-  // Keep sending gives the outcome a stop of its own, and it must not cut short the caption before it.
-  const awaitsOutcome = state.keepsSending && typeof captionTopic === 'object';
-  const outcome = awaitsOutcome ? null : findOutcome(state, record);
-  if (outcome) return renderPhrase(outcome, preferences.words);
-  if (typeof captionTopic === 'object')
-    return (
-      fold ??
-      describeHighestVote(captionTopic, { ...state, records: record }) ??
-      describeMilestone(captionTopic, preferences.words)
-    );
+  if (round) {
+    const [choice] = getSlotFacts(snapshot.facts, round.slot).chosen;
+    return cite(describeOpenedRound(round, source), {
+      server: choice?.ballot.server ?? null,
+      slot: round.slot,
+    });
+  }
+  if (captionTopic === 'routine') return cite(describeBusyCluster(source), {});
+  if (captionTopic === 'newRun') return null;
+  if (typeof captionTopic === 'object') return describeStop(state, record, captionTopic);
+  const outcome = isRoutineStep ? null : findOutcome(state, record);
+  if (outcome) return outcome;
   const releases = countReleases(record, eventIndex);
-  if (releases > 1) return `${releases} held messages are released and in flight again.`;
-  if (isStepped) return narration?.headline;
+  if (releases > 1) return cite(`${releases} held messages are released and in flight again.`, {});
   // Heartbeats, polls and retransmissions do not replace the last real change.
-  return record.narrationAt(findLastChange(record, eventIndex))?.headline;
+  const describedAt = isStepped ? eventIndex : findLastChange(record, eventIndex);
+  const narration = isStepped ? state.narration : record.narrationAt(describedAt);
+  return narration ? cite(narration.headline, getEventEvidence(describedAt, record)) : null;
+}
+
+function describeStop(
+  state: SessionState,
+  record: CurrentBranchReader,
+  milestone: Milestone,
+): Statement {
+  const source = { ...state, records: record };
+  const fold = describeFold(milestone, source);
+  // The last stop of a run has its outcome. Keep sending gives the outcome a stop of its own instead.
+  const mayEnd = !state.keepsSending && (!fold || endsAtCursor(state, record));
+  const outcome = mayEnd ? findOutcome(state, record) : null;
+  if (outcome) return outcome;
+  const { text, evidence } = fold ?? explainMilestone(milestone, source);
+  return { text, evidence: placeAtPart(evidence, findMainPart(milestone.parts)) };
 }
 
 /** Looking ahead is slow, and the caption is read on every change of the session's state. */

@@ -1,7 +1,9 @@
 import { getMainViolation } from '../../check/mainViolation';
 import { isInProgress, listCatchUps } from '../../narration/facts/catchUps';
+import { cite, type Statement } from '../../narration/facts/evidence';
 import { explainRun } from '../../narration/facts/explainRun';
 import { findIgnoredProposal } from '../../narration/facts/openRound';
+import { getAnswerEvidence } from '../../narration/facts/outcomeEvidence';
 import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcomeScope';
 import { describeHarm } from '../../narration/sentences/describeHarm';
 import { describeOutcome } from '../../narration/sentences/outcome';
@@ -9,7 +11,6 @@ import { describeBallotReuse } from '../../narration/sentences/outcomes/answers'
 import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { hasPart } from '../../narration/stops/milestones';
 import { isAtRest } from '../../narration/stops/rest';
-import type { PhraseOrString } from '../../paxos/phrase';
 import {
   endsWithCollection,
   findLastChange,
@@ -24,7 +25,7 @@ import type { SessionState } from '../state/state';
 /** The caption is read on every change of the session's state. */
 const OUTCOMES = new WeakMap<
   Snapshot,
-  { readonly scope: OutcomeScope; readonly text: PhraseOrString | null }
+  { readonly scope: OutcomeScope; readonly outcome: Statement | null }
 >();
 
 const RESTS = new WeakMap<Snapshot, boolean>();
@@ -33,10 +34,7 @@ const RESTS = new WeakMap<Snapshot, boolean>();
  * What came of the run, if the cursor is where a request ends or where the run rests. That depends
  * only on the run up to the cursor, however the user got there.
  */
-export function findOutcome(
-  state: SessionState,
-  records: CurrentBranchReader,
-): PhraseOrString | null {
+export function findOutcome(state: SessionState, records: CurrentBranchReader): Statement | null {
   const { trace, eventIndex, snapshot, captionTopic } = state;
   const milestone = typeof captionTopic === 'object' ? captionTopic : null;
   // A follower's hole may open as the client gets its answer, and the outcome would not mention it.
@@ -63,7 +61,10 @@ export function findOutcome(
   const brokenRule = harm ? null : getMainViolation(violations);
   const endsRecovery = state.keepsSending && captionTopic === 'outcome';
   // Keep sending plays on past a broken rule, so the last event of its recovery has nothing to do with it.
-  if (brokenRule) return endsRecovery ? describeViolation(brokenRule, snapshot.protocol) : null;
+  if (brokenRule)
+    return endsRecovery
+      ? cite(describeViolation(brokenRule, snapshot.protocol), { slot: brokenRule.proof.position })
+      : null;
   // A run that nobody has touched is described event by event.
   if (!isKnown && trace.actions.length === 0 && explanation.requests.length === 0) return null;
   // After a calm request, garbage collection is the news. A recovery keeps its outcome.
@@ -77,22 +78,31 @@ export function findOutcome(
     if (!rests) return null;
   }
   // What the servers did afterwards is beside the point.
-  if (harm) return describeHarm(harm, snapshot);
+  if (harm) return cite(describeHarm(harm, snapshot), { slot: harm.proof.position });
   const source = { ...explanation, trace, records, eventIndex, snapshot };
   const ignored = findIgnoredProposal(source);
-  if (ignored) return records.narrationAt(ignored.eventIndex)?.headline ?? null;
+  if (ignored) {
+    const headline = records.narrationAt(ignored.eventIndex)?.headline;
+    const server = records.recordAt(ignored.eventIndex)?.node ?? null;
+    return headline ? cite(headline, { server, slot: ignored.proposal.slot }) : null;
+  }
   const known = OUTCOMES.get(snapshot);
   const scope = known?.scope ?? getOutcomeScope(source, records.getCurrentRun().run);
-  const text = known ? known.text : describeOutcome(scope);
-  OUTCOMES.set(snapshot, { scope, text });
-  return text ?? (isCollecting ? null : describePlainResult(scope, records));
+  const outcome = known ? known.outcome : describeOutcome(scope);
+  OUTCOMES.set(snapshot, { scope, outcome });
+  return outcome ?? (isCollecting ? null : describePlainResult(scope, records));
 }
 
 /** A run without a fault ends on the sentence of its answer, its decision or its election. */
-function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader): string | null {
-  const endedAt = scope.requests[0]?.endedAt ?? Infinity;
-  const electedAt = scope.notables.findLast(({ kind }) => kind === 'lead')?.eventIndex ?? 0;
-  const result = records.narrationAt(Number.isFinite(endedAt) ? endedAt : electedAt)?.headline;
+function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader): Statement | null {
+  const [request] = scope.requests;
+  const hasEnded = request !== undefined && Number.isFinite(request.endedAt);
+  const election = scope.notables.findLast(({ kind }) => kind === 'lead');
+  const result = records.narrationAt(
+    hasEnded ? request.endedAt : (election?.eventIndex ?? 0),
+  )?.headline;
+  if (!result) return null;
   const reuse = describeBallotReuse(scope);
-  return result && reuse ? `${result} ${reuse}.` : (result ?? null);
+  const evidence = hasEnded ? getAnswerEvidence(request) : { server: election?.server ?? null };
+  return cite(reuse ? `${result} ${reuse}.` : result, evidence);
 }

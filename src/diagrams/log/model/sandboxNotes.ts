@@ -10,7 +10,7 @@ import {
   isProposingInSlot,
 } from '../../../cluster/serverQueries';
 import { getValueBadge } from '../../../narration/facts/valueBadges';
-import { encodeOperation } from '../../../paxos/kv';
+import { decodeOperation, encodeOperation } from '../../../paxos/kv';
 import { formatList, formatValue } from '../../../paxos/ruleText';
 import { resemblesRequest } from '../../../paxos/valueLabels';
 import type { ClerkCall } from '../../../protocol-api/clerkCalls';
@@ -48,6 +48,7 @@ export const SANDBOX_NOTES: readonly NoteWriter[] = [
     introduceMin,
     describeKeptDecisions,
     getEmptyStoreNotes,
+    getUnappliedNotes,
     getUncollectedNotes,
   ),
   getWindowLegend,
@@ -193,8 +194,26 @@ function getEmptyStoreNotes({ snapshot }: LogSource): readonly LogNote[] {
     ({ address }) => getLogProgress(snapshot, address).applied !== null,
   );
   const hasData = world.nodes.some((node) => getNodeKvState(node)?.database.length);
-  const text = 'Only requests fill the store.';
-  return hasApplied && !hasData ? [{ kind: 'info', text }] : [];
+  const decided = listRecentSlots(snapshot)
+    .flatMap(({ learned }) => learned[0] ?? [])
+    .at(-1);
+  if (!hasApplied || hasData || !decided) return [];
+  const text = `The store is empty, because ${formatValue(decided.value)} is not a Put or an Append.`;
+  return [{ kind: 'info', text, briefText: 'Only Put and Append fill the store.' }];
+}
+
+/** A service polls for decisions, so a run may halt with a request decided and the store still empty. */
+function getUnappliedNotes({ snapshot, labels, isHalted }: LogSource): readonly LogNote[] {
+  const { world, facts } = snapshot;
+  const [decided] = getSlotFacts(facts, labels.first).learned;
+  if (!isHalted || !decided || !decodeOperation(decided.value)) return [];
+  const hasApplied = world.nodes.some(
+    ({ address }) => getLogProgress(snapshot, address).applied !== null,
+  );
+  if (hasApplied) return [];
+  const value = formatValue(decided.value);
+  const text = `${value} is ${labels.decided}, but not yet ${labels.applied} to the store.`;
+  return [{ kind: 'info', text, briefText: `${value} is not ${labels.applied} yet.` }];
 }
 
 /** Explains a Min line that will never move. */

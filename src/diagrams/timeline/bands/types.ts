@@ -4,6 +4,7 @@ import {
   type LabelPart,
   type TimelineArrow,
   type TimelineMarker,
+  type TimelineModel,
   type TimelineNote,
   type TimelineSpan,
 } from '../types';
@@ -14,6 +15,8 @@ export interface TimelineStory {
   /** The bands before the open one, and those after it if the user or a script has picked an earlier round. */
   readonly closed: readonly ClosedBand[];
   readonly later: readonly ClosedBand[];
+  /** Set if the caption cites only closed bands. A plot with room for one band shows this picture instead. */
+  openCitedBand?(): TimelineModel;
   readonly firstStep: number;
   /** The story began even before `firstStep`. */
   readonly isCut: boolean;

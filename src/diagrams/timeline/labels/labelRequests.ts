@@ -255,7 +255,16 @@ function getWaitRequest(wait: TimelineWait, lanes: LaneLayout, isInBand: boolean
 }
 
 /** The place of a message that carries nothing of its own says enough about it. */
-function getImportance({ focus, status, category, lines }: TimelineArrow): Importance {
+function getImportance({
+  focus,
+  status,
+  category,
+  lines,
+  isCited,
+  briefDropLabel,
+}: TimelineArrow): Importance {
+  // The label of a loss may name the message already.
+  if (isCited && !briefDropLabel) return 'evidence';
   if (focus === 'evidence' && status !== 'dropped') return 'evidence';
   if (focus === 'pointed') return 'essential';
   const carries = getParts(lines).some(({ kind }) => kind === 'value' || kind === 'data');

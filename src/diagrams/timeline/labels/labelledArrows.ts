@@ -33,14 +33,18 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
     .filter(({ focus }) => focus !== 'past')
     .sort(
       (a, b) =>
+        Number(b.isCited === true) - Number(a.isCited === true) ||
         getRank(a) - getRank(b) ||
         getReach(b) - getReach(a) ||
         getDepth(b) - getDepth(a) ||
         a.end.step - b.end.step,
     );
-  const distinct = ordered.filter(({ from, to, sent, lines, category, focus, status }) => {
+  const distinct = ordered.filter((arrow) => {
+    const { from, to, sent, lines, category, focus, status } = arrow;
+    const needsName = arrow.isCited && !arrow.briefDropLabel;
     // The label of its loss already names it.
-    if (focus === 'evidence' && status === 'dropped' && !hasValue(lines)) return false;
+    if (focus === 'evidence' && status === 'dropped' && !hasValue(lines) && !needsName)
+      return false;
     const text = getText(lines);
     if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
     const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
@@ -61,7 +65,8 @@ const bundle = (arrows: readonly TimelineArrow[]): readonly TimelineArrow[] =>
     [from, to, sent.step, status, getText(lines.slice(0, 1))].join(),
   ).flatMap(([, same]) => {
     // Messages in flight end the diagram, so there is room on the right of the last.
-    const bearer = same.at(same[0]?.status === 'pending' ? -1 : 0);
+    const bearer =
+      same.find(({ isCited }) => isCited) ?? same.at(same[0]?.status === 'pending' ? -1 : 0);
     if (!bearer || same.length === 1 || same.length > MAX_BUNDLED) return same;
     const rest = same.toSorted((a, b) => a.id - b.id).flatMap(({ lines }) => lines.slice(1));
     const unique = new Map(rest.map((line) => [getText([line]), line]));

@@ -12,8 +12,8 @@
  * A label whose cheapest box costs too much for its importance is left out.
  */
 
-import { least, sort } from 'd3-array';
-import { type Box, boxesOverlap } from '../../../lib/geometry';
+import { cross, least, sort } from 'd3-array';
+import { type Box, boxesOverlap, clamp } from '../../../lib/geometry';
 import {
   getArrowSegment,
   getBoxDistance,
@@ -120,6 +120,29 @@ export function findPosition(
   return best;
 }
 
+/** How far, in em, a cited label may move from its usual positions. */
+const LAST_RESORT_SHIFTS = cross([0, 1.5, -1.5, 3, -3, 6, -6], [0, 1.2, -1.2, 2.4, -2.4]);
+
+/** A label that the caption needs moves inwards and aside, even onto its own arrow. Null for any other. */
+export function findLastResort(
+  request: LabelRequest,
+  xOf: StepScale,
+  obstacles: Obstacles,
+): PlacedLabel | null {
+  if (!request.arrow?.isCited || request.importance !== 'evidence') return null;
+  const usual = request.getCandidates(xOf);
+  for (const [dx, dy] of LAST_RESORT_SHIFTS) {
+    const moved = usual.map((box) => ({
+      ...box,
+      x: clamp(box.x + dx, 0, Math.floor(obstacles.width - box.width)),
+      y: box.y + dy,
+    }));
+    const position = findPosition({ ...request, getCandidates: () => moved }, xOf, obstacles);
+    if (position) return { ...position, request };
+  }
+  return null;
+}
+
 /** Stops adding once the sum has reached `limit`. */
 function sumCosts(
   request: LabelRequest,
@@ -221,6 +244,7 @@ const MAX_COST: Readonly<Record<Importance, number>> = {
 /** What the picture is about is placed first, and a label for which no room was kept last. */
 function getTurn({ importance, isOptional, arrow, kind, rows }: LabelRequest): number {
   if (isOptional) return 4;
+  if (arrow?.isCited && importance === 'evidence') return -1;
   const isPointedAt = kind === 'arrow' && arrow?.focus === 'pointed';
   if (importance !== 'evidence' && !isPointedAt) return importance === 'essential' ? 2 : 3;
   // An arrow's place tells its phase, but only its label names its value.
@@ -257,7 +281,8 @@ export function placeLabels(
     const peers = labels.filter((label) => getTurn(label.request) <= getTurn(request));
     const whole =
       findPosition(request, xOf, { ...area, labels }) ??
-      findPosition(request, xOf, { ...area, labels: peers });
+      findPosition(request, xOf, { ...area, labels: peers }) ??
+      findLastResort(request, xOf, { ...area, labels: peers });
     const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
     const shorter = (hidesArrow && request.shorter) || [];
     // The label of a loss is shortened to hide fewer arrows, and any other only to hide none.

@@ -28,9 +28,17 @@ export function fitToPlan(
   room: Room & LayoutOptions,
 ): Fit {
   const plan = whole.plan && fitOnce(whole.plan, lanes, room);
-  if (!plan || getMoments(plan.model).length < 2 || whole.currentStep < plan.model.firstStep)
+  if (!plan || !hasPlacesFor(plan, whole))
     return whole.fitToPage?.(whole, lanes, room) ?? fitToLabels(whole, lanes, room);
   return followPlan(whole, plan, lanes, room.width);
+}
+
+/** A cited message that the plan lacks would be squeezed between two others, or cut off. */
+function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineModel): boolean {
+  if (getMoments(plan).length < 2 || currentStep < plan.firstStep) return false;
+  return arrows.every(
+    ({ isCited, sent }) => !isCited || plan.arrows.some((one) => one.sent.step === sent.step),
+  );
 }
 
 /** Puts each step where it is in a plan that has been fitted. */
@@ -61,7 +69,9 @@ export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, w
 
   const { form, omitted } = plan.detail;
   const requests = getLabelRequests(model, lanes, form).map((request) =>
-    omitted?.has(request.key) ? { ...request, isOptional: true } : request,
+    omitted?.has(request.key) && !request.arrow?.isCited
+      ? { ...request, isOptional: true }
+      : request,
   );
   const reserved = plan.reserved.flatMap((label) => {
     const request = requests.find(({ key }) => key === label.request.key);

@@ -11,6 +11,7 @@ import { bisectLeft, sort } from 'd3-array';
 import { type ScaleBand, type ScaleLinear, scaleLinear } from 'd3-scale';
 import { getTextWidth } from '../../textWidth';
 import { fitStory, type StoryFit } from '../bands/layout/fitStory';
+import { openCitedBandIfNarrow } from '../bands/layout/packClosedBands';
 import {
   getBoxLeftOf,
   type PlacedBand,
@@ -98,7 +99,7 @@ const MAX_LABELLED_STEPS = 250;
 const DOT_ROOM = 0.5;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const worded = abbreviateIfCrowded(given, options.width);
+  const worded = abbreviateIfCrowded(openCitedBandIfNarrow(given, options.width), options.width);
   const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
   const scale = options.laneScale ?? createOwnLaneScale(whole, options);
   const lanes = layoutLanes(whole.lanes, options.height, scale);
@@ -256,7 +257,8 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
       ? (step) => timeScale(times.get(step) ?? 0)
       : (step) => stepScale(bisectLeft(steps, step));
   const requests = getLabelRequests({ ...model, slotNaming: undefined }, lanes, 'inline').filter(
-    ({ arrow }) => !arrow || arrow.focus === 'evidence' || steps.length <= MAX_LABELLED_STEPS,
+    ({ arrow }) =>
+      !arrow || arrow.isCited || arrow.focus === 'evidence' || steps.length <= MAX_LABELLED_STEPS,
   );
   return { model, requests, xOf, reserved: [] };
 }

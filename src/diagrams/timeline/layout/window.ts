@@ -49,7 +49,8 @@ export function cutBefore(model: TimelineModel, firstStep: number): TimelineMode
         wait.from.step < firstStep ? { ...wait, label: wait.endLabel ?? wait.label } : wait,
       ),
     arrows: model.arrows.filter(
-      ({ end, category, focus }) =>
+      ({ end, category, focus, isCited }) =>
+        isCited ||
         end.step > firstStep ||
         (end.step === firstStep && (!isPast || category === 'request' || focus === 'pointed')),
     ),

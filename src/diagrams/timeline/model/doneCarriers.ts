@@ -1,7 +1,7 @@
 import { getMessageCategory } from '../../../cluster/messages';
 import { describeMessage } from '../../../cluster/presenters';
+import type { Evidence } from '../../../narration/facts/evidence';
 import { getMessageEndedAt } from '../../../narration/facts/traceSelections';
-import type { MilestonePart } from '../../../narration/stops/milestoneParts';
 import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
 import { listBetween, listSentBetween } from '../../../run/history/traceQueries';
 import { getLogProgress } from '../../../run/snapshot/logMarkers';
@@ -18,13 +18,12 @@ const MAX_EARLIER_MESSAGES = 200;
  */
 export function findDoneCarriers(
   source: TimelineSource,
-  parts: readonly MilestonePart[],
+  { state, citations }: Evidence,
   focus: ReadonlySet<number>,
 ): ReadonlyMap<number, CarriedDone> {
-  const { trace, records, eventIndex, snapshot } = source;
-  const told = parts.flatMap(({ kind, step }) =>
-    kind === 'min' && step.eventIndex <= eventIndex ? step.eventIndex : [],
-  );
+  const { trace, records, snapshot } = source;
+  const cited = state === 'min' ? citations.flatMap(({ ids }) => ids) : [];
+  const told = cited.flatMap((id) => trace.messages[id - 1]?.endEventIndex ?? []);
   const carriers = new Map<number, CarriedDone>();
   for (const movedAt of told.length > 0 ? told : findProposersMove(source, focus)) {
     const cause = getMessageEndedAt(trace, records.eventAt, movedAt);

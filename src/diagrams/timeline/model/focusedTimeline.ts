@@ -1,25 +1,23 @@
 import { listDelayedMessages } from '../../../narration/facts/delayedMessages';
+import { type Evidence, NO_EVIDENCE } from '../../../narration/facts/evidence';
 import { explainRun, type RunExplanation } from '../../../narration/facts/explainRun';
-import { isNotableForgetting } from '../../../narration/facts/minFacts';
 import { findLaterSlot } from '../../../narration/facts/openRound';
-import { prefer } from '../../../narration/facts/rounds';
-import { resolveSlideHighlight } from '../../../narration/facts/slideHighlight';
+import {
+  getScriptEvidence,
+  type ScriptEvidence,
+  type ScriptPoint,
+} from '../../../narration/facts/scriptEvidence';
 import { getMessageEndedAt, type TimelineFilter } from '../../../narration/facts/traceSelections';
-import type { MilestonePart } from '../../../narration/stops/milestoneParts';
-import type { Milestone } from '../../../narration/stops/milestones';
-import { isClerk } from '../../../protocol-api/clerkCalls';
-import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
+import type { TracedMessage } from '../../../run/history/runTrace';
 import {
   comparesRequests,
   isExperiment,
   isManualExperiment,
   isUnscripted,
 } from '../../../run/history/slides';
-import { isRunning } from '../../../run/history/visibleChanges';
 import { getHighestSlot } from '../../../run/snapshot/logCells';
-import { getMessageSlot, isHeartbeat } from '../../../run/snapshot/messageTitles';
+import { isHeartbeat } from '../../../run/snapshot/messageTitles';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
-import type { ScriptHighlightTarget } from '../../../scenario/format';
 import type { Address } from '../../../sim/address';
 import { divideIntoBands } from '../bands/model/divideIntoBands';
 import { buildStoryTimeline } from '../bands/model/storyTimeline';
@@ -30,6 +28,7 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
+import { findCitation, markIfCited } from './citedArrows';
 import { findDoneCarriers } from './doneCarriers';
 import { getAccepts } from './focusLabels';
 
@@ -49,11 +48,11 @@ export interface FocusedTimelineOptions {
   /** Messages to draw whatever the filter says. */
   readonly pinned?: Iterable<number>;
   /** What the script's current slide points at, and the event at which it does. */
-  readonly slide?: { readonly point: readonly ScriptHighlightTarget[]; readonly at: number } | null;
+  readonly slide?: ScriptPoint | null;
   /** Labels the message of the event at the cursor, whether it mattered or not. */
   readonly isStepping?: boolean;
-  /** What the caption tells is drawn and labelled, whether it matters in the end or not. */
-  readonly milestone?: Milestone | undefined;
+  /** What the caption cites is drawn and labelled, whether it matters in the end or not. */
+  readonly evidence?: Evidence | undefined;
   /** Draws the story in bands. Unless `openSlot` picks another, the latest is open. */
   readonly drawsBands?: boolean | undefined;
   readonly openSlot?: number | undefined;
@@ -103,18 +102,22 @@ export function buildFocusedTimeline(
   const openSlot = options.openSlot ?? laterSlot;
   const isOtherSlot = openSlot !== undefined && openSlot !== whole.slot;
   const explanation = isOtherSlot ? explainRun(seen, openSlot) : whole;
-  const scripted = applySlide(seen, explanation, options);
+  const slide = filter.slot === null ? options.slide : null;
+  const pointed = slide && getScriptEvidence(seen, slide);
+  const scripted = pointed?.messages.length
+    ? applySlide(seen, explanation, pointed, slide?.at ?? 0)
+    : null;
   const focus = scripted ?? explanation;
   const { actions, choices, evidence } = explanation;
-  const parts = (filter.slot === null && !scripted && options.milestone?.parts) || [];
-  const told = parts.flatMap((part) => findToldMessages(seen, part)).map(({ id }) => id);
+  // The user who picks a slot asks for that slot, whatever the caption is about.
+  const caption = (filter.slot === null && options.evidence) || NO_EVIDENCE;
+  // A plan has no caption, but keeps room for what the script will cite.
+  const { citations } = options.evidence || !pointed ? caption : pointed;
+  const told = citations.flatMap(({ ids }) => ids);
   // Several bands can spare no width for a label that no caption asks for.
   const isRoomy = options.drawsBands && divideIntoBands(seen).bands.length <= 1;
-  const doneCarriers = findDoneCarriers(seen, parts, focus.messages);
-  const isAboutMin = parts.some(
-    ({ kind, step, slot = 0 }) => kind === 'min' && isNotableForgetting(step, slot),
-  );
-  const strongCarriers = isRoomy || isAboutMin ? [...doneCarriers.keys()] : [];
+  const doneCarriers = findDoneCarriers(seen, caption, focus.messages);
+  const strongCarriers = isRoomy ? [...doneCarriers.keys()] : [];
   const strong = [...new Set([...focus.messages, ...told, ...strongCarriers])].flatMap(
     (id) => trace.messages[id - 1] ?? [],
   );
@@ -165,10 +168,12 @@ export function buildFocusedTimeline(
           ),
     getEmphasis({ id }) {
       if (id === stepped?.id) return 'pointed';
+      const citation = findCitation(citations, id);
       // It causes nothing, and its arrow would cross all later requests.
-      if (untouched.includes(id) && !filter.showsRoutine) return 'absent';
-      if (isAboutMin && doneCarriers.has(id)) return 'pointed';
-      if (landmarks.has(id) || told.includes(id) || released.includes(id)) return 'evidence';
+      if (untouched.includes(id) && !filter.showsRoutine && !citation) return 'absent';
+      if (citation?.fact === 'done' || citation?.fact === 'ballot') return 'pointed';
+      const isNewlyCited = citation && !scripted?.messages.has(id);
+      if (landmarks.has(id) || isNewlyCited || released.includes(id)) return 'evidence';
       if (!focus.messages.has(id) && !strongCarriers.includes(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
@@ -184,9 +189,7 @@ export function buildFocusedTimeline(
       chosenSlots:
         scripted || choices.length === 0
           ? 'all'
-          : [...choices, ...parts.filter(({ kind }) => kind === 'chosen')].flatMap(
-              ({ slot }) => slot ?? [],
-            ),
+          : [...choices, caption].flatMap(({ slot }) => slot ?? []),
       idleClients: getIdleClients(source),
       noteKinds: [
         ...NOTE_KINDS,
@@ -204,13 +207,21 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   } satisfies TimelineOptions;
-  if (!options.drawsBands) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
-  const pointedSlot = scripted && findPointedSlot(strong);
+  if (!options.drawsBands) {
+    const plain = buildTimelineModel(source, timeline);
+    const arrows = plain.arrows.map((arrow) => markIfCited(source, citations, arrow));
+    return nameOwnVote({ ...plain, arrows }, explanation);
+  }
+  const pointedSlot = scripted && pointed ? pointed.slot : null;
+  const citedSlot = told.length > 0 ? caption.slot : null;
+  const expectedSlot = openSlot ?? explanation.slot;
   const model = buildStoryTimeline(source, timeline, {
-    slot: openSlot ?? pointedSlot ?? explanation.slot,
+    slot: options.openSlot ?? pointedSlot ?? citedSlot ?? expectedSlot,
+    expectedSlot,
     isPicked: (options.openSlot ?? filter.slot ?? pointedSlot) !== null,
     isBusy: options.isBusy ?? false,
-    cited: new Set([...whole.evidence, ...evidence, ...told]),
+    citations,
+    adoptions: new Set([whole, explanation].flatMap(({ adoption }) => adoption?.promise?.id ?? [])),
   });
   return nameOwnVote(model, explanation);
 }
@@ -227,13 +238,6 @@ function findScriptedFates(
     delivered: sent.filter(({ fate }) => fate === 'received').map(({ id }) => id),
     untouched: sent.filter(({ fate }) => fate === 'underWay').map(({ id }) => id),
   };
-}
-
-/** A script points at a round by its accepts or, before there are any, by a replica's proposal. */
-function findPointedSlot(pointed: readonly TracedMessage[]): number | null {
-  const last =
-    getAccepts(pointed).at(-1) ?? pointed.findLast(({ message }) => message.kind === 'propose');
-  return last ? getMessageSlot(last.message) : null;
 }
 
 /** No promise shows why a proposer that adopts its own vote had to, so its accepts say it. */
@@ -288,19 +292,15 @@ export const getFocusedLanes = (source: LaneSource): readonly Address[] =>
 
 /** The messages that a slide points at replace the focus, up to the slide's own event. */
 function applySlide(
-  { trace, records, eventIndex }: TimelineSource,
+  { trace }: TimelineSource,
   focus: RunExplanation,
-  { slide, filter }: FocusedTimelineOptions,
-): Pick<RunExplanation, 'messages' | 'firstStep'> | null {
-  if (!slide || slide.at > eventIndex || filter.slot !== null) return null;
-  const snapshot = records.snapshotAt(slide.at);
-  const ids = snapshot && resolveSlideHighlight(snapshot, slide.point, trace.messages)?.messages;
-  if (!ids?.size) return null;
-  const lookUp = (id: number): TracedMessage | [] => trace.messages[id - 1] ?? [];
-  const messages = [
-    ...prefer([...ids].flatMap(lookUp), (one) => getMessageFateAt(one, eventIndex) !== 'crashed'),
-    ...[...focus.messages].flatMap(lookUp).filter((one) => one.sentEventIndex > slide.at),
-  ];
+  pointed: ScriptEvidence,
+  saidAt: number,
+): Pick<RunExplanation, 'messages' | 'firstStep'> {
+  const since = [...focus.messages]
+    .flatMap((id) => trace.messages[id - 1] ?? [])
+    .filter((one) => one.sentEventIndex > saidAt);
+  const messages = [...pointed.messages, ...since];
   return {
     messages: new Set(messages.map(({ id }) => id)),
     firstStep: Math.min(focus.firstStep, ...messages.map((one) => one.sentEventIndex)),
@@ -313,18 +313,4 @@ function findSteppedMessage(source: TimelineSource): TracedMessage | undefined {
   const latest = trace.messages[snapshot.world.sent - 1];
   const sent = latest?.sentEventIndex === eventIndex ? latest : undefined;
   return getMessageEndedAt(trace, records.eventAt, eventIndex) ?? sent;
-}
-
-/** The messages that a part of a milestone sent, or the one whose arrival brought it about. */
-function findToldMessages(
-  { trace, records, eventIndex }: TimelineSource,
-  { kind, step, sent }: MilestonePart,
-): readonly TracedMessage[] {
-  if (step.eventIndex > eventIndex) return [];
-  if (kind === 'catchUp' || kind === 'min')
-    return [getMessageEndedAt(trace, records.eventAt, step.eventIndex) ?? []].flat();
-  const alike = step.outcome.posted
-    .filter(({ wire }) => wire.message.kind === sent?.message.kind)
-    .flatMap(({ wire }) => trace.messages[wire.id - 1] ?? []);
-  return prefer(alike, ({ to }) => isClerk(to) || isRunning(step.after.world, to));
 }

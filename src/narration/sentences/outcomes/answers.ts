@@ -11,6 +11,9 @@ import { getProtocol } from '../../../protocols/registry';
 import { listLatestCalls } from '../../../run/snapshot/latestCalls';
 import { isOrAre } from '../../../run/snapshot/obstacles';
 import { formatAddress } from '../../../sim/address';
+import { cite, citeMessage } from '../../facts/evidence';
+import type { RequestRoute } from '../../facts/explainRequest';
+import { getAnswerEvidence } from '../../facts/outcomeEvidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import { nameValue } from '../nameValue';
 import type { Sentence } from './names';
@@ -29,17 +32,27 @@ export function describeRetry(scope: OutcomeScope): Sentence {
     .recordAt(answer.sentEventIndex)
     ?.explanations.some(({ rule }) => rule.endsWith('.duplicate'));
   const isFreshRead = !isCached && decodeOperation(request.value)?.op === 'get';
-  if (hasBug || isFreshRead) return `${client} retried, and ${server} answered`;
+  const evidence = {
+    ...getAnswerEvidence(request),
+    citations: [...citeMessage(retry), ...citeMessage(answer)],
+  };
+  if (hasBug || isFreshRead) return cite(`${client} retried, and ${server} answered`, evidence);
   if (isCached)
-    return phrase`${client} retried, and ${server} answered from its duplicate table, so ${value} was applied only once`;
+    return cite(
+      phrase`${client} retried, and ${server} answered from its duplicate table, so ${value} was applied only once`,
+      evidence,
+    );
   const heard = attempts.filter(({ fate, sentAt }) => fate === 'received' && sentAt < retry.sentAt);
   const reachedOnlyFollowers =
     getProtocol(snapshot.protocol).commandRole === 'leader' &&
     heard.length > 0 &&
     heard.every(({ to, hadEffect }) => to !== retry.to && !hadEffect);
-  return reachedOnlyFollowers
-    ? phrase`followers do not propose, so ${client} retried, and the leader ${server} applied ${value} once`
-    : phrase`${client} retried, and ${server} applied ${value} once`;
+  return cite(
+    reachedOnlyFollowers
+      ? phrase`followers do not propose, so ${client} retried, and the leader ${server} applied ${value} once`
+      : phrase`${client} retried, and ${server} applied ${value} once`,
+    evidence,
+  );
 }
 
 export function describeGet({ clerk, result }: ClerkCall): string {
@@ -50,14 +63,14 @@ export function describeGet({ clerk, result }: ClerkCall): string {
 /** A Get that was answered at once, before a catch-up ended, would seem to have waited for it. */
 export function describeGetResult({ snapshot, requests, catchUps }: OutcomeScope): Sentence {
   const recoveredAt = max(catchUps, ({ followsRepair, until }) => (followsRepair ? until : 0)) ?? 0;
-  const answered = requests
-    .filter(({ endedAt, retry }) => retry || endedAt >= recoveredAt)
-    .map(({ value }) => value);
+  const answered = requests.filter(({ endedAt, retry }) => retry || endedAt >= recoveredAt);
+  const findRequest = (call: ClerkCall): RequestRoute | undefined =>
+    answered.find(({ value }) => value === encodeOperation(call));
   const get = listLatestCalls(snapshot).findLast(
-    (call) =>
-      call.op === 'get' && call.returnedAt !== null && answered.includes(encodeOperation(call)),
+    (call) => call.op === 'get' && call.returnedAt !== null && findRequest(call),
   );
-  return get ? describeGet(get) : null;
+  const request = get && findRequest(get);
+  return request ? cite(describeGet(get), getAnswerEvidence(request)) : null;
 }
 
 export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
@@ -65,7 +78,7 @@ export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
     returnedAt === null ? clerk : [],
   );
   return clients.length > 0
-    ? `${formatServers(clients)} ${isOrAre(clients.length)} still waiting`
+    ? cite(`${formatServers(clients)} ${isOrAre(clients.length)} still waiting`, {})
     : null;
 }
 
@@ -79,19 +92,25 @@ export function describeProposalResult(scope: OutcomeScope): Sentence {
   if (!choice) {
     const hasCrashed = snapshot.world.nodes[first.from - 1]?.status === 'crashed';
     const reason = hasCrashed ? `, and its proposer ${formatAddress(first.from)} is down` : '';
-    return phrase`${nameValue(value)} is not chosen${reason}`;
+    return cite(phrase`${nameValue(value)} is not chosen${reason}`, { server: first.from, slot });
   }
   const ballots =
     again?.value === choice.value
       ? `in both ballots, ${formatBallot(choice.ballot)} and ${formatBallot(again.ballot)}`
       : `in ballot ${formatBallot(choice.ballot)}`;
-  return phrase`${nameValue(choice.value)} is chosen ${ballots}`;
+  return cite(phrase`${nameValue(choice.value)} is chosen ${ballots}`, {
+    server: choice.ballot.server,
+    slot,
+  });
 }
 
 export function describeAnswer({ request }: OutcomeScope): Sentence {
   if (!request?.answer || !Number.isFinite(request.endedAt)) return null;
   const { from, to } = request.answer;
-  return `${formatAddress(from)} answered ${formatAddress(to)}’s request ${formatValue(request.value)}`;
+  return cite(
+    `${formatAddress(from)} answered ${formatAddress(to)}’s request ${formatValue(request.value)}`,
+    getAnswerEvidence(request),
+  );
 }
 
 /** What a leader saves shows only from its second slot on. */

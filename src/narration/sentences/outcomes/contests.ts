@@ -7,8 +7,9 @@ import { type ChosenValue, getSlotFacts } from '../../../protocol-api/historyVar
 import { formatAddress } from '../../../sim/address';
 import { choosePicture } from '../../facts/choosePicture';
 import { type Contest, findContest, findLatestContest, listLosers } from '../../facts/contest';
+import { cite, citeMessage } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
-import { isCountedPromise, listPhases } from '../../facts/phases';
+import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/phases';
 import { describeHigherVote } from '../factWords';
 import { nameNewValue } from '../nameValue';
 import { inSlotIfSeveral, type Sentence } from './names';
@@ -34,8 +35,11 @@ export function describeScatteredVotes(scope: OutcomeScope): Sentence {
     return new Set(voters).size >= getQuorumSizeAt(world, contest.slot);
   });
   if (loser === undefined) return null;
-  const { value } = contest.choices[0] as ChosenValue;
-  return phrase`a majority accepted ${formatValue(loser)}, but never in the same ballot, so ${nameNewValue(value)} could still be chosen`;
+  const { value, ballot } = contest.choices[0] as ChosenValue;
+  return cite(
+    phrase`a majority accepted ${formatValue(loser)}, but never in the same ballot, so ${nameNewValue(value)} could still be chosen`,
+    { server: ballot.server, slot: contest.slot },
+  );
 }
 
 export function describeWinner(scope: OutcomeScope): Sentence {
@@ -45,11 +49,13 @@ export function describeWinner(scope: OutcomeScope): Sentence {
   if (!contest || loser === undefined) return null;
   const choice = contest.choices[0] as ChosenValue;
   const won = phrase`${nameNewValue(choice.value)} was chosen${inSlotIfSeveral(scope, contest.slot)}`;
-  if (losers.length > 1) return phrase`${won} instead of ${losers.length} other values`;
+  const evidence = { server: choice.ballot.server, slot: contest.slot };
+  if (losers.length > 1)
+    return cite(phrase`${won} instead of ${losers.length} other values`, evidence);
   const reason = scope.hasBug ? null : explainLoss(scope, contest, choice, loser);
   return reason
-    ? phrase`${won}, because ${reason}`
-    : phrase`${won} instead of ${formatValue(loser)}`;
+    ? cite(phrase`${won}, because ${reason.text}`, { ...reason.evidence, ...evidence })
+    : cite(phrase`${won} instead of ${formatValue(loser)}`, evidence);
 }
 
 function explainLoss(
@@ -57,7 +63,7 @@ function explainLoss(
   contest: Contest,
   choice: ChosenValue,
   loser: Value,
-): string | null {
+): Sentence {
   const name = formatValue(loser);
   const phases = listPhases(scope, contest);
   const own = phases.filter(({ ballot }) => (ballot.proposal?.value ?? ballot.ownValue) === loser);
@@ -67,23 +73,38 @@ function explainLoss(
   const highest = winning?.ballot.proposal?.highest;
   const reported = winning?.responses.find(
     (one) => isCountedPromise(one) && one.vote?.value === loser,
-  )?.vote;
-  if (reported && highest) return describeHigherVote(highest, reported);
+  );
+  if (reported?.vote && highest)
+    return cite(describeHigherVote(highest, reported.vote), {
+      citations: citeMessage(reported.reply),
+    });
   // A vote would have been adopted if the winner had heard of it, whatever was rejected afterwards.
   const hasVotes = own.some(({ responses }) =>
     responses.some(({ result }) => result === 'accepted'),
   );
+  const promise = winning?.responses.findLast((one) => isCountedPromise(one) && one.reply);
   if (hasVotes && winning)
-    return `${formatAddress(choice.ballot.server)}’s majority reported no vote for ${name}`;
+    return cite(`${formatAddress(choice.ballot.server)}’s majority reported no vote for ${name}`, {
+      citations: citeMessage(promise?.reply, promise?.vote ? undefined : 'noVote'),
+    });
+  const namesWinner = ({ higherBallot = null }: AcceptorResponse): boolean =>
+    isSameBallot(higherBallot, choice.ballot);
   const preempted = own.findLast(
     ({ ballot, responses }) =>
-      compareBallots(choice.ballot, ballot.ballot) > 0 &&
-      responses.some(({ higherBallot = null }) => isSameBallot(higherBallot, choice.ballot)),
+      compareBallots(choice.ballot, ballot.ballot) > 0 && responses.some(namesWinner),
   );
+  const rejections = own
+    .filter(({ ballot }) => ballot === preempted?.ballot)
+    .flatMap(({ responses }) => responses.filter(namesWinner));
   if (preempted)
-    return `its ballot ${formatBallot(choice.ballot)} is higher than ${name}’s ${formatBallot(preempted.ballot.ballot)}`;
+    return cite(
+      `its ballot ${formatBallot(choice.ballot)} is higher than ${name}’s ${formatBallot(preempted.ballot.ballot)}`,
+      { citations: citeMessage(rejections.find(({ reply }) => reply)?.reply) },
+    );
   const proposer = own[0]?.ballot.proposer ?? 0;
   const decision = scope.decisions.find(({ slot }) => slot === contest.slot);
   const wasCutOff = decision?.after.servers[proposer - 1]?.isCutOff;
-  return wasCutOff ? `${formatAddress(proposer)} could not reach a majority with ${name}` : null;
+  return wasCutOff
+    ? cite(`${formatAddress(proposer)} could not reach a majority with ${name}`, {})
+    : null;
 }

@@ -1,12 +1,16 @@
+import { range } from 'd3-array';
 import { phrase } from '../../../paxos/phrase';
 import { formatServers, formatValue } from '../../../paxos/ruleText';
 import { getProtocol } from '../../../protocols/registry';
+import { getStanding } from '../../../run/history/traceQueries';
 import { endsWithCollection } from '../../../run/history/visibleChanges';
 import { listServers } from '../../../run/snapshot/connectedServers';
 import { getHighestMin, getLogProgress } from '../../../run/snapshot/logMarkers';
 import { findMinStanding } from '../../../run/snapshot/minStanding';
 import type { Snapshot } from '../../../scenario/run';
 import { type Address, formatAddress } from '../../../sim/address';
+import { listCatchUps } from '../../facts/catchUps';
+import { cite } from '../../facts/evidence';
 import { findHeldSlots, findLowerMin } from '../../facts/minFacts';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import { nameSlots, type Sentence } from './names';
@@ -18,7 +22,10 @@ export function describeBlockedMin(scope: OutcomeScope): Sentence {
   const standing = findMinStanding(snapshot, run.scenario.cluster);
   const held = standing && !standing.isObserverCutOff && findHeldSlots(snapshot, standing);
   if (!held) return null;
-  return phrase`a majority still got ${formatValue(request.value)} chosen, but ${nameSlots(scope, ...held.slots)} cannot be forgotten without ${formatServers(held.holders)}`;
+  return cite(
+    phrase`a majority still got ${formatValue(request.value)} chosen, but ${nameSlots(scope, ...held.slots)} cannot be forgotten without ${formatServers(held.holders)}`,
+    { server: standing.observer, slot: request.choice.slot, state: 'min' },
+  );
 }
 
 /** A leader's followers always forget a heartbeat later than it does. */
@@ -29,7 +36,10 @@ export function describeDifferingMins(scope: OutcomeScope): Sentence {
   if (!lower || !actions.some(({ message }) => message?.to === lower.observer)) return null;
   const { observer, min } = lower;
   const ahead = listServersPast(snapshot, min);
-  return phrase`${formatServers(ahead)} ${ahead.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, min)}, but ${formatAddress(observer)} keeps it until it hears that all are done`;
+  return cite(
+    phrase`${formatServers(ahead)} ${ahead.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, min)}, but ${formatAddress(observer)} keeps it until it hears that all are done`,
+    { server: observer, state: 'min' },
+  );
 }
 
 const listServersPast = (snapshot: Snapshot, slot: number): readonly Address[] =>
@@ -41,5 +51,28 @@ export function describeCollection(scope: OutcomeScope): Sentence {
   if (!endsWithCollection(records, eventIndex)) return null;
   const last = getHighestMin(snapshot) - 1;
   const servers = listServersPast(snapshot, last);
-  return phrase`${formatServers(servers)} ${servers.length === 1 ? 'has' : 'have'} garbage-collected up to ${nameSlots(scope, last)}`;
+  return cite(
+    phrase`${formatServers(servers)} ${servers.length === 1 ? 'has' : 'have'} garbage-collected up to ${nameSlots(scope, last)}`,
+    { server: servers[0] ?? null, state: 'min' },
+  );
+}
+
+/** Min needs a further request to pass what a server has caught up on. */
+export function describeFreedSlots(scope: OutcomeScope): Sentence {
+  const { snapshot, request, actions, hasBug } = scope;
+  if (!request?.choice || request.retry || actions.length > 0 || hasBug) return null;
+  const { min } = getStanding(scope, scope.since);
+  const last = getHighestMin(snapshot) - 1;
+  const isFreed = (slot = Infinity): boolean => min <= slot && slot <= last;
+  const catchUp = listCatchUps(scope).find(
+    ({ followsRepair, until, missed }) => followsRepair && until !== null && isFreed(missed.at(-1)),
+  );
+  if (!catchUp) return null;
+  const servers = listServersPast(snapshot, last);
+  const subject =
+    servers.length === snapshot.world.nodes.length ? 'all servers' : formatServers(servers);
+  return cite(
+    phrase`${formatValue(request.value)} was chosen, and with ${formatAddress(catchUp.server)} caught up, ${subject} ${servers.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, ...range(min, last + 1))}`,
+    { server: servers[0] ?? null, slot: request.choice.slot, state: 'min' },
+  );
 }

@@ -8,6 +8,7 @@ import { encodeOperation } from '../../../paxos/kv';
 import { phrase, toPhrase } from '../../../paxos/phrase';
 import { formatServers, formatValue } from '../../../paxos/ruleText';
 import { NO_OP } from '../../../paxos/value';
+import { isClerk } from '../../../protocol-api/clerkCalls';
 import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
 import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import { getServerView } from '../../../run/snapshot/serverView';
@@ -15,6 +16,7 @@ import { formatAddress } from '../../../sim/address';
 import { listDecisionsSince } from '../../facts/busyRunQueries';
 import { findReply } from '../../facts/contest';
 import { listReleased } from '../../facts/delayedMessages';
+import { cite, citeMessage, type Evidence } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import { nameValue } from '../nameValue';
 import { inSlotIfSeveral, type Sentence } from './names';
@@ -23,6 +25,13 @@ const listServerNames = (messages: readonly TracedMessage[]): string =>
   formatServers(sort(new Set(messages.map(({ to }) => to))));
 
 const getSlot = ({ message }: TracedMessage): number | undefined => getMessageSlots(message)?.[0];
+
+/** It cites the late message and the reply to it. */
+const getArrivalEvidence = (late: TracedMessage, reply?: TracedMessage): Evidence => ({
+  server: isClerk(late.to) ? null : late.to,
+  slot: getSlot(late) ?? null,
+  citations: [...citeMessage(late, 'ballot'), ...citeMessage(reply)],
+});
 
 /** The last released message that passes the test, with those of the same ballot and slot. With a bug, they may count. */
 function listLate(
@@ -42,7 +51,10 @@ export function describeLateAccepts(scope: OutcomeScope): Sentence {
   const { ballot, values } = describeMessage(first.message);
   const rejected = phrase`${listServerNames(accepts)} rejected the late accept of ${nameValue(values[0]?.value ?? NO_OP)} at ${formatBallot(ballot)}${inSlotIfSeveral(scope, getSlot(first))}`;
   const [reason, other] = new Set(accepts.map((one) => explainRejection(scope, one)));
-  return reason && other === undefined ? phrase`${rejected}, ${toPhrase(reason)}` : rejected;
+  return cite(
+    reason && other === undefined ? phrase`${rejected}, ${toPhrase(reason)}` : rejected,
+    getArrivalEvidence(first, findReply(scope, first)),
+  );
 }
 
 function explainRejection(scope: OutcomeScope, accept: TracedMessage): string | null {
@@ -68,7 +80,10 @@ export function describeLatePromises(scope: OutcomeScope): Sentence {
   const [first, second] = promises;
   if (!first) return null;
   const ballot = formatBallot(getMessageBallot(first.message));
-  return phrase`${listServerNames(promises)} had begun a higher ballot, so it ignored the late ${second ? 'promises' : 'promise'} for ${ballot}${inSlotIfSeveral(scope, getSlot(first))}`;
+  return cite(
+    phrase`${listServerNames(promises)} had begun a higher ballot, so it ignored the late ${second ? 'promises' : 'promise'} for ${ballot}${inSlotIfSeveral(scope, getSlot(first))}`,
+    getArrivalEvidence(first),
+  );
 }
 
 /** What the receiver did, if the user's last action released a message after the requests had ended. */
@@ -85,21 +100,37 @@ export function describeRelease(scope: OutcomeScope): Sentence {
   const { explanations = [], posted = [] } = records.recordAt(arrivedAt) ?? {};
   const isDuplicate = explanations.some(({ rule }) => rule.endsWith('.duplicate'));
   if (message.kind === 'request' && isDuplicate && !hasBug)
-    return phrase`${name} recognized the late request as a duplicate, and did not apply ${formatValue(encodeOperation(message.operation))} again`;
+    return cite(
+      phrase`${name} recognized the late request as a duplicate, and did not apply ${formatValue(encodeOperation(message.operation))} again`,
+      getArrivalEvidence(released),
+    );
   const reply = findReply(scope, released);
   const ballot = formatBallot(getMessageBallot(message));
   const answer = reply && getMessageCategory(reply.message);
-  if (answer === 'promise') return phrase`${name} still promised ${ballot}${place}`;
-  if (answer === 'accepted') return phrase`${name} still accepted ${ballot}${place}`;
-  if (answer === 'reject') return phrase`${name} rejected ${ballot}${place}`;
+  if (answer === 'promise')
+    return cite(
+      phrase`${name} still promised ${ballot}${place}`,
+      getArrivalEvidence(released, reply),
+    );
+  if (answer === 'accepted')
+    return cite(
+      phrase`${name} still accepted ${ballot}${place}`,
+      getArrivalEvidence(released, reply),
+    );
+  if (answer === 'reject')
+    return cite(phrase`${name} rejected ${ballot}${place}`, getArrivalEvidence(released, reply));
   const hasLearned = listDecisionsSince(scope, arrivedAt - 1).some(({ causeId }) => causeId === id);
-  if (hasLearned) return phrase`${name} learned the decision${place}`;
+  if (hasLearned)
+    return cite(phrase`${name} learned the decision${place}`, getArrivalEvidence(released));
   const sendsDecision = posted.some(
     ({ wire }) => wire.to === released.from && getMessageCategory(wire.message) === 'decided',
   );
-  if (sendsDecision) return phrase`${name} answered with the decision${place}`;
+  if (sendsDecision)
+    return cite(phrase`${name} answered with the decision${place}`, getArrivalEvidence(released));
   const sendsNothingNew = posted.every(({ wire }) => getMessageCategory(wire.message) === 'ack');
-  return sendsNothingNew ? phrase`${name} no longer needed the late message${place}` : null;
+  return sendsNothingNew
+    ? cite(phrase`${name} no longer needed the late message${place}`, getArrivalEvidence(released))
+    : null;
 }
 
 function wasForgotten(

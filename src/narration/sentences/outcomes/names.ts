@@ -1,16 +1,15 @@
-/* The names that several outcomes use. */
-
 import { sort } from 'd3-array';
 import { type PhraseOrString, phrase, toPhrase } from '../../../paxos/phrase';
 import { getProtocol } from '../../../protocols/registry';
 import { getHighestSlot } from '../../../run/snapshot/logCells';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { formatAddress } from '../../../sim/address';
+import type { Statement } from '../../facts/evidence';
 import type { OutcomeScope, Takeover } from '../../facts/outcomeScope';
 import { formatSlots } from '../factWords';
 
 /** A whole sentence without its capital and full stop, or null if it does not apply. */
-export type Sentence = PhraseOrString | null;
+export type Sentence = Statement | null;
 
 export const nameSlots = (
   { snapshot }: OutcomeScope,

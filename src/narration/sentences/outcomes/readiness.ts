@@ -1,49 +1,42 @@
 import { isProposing } from '../../../cluster/serverQueries';
-import { type PhraseOrString, phrase, toPhrase } from '../../../paxos/phrase';
+import { phrase } from '../../../paxos/phrase';
+import { capitalize } from '../../../paxos/protocolLabels';
 import { formatServers } from '../../../paxos/ruleText';
 import { type ClusterWorld, getServerState } from '../../../protocol-api/world';
 import { getProtocolOf } from '../../../protocols/registry';
 import { listConnected } from '../../../run/snapshot/connectedServers';
-import { getCurrentAcceptors } from '../../../run/snapshot/cutOff';
 import { listMissingSlots } from '../../../run/snapshot/missingSlots';
 import {
   describeNetworkFault,
   findObstacleClause,
   getCutOffServers,
-  hasNoMajority,
-  isOrAre,
   isUp,
 } from '../../../run/snapshot/obstacles';
 import { lookAhead } from '../../../run/snapshot/requestOutlook';
 import { type Address, formatAddress } from '../../../sim/address';
 import { isLinkCut } from '../../../sim/links';
+import { cite, type Statement } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import type { Sentence } from './names';
 
-export function describeNoMajority({ snapshot, hasBug }: OutcomeScope): Sentence {
+export function describeObstacle({ snapshot }: OutcomeScope): Sentence {
   const obstacle = findObstacleClause(snapshot);
-  if (!obstacle) return null;
-  // With a bug, less than a majority may do.
-  if (hasBug) return toPhrase(obstacle.text);
-  if (!hasNoMajority(snapshot)) return phrase`no request would be answered: ${obstacle.text}`;
-  const { acceptors, majority } = getCurrentAcceptors(snapshot);
-  const up = acceptors.filter((one) => isUp(snapshot.world, one));
-  if (up.length >= majority) return phrase`nothing can be chosen: no server can reach a majority`;
-  const group = acceptors.length < snapshot.world.nodes.length ? 'of the acceptors, ' : '';
-  const who = up.length > 0 ? `only ${formatServers(up)} ${isOrAre(up.length)}` : 'no server is';
-  return phrase`nothing can be chosen: ${group}${who} up`;
+  return obstacle && cite(capitalize(obstacle.text), { state: 'obstacle' });
 }
 
-export function describeReadiness({ snapshot, actions }: OutcomeScope): PhraseOrString {
+export function describeReadiness({ snapshot, actions }: OutcomeScope): Statement {
   const connected = listConnected(snapshot);
   const event = actions.at(-1)?.event;
   const isBack =
     (event?.type === 'restart' || event?.type === 'resume') && connected.includes(event.node);
   if (isBack && listMissingSlots(snapshot, event.node).length === 0)
-    return phrase`${formatAddress(event.node)} is back, and has no decision to catch up on`;
+    return cite(phrase`${formatAddress(event.node)} is back, and has no decision to catch up on`, {
+      server: event.node,
+      state: 'cells',
+    });
   if (connected.length === snapshot.world.nodes.length)
-    return phrase`every server can reach a majority`;
-  return `${formatServers(connected)} can still reach a majority`;
+    return cite(phrase`every server can reach a majority`, {});
+  return cite(`${formatServers(connected)} can still reach a majority`, {});
 }
 
 const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[] =>
@@ -75,7 +68,7 @@ export function describeStall({ run, snapshot, request }: OutcomeScope): Sentenc
   const cause = disruptor
     ? `: ${formatAddress(disruptor)} can send its prepares, but cannot hear a majority`
     : '';
-  return phrase`no request would be answered${cause}`;
+  return cite(phrase`no request would be answered${cause}`, { server: disruptor ?? null });
 }
 
 /** Whether the server is a candidate for leader or, without leaders, has a proposal open. */

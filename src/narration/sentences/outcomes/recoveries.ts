@@ -1,29 +1,33 @@
 /* How the cluster got over a fault, by a new leader or a catch-up, and who is still behind. */
 
 import { sort } from 'd3-array';
+import { isProposing } from '../../../cluster/serverQueries';
 import { phrase } from '../../../paxos/phrase';
 import { formatServers } from '../../../paxos/ruleText';
-import type { Value } from '../../../paxos/value';
+import { NO_OP, type Value } from '../../../paxos/value';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { getProtocol } from '../../../protocols/registry';
 import { listLackingSlots } from '../../../run/history/lagTrace';
-import { getStanding } from '../../../run/history/traceQueries';
+import type { NotableEvent } from '../../../run/history/runTrace';
+import { getStanding, MAX_SLOT_EVENTS, sliceBetween } from '../../../run/history/traceQueries';
 import { listConnected, listServers } from '../../../run/snapshot/connectedServers';
-import { getHighestMin } from '../../../run/snapshot/logMarkers';
 import { isUp } from '../../../run/snapshot/obstacles';
 import { getLeaders } from '../../../run/snapshot/requestOutlook';
 import type { Snapshot } from '../../../scenario/run';
 import { type Address, formatAddress } from '../../../sim/address';
 import { findConnectedLeader } from '../../facts/busyRunQueries';
-import { type CatchUp, listCatchUps, listOpenLags } from '../../facts/catchUps';
-import { choosePicture } from '../../facts/choosePicture';
+import { type CatchUp, listOpenLags } from '../../facts/catchUps';
+import { cite, citeMessage, type Evidence, joinEvidence } from '../../facts/evidence';
+import { getTakeoverEvidence } from '../../facts/outcomeEvidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
-import { getDecidedValue } from '../../facts/slotFacts';
+import { getCause } from '../../facts/recentEvents';
+import { getDecidedValue, isForgottenByAll } from '../../facts/slotFacts';
 import { describeLostSlot } from '../describeLostSlot';
 import { nameValue } from '../nameValue';
 import { itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
 
-export function describeTakeover({ takeover, requests }: OutcomeScope): Sentence {
+export function describeTakeover(scope: OutcomeScope): Sentence {
+  const { takeover, requests } = scope;
   if (!takeover) return null;
   const choice = requests
     .flatMap((one) => one.choice ?? [])
@@ -31,14 +35,19 @@ export function describeTakeover({ takeover, requests }: OutcomeScope): Sentence
       ({ ballot, eventIndex }) =>
         ballot.server === takeover.leader && eventIndex >= takeover.eventIndex,
     );
-  return choice
-    ? phrase`${nameTakeover(takeover)}, and got ${nameValue(choice.value)} chosen`
-    : nameTakeover(takeover);
+  return cite(
+    choice
+      ? phrase`${nameTakeover(takeover)}, and got ${nameValue(choice.value)} chosen`
+      : nameTakeover(takeover),
+    { ...getTakeoverEvidence(scope, takeover), slot: choice?.slot ?? null },
+  );
 }
 
 export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentence {
   const leader = findConnectedLeader(snapshot);
-  return takeover && leader !== undefined ? `${formatAddress(leader)} leads now` : null;
+  return takeover && leader !== undefined
+    ? cite(`${formatAddress(leader)} leads now`, { server: leader })
+    : null;
 }
 
 export const describeLaterLeader = (scope: OutcomeScope): Sentence =>
@@ -49,7 +58,10 @@ export function describeDeposedLeader({ snapshot }: OutcomeScope): Sentence {
   const leader = findConnectedLeader(snapshot);
   const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
   if (leader === undefined || deposed === undefined) return null;
-  return `${formatAddress(deposed)} still believes that it leads`;
+  const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
+  return cite(`${formatAddress(deposed)} still believes that it leads${limit}`, {
+    server: deposed,
+  });
 }
 
 /**
@@ -76,90 +88,141 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
   if (!first) return null;
   const { server, missed, decisions } = first;
   const slots = nameSlots(scope, ...missed);
-  const [teller, otherTeller] = new Set(decisions.map(({ toldBy }) => toldBy));
+  const [teller, otherTeller] = new Set(decisions.map(({ report }) => report?.from));
   const hasOneTeller = teller && teller !== server && otherTeller === undefined;
   const origin = hasOneTeller ? ` from ${formatAddress(teller)}` : '';
+  const report = citeMessage(decisions.find((one) => one.report)?.report);
+  const evidence: Evidence = {
+    server,
+    slot: missed.at(-1) ?? null,
+    citations: report,
+    state: 'cells',
+  };
+  if (catchUps.length === 1 && hasProposedNoOps(scope, first)) {
+    const promises = hasOneTeller ? `${formatAddress(teller)}’s promises` : 'the promises';
+    return cite(
+      phrase`${formatAddress(server)} caught up on ${slots}: it proposed no-ops, but ${promises} brought the chosen values`,
+      evidence,
+    );
+  }
   const isBeforeRequest = missed.every((slot) => slot < (request?.choice?.slot ?? -1));
   if (answerer && answer && isBeforeRequest)
-    return phrase`${formatAddress(server)} caught up on ${slots}${origin} before it answered ${formatAddress(answer.to)}`;
+    return cite(
+      phrase`${formatAddress(server)} caught up on ${slots}${origin} before it answered ${formatAddress(answer.to)}`,
+      { ...evidence, citations: [...report, ...citeMessage(answer)] },
+    );
 
   const servers = catchUps.map((one) => one.server);
   const subject = `${formatServers(servers)} ${servers.length === 1 ? 'has' : 'have'}`;
   if (catchUps.some((one) => String(one.missed) !== String(missed)))
-    return `${subject} caught up on the ${getProtocol(snapshot.protocol).slotName}s that they missed`;
+    return cite(
+      `${subject} caught up on the ${getProtocol(snapshot.protocol).slotName}s that they missed`,
+      evidence,
+    );
   const choice = request?.choice;
   const wasLeftOut =
     choice &&
     String(missed) === String(choice.slot) &&
     !servers.some((one) => hasVoted(snapshot, one, choice.slot));
   if (wasLeftOut)
-    return phrase`${nameValue(choice.value)} was chosen without ${formatServers(servers)}, which caught up afterwards`;
-  if (servers.length === 1 && hasSteppedDown(scope, first))
-    return phrase`${formatAddress(server)} saw a higher ballot, stepped down, and caught up on ${slots}`;
+    return cite(
+      phrase`${nameValue(choice.value)} was chosen without ${formatServers(servers)}, which caught up afterwards`,
+      evidence,
+    );
+  const stepDown = findStepDown(scope, first);
+  if (servers.length === 1 && stepDown)
+    return cite(
+      phrase`${formatAddress(server)} saw a higher ballot, stepped down, and caught up on ${slots}`,
+      joinEvidence(
+        {
+          ...evidence,
+          citations: citeMessage(getCause(scope, stepDown.eventIndex), 'higherBallot'),
+        },
+        evidence,
+      ),
+    );
   if (first.followsRepair && canBeForgotten(scope, first))
-    return phrase`${subject} caught up on ${slots}, so all servers can forget ${itOrThem(missed)}`;
-  if (servers.length > 1 || !origin) return phrase`${subject} caught up on ${slots}`;
+    return cite(
+      phrase`${subject} caught up on ${slots}, so all servers can forget ${itOrThem(missed)}`,
+      evidence,
+    );
+  if (servers.length > 1 || !origin)
+    return cite(phrase`${subject} caught up on ${slots}`, evidence);
   const learned =
     missed.length === 1
       ? nameValue(getDecidedValue(snapshot, missed[0] as number) as Value)
       : 'them';
-  return phrase`${subject} caught up on ${slots}: it learned ${learned}${origin}`;
+  return cite(phrase`${subject} caught up on ${slots}: it learned ${learned}${origin}`, evidence);
+}
+
+/** Whether the server has learned several slots by rounds of its own, each of which began with a no-op and adopted a value. */
+function hasProposedNoOps(
+  { trace }: OutcomeScope,
+  { server, since, until, decisions }: CatchUp,
+): boolean {
+  const attempts = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    since,
+    until ?? since,
+    MAX_SLOT_EVENTS,
+  );
+  const adoptedAt = attempts
+    .filter((one) => one.server === server && one.ownValue === NO_OP && one.value !== NO_OP)
+    .map(({ succeededAt }) => succeededAt);
+  return (
+    decisions.length > 1 &&
+    decisions.every(({ eventIndex, report }) => report && adoptedAt.includes(eventIndex))
+  );
 }
 
 const hasVoted = ({ facts }: Snapshot, server: Address, slot: number): boolean =>
   getSlotFacts(facts, slot).ballots.some(({ acceptors }) => acceptors.includes(server));
 
-/** Min has passed the missed slots, and did not do so without this server. */
+/** Every server's Min has passed the missed slots, and did not do so without this server. */
 function canBeForgotten(scope: OutcomeScope, { missed, until }: CatchUp): boolean {
   const last = missed.at(-1) as number;
   const wasKept = getStanding(scope, (until as number) - 1).min <= last;
-  return wasKept && getHighestMin(scope.snapshot) > last && !scope.hasBug;
+  return wasKept && isForgottenByAll(scope.snapshot, last) && !scope.hasBug;
 }
 
-function hasSteppedDown(
+function findStepDown(
   scope: OutcomeScope,
   { server, since, until }: Pick<CatchUp, 'server' | 'since' | 'until'>,
-): boolean {
+): NotableEvent | undefined {
   const leadsAt = (at: number): boolean =>
     getStanding(scope, at).servers[server - 1]?.isLeader === true;
-  const wasPreempted = scope.notables.some(
+  const stepDown = scope.notables.find(
     (one) =>
       one.kind === 'stepDown' &&
       one.server === server &&
       one.eventIndex > since &&
       one.eventIndex <= (until ?? Infinity),
   );
-  return wasPreempted && leadsAt(since) && !leadsAt(scope.eventIndex);
+  return leadsAt(since) && !leadsAt(scope.eventIndex) ? stepDown : undefined;
 }
 
 export function describeStepDown(scope: OutcomeScope): Sentence {
   const { snapshot, since, actions } = scope;
-  const former = listServers(snapshot).find((server) =>
-    hasSteppedDown(scope, { server, since, until: null }),
+  const [stepDown] = listServers(snapshot).flatMap(
+    (server) => findStepDown(scope, { server, since, until: null }) ?? [],
   );
-  return former && actions.length > 0
-    ? `${formatAddress(former)} saw a higher ballot, and stepped down`
-    : null;
+  if (!stepDown || actions.length === 0) return null;
+  const { server, eventIndex } = stepDown;
+  const citations = citeMessage(getCause(scope, eventIndex), 'higherBallot');
+  return cite(`${formatAddress(server)} saw a higher ballot, and stepped down`, {
+    server,
+    citations,
+  });
 }
 
-/** Min needs a further request to pass what a server has caught up on. Instances then draws the whole outage. */
-export function describeFreedSlots(scope: OutcomeScope): Sentence {
-  if (choosePicture(scope).picture !== 'instances') return null;
-  const { min } = getStanding(scope, scope.since);
-  const catchUps = listCatchUps(scope).filter(
-    (one) =>
-      one.followsRepair &&
-      one.until !== null &&
-      min <= (one.missed.at(-1) as number) &&
-      canBeForgotten(scope, one),
-  );
-  return describeCatchUp({ ...scope, catchUps, request: undefined });
+export function describeLostDisk({ snapshot }: OutcomeScope): Sentence {
+  for (const server of listConnected(snapshot)) {
+    const loss = describeLostSlot(snapshot, server);
+    if (loss) return cite(loss, { server, state: 'cells' });
+  }
+  return null;
 }
-
-export const describeLostDisk = ({ snapshot }: OutcomeScope): Sentence =>
-  listConnected(snapshot)
-    .map((server) => describeLostSlot(snapshot, server))
-    .find(Boolean) ?? null;
 
 /** It is plain that a server which is down or cut off falls behind, so one of them must be neither. */
 export function describeLags(scope: OutcomeScope): Sentence {
@@ -169,12 +232,37 @@ export function describeLags(scope: OutcomeScope): Sentence {
     ({ server }) => server,
   );
   const connected = listConnected(snapshot);
-  if (!lags.some(({ server }) => connected.includes(server))) return null;
+  const main = lags.find(({ server }) => connected.includes(server));
+  if (!main) return null;
+  const evidence = {
+    server: main.server,
+    slot: listLackingSlots(main)[0] ?? null,
+    state: 'cells',
+  } as const;
+  const wait = describeWait(
+    snapshot,
+    lags.map(({ server }) => server),
+  );
   const [first = '', second, third] = lags.map(
     (lag) =>
       phrase`${formatAddress(lag.server)} has yet to learn ${nameSlots(scope, ...listLackingSlots(lag))}`,
   );
   if (third)
-    return `${formatServers(lags.map(({ server }) => server))} are still behind the others`;
-  return second ? phrase`${first}, and ${second}` : first;
+    return cite(
+      `${formatServers(lags.map(({ server }) => server))} are still behind the others${wait}`,
+      evidence,
+    );
+  return cite(second ? phrase`${first}, and ${second}${wait}` : phrase`${first}${wait}`, evidence);
+}
+
+/** What would make the servers catch up. Empty if one of them is trying to already. */
+function describeWait(snapshot: Snapshot, servers: readonly Address[]): string {
+  const { world, protocol } = snapshot;
+  const isTrying = world.nodes.some(
+    ({ address, state }) => servers.includes(address) && state && isProposing(state),
+  );
+  if (isTrying) return '';
+  const subject = servers.length === 1 ? 'it waits' : 'they wait';
+  if (getProtocol(protocol).commandRole === 'leader') return `: ${subject} to hear from a leader`;
+  return `: ${subject} for a decision or a new ${world.clerks.length > 0 ? 'request' : 'proposal'}`;
 }

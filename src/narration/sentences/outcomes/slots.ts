@@ -13,7 +13,14 @@ import { getStanding } from '../../../run/history/traceQueries';
 import type { Snapshot } from '../../../scenario/run';
 import { formatAddress } from '../../../sim/address';
 import { findContest } from '../../facts/contest';
+import { cite, citeMessage, type Evidence } from '../../facts/evidence';
+import {
+  getAdoptionEvidence,
+  getChoiceEvidence,
+  getTakeoverEvidence,
+} from '../../facts/outcomeEvidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
+import { getCause } from '../../facts/recentEvents';
 import {
   getDecidedValue,
   isAppliedOnce,
@@ -36,7 +43,7 @@ export function describeAdoption(scope: OutcomeScope): Sentence {
   const name = formatAddress(proposer);
   const duty = phrase`had to adopt ${nameValue(value)}${inSlotIfSeveral(scope, slot)} from ${nameSource(adoption)}`;
   if (takeover?.leader === proposer && takeover.eventIndex <= eventIndex)
-    return phrase`${nameTakeover(takeover)}, and ${duty}`;
+    return cite(phrase`${nameTakeover(takeover)}, and ${duty}`, getAdoptionEvidence(adoption));
   const ballot = findContest(scope, slot, 1)?.ballots.find(
     ({ proposal }) => proposal?.eventIndex === eventIndex,
   );
@@ -44,9 +51,12 @@ export function describeAdoption(scope: OutcomeScope): Sentence {
   const reason =
     beaten && highest?.value === value ? `: ${describeHigherVote(highest, beaten)}` : '';
   const wanted = ballot?.ownValue ?? value;
-  return wanted === value
-    ? phrase`${name} ${duty}${reason}`
-    : phrase`${name} wanted ${nameNewValue(wanted)}, but ${duty}${reason}`;
+  return cite(
+    wanted === value
+      ? phrase`${name} ${duty}${reason}`
+      : phrase`${name} wanted ${nameNewValue(wanted)}, but ${duty}${reason}`,
+    getAdoptionEvidence(adoption),
+  );
 }
 
 /** A slot that was decided before any later one has never been a hole, unless a new leader found it empty. */
@@ -58,6 +68,15 @@ function wasHole(scope: OutcomeScope, { slot, after }: DecisionEvent): boolean {
 
 const getChosenAt = ({ facts }: Snapshot, slot: number): number =>
   getSlotFacts(facts, slot).chosen[0]?.at ?? Infinity;
+
+/** It cites the accept whose vote let the server decide. */
+function getFillingEvidence(
+  scope: OutcomeScope,
+  { server, slot, eventIndex }: DecisionEvent,
+): Evidence {
+  const vote = getCause(scope, eventIndex);
+  return { server, slot, citations: citeMessage(vote && getCause(scope, vote.sentEventIndex)) };
+}
 
 export function describeFilledHoles(scope: OutcomeScope): Sentence {
   const { snapshot, decisions, adoption, takeover } = scope;
@@ -75,19 +94,27 @@ export function describeFilledHoles(scope: OutcomeScope): Sentence {
   if (adoption && adoption.value !== NO_OP && adoption.eventIndex <= first.eventIndex) {
     const { proposer, value, slot } = adoption;
     const role = isElectedFirst && takeover.leader === proposer ? phrase`the new leader ` : '';
-    return phrase`${role}${formatAddress(proposer)} adopted ${formatValue(value)} in ${nameSlots(scope, slot)} from ${nameSource(adoption)}, and ${describeDeed()}`;
+    return cite(
+      phrase`${role}${formatAddress(proposer)} adopted ${formatValue(value)} in ${nameSlots(scope, slot)} from ${nameSource(adoption)}, and ${describeDeed()}`,
+      getAdoptionEvidence(adoption),
+    );
   }
-  if (isElectedFirst) return phrase`${nameTakeover(takeover)}, and ${describeDeed()}`;
+  const evidence = getFillingEvidence(scope, first);
+  if (isElectedFirst)
+    return cite(phrase`${nameTakeover(takeover)}, and ${describeDeed()}`, {
+      ...evidence,
+      citations: [...getTakeoverEvidence(scope, takeover).citations, ...evidence.citations],
+    });
 
   const waiting = getDecidedValue(snapshot, next) ?? NO_OP;
   const stoodInItsWay = (slot: number): boolean =>
     getDecidedValue(snapshot, slot) === NO_OP &&
     getChosenAt(snapshot, slot) > getChosenAt(snapshot, next);
   if (waiting === NO_OP || !stoodInItsWay(next - 1) || !isAppliedOnce(snapshot, next))
-    return describeDeed();
+    return cite(describeDeed(), evidence);
   // The user fills holes one at a time.
   for (let slot = Math.min(...slots) - 1; stoodInItsWay(slot); slot--) slots.push(slot);
-  return phrase`${describeDeed()}, so ${formatValue(waiting)} could be applied`;
+  return cite(phrase`${describeDeed()}, so ${formatValue(waiting)} could be applied`, evidence);
 }
 
 function isDuplicate({ facts }: Snapshot, { slot, value }: DecisionEvent): boolean {
@@ -113,7 +140,10 @@ export function describeDisplacement(scope: OutcomeScope): Sentence {
         (one) => one.slot < slot && one.value !== value && wasProposedIn(scope, one.slot, value),
       );
     if (winner)
-      return phrase`${formatValue(value)} lost ${nameSlots(scope, winner.slot)} to ${nameNewValue(winner.value)}, and was decided in ${nameSlots(scope, slot)} instead`;
+      return cite(
+        phrase`${formatValue(value)} lost ${nameSlots(scope, winner.slot)} to ${nameNewValue(winner.value)}, and was decided in ${nameSlots(scope, slot)} instead`,
+        { server: moved.server, slot, state: 'cells' },
+      );
   }
   return null;
 }
@@ -128,7 +158,10 @@ export function describeDuplicate(scope: OutcomeScope): Sentence {
   if (!operation) return null;
   const later = duplicates.filter((one) => one.value === value).map(({ slot }) => slot);
   const slots = nameSlots(scope, getFirstChosenSlot(snapshot.facts, operation), ...later);
-  return phrase`${formatValue(value)} is in ${slots}, but was applied only once`;
+  return cite(phrase`${formatValue(value)} is in ${slots}, but was applied only once`, {
+    slot: later.at(-1) ?? null,
+    state: 'cells',
+  });
 }
 
 export function describeOpenHoles(scope: OutcomeScope): Sentence {
@@ -136,23 +169,39 @@ export function describeOpenHoles(scope: OutcomeScope): Sentence {
   const holes = last ? listHolesBelow(scope.snapshot, last.slot) : [];
   if (!last || holes.length === 0) return null;
   const state = holes.length === 1 ? 'is still a hole' : 'are still holes';
-  return phrase`${nameNewValue(last.value)} is decided in ${nameSlots(scope, last.slot)}, but ${nameSlots(scope, ...holes)} ${state}`;
+  return cite(
+    phrase`${nameNewValue(last.value)} is decided in ${nameSlots(scope, last.slot)}, but ${nameSlots(scope, ...holes)} ${state}`,
+    { server: last.server, slot: holes[0] ?? null, state: 'cells' },
+  );
 }
 
 export function describeReversedOrder(scope: OutcomeScope): Sentence {
   const { snapshot, decisions, hasBug } = scope;
-  const late = decisions.findLast(
+  const chosenLate = decisions.findLast(
     ({ slot }) => getChosenAt(snapshot, slot + 1) < getChosenAt(snapshot, slot),
   );
+  // If only the votes were slow, the values were chosen in order, but the later one still had to wait.
+  const late =
+    chosenLate ??
+    decisions.findLast(({ slot }, index) =>
+      decisions.slice(0, index).some((one) => one.slot === slot + 1),
+    );
   const early = late && getDecidedValue(snapshot, late.slot + 1);
   if (!late || early === undefined || hasBug) return null;
-  return phrase`${nameNewValue(early)} was chosen first, in ${nameSlots(scope, late.slot + 1)}, but had to wait for ${nameNewValue(late.value)} in ${nameSlots(scope, late.slot)}`;
+  const state = chosenLate ? phrase`chosen` : phrase`decided`;
+  return cite(
+    phrase`${nameNewValue(early)} was ${state} first, in ${nameSlots(scope, late.slot + 1)}, but had to wait for ${nameNewValue(late.value)} in ${nameSlots(scope, late.slot)}`,
+    { server: late.server, slot: late.slot, state: 'cells' },
+  );
 }
 
 export function describeUnknownChoice(scope: OutcomeScope): Sentence {
   const choice = scope.request?.choice;
   if (!choice || !isUndecided(scope.snapshot, choice.slot)) return null;
-  return phrase`${nameValue(choice.value)} is chosen${inSlotIfSeveral(scope, choice.slot)}, but no server knows it`;
+  return cite(
+    phrase`${nameValue(choice.value)} is chosen${inSlotIfSeveral(scope, choice.slot)}, but no server knows it`,
+    getChoiceEvidence(choice),
+  );
 }
 
 /** More do not fit in a sentence. */
@@ -163,5 +212,8 @@ export function describeLogOrder(scope: OutcomeScope): Sentence {
   const isOneCall = scope.requests.length === 1 && scope.request?.answer !== undefined;
   if (isOneCall || entries.length < 2 || entries.length > MAX_ORDERED_VALUES) return null;
   const values = formatList(entries.map(({ value }) => formatValue(value)));
-  return phrase`${nameSlots(scope, ...entries.map(({ slot }) => slot))} hold ${values}, in that order`;
+  return cite(
+    phrase`${nameSlots(scope, ...entries.map(({ slot }) => slot))} hold ${values}, in that order`,
+    { slot: entries.at(-1)?.slot ?? null, state: 'cells' },
+  );
 }

@@ -4,13 +4,16 @@ import { RichText } from '../../../page/components/RichText';
 import { RunCaption } from '../../../page/components/RunCaption';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import type { SessionState } from '../../../session/state/state';
-import { getCaption, isScriptCaption } from '../../../session/views/caption';
+import { isScriptCaption } from '../../../session/views/caption';
+import { getCaptionBelowHoldUp } from '../../../session/views/holdUp';
 
 /** One sentence on what just happened and why, below whatever holds up a request. Also announced to screen readers. */
 export function NarrationBar(): ReactElement {
   const record = useSessionPart('record');
   const hasDetails = useHasDetails();
-  const text = useSession((state) => getCaption(withoutLessonText(state), record, hasDetails));
+  const text = useSession((state) =>
+    getCaptionBelowHoldUp(withoutLessonText(state), record, hasDetails),
+  );
   const isScripted = useSession((state) => isScriptCaption(withoutLessonText(state), record));
   // Not announced during playback, where each event would interrupt the last, nor at the start of a
   // slide, where the lesson's caption is announced instead. The captions of Keep sending wait for their reader.

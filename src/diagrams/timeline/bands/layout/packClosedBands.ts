@@ -4,6 +4,7 @@
  *   1. the bands before the first fault
  *   2. the longer wordings
  *   3. the oldest bands, which go behind "earlier" and leave only the marks of their faults
+ *   4. the bands on either side of one with a message that the caption cites, which itself stays
  *
  * The result does not depend on what the open band holds, so nothing moves while that grows.
  */
@@ -12,7 +13,7 @@ import { max, sort, sum } from 'd3-array';
 import { clamp } from '../../../../lib/geometry';
 import { getTextWidth } from '../../../textWidth';
 import { getLabelWidth } from '../../layout/geometry';
-import type { Label, TimelineMarker, TimelineNote } from '../../types';
+import type { Label, TimelineMarker, TimelineModel, TimelineNote } from '../../types';
 import { type ClosedBand, joinRows, type TimelineStory } from '../types';
 
 export interface PackedBand {
@@ -33,8 +34,10 @@ const CROSS_WIDTH = 0.6;
 const OPEN_WIDTH = { twoPhases: 28, onePhase: 20, catchUp: 19 };
 /** It gets this much more, unless a band of the story would have to go for that. */
 const OPEN_COMFORT = 7;
-/** A narrower plot, such as a phone's, shows the open band alone. */
+/** A narrower plot, such as a phone's, shows only the open band and those that the caption cites. */
 const MIN_PLOT_WIDTH = 34;
+/** A narrower one has no room even for those, so it opens the cited band. */
+const MIN_TWO_BAND_WIDTH = 27;
 const FORMS = {
   full: { arrowWidth: 1.3, stepGap: 0.16 },
   brief: { arrowWidth: 0.75, stepGap: 0.08 },
@@ -47,14 +50,34 @@ const MAX_EARLIER_MARKS = 2;
 
 type Form = keyof typeof FORMS;
 
-export const packLaterBands = (story: TimelineStory, plotWidth: number): readonly PackedBand[] =>
-  plotWidth < MIN_PLOT_WIDTH ? [] : story.later.map((band) => packBand(story, band, 'brief'));
+export function openCitedBandIfNarrow(model: TimelineModel, plotWidth: number): TimelineModel {
+  return (plotWidth < MIN_TWO_BAND_WIDTH && model.story?.openCitedBand?.()) || model;
+}
+
+const isCited = ({ arrows }: ClosedBand): boolean => arrows.some((arrow) => arrow.isCited);
+
+function getOpenWidth({ open, hasBothPhases }: TimelineStory): number {
+  if (open.kind === 'catchUp') return OPEN_WIDTH.catchUp;
+  return hasBothPhases ? OPEN_WIDTH.twoPhases : OPEN_WIDTH.onePhase;
+}
+
+export function packLaterBands(story: TimelineStory, plotWidth: number): readonly PackedBand[] {
+  const later = story.later.map((band) => packBand(story, band, 'brief'));
+  const cited = later.length > 0 ? story.closed.filter(isCited) : [];
+  const crowdsCited =
+    cited.length > 0 &&
+    getWidth([...packWithGaps(story, cited), ...later]) > plotWidth - getOpenWidth(story);
+  return plotWidth < MIN_PLOT_WIDTH || crowdsCited
+    ? later.filter(({ band }) => isCited(band))
+    : later;
+}
 
 export function packClosedBands(story: TimelineStory, plotWidth: number): readonly PackedBand[] {
-  const { closed, open, faultStep, hasBothPhases } = story;
-  if (plotWidth < MIN_PLOT_WIDTH || closed.length === 0) return [];
-  const roundWidth = hasBothPhases ? OPEN_WIDTH.twoPhases : OPEN_WIDTH.onePhase;
-  const openWidth = open.kind === 'catchUp' ? OPEN_WIDTH.catchUp : roundWidth;
+  const { closed, faultStep } = story;
+  const cited = closed.filter(isCited);
+  if (plotWidth < MIN_PLOT_WIDTH || closed.length === 0)
+    return cited.map((band) => packBand(story, band, 'brief'));
+  const openWidth = getOpenWidth(story);
   const room = plotWidth - openWidth - getWidth(packLaterBands(story, plotWidth));
   const preludeCount = closed.filter(({ lastStep }) => lastStep < faultStep).length;
 
@@ -64,7 +87,9 @@ export function packClosedBands(story: TimelineStory, plotWidth: number): readon
     const hasWholeStory = full.count >= storyCount && getWidth(full.packed) <= room - OPEN_COMFORT;
     return hasWholeStory ? full.packed : packLatest(story, 'brief', storyCount, room).packed;
   }
-  const packed = choose();
+  const latest = choose();
+  const hasAllCited = cited.every((one) => latest.some(({ band }) => band === one));
+  const packed = hasAllCited ? latest : packAroundCited(story, room);
   const needed = getWidth(packed);
   const stretch = clamp(plotWidth / (needed + openWidth), 1, MAX_STRETCH);
   const limit = Math.max(1, (room - OPEN_COMFORT) / needed);
@@ -89,21 +114,53 @@ function packLatest(
 
   function addEarlier(): readonly PackedBand[] {
     const { firstStep } = shown[0]?.band ?? story.open;
-    const hasEarlier = story.isCut || story.faultStep < firstStep;
-    if (!hasEarlier) return shown;
+    if (!hidesStory(story, firstStep)) return shown;
     return [packBand(story, createEarlier(story.firstStep, firstStep - 1), form), ...shown];
   }
   while (shown.length > 0 && getWidth(addEarlier()) > room) shown.shift();
   return { packed: addEarlier(), count: shown.length };
 }
 
-const createEarlier = (firstStep: number, lastStep: number): ClosedBand => ({
+/** The cited bands, and as many of the latest others as fit. */
+function packAroundCited(story: TimelineStory, room: number): readonly PackedBand[] {
+  const { closed } = story;
+  const packFrom = (start: number): readonly PackedBand[] =>
+    packWithGaps(
+      story,
+      closed.filter((band, index) => index >= start || isCited(band)),
+    );
+  let packed = packFrom(closed.length);
+  for (let start = closed.length - 1; start > closed.findIndex(isCited); start--) {
+    const wider = packFrom(start);
+    if (getWidth(wider) > Math.max(room, getWidth(packed))) break;
+    packed = wider;
+  }
+  return packed;
+}
+
+/** Bands that are not neighbours would suggest a false cause, so a fold stands for what lies between them. */
+function packWithGaps(story: TimelineStory, shown: readonly ClosedBand[]): readonly PackedBand[] {
+  const { firstStep } = shown[0] ?? story.open;
+  const bands = shown.flatMap((band, index) => {
+    const gapEnd = (shown[index + 1] ?? story.open).firstStep - 1;
+    return gapEnd > band.lastStep ? [band, createEarlier(band.lastStep + 1, gapEnd, 'more')] : band;
+  });
+  const earlier = hidesStory(story, firstStep)
+    ? [createEarlier(story.firstStep, firstStep - 1)]
+    : [];
+  return [...earlier, ...bands].map((band) => packBand(story, band, 'brief'));
+}
+
+const hidesStory = ({ isCut, faultStep }: TimelineStory, firstShown: number): boolean =>
+  isCut || faultStep < firstShown;
+
+const createEarlier = (firstStep: number, lastStep: number, text = '‹ earlier'): ClosedBand => ({
   kind: 'earlier',
   firstStep: Math.min(firstStep, lastStep),
   lastStep,
   startStep: firstStep,
   resultStep: firstStep,
-  titles: [[{ text: '‹ earlier', tone: 'plain' }]],
+  titles: [[{ text, tone: 'plain' }]],
   result: [],
   arrows: [],
   notes: [],
@@ -151,7 +208,7 @@ function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBan
     if (!isInBand(end.step)) x = Math.max(x, (xs.get(sent.step) ?? 0) + arrowWidth);
 
   const labelled = band.arrows.filter(
-    ({ focus, status }) => focus !== 'past' && status !== 'dropped',
+    (arrow) => arrow.isCited || (arrow.focus !== 'past' && arrow.status !== 'dropped'),
   );
   const labelWidth = getRowsWidth(labelled.flatMap(({ lines }) => lines));
   const title = form === 'full' ? band.titles.at(-2) : undefined;

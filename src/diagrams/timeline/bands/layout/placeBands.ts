@@ -1,9 +1,11 @@
 /* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
 
+import { sort } from 'd3-array';
 import type { Box } from '../../../../lib/geometry';
 import type { StepScale } from '../../labels/labelCandidates';
 import { getLabelRequests, type LabelRequest } from '../../labels/labelRequests';
 import {
+  findLastResort,
   findPosition,
   type Obstacles,
   type PlacedLabel,
@@ -127,10 +129,14 @@ export function placeClosedLabels(
       const inside = { ...anywhere, blocked, width: x2 };
       return (
         findPosition(endBefore(x2, request), xOf, inside, STRONG_ARROW_COST) ??
-        findPosition(request, xOf, anywhere)
+        findPosition(request, xOf, anywhere) ??
+        findLastResort(request, xOf, anywhere)
       );
     }
-    for (const request of getLabelRequests(content, lanes, 'narrow')) {
+    for (const request of sort(
+      getLabelRequests(content, lanes, 'narrow'),
+      ({ arrow }) => !arrow?.isCited,
+    )) {
       const position = place(request.shorter?.at(-1) ?? request);
       if (position) labels.push(position);
     }

@@ -1,22 +1,27 @@
 /* What a band can be about, and from when until when it lasts. */
 
 import { groups, max, min, sort } from 'd3-array';
+import { getAcceptorsAt } from '../../../../cluster/members';
 import { getMessageBallot, getMessageCategory } from '../../../../cluster/messages';
 import { isRoutineMessage } from '../../../../cluster/presenters';
 import { isLongCatchUp } from '../../../../narration/facts/catchUps';
 import { isSameBallot } from '../../../../paxos/ballot';
+import { majoritySize } from '../../../../paxos/quorum';
 import type { ClusterMessage } from '../../../../protocol-api/world';
 import { type Attempt, getAttemptAt } from '../../../../run/history/attemptTrace';
 import { type Lag, type LearnedSlot, listLagsBetween } from '../../../../run/history/lagTrace';
 import type { RunTrace, TracedRequest } from '../../../../run/history/runTrace';
+import { isPresent } from '../../../../run/history/slotTrace';
 import {
   countRequests,
   getStanding,
+  listActionsBetween,
   listBetween,
   listFaultsBetween,
   type Position,
   sliceBetween,
 } from '../../../../run/history/traceQueries';
+import { getCurrentAcceptors } from '../../../../run/snapshot/cutOff';
 import { getMessageSlot } from '../../../../run/snapshot/messageTitles';
 
 interface Period {
@@ -29,6 +34,8 @@ interface Period {
 export interface AttemptActivity extends Period {
   readonly kind: 'attempt';
   readonly attempt: Attempt;
+  /** The further tries that lacked a majority as this one did. They are counted, and not drawn. */
+  readonly repeats: readonly Attempt[];
 }
 
 export interface CatchUpActivity extends Period {
@@ -106,9 +113,46 @@ export function listActivities(position: Position, since: number): readonly Acti
       !isNeedless(one.attempt, lags),
   );
   return sort(
-    [...attempts, ...catchUps.flatMap((one) => splitAtElection(one, attempts))],
+    [
+      ...countRepeats(position, attempts),
+      ...catchUps.flatMap((one) => splitAtElection(one, attempts)),
+    ],
     ({ start }) => start,
   );
+}
+
+/** Whether the attempt's server is cut off at this event, or too few of the acceptors are up. */
+export function lacksMajority(position: Position, { server, slot }: Attempt, at: number): boolean {
+  const { snapshot } = position;
+  const { servers } = getStanding(position, at);
+  if (servers.every(isPresent)) return false;
+  const acceptors =
+    slot === null ? getCurrentAcceptors(snapshot).acceptors : getAcceptorsAt(snapshot.world, slot);
+  const present = servers.filter((one, index) => acceptors.includes(index + 1) && isPresent(one));
+  return servers[server - 1]?.isCutOff === true || present.length < majoritySize(acceptors.length);
+}
+
+/** Without a majority, servers try for ever. A band for each try would keep the picture sliding, so the first stands for all. */
+function countRepeats(
+  position: Position,
+  activities: readonly AttemptActivity[],
+): readonly AttemptActivity[] {
+  const isInVain = ({ attempt, end }: AttemptActivity): boolean =>
+    !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
+  const kept: AttemptActivity[] = [];
+  for (const one of activities) {
+    const first = kept.at(-1);
+    const isSameGoal =
+      first?.attempt.slot === one.attempt.slot && first.attempt.ownValue === one.attempt.ownValue;
+    const isRepeat =
+      isSameGoal &&
+      isInVain(first) &&
+      isInVain(one) &&
+      listActionsBetween(position.trace, first.end + 1, one.start).length === 0;
+    if (isRepeat) kept[kept.length - 1] = { ...first, repeats: [...first.repeats, one.attempt] };
+    else kept.push(one);
+  }
+  return kept;
 }
 
 /** A catch-up shares the band of an election that it overlaps, but what follows that election gets its own. */
@@ -133,7 +177,8 @@ function toActivity(
   attempt: Attempt,
 ): AttemptActivity {
   const { startedAt: start, proposedAt, landings, succeededAt } = attempt;
-  if (hasSucceeded(attempt)) return { kind: 'attempt', attempt, start, end: succeededAt };
+  if (hasSucceeded(attempt))
+    return { kind: 'attempt', attempt, repeats: [], start, end: succeededAt };
   const isOnTime = (id: number): boolean => (trace.messages[id - 1]?.dueAt ?? 0) >= world.now;
   const isRunning =
     world.delivery !== 'manual' &&
@@ -143,7 +188,7 @@ function toActivity(
     );
   const lastSentAt = Number.isFinite(proposedAt) ? proposedAt : start;
   const end = isRunning ? eventIndex : Math.max(lastSentAt, ...landings);
-  return { kind: 'attempt', attempt, start, end, isRunning };
+  return { kind: 'attempt', attempt, repeats: [], start, end, isRunning };
 }
 
 /** A server may time out on a slot just before its decision arrives as usual. */

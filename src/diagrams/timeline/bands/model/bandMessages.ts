@@ -1,6 +1,6 @@
 /* Which messages a band draws. Open and closed bands share this, so a band keeps its arrows when it narrows. */
 
-import { groups, max } from 'd3-array';
+import { groups } from 'd3-array';
 import {
   getMessageCategory,
   getMessageSlots,
@@ -11,6 +11,7 @@ import { isLongCatchUp } from '../../../../narration/facts/catchUps';
 import { getCause } from '../../../../narration/facts/recentEvents';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
 import { pluralize } from '../../../../paxos/ruleText';
+import { NO_OP } from '../../../../paxos/value';
 import { getProtocol } from '../../../../protocols/registry';
 import type { Attempt } from '../../../../run/history/attemptTrace';
 import { listLackingSlots, listLagsBetween } from '../../../../run/history/lagTrace';
@@ -32,15 +33,17 @@ import { type Band, listBandCatchUps } from './divideIntoBands';
 
 /**
  * A message is the subject's `own`, or came too `late` to count. It is `beside` the subject in another
- * attempt, is the `carrier` of a missed decision, or was `touched` by the user.
+ * attempt, is the `carrier` of a missed decision, was `touched` by the user, or is part of a `refusal` to follow an old leader.
  */
-type MessageRole = 'own' | 'late' | 'beside' | 'carrier' | 'touched';
+type MessageRole = 'own' | 'late' | 'beside' | 'carrier' | 'touched' | 'refusal';
 
 export interface BandMessages {
   /** By the id of the message. */
   readonly roles: ReadonlyMap<number, MessageRole>;
   /** The rows of the labels of the messages that stand for many others in a long catch-up. */
   readonly bundles: ReadonlyMap<number, readonly string[]>;
+  /** The messages from which leaders have learned of a higher ballot. */
+  readonly depositions: readonly TracedMessage[];
 }
 
 /** Of a longer band, only so many events at either end are searched. What lies between them repeats. */
@@ -61,7 +64,8 @@ export function selectBandMessages(source: TimelineSource, band: Band): BandMess
     const isInTangle = rivals.length > MAX_WHOLE_RIVALS && rivals.includes(other);
     return !isInTangle || sentEventIndex === other.startedAt;
   }
-  for (const one of listCandidates(source, band)) {
+  const candidates = listCandidates(source, band);
+  for (const one of candidates) {
     const role = attempt && findOwnRole(source, attempt, one);
     if (role) roles.set(one.id, role);
     else if (isBeside(one) && !isRoutine(one)) roles.set(one.id, 'beside');
@@ -83,12 +87,15 @@ export function selectBandMessages(source: TimelineSource, band: Band): BandMess
     const trigger = findTrigger(source, catchUp);
     if (trigger && !roles.has(trigger.id)) roles.set(trigger.id, 'own');
   }
-  for (const { id } of listDepositions(source, band)) roles.set(id, 'own');
+  const depositions = listStepDowns(source, band).flatMap(
+    ({ eventIndex }) => getCause(source, eventIndex) ?? [],
+  );
+  for (const { id } of listRefusals(source, depositions, candidates)) roles.set(id, 'refusal');
   for (const at of listActionsBetween(trace, firstStep, lastStep)) {
     const event = records.eventAt(at);
     if (event && 'wire' in event) roles.set(event.wire, 'touched');
   }
-  return { roles, bundles };
+  return { roles, bundles, depositions };
 }
 
 function listCandidates({ trace }: TimelineSource, band: Band): readonly TracedMessage[] {
@@ -163,14 +170,22 @@ export function listStepDowns(
   );
 }
 
-/** The messages from which leaders have learned of a higher ballot. A rejection comes with what it rejects. */
-function listDepositions(source: TimelineSource, band: Band): readonly TracedMessage[] {
-  return listStepDowns(source, band).flatMap(({ eventIndex }) => {
-    const cause = getCause(source, eventIndex);
-    const rejected =
-      cause && isRejection(cause.message) ? getCause(source, cause.sentEventIndex) : undefined;
-    return [rejected ?? [], cause ?? []].flat();
-  });
+/** Two leaders are safe because the old one is rejected, so that is drawn even if a heartbeat deposes it first. */
+function listRefusals(
+  source: TimelineSource,
+  depositions: readonly TracedMessage[],
+  candidates: readonly TracedMessage[],
+): readonly TracedMessage[] {
+  const rejectsLeader = ({ message, to, sentEventIndex }: TracedMessage): boolean =>
+    isRejection(message) &&
+    getMessageSlots(message) !== null &&
+    getStanding(source, sentEventIndex).servers[to - 1]?.isLeader === true;
+  const deposing = depositions.filter(({ message }) => isRejection(message));
+  const rejections = deposing.length > 0 ? deposing : candidates.filter(rejectsLeader).slice(0, 1);
+  const rejected = rejections.flatMap(
+    ({ sentEventIndex }) => getCause(source, sentEventIndex) ?? [],
+  );
+  return [...rejected, ...rejections, ...depositions];
 }
 
 const isVote = ({ message }: TracedMessage): boolean => getMessageCategory(message) === 'accepted';
@@ -200,13 +215,13 @@ function listComingDecisions(
     .flatMap(({ id }) => trace.messages[id - 1] ?? []);
 }
 
-/** A long catch-up has one arrow from each sender, and one out and back for the server's own rounds. */
+/** A long catch-up has one arrow from each sender, and one round stands for all of the server's own. */
 function listBundles(
   source: TimelineSource,
   catchUp: CatchUpActivity,
 ): readonly (readonly [number, readonly string[]])[] {
-  const { trace, eventIndex } = source;
-  const { lag, learned, rounds } = catchUp;
+  const { trace } = source;
+  const { lag, learned } = catchUp;
   const causes = learned.flatMap(({ causeId }) => trace.messages[(causeId ?? 0) - 1] ?? []);
   const bundles: [number, readonly string[]][] = [];
   if (isLongCatchUp(lag.missed.length)) {
@@ -219,30 +234,54 @@ function listBundles(
       bundles.push([first.id, [pluralize(count, 'decision')]]);
     }
   }
-  const [firstRound] = rounds;
-  if (!firstRound) return bundles;
-  const votes = causes.filter(isVote);
-  const answer = trace.messages[(max(votes, ({ id }) => id) ?? 0) - 1];
-  const questions = listSentBetween(
-    trace,
-    firstRound.startedAt,
-    firstRound.startedAt,
-    Infinity,
-  ).filter((one) => isMessageOf(firstRound, one.message) && !isSentToAbsentServer(source, one));
-  const question = questions.find(({ to }) => to === answer?.from) ?? questions[0];
-  const askedCount = new Set(rounds.map(({ slot }) => slot)).size;
   // Rounds that the decisions have overtaken taught the server nothing.
-  const isAsking = lag.closedAt === null && catchUp.end === eventIndex;
-  if (question && (answer || isAsking))
-    bundles.push([
-      question.id,
-      [
-        'asks again',
-        `for ${pluralize(askedCount, getProtocol(source.snapshot.protocol).slotName)}`,
-      ],
-    ]);
-  if (answer) bundles.push([answer.id, [pluralize(votes.length, 'value')]]);
-  return bundles;
+  const isAsking = lag.closedAt === null && catchUp.end === source.eventIndex;
+  return causes.some(isVote) || isAsking ? [...bundles, ...bundleRounds(source, catchUp)] : bundles;
+}
+
+/** The exchange with one acceptor in one of the rounds, labelled with what all of them have done. */
+function bundleRounds(
+  source: TimelineSource,
+  { rounds }: CatchUpActivity,
+): readonly (readonly [number, readonly string[]])[] {
+  const round = rounds.find(hasSucceeded) ?? rounds[0];
+  if (!round) return [];
+  const sent = listSentBetween(
+    source.trace,
+    round.startedAt,
+    Math.min(round.succeededAt, source.eventIndex),
+  ).filter((one) => isMessageOf(round, one.message) && !isSentToAbsentServer(source, one));
+  const reply = sent.find(({ to, message }) => to === round.server && !isRejection(message));
+  const acceptor = reply?.from ?? sent[0]?.to;
+  const exchange = sent.filter(({ from, to }) => from === acceptor || to === acceptor);
+  return Object.entries(describeRounds(source, rounds)).flatMap(([category, rows]) => {
+    const one = exchange.find(({ message }) => getMessageCategory(message) === category);
+    return one ? [[one.id, rows] as const] : [];
+  });
+}
+
+/** The rows of a label for each category of message. */
+function describeRounds(
+  { snapshot }: TimelineSource,
+  rounds: readonly Attempt[],
+): Record<string, readonly string[]> {
+  const countSlots = (some: readonly Attempt[]): number =>
+    new Set(some.map(({ slot }) => slot)).size;
+  const wantsNoOps = rounds.every(({ ownValue }) => ownValue === NO_OP);
+  const count = countSlots(rounds);
+  const proposed = rounds.filter(({ value }) => value !== null);
+  const values = pluralize(countSlots(proposed), 'value');
+  return {
+    prepare: [
+      'prepare',
+      wantsNoOps
+        ? `for ${pluralize(count, 'no-op')}`
+        : `in ${pluralize(count, getProtocol(snapshot.protocol).slotName)}`,
+    ],
+    promise: proposed.length > 0 ? ['promises', `bring ${values}`] : ['promises'],
+    accept: ['accept', values],
+    accepted: ['accepted'],
+  };
 }
 
 /** The message with which the server has shown that it is behind, if one led to the first decision. */

@@ -4,14 +4,15 @@ import { compareBallots, isSameBallot } from '../../../../paxos/ballot';
 import { createAppendOnlyIndex, getItemsAt } from '../../../../run/history/appendOnlyIndex';
 import type { Attempt, TracedChoice } from '../../../../run/history/attemptTrace';
 import type { RunTrace } from '../../../../run/history/runTrace';
-import { isPresent, type SlotEvent } from '../../../../run/history/slotTrace';
+import type { SlotEvent } from '../../../../run/history/slotTrace';
 import {
   getStanding,
   listBetween,
   listFaultsBetween,
   type Position,
 } from '../../../../run/history/traceQueries';
-import type { Band } from './divideIntoBands';
+import { lacksMajority } from './activities';
+import { type Band, countTries } from './divideIntoBands';
 
 export type AttemptResult =
   | { readonly kind: 'waits'; readonly hole: number }
@@ -50,11 +51,8 @@ export const listChosenSlots = (
     .filter((choice) => listChoices(trace, choice.slot)[0] === choice)
     .map(({ slot }) => slot);
 
-export function findAttemptResult(
-  { trace, eventIndex }: Position,
-  band: Band,
-  attempt: Attempt,
-): AttemptResult {
+export function findAttemptResult(position: Position, band: Band, attempt: Attempt): AttemptResult {
+  const { trace, eventIndex } = position;
   const { server, slot, ballot, startedAt, rejectedAt, succeededAt } = attempt;
   const at = getResultStep(band);
   if (slot === null && succeededAt <= at) return { kind: 'leads' };
@@ -70,14 +68,12 @@ export function findAttemptResult(
       ? judgeChoice(trace, attempt, own, at, isOver)
       : { kind: 'alreadyChosen' };
 
+  if (countTries(band) > 1) return { kind: 'noMajority' };
   if (hasCrashed) return { kind: 'unfinished' };
   if (band.subject.isRunning) return { kind: 'running' };
   const hasLost = choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
   if (hasLost || rejectedAt <= at) return { kind: 'preempted' };
-  const { servers } = getStanding({ trace }, at);
-  const isInMinority =
-    servers[server - 1]?.isCutOff || 2 * servers.filter(isPresent).length <= servers.length;
-  if (isInMinority) return { kind: 'noMajority' };
+  if (lacksMajority(position, attempt, at)) return { kind: 'noMajority' };
   return { kind: isOver ? 'unfinished' : 'running' };
 }
 

@@ -17,7 +17,7 @@ import {
   getResultStep,
   listChosenSlots,
 } from './bandResult';
-import { type Band, getBandSlot, listBandCatchUps } from './divideIntoBands';
+import { type Band, countTries, getBandSlot, listBandCatchUps } from './divideIntoBands';
 
 type Texts = Pick<TimelineBand, 'kind' | 'titles' | 'result' | 'value' | 'hasFailed'>;
 
@@ -61,7 +61,9 @@ function describeAttempt(source: ColumnSource, band: Band, attempt: Attempt): Te
   const outcome = findAttemptResult(source, band, attempt);
   const hasFailed = FAILURES.includes(outcome.kind);
   const tone = hasFailed || outcome.kind === 'twoValues' ? 'fault' : 'strong';
-  const result = toRows(describeResult(source, attempt, outcome), tone);
+  const tries =
+    outcome.kind === 'noMajority' && countTries(band) > 1 ? [`${countTries(band)} tries,`] : [];
+  const result = toRows([...tries, ...describeResult(source, attempt, outcome)], tone);
   if (slot === null) {
     const titles = [[{ text: `election ${formatBallot(ballot)}` }], [{ text: 'election' }]];
     const hasCaughtUp = listBandCatchUps(band).some(
@@ -150,12 +152,8 @@ function describeCatchUp({ trace }: ColumnSource, band: Band): Texts {
   };
 }
 
-/** Rounds that have all succeeded, or tries that have all failed. */
-export function describeBlock(
-  source: ColumnSource,
-  bands: readonly Band[],
-  hasFailed: boolean,
-): TimelineBand {
+/** Rounds that have all succeeded. */
+export function describeBlock(source: ColumnSource, bands: readonly Band[]): TimelineBand {
   const { trace, terms } = source;
   const { firstStep, subject } = bands[0] as Band;
   const last = bands.at(-1) as Band;
@@ -166,16 +164,7 @@ export function describeBlock(
     lastStep,
     startStep: subject.start,
     resultStep: last.subject.end,
-    hasFailed,
   } as const;
-  if (hasFailed) {
-    const count = bands.flatMap((band) => [band.subject, ...band.others]).length;
-    return {
-      ...block,
-      titles: [[{ text: `${count} tries` }]],
-      result: toRows(['no majority'], 'fault'),
-    };
-  }
   const slots = formatRanges(bands.flatMap((band) => listChosenSlots(trace, band)));
   const absent = getStanding(source, subject.start).servers.flatMap((one, i) =>
     isPresent(one) ? [] : i + 1,

@@ -2,24 +2,23 @@
 
 import { getMessageCategory } from '../../../../cluster/messages';
 import { describeMessage } from '../../../../cluster/presenters';
+import type { Citation } from '../../../../narration/facts/evidence';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
+import type { SlotValue } from '../../../../paxos/viewModels';
 import { isClerk } from '../../../../protocol-api/clerkCalls';
 import type { TracedMessage } from '../../../../run/history/runTrace';
-import {
-  listActionsBetween,
-  listBetween,
-  listFaultsBetween,
-} from '../../../../run/history/traceQueries';
-import type { ColumnSource } from '../../columns/model/columnParts';
+import { listActionsBetween, listFaultsBetween } from '../../../../run/history/traceQueries';
+import { type ColumnSource, getChip } from '../../columns/model/columnParts';
 import { omitParts } from '../../labels/labelRequests';
 import { getLaneOf } from '../../model/buildTimelineModel';
+import { findCitation, markIfCited } from '../../model/citedArrows';
 import { createArrow } from '../../model/timelineArrows';
 import { DEFAULT_STYLE } from '../../model/timelineStyle';
-import type { TimelineArrow, TimelineNote } from '../../types';
+import type { Label, TimelineArrow, TimelineNote } from '../../types';
 import type { ClosedBand } from '../types';
 import { hasSucceeded } from './activities';
 import { isSentToAbsentServer, listStepDowns, selectBandMessages } from './bandMessages';
-import { findAttemptResult, listChosenSlots } from './bandResult';
+import { findAttemptResult } from './bandResult';
 import { describeBand, describeBlock } from './bandTexts';
 import type { Band } from './divideIntoBands';
 import { getMoment } from './laneMarks';
@@ -28,13 +27,36 @@ import { getMoment } from './laneMarks';
 const MAX_CLOSED_BANDS = 7;
 /** A promise with more votes has too long a label for a closed band. */
 const MAX_NAMED_VOTES = 2;
-const MIN_BLOCK = { routine: 3, futile: 2 };
-
-type Repetition = keyof typeof MIN_BLOCK;
+const MIN_BLOCK = 3;
 
 interface Series {
-  readonly repetition: Repetition | null;
+  readonly isRoutine: boolean;
   readonly bands: Band[];
+}
+
+/** What has the first claim to the labels of closed bands. */
+interface WantedLabels {
+  readonly citations: readonly Citation[];
+  /** The cited messages that the open band does not draw. */
+  readonly cited: readonly TracedMessage[];
+  readonly adoptions: ReadonlySet<number>;
+}
+
+/** A message belongs to the band in which it was last on its way, since its arrival may begin the next. */
+export const getHomeStep = (
+  { sentEventIndex, endEventIndex }: TracedMessage,
+  cursor: number,
+): number => Math.min(cursor, Math.max(sentEventIndex, (endEventIndex ?? Infinity) - 1));
+
+function listCited(
+  { eventIndex }: ColumnSource,
+  band: Band,
+  { cited }: WantedLabels,
+): readonly TracedMessage[] {
+  return cited.filter((one) => {
+    const step = getHomeStep(one, eventIndex);
+    return band.firstStep <= step && step <= band.lastStep;
+  });
 }
 
 /** A closed band has the same arrows on every frame, and naming them is slow. */
@@ -43,18 +65,20 @@ const ARROWS = new WeakMap<
   { readonly vocabulary: string; readonly arrow: TimelineArrow }
 >();
 
-/** @param isCited whether the caption rests on a message */
 export function buildClosedBands(
   source: ColumnSource,
   bands: readonly Band[],
-  isCited: (message: TracedMessage) => boolean,
+  wanted: WantedLabels,
 ): readonly ClosedBand[] {
-  const closed = findSeries(source, bands)
-    .slice(-MAX_CLOSED_BANDS)
-    .map(({ repetition, bands: members }) =>
-      repetition
-        ? { ...describeBlock(source, members, repetition === 'futile'), arrows: [], notes: [] }
-        : closeBand(source, members[0] as Band, isCited),
+  const isCited = (band: Band): boolean => listCited(source, band, wanted).length > 0;
+  const closed = findSeries(source, bands, isCited)
+    .filter(
+      (members, index, all) => index >= all.length - MAX_CLOSED_BANDS || members.some(isCited),
+    )
+    .map((members) =>
+      members.length > 1
+        ? { ...describeBlock(source, members), arrows: [], notes: [] }
+        : closeBand(source, members[0] as Band, wanted),
     );
   // A message that the user has held in one band and released in another is drawn by the later one.
   const latest = new Map(closed.flatMap(({ arrows }) => arrows).map((arrow) => [arrow.id, arrow]));
@@ -65,38 +89,39 @@ export function buildClosedBands(
 }
 
 /** Each series is a block, or else a single band. A fault or repair begins a new one. */
-function findSeries(source: ColumnSource, bands: readonly Band[]): readonly Series[] {
+function findSeries(
+  source: ColumnSource,
+  bands: readonly Band[],
+  isCited: (band: Band) => boolean,
+): readonly (readonly Band[])[] {
   const all: Series[] = [];
   for (const band of bands) {
-    const repetition = findRepetition(source, band);
+    const isRoutine = !isCited(band) && isRoutineRound(source, band);
     const latest = all.at(-1);
     const followsAction =
       listActionsBetween(source.trace, band.firstStep, band.lastStep).length > 0;
-    if (latest?.repetition === repetition && !followsAction) latest.bands.push(band);
-    else all.push({ repetition, bands: [band] });
+    if (latest?.isRoutine === isRoutine && !followsAction) latest.bands.push(band);
+    else all.push({ isRoutine, bands: [band] });
   }
   return all.flatMap((series) => {
-    const isBlock = series.repetition && series.bands.length >= MIN_BLOCK[series.repetition];
-    return isBlock ? series : series.bands.map((band) => ({ repetition: null, bands: [band] }));
+    const isBlock = series.isRoutine && series.bands.length >= MIN_BLOCK;
+    return isBlock ? [series.bands] : series.bands.map((band) => [band]);
   });
 }
 
-function findRepetition(source: ColumnSource, band: Band): Repetition | null {
+function isRoutineRound(source: ColumnSource, band: Band): boolean {
   const { trace } = source;
   const { subject, others, firstStep, lastStep } = band;
   // A block has no arrows on which a drop could be seen, or between which a crash could stand.
   const wasHit =
     listActionsBetween(trace, firstStep, lastStep).length >
     listFaultsBetween(trace, firstStep, subject.start).length;
-  if (subject.kind !== 'attempt' || wasHit) return null;
+  if (subject.kind !== 'attempt' || wasHit) return false;
   const { attempt } = subject;
   const { kind } = findAttemptResult(source, band, attempt);
-  const isFirstTry = listBetween(trace.requests, firstStep, subject.start).length > 0;
-  if (kind === 'noMajority' && !isFirstTry && listChosenSlots(trace, band).length === 0)
-    return 'futile';
   const isPlain =
     attempt.ownValue === attempt.value && others.every((one) => one.kind === 'attempt');
-  return kind === 'chosen' && hasSucceeded(attempt) && isPlain ? 'routine' : null;
+  return kind === 'chosen' && hasSucceeded(attempt) && isPlain;
 }
 
 function getArrow(source: ColumnSource, traced: TracedMessage): TimelineArrow {
@@ -119,20 +144,24 @@ function getArrow(source: ColumnSource, traced: TracedMessage): TimelineArrow {
   return arrow;
 }
 
-function closeBand(
-  source: ColumnSource,
-  band: Band,
-  isCited: (message: TracedMessage) => boolean,
-): ClosedBand {
+function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): ClosedBand {
   const { trace } = source;
   const { roles, bundles } = selectBandMessages(source, band);
+  const cited = listCited(source, band, wanted);
+  const isAdopted = ({ id }: TracedMessage): boolean => wanted.adoptions.has(id);
   function isKept(one: TracedMessage): boolean {
+    if (cited.includes(one)) return true;
     const role = roles.get(one.id);
     // The rounds beside a catch-up are how the server has learned some of its slots.
     if (role === 'beside' && band.subject.kind !== 'catchUp') return false;
-    return role === 'own' || role === 'touched' || !isSentToAbsentServer(source, one);
+    return (
+      role === 'own' ||
+      role === 'refusal' ||
+      role === 'touched' ||
+      !isSentToAbsentServer(source, one)
+    );
   }
-  const messages = [...roles.keys()]
+  const messages = [...new Set([...roles.keys(), ...cited.map(({ id }) => id)])]
     .sort((a, b) => a - b)
     .flatMap((id) => trace.messages[id - 1] ?? [])
     .filter(isKept);
@@ -142,12 +171,15 @@ function closeBand(
     return length > 0 && length <= MAX_NAMED_VOTES;
   });
   const labelled =
-    reports.find(isCited) ??
+    cited[0] ??
+    reports.find(isAdopted) ??
     messages.findLast(
       ({ id, endEventIndex }) =>
         roles.get(id) === 'touched' && (endEventIndex ?? Infinity) <= band.lastStep,
     ) ??
-    messages.find(({ id }) => bundles.has(id)) ??
+    messages.find(
+      ({ id, message }) => bundles.has(id) && getMessageCategory(message) !== 'prepare',
+    ) ??
     reports.find(({ message }) => !describeMessage(message).coversAllSlots) ??
     own.find(isRetry) ??
     // No title names the request that has made a server catch up.
@@ -157,22 +189,36 @@ function closeBand(
     const bundle = bundles.get(traced.id);
     const arrow = { ...getArrow(source, traced), isBundle: bundle !== undefined };
     const role = roles.get(traced.id);
-    if (traced !== labelled)
+    const isCited = wanted.cited.includes(traced);
+    if (traced !== labelled && !isCited)
       return { ...arrow, focus: 'past', keepsColor: role !== 'late' && role !== 'beside' };
-    if (arrow.status === 'dropped')
+    if (arrow.status === 'dropped' && !isCited)
       return { ...arrow, focus: 'evidence', lines: omitValues(arrow) };
     const rows = bundle ?? (isRetry(traced) ? ['retry'] : undefined);
     if (rows) return { ...arrow, focus: 'evidence', lines: rows.map((text) => [{ text }]) };
     // In two rows, a label also fits beyond the lane on which its arrow begins or ends.
-    const [name = [], ...rest] = omitParts(arrow.lines, 'tag');
-    const lines = rest.length > 0 ? [name, rest.flat()] : [name];
-    return { ...arrow, focus: isCited(traced) ? 'pointed' : 'evidence', lines };
+    const keepsBallot = findCitation(wanted.citations, traced.id)?.fact === 'ballot';
+    const [name = [], ...rest] = keepsBallot ? arrow.lines : omitParts(arrow.lines, 'tag');
+    const { reports: votes, coversAllSlots } = describeMessage(traced.message);
+    const content =
+      coversAllSlots && votes.length > 0 ? summarizeVotes(source, votes) : rest.flat();
+    const lines = content.length > 0 ? [name, content] : [name];
+    return { ...arrow, focus: isCited || isAdopted(traced) ? 'pointed' : 'evidence', lines };
   }
   return {
     ...describeBand(source, band),
-    arrows: messages.map(toArrow),
+    arrows: messages.map((one) => markIfCited(source, wanted.citations, toArrow(one))),
     notes: [...noteTimeout(source, band), ...noteStepDowns(source, band)],
   };
+}
+
+/** A promise to a leader may report more than a closed band has room for. */
+function summarizeVotes(source: ColumnSource, votes: readonly SlotValue[]): Label {
+  if (votes.length > MAX_NAMED_VOTES) return [{ text: `${votes.length} votes`, kind: 'data' }];
+  return [
+    { text: source.terms.accepted, kind: 'term' },
+    ...votes.map(({ value }) => getChip(source, value)),
+  ];
 }
 
 const omitValues = ({ lines }: TimelineArrow): TimelineArrow['lines'] =>

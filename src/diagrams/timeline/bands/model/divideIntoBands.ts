@@ -10,6 +10,8 @@
 import { greatest, least, sort } from 'd3-array';
 import { getRequestedAt } from '../../../../narration/facts/openRound';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
+import { compareBallots } from '../../../../paxos/ballot';
+import type { Attempt } from '../../../../run/history/attemptTrace';
 import { listLagsBetween } from '../../../../run/history/lagTrace';
 import type { RunTrace } from '../../../../run/history/runTrace';
 import { isPresent } from '../../../../run/history/slotTrace';
@@ -59,15 +61,34 @@ interface Group {
 const MAX_IN_FLIGHT = 60;
 
 /** The timeline, its plan and the log all ask on every frame, and a snapshot determines the answer. */
-const STORIES = new WeakMap<Snapshot, Map<number | null, Story>>();
+const STORIES = new WeakMap<Snapshot, Map<string, Story>>();
 
-/** @param currentSlot the slot that the caption is about */
-export function divideIntoBands(position: Position, currentSlot: number | null = null): Story {
-  const known = STORIES.get(position.snapshot) ?? new Map<number | null, Story>();
-  const story = known.get(currentSlot) ?? divide(position, currentSlot);
-  STORIES.set(position.snapshot, known.set(currentSlot, story));
-  return story;
+/**
+ * @param currentSlot the slot that the caption is about
+ * @param citedStep the story reaches back to this event, even if another has begun since
+ */
+export function divideIntoBands(
+  position: Position,
+  currentSlot: number | null = null,
+  citedStep = Infinity,
+): Story {
+  const known = STORIES.get(position.snapshot) ?? new Map<string, Story>();
+  function getStory(step: number): Story {
+    const key = `${currentSlot} ${step}`;
+    const story = known.get(key) ?? divide(position, currentSlot, step);
+    STORIES.set(position.snapshot, known.set(key, story));
+    return story;
+  }
+  const latest = getStory(position.eventIndex);
+  return citedStep < (latest.bands[0]?.firstStep ?? 0) ? getStory(citedStep) : latest;
 }
+
+/** The tries without a majority that the band stands for, besides those that it draws. */
+export const listRepeats = ({ subject, others }: Band): readonly Attempt[] =>
+  [subject, ...others].flatMap((one) => (one.kind === 'attempt' ? one.repeats : []));
+
+export const countTries = ({ subject }: Band): number =>
+  1 + (subject.kind === 'attempt' ? subject.repeats.length : 0);
 
 const isElection = (activity: Activity): boolean =>
   activity.kind === 'attempt' && activity.attempt.slot === null;
@@ -111,9 +132,9 @@ export function findBandEnd(position: Position, slot: number | null, step: numbe
   return Math.min(eventIndex + 1, nextRequest, ...openings.filter((at) => at > step)) - 1;
 }
 
-function divide(position: Position, currentSlot: number | null): Story {
+function divide(position: Position, currentSlot: number | null, keptStep: number): Story {
   const { trace, eventIndex } = position;
-  const start = findStoryStart(position);
+  const start = findStoryStart({ ...position, eventIndex: keptStep });
   const since = Math.max(start.at, findOldestFollowedEvent(position));
   const groups = groupOverlapping(trace, listActivities(position, since), currentSlot);
   const last = groups.at(-1);
@@ -132,17 +153,22 @@ function divide(position: Position, currentSlot: number | null): Story {
     lastStep: (firstSteps[index + 1] ?? eventIndex + 1) - 1,
   }));
   return {
-    bands: start.isStream ? keepCurrent(bands, currentSlot) : bands,
+    bands: start.isStream ? keepCurrent(bands, currentSlot, keptStep) : bands,
     isCut: start.isCut || since > start.at,
   };
 }
 
 /** In a stream of requests, the story begins with the band of the current slot. */
-function keepCurrent(bands: readonly Band[], currentSlot: number | null): readonly Band[] {
+function keepCurrent(
+  bands: readonly Band[],
+  currentSlot: number | null,
+  keptStep: number,
+): readonly Band[] {
   const index = bands.findLastIndex(
     (band) => currentSlot !== null && getBandSlot(band) === currentSlot,
   );
-  return bands.slice(index);
+  const firstStep = Math.min(keptStep, bands.at(index)?.firstStep ?? 0);
+  return bands.filter(({ lastStep }) => lastStep >= firstStep);
 }
 
 /** Of overlapping activities, the one that meets the earliest of these conditions is the subject. */
@@ -173,6 +199,28 @@ function isOutrun(activity: Activity, next: Activity | undefined, trace: RunTrac
   );
 }
 
+/** A candidate that times out just after a higher ballot has won cannot succeed, and must not close the winner's band. */
+function findBandOfLoser(
+  trace: RunTrace,
+  groups: readonly Group[],
+  loser: Activity,
+): Group | undefined {
+  if (loser.kind !== 'attempt' || !isElection(loser) || hasSucceeded(loser.attempt))
+    return undefined;
+  const previous = greatest(
+    groups.filter(({ subject }) => subject.start < loser.start),
+    ({ subject }) => subject.start,
+  );
+  if (previous?.subject.kind !== 'attempt') return undefined;
+  const { attempt, start } = previous.subject;
+  const isOutbid =
+    hasSucceeded(attempt) && compareBallots(attempt.ballot, loser.attempt.ballot) > 0;
+  const isUndisturbed = listActionsBetween(trace, start, loser.start).length === 0;
+  return isOutbid && isUndisturbed && getRequestedAt(trace, loser.start) <= start
+    ? previous
+    : undefined;
+}
+
 /** Only what overlaps a subject joins it. Otherwise the rounds of several clients would chain into one endless band. */
 function groupOverlapping(
   trace: RunTrace,
@@ -188,7 +236,10 @@ function groupOverlapping(
       ({ subject }) => subject.start,
     );
     const winner = isOutrun(activity, next?.subject, trace) ? next : undefined;
-    const group = greatest(overlapping, ({ subject }) => subject.start) ?? winner;
+    const group =
+      greatest(overlapping, ({ subject }) => subject.start) ??
+      winner ??
+      findBandOfLoser(trace, groups, activity);
     if (group) group.others.push(activity);
     else groups.push({ subject: activity, others: [] });
   }

@@ -5,6 +5,7 @@ import {
   getMessageCategory,
   getMessageSlots,
   isMessageAboutSlot,
+  isRejection,
   isReplyMessage,
 } from '../../../../cluster/messages';
 import { describeMessage } from '../../../../cluster/presenters';
@@ -13,20 +14,29 @@ import { isRoutine } from '../../../../narration/facts/traceSelections';
 import { isClerk } from '../../../../protocol-api/clerkCalls';
 import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
 import { isUnscripted } from '../../../../run/history/slides';
-import { listFaultsBetween, listSentBetween } from '../../../../run/history/traceQueries';
+import {
+  getStanding,
+  listFaultsBetween,
+  listSentBetween,
+} from '../../../../run/history/traceQueries';
+import { isHeartbeat } from '../../../../run/snapshot/messageTitles';
 import type { ColumnSource } from '../../columns/model/columnParts';
+import { wasIgnored } from '../../columns/model/rejections';
 import {
   buildTimelineModel,
   type TimelineOptions,
   type TimelineSource,
 } from '../../model/buildTimelineModel';
+import { nameHigherBallot } from '../../model/citedArrows';
 import { findLostDone } from '../../model/doneCarriers';
 import { noteIgnoredRequest } from '../../model/ignoredRequest';
 import { getRoundPhases } from '../../model/roundPhases';
 import type { Emphasis } from '../../model/timelineStyle';
+import { countMessages } from '../../model/visibleEvents';
 import type { TimelineArrow, TimelineModel } from '../../types';
+import { isMessageOf } from './activities';
 import { type BandMessages, isSentToAbsentServer, selectBandMessages } from './bandMessages';
-import { type Band, listBandCatchUps } from './divideIntoBands';
+import { type Band, listBandCatchUps, listRepeats } from './divideIntoBands';
 
 /** What would be drawn without bands. Its emphasis follows the caption. */
 export type CaptionedOptions = TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis'>>;
@@ -38,12 +48,14 @@ export interface OpenBand {
   /** The arrows of the closed bands, and those of them that end in this one, which draws them. */
   readonly closedArrows: readonly TimelineArrow[];
   readonly stragglers: readonly TimelineArrow[];
+  /** Those of the caption's messages that it has to draw. */
+  readonly cited: readonly TracedMessage[];
 }
 
 /** A round that takes more messages than this loses its beginning. */
 const MAX_MESSAGES_PER_SERVER = 40;
-/** A catch-up draws few of its messages, so it may span many more. */
-const MAX_CATCH_UP_MESSAGES = 3000;
+/** A catch-up or a series of tries draws few of its messages, so it may span many more. */
+const MAX_SPANNED_MESSAGES = 3000;
 /** A client that gets no answer retries for ever. Only so many of its latest retries are drawn. */
 const MAX_RETRIES = 2;
 const MAX_SEARCHED_MESSAGES = 400;
@@ -61,15 +73,21 @@ export function buildOpenBand(
   const { firstStep, lastStep, subject } = band;
   const messages = selectBandMessages(seen, band);
   const firstFault = listFaultsBetween(trace, firstStep, lastStep)[0]?.eventIndex ?? Infinity;
-  const hasCatchUp = listBandCatchUps(band).length > 0;
+  const repeats = listRepeats(band);
+  const drawsFew = listBandCatchUps(band).length + repeats.length > 0;
+  const firstCited = Math.min(lastStep, ...open.cited.map(({ sentEventIndex }) => sentEventIndex));
+  const usualCount = drawsFew
+    ? MAX_SPANNED_MESSAGES
+    : MAX_MESSAGES_PER_SERVER * snapshot.world.nodes.length;
   const model = buildTimelineModel(source, {
     ...options,
     firstStep,
     focusStep: firstStep,
     keptStep: Math.max(firstStep, Math.min(firstFault, options.keptStep ?? lastStep)),
-    messageCount: hasCatchUp
-      ? MAX_CATCH_UP_MESSAGES
-      : MAX_MESSAGES_PER_SERVER * snapshot.world.nodes.length,
+    messageCount: Math.max(
+      usualCount,
+      countMessages(trace, options.filter, firstCited, lastStep) + 1,
+    ),
     pinned: [
       ...(options.pinned ?? []),
       ...messages.roles.keys(),
@@ -80,7 +98,9 @@ export function buildOpenBand(
     showsOpeningTimeout: true,
     showsWait: (wait, kind, matters) =>
       (matters && wait.endEventIndex === subject.start) ||
-      (options.showsWait?.(wait, kind, matters) ?? matters),
+      (repeats.length === 0 && (options.showsWait?.(wait, kind, matters) ?? matters)),
+    showsNote: ({ at, kinds }) =>
+      at.step < (repeats[0]?.startedAt ?? Infinity) || !kinds.includes('decision'),
     style: { ...options.style, slotNaming: 'never', hasFootnote: false, chosenSlots: 'all' },
   });
   const stubs = model.arrows.filter((arrow) => isStub(seen, arrow, messages));
@@ -112,11 +132,12 @@ export function buildOpenBand(
 function createEmphasis(
   source: ColumnSource,
   options: CaptionedOptions,
-  { band, slot, closedArrows, stragglers }: OpenBand,
+  { band, slot, closedArrows, stragglers, cited }: OpenBand,
   { roles, bundles }: BandMessages,
 ): (message: TracedMessage) => Emphasis {
   const { snapshot } = source;
   const oldRetries = listOldRetries(source, band);
+  const repeats = listRepeats(band);
   const lagging = listBandCatchUps(band).map(({ lag }) => lag.server);
   const leader = findConnectedLeader(snapshot);
   const isCatchUp = band.subject.kind === 'catchUp';
@@ -146,18 +167,32 @@ function createEmphasis(
     const closed = closedArrows.find((arrow) => arrow.id === id);
     if (closed && !stragglers.includes(closed)) return 'absent';
     if (wanted === 'absent' || wanted === 'pointed') return wanted;
+    const asEvidence = describeMessage(message).reports.length > 0 ? 'pointed' : 'evidence';
+    // A bundle stands for the other copies of its broadcast.
+    const hasBundle = (one: TracedMessage): boolean =>
+      bundles.has(one.id) && one.sentEventIndex === sentEventIndex;
+    if (cited.includes(traced) && !cited.some(hasBundle)) return asEvidence;
     if (role === 'touched' || role === 'carrier') return 'evidence';
     if (closed && !role) return wanted === 'evidence' ? wanted : 'pale';
     const isBundled = bundles.size > 0 && !role && [from, to].some((one) => lagging.includes(one));
     if (isBundled) return 'absent';
 
-    if (wanted === 'evidence')
-      return describeMessage(message).reports.length > 0 ? 'pointed' : wanted;
+    if (wanted === 'evidence') return asEvidence;
+    if (role === 'refusal') return 'strong';
+    // As in the pictures of columns, a rejection is strong if its proposer has counted it.
+    const isOfContest = role === 'own' || (role !== undefined && isOfSlot && !isTimerRace);
+    if (
+      isOfContest &&
+      isRejection(message) &&
+      getMessageFateAt(traced, source.eventIndex) === 'received'
+    )
+      return wasIgnored(source, traced) ? 'pale' : 'strong';
     if (role === 'own') return 'strong';
     if (role === 'late') return wanted;
     if (role === 'beside') return isOfSlot && !isTimerRace ? wanted : 'pale';
     if (snapshot.world.held.some((one) => one.id === id)) return wanted;
     if (isClerk(from) || isClerk(to)) return judgeClientMessage(traced, wanted);
+    if (repeats.some((one) => isMessageOf(one, message))) return 'absent';
     const category = getMessageCategory(message);
     if (sentEventIndex < band.firstStep && category !== 'request') return 'absent';
     // The proposals that found no leader are what led to an election.
@@ -206,7 +241,7 @@ function relabel(
   source: ColumnSource,
   arrow: TimelineArrow,
   { band, slot, closedArrows }: OpenBand,
-  { bundles }: BandMessages,
+  { bundles, depositions }: BandMessages,
 ): TimelineArrow {
   const traced = source.trace.messages[arrow.id - 1] as TracedMessage;
   const bundle = bundles.get(arrow.id);
@@ -217,6 +252,8 @@ function relabel(
       value: undefined,
       isBundle: true,
     };
+  const isHeartbeatNews = depositions.includes(traced) && isHeartbeat(traced.message);
+  if (isHeartbeatNews) return nameHigherBallot(arrow, traced);
   const lostDone = arrow.briefDropLabel ? findLostDone(source, traced) : null;
   if (lostDone !== null)
     return { ...arrow, dropLabel: `${arrow.dropLabel}, with Done ${lostDone}` };
@@ -233,7 +270,8 @@ function relabel(
   const [own, last] = getMessageSlots(traced.message) ?? [];
   if (own === undefined || own === slot || own !== last) return arrow;
   // A forgotten slot is rejected whatever its ballot, so the promise would suggest a false reason.
-  const lines = arrow.category === 'reject' ? arrow.lines.slice(0, 1) : arrow.lines;
+  const isForgotten = own < getStanding(source, traced.sentEventIndex).min;
+  const lines = arrow.category === 'reject' && isForgotten ? arrow.lines.slice(0, 1) : arrow.lines;
   return {
     ...arrow,
     keepsColor: false,

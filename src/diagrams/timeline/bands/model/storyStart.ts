@@ -1,6 +1,7 @@
 /*
  * A story begins with the latest request that found nothing left of any fault. So it begins with the
  * round that its first fault hit or followed, and lasts until the first request after the recovery.
+ * A request that lets Min pass what a server has missed still belongs to it.
  */
 
 import { getRequestedAt } from '../../../../narration/facts/openRound';
@@ -16,6 +17,7 @@ import {
   getStanding,
   listActionsBetween,
   listBetween,
+  listFaultsBetween,
   listSentBetween,
   type Position,
   sliceBetween,
@@ -27,6 +29,9 @@ const MAX_REQUESTS = 120;
 const MAX_MESSAGES_PER_REQUEST = 200;
 /** So many slots beside their leader's election show that one phase 1 serves them all. */
 const SLOTS_WITH_ELECTION = 3;
+
+/** One request may bring a server's Done to the proposer, and only the next moves Min. */
+const REQUESTS_FOR_MIN = 2;
 
 /** After so many overlapping requests without a fault, the first of them is over. */
 const STREAM_LENGTH = 5;
@@ -49,6 +54,7 @@ export function findStoryStart(position: Position): StoryStart {
     const request = requests[index] as TracedRequest;
     const at = request.eventIndex;
     if (at > linkFailedAt || !request.call || !isHealthy(trace, at - 1)) continue;
+    if (awaitsMin(trace, at, requests[index - REQUESTS_FOR_MIN]?.eventIndex ?? 0)) continue;
     if (startsAfresh(trace, request))
       return { at: showsFirstElection(trace, request) ? 0 : at, isCut: false, isStream: false };
     const streamEnd = requests[index + STREAM_LENGTH];
@@ -62,6 +68,16 @@ export function findStoryStart(position: Position): StoryStart {
 const isHealthy = (trace: RunTrace, at: number): boolean =>
   getStanding({ trace }, at).servers.every((server) => isPresent(server) && !server.holes) &&
   listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
+
+/** Whether a server has recovered from an outage since that event, and the slots that it missed are still kept. */
+function awaitsMin(trace: RunTrace, at: number, since: number): boolean {
+  const { min } = getStanding({ trace }, at);
+  return listLagsBetween(trace, since, at).some(
+    ({ openedAt, closedAt, missed }) =>
+      missed.some(({ slot }) => slot >= min) &&
+      listFaultsBetween(trace, openedAt, closedAt ?? at).length > 0,
+  );
+}
 
 /** Whether the previous request has left nothing to finish or to show. */
 function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {

@@ -1,28 +1,40 @@
+import type { Citation } from '../../../../narration/facts/evidence';
 import { getProtocol } from '../../../../protocols/registry';
-import type { TracedMessage } from '../../../../run/history/runTrace';
 import type { ServerStanding } from '../../../../run/history/slotTrace';
 import { getStanding, listActionsBetween } from '../../../../run/history/traceQueries';
 import { type ColumnSource, goBackTo } from '../../columns/model/columnParts';
 import { describeHoles } from '../../columns/model/instanceColumns';
 import { buildTimelineModel, type TimelineSource } from '../../model/buildTimelineModel';
+import { markIfCited } from '../../model/citedArrows';
 import { toColumnSource } from '../../model/columnTimeline';
 import type { TimelineModel, TimelinePhase, TimelineSpan } from '../../types';
 import { type ClosedBand, joinRows, type TimelineBand } from '../types';
 import { describeBand } from './bandTexts';
-import { buildClosedBands } from './closedBands';
-import { type Band, divideIntoBands, getBandSlot, isRecovering } from './divideIntoBands';
+import { buildClosedBands, getHomeStep } from './closedBands';
+import {
+  type Band,
+  countTries,
+  divideIntoBands,
+  getBandSlot,
+  isRecovering,
+} from './divideIntoBands';
 import { getFaultMarks, getLaneSpans } from './laneMarks';
 import { buildOpenBand, type CaptionedOptions } from './openBand';
 
 interface StoryOptions {
   /** The slot that the caption is about; null while a request has not been given one. */
   readonly slot: number | null;
+  /** The slot that the latest request is expected to get. */
+  readonly expectedSlot: number | null;
   /** The user or a script has picked that slot, so its band is open even if others follow it. */
   readonly isPicked: boolean;
   /** Whether Keep sending is on. */
   readonly isBusy: boolean;
-  /** The ids of the messages that the caption rests on. */
-  readonly cited: ReadonlySet<number>;
+  readonly citations: readonly Citation[];
+  /** The ids of the promises from which the latest request's values were adopted. */
+  readonly adoptions: ReadonlySet<number>;
+  /** Opens the band of this event, where there is room for only one. */
+  readonly openStep?: number;
 }
 
 /** So many bands after a picked one show what came of it. */
@@ -32,14 +44,19 @@ const MAX_LATER_BANDS = 2;
 export function buildStoryTimeline(
   source: TimelineSource,
   options: CaptionedOptions,
-  { slot, isPicked, isBusy, cited }: StoryOptions,
+  storyOptions: StoryOptions,
 ): TimelineModel {
+  const { slot, expectedSlot, isPicked, isBusy, citations, adoptions, openStep } = storyOptions;
   const { trace } = source;
   const { lastStep } = options;
   const seen = toColumnSource(goBackTo(source, lastStep));
-  const { bands, isCut } = divideIntoBands(seen, slot);
+  const cited = citations.flatMap(({ ids }) => ids).flatMap((id) => trace.messages[id - 1] ?? []);
+  const homes = cited.map((one) => getHomeStep(one, lastStep));
+  const firstCited = Math.min(...homes);
+  const { bands, isCut } = divideIntoBands(seen, slot, firstCited);
   const picked = isPicked ? bands.findLast((one) => getBandSlot(one) === slot) : undefined;
-  const band = picked ?? bands.at(-1);
+  const band =
+    bands.findLast(({ firstStep }) => firstStep <= (openStep ?? -1)) ?? picked ?? bands.at(-1);
   // The election that opens a new run stays plain, because the experiments' cards stand above it.
   const isOpening = !isPicked && trace.requests.length + trace.actions.length === 0;
   if (!band || isOpening) {
@@ -54,14 +71,21 @@ export function buildStoryTimeline(
 
   // Under Keep sending, closed bands that come and go would push each routine round to another place.
   const standsAlone = isBusy && !isRecovering(seen, bands);
-  const earlier = standsAlone ? [] : bands.slice(0, bands.indexOf(band));
-  const isCited = ({ id }: TracedMessage): boolean => cited.has(id);
-  const closed = buildClosedBands(seen, earlier, isCited);
-  const following = bands.slice(bands.indexOf(band) + 1).slice(0, MAX_LATER_BANDS);
+  const earlier = bands
+    .slice(0, bands.indexOf(band))
+    .filter((one) => !standsAlone || one.lastStep >= firstCited);
+  const following = bands
+    .slice(bands.indexOf(band) + 1)
+    .filter((one, index) => index < MAX_LATER_BANDS || one.firstStep <= Math.max(...homes));
+  const citedInBand = cited.filter(
+    (one) => getHomeStep(one, lastStep) >= band.firstStep && one.sentEventIndex <= band.lastStep,
+  );
+  const labels = { citations, adoptions, cited: cited.filter((one) => !citedInBand.includes(one)) };
+  const closed = buildClosedBands(seen, earlier, labels);
   const closedArrows = closed.flatMap(({ arrows }) => arrows);
   // The reply that ends an election may begin a round, and stays the election's.
   const stragglers = closedArrows.filter(({ end }) => end.step > band.firstStep);
-  const openSlot = band.subject.kind === 'request' ? slot : getBandSlot(band);
+  const openSlot = band.subject.kind === 'request' ? expectedSlot : getBandSlot(band);
   const model = buildOpenBand(
     source,
     seen,
@@ -71,6 +95,7 @@ export function buildStoryTimeline(
       slot: openSlot,
       closedArrows,
       stragglers,
+      cited: citedInBand,
     },
   );
   const openIds = new Set([...model.arrows, ...stragglers].map(({ id }) => id));
@@ -85,18 +110,23 @@ export function buildStoryTimeline(
   const ownSpans = model.spans.filter(
     ({ kind }) => closed.length === 0 || (kind !== 'leading' && kind !== 'calling'),
   );
+  const citesOnlyClosedBands = cited.length > 0 && citedInBand.length === 0;
+  const openCitedBand = (): TimelineModel =>
+    buildStoryTimeline(source, options, { ...storyOptions, openStep: Math.max(...homes) });
   const electedAt = closed.findLast(({ kind }) => kind === 'election')?.resultStep;
   return {
     ...model,
+    arrows: model.arrows.map((arrow) => markIfCited(source, citations, arrow)),
     notes: model.notes.filter(({ at }) => at.step !== electedAt),
     spans: [...ownSpans, ...nameHole(seen, band, spans)],
-    phases: model.phases?.map((phase) => concludePhase(phase, open)),
+    phases: model.phases?.map((phase) => concludePhase(phase, open, countTries(band))),
     openSlot,
     story: {
       open,
       closed: closed.map(omitOpenArrows),
-      later: buildClosedBands(seen, following, isCited).map(omitOpenArrows),
+      later: buildClosedBands(seen, following, labels).map(omitOpenArrows),
       firstStep,
+      ...(citesOnlyClosedBands && { openCitedBand }),
       isCut: isCut && !standsAlone,
       faultStep: listActionsBetween(trace, firstStep, lastStep)[0] ?? firstStep,
       hasBothPhases: !getProtocol(seen.snapshot.protocol).hasLeader,
@@ -124,8 +154,11 @@ function nameHole(
 function concludePhase(
   phase: TimelinePhase,
   { kind, result, hasFailed }: TimelineBand,
+  tries: number,
 ): TimelinePhase {
   const { steps, majority, value } = phase.tally;
+  if (tries > 1 && steps.length < majority)
+    return { ...phase, result: joinRows(result), tally: { ...phase.tally, isInProgress: false } };
   const isLast = kind === 'election' || value !== undefined;
   const concludes = isLast && steps.length >= majority && result.length > 0 && !hasFailed;
   return concludes ? { ...phase, result: joinRows(result) } : phase;

@@ -54,6 +54,7 @@ import {
   goBackTo,
   listAnnouncements,
 } from './columnParts';
+import { wasIgnored } from './rejections';
 
 export interface InstanceOptions extends HistoryOptions {
   readonly pannedBy?: number | undefined;
@@ -309,7 +310,7 @@ function getCatchUpColumn(
   const lags = decisions.map((one) => findLagOf(trace, one));
   const senders = decisions.map(({ slot, causeId }, index) => {
     const learned = lags[index]?.learned.findLast((one) => one.slot === slot);
-    return (learned ? learned.toldBy : trace.messages[(causeId ?? 0) - 1]?.from) ?? server;
+    return (learned ? learned.report?.from : trace.messages[(causeId ?? 0) - 1]?.from) ?? server;
   });
   const others = [...new Set(senders)].filter((one) => one !== server);
   const origin = others.length > 2 ? `${others.length} servers` : formatSorted(others);
@@ -507,7 +508,12 @@ function getResponseMark(source: ColumnSource, response: AcceptorResponse): Colu
       return { lane, kind: result, label, reply: 'lost', message: getColumnMessage(source, reply) };
     }
     case 'rejected':
-      return { lane, kind: 'rejected', label: [{ text: 'rejects' }] };
+      return {
+        lane,
+        kind: 'rejected',
+        label: [{ text: 'rejects' }],
+        reply: reply && wasIgnored(source, refresh(source, reply)) ? 'late' : undefined,
+      };
     case 'inFlight':
     case 'lost': {
       const message = request ? getColumnMessage(source, request) : undefined;

@@ -1,0 +1,37 @@
+/* The evidence that several outcomes share. */
+
+import { citeMessage, type Evidence } from './evidence';
+import type { RequestRoute } from './explainRequest';
+import type { Takeover } from './outcomeScope';
+import { getCause, type RunSource } from './recentEvents';
+import type { Adoption, Choice } from './valueRoute';
+
+export const getAnswerEvidence = ({ answer, choice }: RequestRoute): Evidence => ({
+  server: answer?.from ?? null,
+  slot: choice?.slot ?? null,
+  citations: citeMessage(answer),
+});
+
+/** It cites the accept that completed the majority. */
+export const getChoiceEvidence = ({ ballot, slot, accepts }: Choice): Evidence => ({
+  server: ballot.server,
+  slot,
+  citations: citeMessage(accepts.at(-1)),
+});
+
+/** No promise reports a proposer's own vote, so its accept has to show that. */
+export const getAdoptionEvidence = ({ proposer, slot, promise, accepts }: Adoption): Evidence => ({
+  server: proposer,
+  slot,
+  citations: citeMessage(promise ?? accepts.find(({ hadEffect }) => hadEffect)),
+});
+
+/** It cites the promise that completed the majority. */
+export const getTakeoverEvidence = (
+  source: RunSource,
+  { leader, eventIndex }: Takeover,
+): Evidence => ({
+  server: leader,
+  slot: null,
+  citations: citeMessage(getCause(source, eventIndex)),
+});
