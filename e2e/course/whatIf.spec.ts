@@ -39,7 +39,9 @@ test('two crashes leave no majority, until a server comes back', async ({ page }
   await page.goto('./#view=stage&scenario=introduction');
   await crash(page, 'S2');
   await crash(page, 'S3');
-  await expect(caption(page)).toContainText('No majority: only 1 of 3 servers is up.');
+  await expect(caption(page)).toContainText(
+    'No majority: only 1 of 3 servers is up, and 2 are needed.',
+  );
   await next(page).click();
   await expect(server(page, 'S1, up')).toContainText('1.S1');
   await page.getByRole('button', { name: 'S2: restart it' }).click();

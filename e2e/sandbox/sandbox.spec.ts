@@ -130,7 +130,9 @@ test('a stuck Put says why without moving anything, and the remedy finishes it',
   await user.playUntil(user.lane('S2', 'restart'));
   await user.lane('S3').click();
   await user.button('Put').click();
-  await user.playUntil(user.narration.getByText('No majority: only 1 of 3 servers is up.'));
+  await user.playUntil(
+    user.narration.getByText('No majority: only 1 of 3 servers is up, and 2 are needed.'),
+  );
   await user.button('Pause').click();
   await user.playUntil(user.button('Play'));
   expect(await getBoxes()).toEqual(before);

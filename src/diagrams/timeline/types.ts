@@ -172,6 +172,8 @@ export interface TimelineArrow extends Journey {
   readonly to: number;
   /** Its lines, which share a row if there is room. */
   readonly lines: readonly Label[];
+  /** Replaces them where room is short, if the label must not be left out. */
+  readonly briefLines?: readonly Label[] | undefined;
   /** It is a promise that reports at least one vote. */
   readonly reportsVotes?: boolean;
   /** Why it was dropped. */

@@ -85,14 +85,14 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
     for (const node of [2, 3]) sandbox.act({ type, node });
     expect(sandbox.holdUp()).toBeNull();
     sandbox.put();
-    expectHoldUp(sandbox, 'No majority: only 1 of 3 servers is up.', label);
+    expectHoldUp(sandbox, 'No majority: only 1 of 3 servers is up, and 2 are needed.', label);
   });
 
   test('an even partition holds up a Put', { tags: ['slow'] }, () => {
     const sandbox = openSandbox(protocol, 4);
     sandbox.act({ type: 'partition', groups: [sandbox.servers.slice(0, 2), [3, 4]] });
     sandbox.put();
-    const text = 'No server can reach a majority: the network is partitioned.';
+    const text = 'Each side has 1 of 3 servers, and a majority is 2.';
     expectHoldUp(sandbox, text, 'Heal the network');
   });
 
@@ -272,12 +272,21 @@ function expectTrue(text: string, sandbox): void {
   const claims: [RegExp, (...parts: string[]) => boolean][] = [
     [/^No majority: all servers are down$/, () => up.length === 0],
     [
-      /^No majority: only (\d) of (\d) servers (?:is|are) up$/,
-      (count, all) => +count === up.length && +all === nodes.length && 2 * +count <= +all,
+      /^No majority: only (\d) of (\d) servers (?:is|are) up, and (\d) are needed$/,
+      (count, all, size) =>
+        +size === Math.floor(+all / 2) + 1 &&
+        +count === up.length &&
+        +all === nodes.length &&
+        2 * +count <= +all,
     ],
     [
-      /^No server can reach a majority: (.*)$/,
+      /^No server can reach a majority of \d: (.*)$/,
       (why) => up.every(isCutOff) && why.split(', and ').every(holds),
+    ],
+    [
+      /^(?:Each|The largest) side has (\d) of \d servers, and a majority is \d$/,
+      (count) =>
+        up.every(isCutOff) && Math.max(...up.map((one) => contacts(one).length)) === +count,
     ],
     [/^C1 cannot reach any server$/, () => contacts(C1).length === 0],
     [

@@ -67,7 +67,9 @@ test('a filled hole names the request that waited for it', { tags: ['slow'] }, (
 test('a takeover names the old leader that has not heard of it', () => {
   const run = openRun({ protocol: 'multi' });
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
-  expect(close(run)).toBe('S3 took over as leader. S2 still believes that it leads.');
+  expect(close(run)).toBe(
+    'S3 took over as leader. S2 still believes that it leads, but cannot reach a majority.',
+  );
 });
 
 test('a Get that was cut off says what it returned, and where it went', { tags: ['slow'] }, () => {
@@ -437,7 +439,7 @@ test('a lost majority outranks whatever came before it', () => {
   run.goByPhase();
   run.act({ type: 'crash', node: 2 });
   run.rest();
-  expect(close(run)).toBe('Nothing can be chosen: only S3 is up.');
+  expect(close(run)).toBe('No majority: only 1 of 3 servers is up, and 2 are needed.');
 });
 
 test('a catch-up is credited to the server whose promise had the value', { tags: ['slow'] }, () => {

@@ -137,7 +137,9 @@ describe('stepping in a what-if', () => {
     expect(messages()).toEqual(['accept S2', 'accept S3']);
     click(2);
     telling.next();
-    expect(telling.describeStop()).toBe('No majority: only 1 of 3 servers is up.');
+    expect(telling.describeStop()).toBe(
+      'No majority: only 1 of 3 servers is up, and 2 are needed.',
+    );
   });
 
   test('follows the simulation and ignores the script', () => {

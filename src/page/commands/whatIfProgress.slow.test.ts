@@ -67,7 +67,7 @@ describe('a what-if ends with its outcome', () => {
     ],
     ['introduction', 1, [1], expect.stringMatching(/^S2 and S3 can .*majority\.$/)],
     ['introduction', 4, [1], 'apple is chosen, but no server knows it.'],
-    ['introduction', 1, [2, 3], 'No majority: only 1 of 3 servers is up.'],
+    ['introduction', 1, [2, 3], 'No majority: only 1 of 3 servers is up, and 2 are needed.'],
     ['introduction', 1, [1, 2, 3], 'No majority: all servers are down.'],
     ['life-of-an-append', 1, [1], 'C1 retried, and S2 applied k+=x once.'],
     ['who-may-forget', 1, [1], 'C1 only calls S1, which is down.'],
@@ -77,7 +77,12 @@ describe('a what-if ends with its outcome', () => {
     ['pmmc/duel-pings', 1, [3], 'S2 was elected leader, and got a chosen.'],
     ['pmmc/roles', 1, [1], 'Every replica is down.'],
     ['pmmc/same-slot', 1, [1], 'Every server that can lead is down.'],
-    ['pmmc/reconfiguration', 1, [3, 4], 'No majority: only 1 of 3 acceptors is up.'],
+    [
+      'pmmc/reconfiguration',
+      1,
+      [3, 4],
+      'No majority: only 1 of 3 acceptors is up, and 2 are needed.',
+    ],
   ])('%s, slide %i, crash %j', async (id, slide, servers, outcome) => {
     const page = await lesson(id, slide);
     page.click(...servers);
@@ -116,7 +121,7 @@ describe('a what-if ends with its outcome', () => {
 
   test.each([
     [5, 'S1 is cut off from a majority.'],
-    [3, 'No server can reach a majority: S2 is down, and the network is partitioned.'],
+    [3, 'No server can reach a majority of 2: S2 is down, and the network is partitioned.'],
   ])('a partition of %i servers stays as it was', (peers, reason) => {
     const others = ['S2', 'S3', 'S4', 'S5'].slice(0, peers - 1);
     const script = [{ partition: [['S1'], others] }, { say: 'A' }, start('S1', 'x')];
@@ -166,7 +171,7 @@ describe('the calls of the lesson', () => {
     page.click(2, 3);
     page.finish();
     expect(describeProgressObstacle(page.state().snapshot)).toBe(
-      'No majority: only 1 of 3 servers is up.',
+      'No majority: only 1 of 3 servers is up, and 2 are needed.',
     );
     page.click(2);
     expect(describeProgressObstacle(page.state().snapshot)).toBeNull();

@@ -385,8 +385,8 @@ describe('without Details', () => {
 
   test('a note says why a bare value leaves the store empty', async () => {
     const bare = await renderAtEnd(cluster, decide(0));
-    expect(bare.page.textContent).toContain('Only requests fill the store');
+    expect(bare.page.textContent).toMatch(/is not a Put or an Append|Only Put and Append fill/);
     const put = await renderAtEnd(cluster, [start('S1', 'put("a","x") C1.1'), { run: 100 }]);
-    expect(put.page.textContent).not.toContain('Only requests fill the store');
+    expect(put.page.textContent).not.toMatch(/is not a Put or an Append|Only Put and Append fill/);
   });
 });

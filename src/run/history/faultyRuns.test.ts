@@ -5,6 +5,7 @@ import { explainRun } from '../../narration/facts/explainRun';
 import { getOutcomeScope } from '../../narration/facts/outcomeScope';
 import { describeOutcome } from '../../narration/sentences/outcome';
 import { renderPhrase } from '../../paxos/phrase';
+import { findEvidenceProblems } from '../../testing/claims/evidence.testkit';
 import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
 import { findBandProblems } from '../../testing/diagrams/bandTruth.testkit';
 import { layOut, listBandNames } from '../../testing/narration/clicks.testkit';
@@ -40,7 +41,11 @@ function checkOutcomes({ branch, sourceAt }, seed) {
       getOutcomeScope({ ...source, ...explainRun(source) }, branch.run),
     );
     if (!outcome) continue;
-    const caption = renderPhrase(outcome);
+    const caption = renderPhrase(outcome.text);
+    expect(
+      findEvidenceProblems({ ...outcome, text: caption }, source),
+      `${seed}: ${caption}`,
+    ).toEqual([]);
     const observed = observeRun({
       session: { record: { ...branch, getCurrentRun: () => branch } },
       state: () => source,

@@ -209,7 +209,7 @@ test('without a majority it says so, and answers nothing until a server is resta
   run.toggleServer(3);
   const before = answered();
   play(60);
-  expect(sentence()).toBe('No majority: only 1 of 3 servers is up. Restart S2.');
+  expect(sentence()).toBe('No majority: only 1 of 3 servers is up, and 2 are needed. Restart S2.');
   expect(answered()).toBe(before);
   run.toggleServer(3);
   play(60);

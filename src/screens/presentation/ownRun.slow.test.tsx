@@ -54,7 +54,9 @@ test.each([
 
 test('a stuck run is presented with its cause and its remedy', async () => {
   const { page, act } = await presentPut(openEmpty, [2, 3]);
-  expect(page.textContent).toContain('No majority: only 1 of 3 servers is up. Restart S2');
+  expect(page.textContent).toContain(
+    'No majority: only 1 of 3 servers is up, and 2 are needed. Restart S2',
+  );
   await act(() => page.querySelector('.hold-up button').click());
   expect(page.textContent).not.toContain('No majority');
 });

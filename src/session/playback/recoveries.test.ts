@@ -7,6 +7,7 @@ import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { sampleCases } from '../../testing/lib/scale.testkit';
 import { layOut, listBandNames } from '../../testing/narration/clicks.testkit';
 import { openBusySandbox } from '../../testing/session/busySandbox.testkit';
+import { resolveCaption } from '../views/caption';
 
 const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
   ['proposer', 'follower'].flatMap((victim) =>
@@ -38,12 +39,11 @@ function beginOutage(sandbox, { fault, victim }) {
 
 /** The bands and labels that have found room. */
 function readPicture({ state, session }) {
-  const { captionTopic } = state();
-  const milestone = typeof captionTopic === 'object' ? captionTopic : undefined;
+  const { evidence } = resolveCaption(state(), session.record);
   const layout = layOut(
     buildFocusedTimeline(
       { ...state(), records: session.record, vocabulary: 'papers' },
-      { ...ROUND_OPTIONS, isBusy: true, milestone },
+      { ...ROUND_OPTIONS, isBusy: true, evidence },
     ),
     state(),
   );

@@ -246,7 +246,10 @@ const CLAUSES = [
           ),
       ),
   ],
-  [pattern('S(\\d) has a hole in \\w+ (\\d+)'), (run, server, slot) => hadHole(run, slot, server)],
+  [
+    pattern('S(\\d) has (?:a hole|holes) in \\w+ (.+)'),
+    (run, server, slots) => listSlots(slots).every((slot) => hadHole(run, slot, server)),
+  ],
   [
     pattern('((?:S\\d(?:, | and )?)+) garbage-collects? up to slot (\\d+)'),
     (run, names, slot) => toNumbers(names).every((one) => getMin(run, one) === Number(slot) + 1),

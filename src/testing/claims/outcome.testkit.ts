@@ -297,6 +297,8 @@ const PLACEHOLDERS = {
   SOURCE: '(?:(S\\d)’s promise|its own vote)',
   ELECTED: '(?:took over as leader|won a new election|was elected leader)',
   FILLED: '(?:a no-op filled the hole|no-ops filled the holes) in',
+  WAITING:
+    '(?:: (?:it waits|they wait) (?:to hear from a leader|for a decision or a new (?:request|proposal)))?',
   HAS: '(?:has|have)',
   IS: '(?:is|are)',
 };
@@ -357,6 +359,14 @@ const SLOT_CLAIMS = {
     below,
   ) =>
     Number(below) < Number(above) && inOrder(chosen(run, early, above), chosen(run, late, below)),
+  'VALUE was decided first, in SLOTS, but had to wait for VALUE in SLOTS': (
+    run,
+    early,
+    above,
+    late,
+    below,
+  ) =>
+    Number(below) < Number(above) && inOrder(decided(run, early, above), decided(run, late, below)),
   'VALUE is chosen WHERE, but no server knows it': (run, value, slot) =>
     inOrder(chosen(run, value, slot)) && !inOrder(decided(run, value, slot)),
   'SLOTS hold (.+), in that order': (run, slots, values) =>
@@ -502,8 +512,10 @@ const RECOVERY_CLAIMS = {
       chosen(run, value, undefined, ({ ballot }) => ballot.server === toAddress(name)),
     ),
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
-  'NODE still believes that it leads': (run, name) =>
-    leads(run, name) && getLeaders(run.world).length > 1,
+  'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
+    reachesMajority(run, toAddress(name)) === !limit &&
+    leads(run, name) &&
+    getLeaders(run.world).length > 1,
   'NODE saw a higher ballot, and stepped down': (run, name) =>
     !leads(run, name) && inOrder(noted(run, 'lead', name), noted(run, 'stepDown', name)),
   'NODE saw a higher ballot, stepped down, and caught up on SLOTS': (run, name, slots) =>
@@ -527,10 +539,28 @@ const RECOVERY_CLAIMS = {
     isFreed,
   ) =>
     forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))) &&
-    (!isFreed || listServers(run).some((one) => getMin(run, one) > listSlots(slots).at(-1))),
+    (!isFreed || listServers(run).every((one) => getMin(run, one) > listSlots(slots).at(-1))),
   'NODE has caught up on SLOTS: it learned VALUE from NODE': (run, name, slots, value, teller) =>
     inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
     (value === 'them' || holds(run, slots, value)),
+  'NODE caught up on SLOTS: it proposed no-ops, but (?:NODE’s|the) promises brought the chosen values':
+    (run, name, slots, teller) =>
+      inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
+      listSlots(slots).every(
+        (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
+      ),
+  'VALUE was chosen, and with NODE caught up, (?:all servers|NODES) HAS forgotten SLOTS': (
+    run,
+    value,
+    name,
+    names,
+    slots,
+  ) =>
+    inOrder(chosen(run, value)) &&
+    !listSlots(slots).some((slot) => lacks(run, toAddress(name), slot)) &&
+    (names ? toAddresses(names) : listServers(run)).every(
+      (one) => getMin(run, one) > listSlots(slots).at(-1),
+    ),
   'NODES have caught up on the \\w+ that they missed': (run, names) =>
     forAll(names, (one) =>
       run.slots.every(
@@ -548,7 +578,7 @@ const RECOVERY_CLAIMS = {
             inOrder(chosen(run, value, slot), caughtUp(run, `S${one}`, [slot])),
         ),
     ),
-  'NODE has yet to learn SLOTS(?:, and NODE has yet to learn SLOTS)?': (
+  'NODE has yet to learn SLOTS(?:, and NODE has yet to learn SLOTS)?WAITING': (
     run,
     name,
     slots,
@@ -557,7 +587,8 @@ const RECOVERY_CLAIMS = {
   ) =>
     listSlots(slots).every((slot) => lacks(run, toAddress(name), slot)) &&
     listSlots(otherSlots).every((slot) => lacks(run, toAddress(other), slot)),
-  'NODES are still behind the others': (run, names) => forAll(names, (one) => lacksAny(run, one)),
+  'NODES are still behind the othersWAITING': (run, names) =>
+    forAll(names, (one) => lacksAny(run, one)),
   'a majority still got VALUE chosen, but SLOTS cannot be forgotten without NODES': (
     run,
     value,
@@ -630,7 +661,35 @@ const ANSWER_CLAIMS = {
     inOrder(...[first, second].map((ballot) => chosen(run, value, undefined, isInBallot(ballot)))),
 };
 
+/** A message that was only delayed does not count. */
+const hasLostPhaseMessage = (run) =>
+  run.messages.some(({ category, fate, to, endEventIndex }) => {
+    const isInFlight = fate === 'underWay' || endEventIndex > run.steps.length;
+    return (
+      /prepare|promise|accept/.test(category) && (isInFlight ? !isUp(run, to) : fate !== 'received')
+    );
+  });
+
+const isMajoritySize = (run, size) => Number(size) === Math.floor(run.world.nodes.length / 2) + 1;
+
 const FAULT_CLAIMS = {
+  'NODE got VALUE decided (with|without) the delayed (prepare|promise|accept|vote)'(
+    run,
+    name,
+    value,
+    how,
+    noun,
+  ) {
+    const delayed = run.messages.filter(
+      ({ id, category }) =>
+        category === noun.replace('vote', 'accepted') &&
+        run.actions.some(({ event }) => event.wire === id && event.type !== 'drop'),
+    );
+    return (
+      delayed.length > 0 &&
+      inOrder(how === 'with' ? arrived(delayed) : sent(run, name, 'accept'), decided(run, value))
+    );
+  },
   'once a majority was back, ballot BALLOT got VALUE chosen': (run, ballot, value) =>
     inOrder(
       run.actions
@@ -691,13 +750,13 @@ const FAULT_CLAIMS = {
     names,
     value,
     slot,
-  ) => inOrder(chosen(run, value, slot, isVotedBy(names))),
+  ) => inOrder(chosen(run, value, slot, isVotedBy(names))) && hasLostPhaseMessage(run),
   'the promises of NODES were still a majority, so VALUE was chosen WHERE': (
     run,
     names,
     value,
     slot,
-  ) => inOrder(chosen(run, value, slot, isPromisedBy(run, names))),
+  ) => inOrder(chosen(run, value, slot, isPromisedBy(run, names))) && hasLostPhaseMessage(run),
   'one majority \\(NODES\\) promised and another \\(NODES\\) accepted, so VALUE was chosen WHERE': (
     run,
     promisers,
@@ -714,10 +773,28 @@ const FAULT_CLAIMS = {
         (one) => isPromisedBy(run, promisers)(one) && isVotedBy(voters)(one),
       ),
     ),
-  'nothing can be chosen: no server can reach a majority': (run) => !hasMajority(run),
-  'nothing can be chosen: (?:only NODES|no server) IS up': (run, names = '') =>
+  'no server can reach a majority of (\\d): .+': (run, size) =>
+    !hasMajority(run) && isMajoritySize(run, size),
+  '(each|the largest) side has (\\d) of \\d servers, and a majority is (\\d)'(
+    run,
+    which,
+    count,
+    size,
+  ) {
+    const isCut = (a, b) => run.world.cuts.some(({ from, to }) => from === a && to === b);
+    const sides = listServers(run).map((a) => listServers(run).filter((b) => !isCut(a, b)).length);
+    return (
+      !hasMajority(run) &&
+      isMajoritySize(run, size) &&
+      Math.max(...sides) === Number(count) &&
+      (which === 'Each') === (new Set(sides).size === 1)
+    );
+  },
+  'no majority: all servers are .+': (run) => !listServers(run).some((one) => isUp(run, one)),
+  'no majority: only (\\d) of \\d servers IS up, and (\\d) are needed': (run, count, size) =>
     !hasMajority(run) &&
-    String(toAddresses(names)) === String(listServers(run).filter((one) => isUp(run, one))),
+    isMajoritySize(run, size) &&
+    listServers(run).filter((one) => isUp(run, one)).length === Number(count),
   'no request would be answered(?:: NODE can send its prepares, but cannot hear a majority)?': (
     run,
     name,

@@ -1,13 +1,15 @@
 /* Checks what the bands say against replayed states. It reads their words, and not the trace's attempts or lags. */
 
 import { pairs, range, sort } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
 import { isHole, isLeading } from '../../cluster/serverQueries';
 import { getBandName } from '../../diagrams/timeline/bands/types';
 import { getValuePart } from '../../diagrams/timeline/model/labelParts';
 import { getText } from '../../diagrams/timeline/types';
 import { listMessagesSentAt } from '../../narration/facts/traceSelections';
-import { compareBallots, isSameBallot } from '../../paxos/ballot';
+import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { listSentBetween } from '../../run/history/traceQueries';
 import { listConnected } from '../../run/snapshot/connectedServers';
 import { getCutOffByPartition } from '../../run/snapshot/cutOff';
 import { getHighestSlot } from '../../run/snapshot/logCells';
@@ -22,7 +24,7 @@ const readServers = (text) => [...text.matchAll(/S(\d)/g)].map(([, id]) => Numbe
 /** The slots that a band's title names. */
 function listNamedSlots({ titles }) {
   const title = getText([titles[0].filter(({ kind }) => kind !== 'value')]);
-  return readSlots(title.replace(/^election \S+|^\d+ tries/, ''));
+  return readSlots(title.replace(/^election \S+/, ''));
 }
 
 function isTrue(source, band) {
@@ -41,6 +43,14 @@ function isTrue(source, band) {
   const lacksMajority = () => !listConnected(after).includes(server);
   if (title === '' || title.startsWith('also') || band.kind === 'earlier') return result === '';
 
+  const [, tries] = /^(\d+) tries, no majority/.exec(result) ?? [];
+  if (tries) {
+    const ballots = listSentBetween(source.trace, band.startStep, band.lastStep)
+      .filter(({ message }) => getMessageCategory(message) === 'prepare')
+      .map(({ message }) => formatBallot(message.ballot));
+    const wasInMinority = !listConnected(records.snapshotAt(band.resultStep)).includes(server);
+    return wasInMinority && new Set(ballots).size >= Number(tries);
+  }
   if (band.kind === 'catchUp') {
     const servers = readServers(title);
     const isLacked = (one, snapshot) => servers.some((id) => isMissing(snapshot, id, one));
@@ -55,7 +65,6 @@ function isTrue(source, band) {
     return wasBehind && slots.length > 0 && slots.every((one) => !isLacked(one, after));
   }
   if (band.kind === 'block') {
-    if (result === 'no majority') return lacksMajority();
     return listNamedSlots(band).every((one) => {
       const facts = getSlotFacts(after.facts, one);
       return (

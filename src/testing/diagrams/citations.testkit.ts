@@ -33,9 +33,13 @@ export function findUnlabelled({ arrows, labels, phases, width }, { citations })
       ({ arrow, x1, x2 }) => ids.includes(arrow.id) && x1 <= x2 && x2 > 0 && x1 < width,
     );
     if (!placed) return `message ${ids} is not drawn`;
+    // One label serves all the copies of a broadcast.
+    const isCopy = (other) =>
+      other?.sent.step === placed.arrow.sent.step &&
+      getText(other.lines) === getText(placed.arrow.lines);
     const texts = [
       ...labels.flatMap(({ request }) =>
-        ids.includes(request.arrow?.id) ? getText(request.rows) : [],
+        ids.includes(request.arrow?.id) || isCopy(request.arrow) ? getText(request.rows) : [],
       ),
       ...phases.flatMap(({ phase }) =>
         phase.broadcastIds.some((id) => ids.includes(id)) ? getText([phase.heading]) : [],

@@ -10,6 +10,7 @@ import {
 import { formatValueLabel } from '../../../narration/facts/valueBadges';
 import { getProtocolOf, PROTOCOL_NAMES } from '../../../protocols/registry';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import { resolveCaption } from '../../../session/views/caption';
 import { sampleCases } from '../../../testing/lib/scale.testkit';
 import { buildPicture, FILTER, layOut, openRun } from '../../../testing/narration/clicks.testkit';
 import { loadBundled } from '../../../testing/scenario/catalogue.testkit';
@@ -212,7 +213,11 @@ test('the message that moved Min is emphasized only at the stop whose caption na
   for (const value of '1234') {
     run.call(0, 'put', value);
     for (let [stop] = run.goByPhase(1); stop; [stop] = run.goByPhase(1)) {
-      const options = { filter: FILTER, drawsBands: true, milestone: stop.topic };
+      const options = {
+        filter: FILTER,
+        drawsBands: true,
+        evidence: resolveCaption(run.state(), run.session.record).evidence,
+      };
       const { arrows } = buildFocusedTimeline(run.source(), options);
       const pointed = arrows.filter(({ focus }) => focus === 'pointed');
       emphasized.push(...pointed.map(({ lines }) => [getText(lines), stop.caption]));

@@ -92,7 +92,12 @@ export function getLabelRequests(
   function labelArrow(arrow: TimelineArrow): LabelRequest {
     const keepsBallot = !isBrief(form) || hasRoomForRivals || arrow.focus === 'pointed';
     const lines = keepsBallot ? shorten(arrow) : omitParts(shorten(arrow), 'tag');
-    const request = getArrowRequest(arrow, lines, lanes, form);
+    const request = getArrowRequest(
+      arrow,
+      (isBrief(form) && arrow.briefLines) || lines,
+      lanes,
+      form,
+    );
     const isPhaseName =
       model.namesPhases && arrow.focus === undefined && phaseArrows.includes(arrow);
     if (isPhaseName) return { ...request, importance: 'essential', isPhaseName };

@@ -4,31 +4,38 @@ import { describeMessage } from '../../../cluster/presenters';
 import type { Citation } from '../../../narration/facts/evidence';
 import { formatBallot } from '../../../paxos/ballot';
 import type { TracedMessage } from '../../../run/history/runTrace';
+import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { getText, type Label, type TimelineArrow } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
+import { getValuePart } from './labelParts';
+
+/** A promise with more votes only counts them where room is short. */
+export const MAX_NAMED_VOTES = 2;
 
 export const findCitation = (citations: readonly Citation[], id: number): Citation | undefined =>
   citations.find(({ ids }) => ids.includes(id));
 
 export function markIfCited(
-  { trace }: TimelineSource,
+  source: TimelineSource,
   citations: readonly Citation[],
   arrow: TimelineArrow,
 ): TimelineArrow {
   const citation = findCitation(citations, arrow.id);
   if (!citation) return arrow;
-  const traced = trace.messages[arrow.id - 1] as TracedMessage;
-  const cited = { ...arrow, isCited: true };
+  const traced = source.trace.messages[arrow.id - 1] as TracedMessage;
+  const cited = { ...arrow, isCited: true, briefLines: summarizeVotes(source, arrow, traced) };
   if (citation.fact === 'higherBallot') return nameHigherBallot(cited, traced);
   return citation.fact === 'noVote' ? nameMissingVote(cited, traced) : cited;
 }
 
 /** Whatever else a message says that deposes a leader would suggest a false reason. A rejection has the true one. */
 export function nameHigherBallot(arrow: TimelineArrow, { message }: TracedMessage): TimelineArrow {
-  const { ballot, higherBallot, category } = describeMessage(message);
+  const { ballot, category } = describeMessage(message);
   if (category === 'reject') return arrow;
+  // The reply to a heartbeat echoes the old leader's own ballot.
+  const higher = message.kind === 'heartbeat-reply' ? message.promised : ballot;
   const reason: Label = [
-    { text: formatBallot(higherBallot ?? ballot), kind: 'data' },
+    { text: formatBallot(higher), kind: 'data' },
     { text: 'is higher', kind: 'term' },
   ];
   return { ...arrow, lines: [getName(arrow), reason] };
@@ -39,6 +46,23 @@ function nameMissingVote(arrow: TimelineArrow, { message }: TracedMessage): Time
   if (describeMessage(message).reports.length > 0) return arrow;
   const name = getText([getName(arrow)]).replace(/:?$/, ':');
   return { ...arrow, lines: [[{ text: name, kind: 'name' }], [{ text: 'no vote', kind: 'data' }]] };
+}
+
+/** A promise to a leader may report more than fits. Undefined for any other message. */
+function summarizeVotes(
+  source: TimelineSource,
+  arrow: TimelineArrow,
+  { message }: TracedMessage,
+): readonly Label[] | undefined {
+  const { reports, coversAllSlots } = describeMessage(message);
+  if (!coversAllSlots || reports.length === 0) return undefined;
+  if (reports.length > MAX_NAMED_VOTES)
+    return [getName(arrow), [{ text: `with ${reports.length} votes`, kind: 'data' }]];
+  const { accepted } = getProtocolLabels(source.snapshot.protocol, source.vocabulary);
+  return [
+    getName(arrow),
+    [{ text: accepted, kind: 'term' }, ...reports.map(({ value }) => getValuePart(value, source))],
+  ];
 }
 
 const getName = ({ lines }: TimelineArrow): Label => lines[0]?.slice(0, 1) ?? [];

@@ -14,7 +14,7 @@ export const getAccepts = (messages: Messages): Messages =>
 
 /** The label of a message in focus. A round without a rival names its ballot and its value once. */
 export function getFocusLabel(
-  { id, category, lines }: TimelineArrow,
+  { id, category, lines, from }: TimelineArrow,
   focus: Messages,
   { violations }: Snapshot,
 ): readonly Label[] {
@@ -23,7 +23,9 @@ export function getFocusLabel(
   const accepts = getAccepts(focus);
   if (category === 'decided') {
     const slots = String(getMessageSlots(own.message));
-    const isEvident = accepts.every(({ message }) => String(getMessageSlots(message)) === slots);
+    const isEvident = accepts.every(
+      (one) => one.from === from && String(getMessageSlots(one.message)) === slots,
+    );
     return accepts.length > 0 && isEvident ? lines.slice(0, 1) : lines;
   }
   // If one accept needs its ballot, its rivals need theirs for comparison.

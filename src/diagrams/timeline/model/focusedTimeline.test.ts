@@ -9,6 +9,7 @@ import {
   playExperiment,
 } from '../../../session/experiments/experiments';
 import { createSandboxScenario, openNewRun } from '../../../session/sandbox/newRun';
+import { resolveCaption } from '../../../session/views/caption';
 import { formatAddress } from '../../../sim/address';
 import { createTestSession } from '../../../testing/session/session.testkit';
 import { measurePlot } from '../layout/geometry';
@@ -333,7 +334,9 @@ test.each(PROTOCOL_NAMES)(
     const kinds = new Set();
     for (let presses = 1; run.session.playback.nextPhase(); presses++) {
       const { captionTopic: milestone, trace, snapshot } = run.state();
-      const { arrows } = run.model({ milestone: milestone.parts && milestone });
+      const { arrows } = run.model({
+        evidence: resolveCaption(run.state(), run.session.record).evidence,
+      });
       for (const { kind, sent } of milestone.parts ?? []) {
         if (!sent) continue;
         kinds.add(kind);

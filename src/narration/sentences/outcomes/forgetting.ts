@@ -2,7 +2,6 @@ import { range } from 'd3-array';
 import { phrase } from '../../../paxos/phrase';
 import { formatServers, formatValue } from '../../../paxos/ruleText';
 import { getProtocol } from '../../../protocols/registry';
-import { getStanding } from '../../../run/history/traceQueries';
 import { endsWithCollection } from '../../../run/history/visibleChanges';
 import { listServers } from '../../../run/snapshot/connectedServers';
 import { getHighestMin, getLogProgress } from '../../../run/snapshot/logMarkers';
@@ -61,18 +60,22 @@ export function describeCollection(scope: OutcomeScope): Sentence {
 export function describeFreedSlots(scope: OutcomeScope): Sentence {
   const { snapshot, request, actions, hasBug } = scope;
   if (!request?.choice || request.retry || actions.length > 0 || hasBug) return null;
-  const { min } = getStanding(scope, scope.since);
-  const last = getHighestMin(snapshot) - 1;
-  const isFreed = (slot = Infinity): boolean => min <= slot && slot <= last;
-  const catchUp = listCatchUps(scope).find(
-    ({ followsRepair, until, missed }) => followsRepair && until !== null && isFreed(missed.at(-1)),
+  const catchUps = listCatchUps(scope).filter(
+    ({ followsRepair, until }) => followsRepair && until !== null,
   );
+  const before = catchUps.length > 0 ? scope.records.snapshotAt(scope.since) : undefined;
+  if (!before) return null;
+  const server = request.choice.ballot.server;
+  const min = getLogProgress(before, server).firstKept;
+  const last = getLogProgress(snapshot, server).firstKept - 1;
+  const isFreed = (slot = Infinity): boolean => min <= slot && slot <= last;
+  const catchUp = catchUps.find(({ missed }) => isFreed(missed.at(-1)));
   if (!catchUp) return null;
   const servers = listServersPast(snapshot, last);
   const subject =
     servers.length === snapshot.world.nodes.length ? 'all servers' : formatServers(servers);
   return cite(
     phrase`${formatValue(request.value)} was chosen, and with ${formatAddress(catchUp.server)} caught up, ${subject} ${servers.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, ...range(min, last + 1))}`,
-    { server: servers[0] ?? null, slot: request.choice.slot, state: 'min' },
+    { server, slot: request.choice.slot, state: 'min' },
   );
 }

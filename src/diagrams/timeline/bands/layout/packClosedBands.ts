@@ -210,7 +210,7 @@ function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBan
   const labelled = band.arrows.filter(
     (arrow) => arrow.isCited || (arrow.focus !== 'past' && arrow.status !== 'dropped'),
   );
-  const labelWidth = getRowsWidth(labelled.flatMap(({ lines }) => lines));
+  const labelWidth = getRowsWidth(labelled.flatMap(({ lines, briefLines }) => briefLines ?? lines));
   const title = form === 'full' ? band.titles.at(-2) : undefined;
   const texts = [
     title ?? band.titles.at(-1) ?? [],

@@ -71,7 +71,15 @@ export function placeBands(
   // In the middle, the title would be read as the first row of the heading below it.
   const title = { ...open.title, box: { ...open.title.box, x: room.x1 + TEXT_MARGIN } };
   const withPhases = { ...open, title: hasTwoRows ? title : name, result: null };
-  const withoutPhases = story.open.kind === 'catchUp' ? open : { ...open, title };
+  // In the middle of the band, a second star would seem to mark another moment than the one on the lane.
+  const isPlainChoice =
+    story.open.kind === 'round' && !story.open.hasFailed && story.open.result.length === 1;
+  const repeatsStar =
+    isPlainChoice && fit.requests.some(({ note }) => note?.kinds.includes('chosen'));
+  const withoutPhases =
+    story.open.kind === 'catchUp'
+      ? open
+      : { ...open, title, result: repeatsStar ? null : open.result };
   const bands = closed.map((one) => placeBand(one.band, one, lanes, false));
   const all = [...bands, phases.length > 0 ? withPhases : withoutPhases];
   return { bands: all.sort((a, b) => a.ground.x - b.ground.x), phases };

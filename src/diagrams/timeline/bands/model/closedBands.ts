@@ -4,17 +4,16 @@ import { getMessageCategory } from '../../../../cluster/messages';
 import { describeMessage } from '../../../../cluster/presenters';
 import type { Citation } from '../../../../narration/facts/evidence';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
-import type { SlotValue } from '../../../../paxos/viewModels';
 import { isClerk } from '../../../../protocol-api/clerkCalls';
 import type { TracedMessage } from '../../../../run/history/runTrace';
 import { listActionsBetween, listFaultsBetween } from '../../../../run/history/traceQueries';
-import { type ColumnSource, getChip } from '../../columns/model/columnParts';
+import type { ColumnSource } from '../../columns/model/columnParts';
 import { omitParts } from '../../labels/labelRequests';
 import { getLaneOf } from '../../model/buildTimelineModel';
-import { findCitation, markIfCited } from '../../model/citedArrows';
+import { findCitation, MAX_NAMED_VOTES, markIfCited } from '../../model/citedArrows';
 import { createArrow } from '../../model/timelineArrows';
 import { DEFAULT_STYLE } from '../../model/timelineStyle';
-import type { Label, TimelineArrow, TimelineNote } from '../../types';
+import type { TimelineArrow, TimelineNote } from '../../types';
 import type { ClosedBand } from '../types';
 import { hasSucceeded } from './activities';
 import { isSentToAbsentServer, listStepDowns, selectBandMessages } from './bandMessages';
@@ -25,8 +24,6 @@ import { getMoment } from './laneMarks';
 
 /** More than the widest window has room for. */
 const MAX_CLOSED_BANDS = 7;
-/** A promise with more votes has too long a label for a closed band. */
-const MAX_NAMED_VOTES = 2;
 const MIN_BLOCK = 3;
 
 interface Series {
@@ -199,10 +196,7 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
     // In two rows, a label also fits beyond the lane on which its arrow begins or ends.
     const keepsBallot = findCitation(wanted.citations, traced.id)?.fact === 'ballot';
     const [name = [], ...rest] = keepsBallot ? arrow.lines : omitParts(arrow.lines, 'tag');
-    const { reports: votes, coversAllSlots } = describeMessage(traced.message);
-    const content =
-      coversAllSlots && votes.length > 0 ? summarizeVotes(source, votes) : rest.flat();
-    const lines = content.length > 0 ? [name, content] : [name];
+    const lines = rest.length > 0 ? [name, rest.flat()] : [name];
     return { ...arrow, focus: isCited || isAdopted(traced) ? 'pointed' : 'evidence', lines };
   }
   return {
@@ -210,15 +204,6 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
     arrows: messages.map((one) => markIfCited(source, wanted.citations, toArrow(one))),
     notes: [...noteTimeout(source, band), ...noteStepDowns(source, band)],
   };
-}
-
-/** A promise to a leader may report more than a closed band has room for. */
-function summarizeVotes(source: ColumnSource, votes: readonly SlotValue[]): Label {
-  if (votes.length > MAX_NAMED_VOTES) return [{ text: `${votes.length} votes`, kind: 'data' }];
-  return [
-    { text: source.terms.accepted, kind: 'term' },
-    ...votes.map(({ value }) => getChip(source, value)),
-  ];
 }
 
 const omitValues = ({ lines }: TimelineArrow): TimelineArrow['lines'] =>

@@ -100,7 +100,7 @@ export function buildOpenBand(
       (matters && wait.endEventIndex === subject.start) ||
       (repeats.length === 0 && (options.showsWait?.(wait, kind, matters) ?? matters)),
     showsNote: ({ at, kinds }) =>
-      at.step < (repeats[0]?.startedAt ?? Infinity) || !kinds.includes('decision'),
+      at.step < (repeats[0]?.startedAt ?? Infinity) || !kinds.includes('proposal'),
     style: { ...options.style, slotNaming: 'never', hasFootnote: false, chosenSlots: 'all' },
   });
   const stubs = model.arrows.filter((arrow) => isStub(seen, arrow, messages));

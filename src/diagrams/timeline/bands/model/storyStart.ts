@@ -5,6 +5,7 @@
  */
 
 import { getRequestedAt } from '../../../../narration/facts/openRound';
+import { getProtocol } from '../../../../protocols/registry';
 import { listLagsBetween } from '../../../../run/history/lagTrace';
 import {
   getMessageFateAt,
@@ -54,7 +55,7 @@ export function findStoryStart(position: Position): StoryStart {
     const request = requests[index] as TracedRequest;
     const at = request.eventIndex;
     if (at > linkFailedAt || !request.call || !isHealthy(trace, at - 1)) continue;
-    if (awaitsMin(trace, at, requests[index - REQUESTS_FOR_MIN]?.eventIndex ?? 0)) continue;
+    if (awaitsMin(position, at, requests[index - REQUESTS_FOR_MIN]?.eventIndex ?? 0)) continue;
     if (startsAfresh(trace, request))
       return { at: showsFirstElection(trace, request) ? 0 : at, isCut: false, isStream: false };
     const streamEnd = requests[index + STREAM_LENGTH];
@@ -70,13 +71,15 @@ const isHealthy = (trace: RunTrace, at: number): boolean =>
   listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
 
 /** Whether a server has recovered from an outage since that event, and the slots that it missed are still kept. */
-function awaitsMin(trace: RunTrace, at: number, since: number): boolean {
+function awaitsMin({ trace, snapshot }: Position, at: number, since: number): boolean {
   const { min } = getStanding({ trace }, at);
-  return listLagsBetween(trace, since, at).some(
-    ({ openedAt, closedAt, missed }) =>
-      missed.some(({ slot }) => slot >= min) &&
-      listFaultsBetween(trace, openedAt, closedAt ?? at).length > 0,
-  );
+  const { hasLeader } = getProtocol(snapshot.protocol);
+  return listLagsBetween(trace, since, at).some(({ openedAt, closedAt, missed }) => {
+    // Without a leader, the server's own Min may have moved, but only a request takes its Done to the others.
+    const isUnheard = !hasLeader && (closedAt ?? at) > getRequestedAt(trace, at - 1);
+    const isKept = isUnheard || missed.some(({ slot }) => slot >= min);
+    return isKept && listFaultsBetween(trace, openedAt, closedAt ?? at).length > 0;
+  });
 }
 
 /** Whether the previous request has left nothing to finish or to show. */

@@ -1,7 +1,9 @@
 import { deepStrictEqual } from 'node:assert';
 import { expect } from 'vitest';
 import { boxesOverlap } from '../../../../lib/geometry';
+import { resolveCaption } from '../../../../session/views/caption';
 import { findOutcome } from '../../../../session/views/findOutcome';
+import { findEvidenceProblems } from '../../../../testing/claims/evidence.testkit';
 import { findFalseMilestoneSentences } from '../../../../testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '../../../../testing/claims/outcome.testkit';
 import { layOut } from '../../../../testing/narration/clicks.testkit';
@@ -71,6 +73,10 @@ export function checkLayouts(model, state) {
 export function checkCaption(run, checksMilestones = true) {
   const { captionTopic } = run.state();
   const caption = run.caption();
+  expect(
+    findEvidenceProblems(resolveCaption(run.state(), run.session.record), run.state()),
+    caption,
+  ).toEqual([]);
   const isOutcome = findOutcome(run.state(), run.session.record) !== null;
   // The answer's own sentence is checked with those of the rules.
   if (/^C\d gets a reply/.test(caption) || (!isOutcome && !checksMilestones)) return;

@@ -7,6 +7,7 @@ import { getProtocol, PROTOCOL_NAMES } from '../../../../protocols/registry';
 import { getHighestSlot, getLogCell } from '../../../../run/snapshot/logCells';
 import { getHighestMin } from '../../../../run/snapshot/logMarkers';
 import { getLeaders } from '../../../../run/snapshot/requestOutlook';
+import { resolveCaption } from '../../../../session/views/caption';
 import { findBandProblems } from '../../../../testing/diagrams/bandTruth.testkit';
 import { makeTwoHoles } from '../../../../testing/diagrams/contests.testkit';
 import { scaleCount } from '../../../../testing/lib/scale.testkit';
@@ -277,11 +278,11 @@ test('where Min moves, the message that brought the Done is labelled with it', (
   run.call();
   run.rest();
   run.call(0, 'put', 'y');
-  const [, { topic: milestone, caption }] = run.goByPhase(2);
+  const [, { caption }] = run.goByPhase(2);
   expect(caption).toContain('Min moves to 1');
   const model = buildFocusedTimeline(run.source(), {
     filter: FILTER,
-    milestone,
+    evidence: resolveCaption(run.state(), run.session.record).evidence,
     drawsBands: true,
   });
   const texts = layOut(model, run.state()).labels.map(({ request }) => getText(request.rows));
