@@ -58,5 +58,6 @@ function selectCitations(
   );
   const hasVote =
     promise && describeMessage(promise.message).reports.some((vote) => vote.slot === slot);
-  return citeMessage(promise, proposesNoOp && !hasVote ? 'noVote' : undefined);
+  const isReasonForNoOp = promise && proposesNoOp && !hasVote;
+return isReasonForNoOp ? [{ ids: [promise.id], fact: 'noVote', slot }] : citeMessage(promise);
 }

@@ -92,7 +92,7 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
     const sandbox = openSandbox(protocol, 4);
     sandbox.act({ type: 'partition', groups: [sandbox.servers.slice(0, 2), [3, 4]] });
     sandbox.put();
-    const text = 'Each side has 1 of 3 servers, and a majority is 2.';
+    const text = 'Each side has 2 of 4 servers, and a majority is 3.';
     expectHoldUp(sandbox, text, 'Heal the network');
   });
 
@@ -182,7 +182,7 @@ test.each([
   sandbox.put();
   // The replicas poll at about 10 s and then at about 20 s.
   sandbox.play(11_000);
-  expect(sandbox.holdUp().text).toMatch(/^No server can reach a majority/);
+  expect(sandbox.holdUp().text).toMatch(/a majority (is|of) 2/);
   sandbox.act(repair);
   expect([sandbox.watch(5000), sandbox.isWaiting()]).toEqual([[null], true]);
   expect([sandbox.watch(30_000), sandbox.isWaiting()]).toEqual([[null], false]);

@@ -170,7 +170,7 @@ test('of two PMMC leaders, the subject is the one that got the request chosen', 
   expect(getCaptionSubject(run.state(), run.session.record).server).toBe(1);
 });
 
-test('a Get with which its server catches up ends on the instances that it went through', {
+test('a Get with which its server catches up stays in bands', {
   tags: ['slow'],
 }, () => {
   const run = openRun({});
@@ -185,11 +185,11 @@ test('a Get with which its server catches up ends on the instances that it went 
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   const pictures = [];
   while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
-  expect([...new Set(pictures)]).toEqual(['messages', 'instances']);
+  expect([...new Set(pictures)]).toEqual(['messages']);
   expect(close(run)).toBe(
     'S3 caught up on instances 0 to 2 from S2 before it answered C1. C1’s Get returned 3.',
   );
-  const { column } = run.layout().columns.columns.find((one) => /catches up/.test(one.column.name));
+  const { column } = run.layout('instances').columns.columns.find((one) => /catches up/.test(one.column.name));
   expect([getText(column.heading), column.proposer]).toEqual(['get a loses catches up', 3]);
 });
 
@@ -329,7 +329,7 @@ test('a Get that had to try one decided instance ends on that', { tags: ['slow']
   const call = { op: 'get', key: 'a', value: '', servers: [3] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   expect(close(run)).toBe(
-    'S3 caught up on instances 0 and 1 before it answered C1. C1’s Get returned y.',
+    'S3 caught up on instances 0 and 1 from S1 before it answered C1. C1’s Get returned y.',
   );
 });
 

@@ -21,14 +21,7 @@ import {
   describeDifferingMins,
   describeFreedSlots,
 } from './outcomes/forgetting';
-import {
-  describeDelay,
-  describeLostHeartbeat,
-  describeMajority,
-  describeMissedFault,
-  describeRegainedMajority,
-  describeSecondTry,
-} from './outcomes/harmlessFaults';
+import { describeDelay, describeLostHeartbeat, describeMajority, describeMissedFault, describeRegainedMajority, describeSecondTry, describeLateFault } from './outcomes/harmlessFaults';
 import {
   describeLateAccepts,
   describeLatePromises,
@@ -103,7 +96,8 @@ const NON_EVENTS: readonly Row[] = [
   [describeWaitingClients, 'answer'],
   [describeProposalResult, 'choice'],
   [describeLogOrder, 'choice'],
-  [describeAnswer],
+[describeLateFault, 'choice'],
+[describeAnswer],
   [describeReadiness],
 ];
 

@@ -144,7 +144,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
       put();
       if (goesToEnd) session.playback.finish();
       playOut();
-      expect(caption()).toMatch(/only S1 is up.* C1 .*waiting/);
+      expect(caption()).toMatch(/only 1 of 3 servers is up.* C1 .*waiting/);
       const { eventIndex } = state();
       expect(session.playback.nextPhase()).toBe(false);
       return eventIndex;

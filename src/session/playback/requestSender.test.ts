@@ -41,7 +41,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     act({ type: 'crash', node: 1 });
     act({ type: 'crash', node: 2 });
     playUntil(() => !state().playing);
-    expect(caption()).toMatch(/only S3 is up.* C1 .*waiting/);
+    expect(caption()).toMatch(/only 1 of 3 servers is up.* C1 .*waiting/);
     act({ type: 'restart', node: 2 });
     playRequests(3);
     expect(caption()).toMatch(/^S1 is down\./);

@@ -25,7 +25,7 @@ export function markIfCited(
   const traced = source.trace.messages[arrow.id - 1] as TracedMessage;
   const cited = { ...arrow, isCited: true, briefLines: summarizeVotes(source, arrow, traced) };
   if (citation.fact === 'higherBallot') return nameHigherBallot(cited, traced);
-  return citation.fact === 'noVote' ? nameMissingVote(cited, traced) : cited;
+  return citation.fact === 'noVote' ? nameMissingVote(cited, traced, citation) : cited;
 }
 
 /** Whatever else a message says that deposes a leader would suggest a false reason. A rejection has the true one. */
@@ -41,11 +41,12 @@ export function nameHigherBallot(arrow: TimelineArrow, { message }: TracedMessag
   return { ...arrow, lines: [getName(arrow), reason] };
 }
 
-/** A promise to a leader covers all slots, so the missing vote shows only in the list of the others. */
-function nameMissingVote(arrow: TimelineArrow, { message }: TracedMessage): TimelineArrow {
-  if (describeMessage(message).reports.length > 0) return arrow;
-  const name = getText([getName(arrow)]).replace(/:?$/, ':');
-  return { ...arrow, lines: [[{ text: name, kind: 'name' }], [{ text: 'no vote', kind: 'data' }]] };
+function nameMissingVote(arrow: TimelineArrow, { message }: TracedMessage, { slot = null }: Citation): TimelineArrow {
+const name = getText([getName(arrow)]).replace(/:?$/, ':');
+const hasOtherVotes = describeMessage(message).reports.length > 0;
+if (hasOtherVotes && slot === null) return arrow;
+const text = hasOtherVotes ? `no vote in ${slot}` : 'no vote';
+return { ...arrow, lines: [[{ text: name, kind: 'name' }], [{ text, kind: 'data' }]], briefLines: undefined };
 }
 
 /** A promise to a leader may report more than fits. Undefined for any other message. */

@@ -1,3 +1,5 @@
+import { getCause } from '../../facts/recentEvents';
+import { listBetween } from '../../../run/history/traceQueries';
 import { range } from 'd3-array';
 import { phrase } from '../../../paxos/phrase';
 import { formatServers, formatValue } from '../../../paxos/ruleText';
@@ -9,7 +11,7 @@ import { findMinStanding } from '../../../run/snapshot/minStanding';
 import type { Snapshot } from '../../../scenario/run';
 import { type Address, formatAddress } from '../../../sim/address';
 import { listCatchUps } from '../../facts/catchUps';
-import { cite } from '../../facts/evidence';
+import { cite, citeMessage } from '../../facts/evidence';
 import { findHeldSlots, findLowerMin } from '../../facts/minFacts';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import { nameSlots, type Sentence } from './names';
@@ -72,10 +74,12 @@ export function describeFreedSlots(scope: OutcomeScope): Sentence {
   const catchUp = catchUps.find(({ missed }) => isFreed(missed.at(-1)));
   if (!catchUp) return null;
   const servers = listServersPast(snapshot, last);
-  const subject =
+  const move = listBetween(scope.trace.notables, scope.since, scope.eventIndex).findLast((one) => one.kind === 'forget' && one.server === server);
+const carrier = move && !getProtocol(snapshot.protocol).hasLeader ? getCause(scope, move.eventIndex) : undefined;
+const subject =
     servers.length === snapshot.world.nodes.length ? 'all servers' : formatServers(servers);
   return cite(
     phrase`${formatValue(request.value)} was chosen, and with ${formatAddress(catchUp.server)} caught up, ${subject} ${servers.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, ...range(min, last + 1))}`,
-    { server, slot: request.choice.slot, state: 'min' },
+    { server, slot: request.choice.slot, citations: citeMessage(carrier, 'done'), state: 'min' },
   );
 }

@@ -89,12 +89,13 @@ export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
 }
 
 /** A single fault that took no vote away. */
-export function describeMissedFault({ actions, request, snapshot }: OutcomeScope): Sentence {
+export function describeMissedFault(scope: OutcomeScope): Sentence {
+const { actions, request, snapshot } = scope;
   if (!request?.choice || !Number.isFinite(request.endedAt)) return null;
   const { answer, choice } = request;
   const [fault, other] = actions.filter(({ eventIndex }) => eventIndex <= request.endedAt);
   if (!fault || other) return null;
-  const { event, message, eventIndex } = fault;
+  const { event, message } = fault;
   const value = nameValue(request.value);
   if (event.type === 'crash') {
     const name = formatAddress(event.node);
@@ -124,13 +125,14 @@ export function describeMissedFault({ actions, request, snapshot }: OutcomeScope
       `${formatAddress(answer.from)} replied too, so ${formatAddress(answer.to)} got its answer`,
       getAnswerEvidence(request),
     );
-  const cameTooLate = choice.eventIndex < eventIndex && !isRepair(fault);
-  return cameTooLate
-    ? cite(
-        phrase`a majority had already accepted ${value}, so it stays chosen`,
-        getChoiceEvidence(choice),
-      )
-    : null;
+  return describeLateFault(scope);
+}
+
+export function describeLateFault({ actions: [fault], request }: OutcomeScope): Sentence {
+if (!fault || !request?.choice || isRepair(fault)) return null;
+const { choice, value, endedAt } = request;
+const cameTooLate = choice.eventIndex < fault.eventIndex && fault.eventIndex <= endedAt;
+return cameTooLate ? cite(phrase`a majority had already accepted ${nameValue(value)}, so it stays chosen`, getChoiceEvidence(choice)) : null;
 }
 
 /** The servers whose replies completed phase 1, or null if it is not complete. */

@@ -94,7 +94,7 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
   const report = citeMessage(decisions.find((one) => one.report)?.report);
   const evidence: Evidence = {
     server,
-    slot: missed.at(-1) ?? null,
+    slot: decisions.at(-1)?.slot ?? null,
     citations: report,
     state: 'cells',
   };

@@ -123,7 +123,7 @@ export function buildOpenBand(
             arrows.filter(({ isBundle }) => !isBundle),
           ),
     stubs,
-    namesFirstStub: namesCauses,
+    
     namesPhases: true,
   };
 }
@@ -178,7 +178,8 @@ function createEmphasis(
     if (isBundled) return 'absent';
 
     if (wanted === 'evidence') return asEvidence;
-    if (role === 'refusal') return 'strong';
+    // No heading names an old leader's accept in a catch-up, so its label has to stay.
+if (role === 'refusal') return isCatchUp && getMessageCategory(message) === 'accept' ? 'pointed' : 'strong';
     // As in the pictures of columns, a rejection is strong if its proposer has counted it.
     const isOfContest = role === 'own' || (role !== undefined && isOfSlot && !isTimerRace);
     if (

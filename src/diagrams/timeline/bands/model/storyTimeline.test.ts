@@ -50,7 +50,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     expect(listBandNames(layout).at(-1)).toBe(`S${node} catches up: caught up on ${slots}`);
     expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'restarted']));
     const counts = listLabels(layout).flatMap(
-      (text) => /^(\d) (decision|value)/.exec(text)?.[1] ?? [],
+      (text) => /^(?:accept )?(\d) (decision|value)/.exec(text)?.[1] ?? [],
     );
     expect(counts.reduce((total, count) => total + Number(count), 0)).toBe(5);
   });
@@ -152,12 +152,12 @@ test('the oldest bands give way, but their crash stays, and a phone shows the op
   expect(layOutIn(24).bands).toHaveLength(1);
 });
 
-test('tries without a majority are one block', () => {
+test('tries without a majority count up in one band', () => {
   const run = openBareRun({ protocol: 'basic' });
   for (const node of [2, 3]) run.act({ type: 'crash', node });
   run.put();
-  const count = run.branch.trace.attempts.length - 2;
-  expect(listBandNames(draw(run.sourceAt()))[1]).toBe(`${count} tries: no majority`);
+  const count = run.branch.trace.attempts.length;
+  expect(listBandNames(draw(run.sourceAt()))).toEqual([`instance 0 a=v0: ${count} tries, no majority`]);
 });
 
 test('a restart alone leaves the round in the picture, and the lane dotted while it was down', () => {

@@ -133,9 +133,13 @@ function getKey(
   stretches: readonly Stretch[],
 ): string[] {
   const marks = columns.flatMap((column) => column.marks);
-  const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
+  // The first ballot stays the same while the contest goes on.
+const ballot = contest.ballots[0]?.ballot;
+const meaning = ballot?.server ? `${formatBallot(ballot)}: round ${ballot.round} of ${formatAddress(ballot.server)}` : '';
+const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
     [namesSlot, `${terms.position} ${contest.slot}`],
     [true, '▸ proposer'],
+[meaning !== '', meaning],
     [marks.some(({ kind }) => kind === 'accepted'), `outlined value: ${terms.accepted}`],
     [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
     [marks.some(({ kind }) => kind === 'lost'), '✕ lost'],

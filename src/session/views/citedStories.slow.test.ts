@@ -1,0 +1,132 @@
+import { range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
+import { choosePicture } from '../../narration/facts/choosePicture';
+import { findUnlabelled, layOutCaptioned, listLabels, SCREENS } from '../../testing/diagrams/citations.testkit';
+import { listBandNames, openRun, visitStops } from '../../testing/narration/clicks.testkit';
+import { PROTOCOLS } from '../../testing/run/faultyRuns.testkit';
+import { openBusySandbox } from '../../testing/session/busySandbox.testkit';
+import { createExperimentScenario, getExperiments, playExperiment } from '../experiments/experiments';
+import { resolveCaption } from './caption';
+import { getCaptionBelowHoldUp, getHoldUp } from './holdUp';
+import { getSubject } from './subject';
+
+function put(run, ...values) {
+  for (const value of values) {
+    run.call(0, 'put', value);
+    run.goByPhase();
+  }
+}
+
+function playAfter(run, ...events) {
+  for (const event of events) run.act(event);
+  run.goByPhase();
+}
+
+const crash = (node) => ({ type: 'crash', node });
+const restart = (node) => ({ type: 'restart', node });
+const readLabels = (run, screen) => listLabels(layOutCaptioned(run, screen)).join(' | ');
+
+test('an old leader is seen to be rejected, and what deposes it names the higher ballot', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.act({ type: 'partition', groups: [[2], [1, 3]] });
+  put(run, 'x');
+  playAfter(run, { type: 'heal' });
+  for (const label of [/accept 1\.S2/, /reject/, /1\.S3 is higher/]) expect(readLabels(run)).toMatch(label);
+});
+
+test('a failed election leaves the winner’s band open, and only a promise that counted is a source', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  put(run, 'x');
+  playAfter(run, crash(3));
+  expect(listBandNames(layOutCaptioned(run)).at(-1)).toBe('election 1.S2: S2 leads');
+  put(run, 'y');
+  playAfter(run, restart(3));
+  expect(run.caption()).toContain('learned a=y from S1');
+});
+
+test('a lost majority is told once, with its size', () => {
+  const run = openRun({ protocol: 'multi', peers: 6 });
+  run.act({ type: 'partition', groups: [range(1, 4), range(4, 7)] });
+  put(run, 'x');
+  const { record } = run.session;
+  expect(getHoldUp(run.state(), record).text).toBe('Each side has 3 of 6 servers, and a majority is 4.');
+  expect(getCaptionBelowHoldUp(run.state(), record)).toBe('C1 is still waiting.');
+});
+
+test('the repair of a lost majority stays in bands', () => {
+  const run = openRun({});
+  playAfter(run, crash(2), crash(3));
+  put(run, 'x');
+  run.act(restart(2));
+  visitStops(run, () => expect(choosePicture(run.state()).picture).toBe('messages'));
+  expect(run.caption()).toMatch(/^Once a majority was back/);
+});
+
+test('forgetting is told by the request that brings it about, beside the bands of the catch-up', () => {
+  const run = openRun({});
+  run.act(crash(3));
+  put(run, ...'12345678');
+  playAfter(run, restart(3));
+  expect(run.caption()).not.toContain('forg');
+  put(run, 'z');
+  expect(run.caption()).toContain('all servers have forgotten instances 0 to 7');
+  expect(listBandNames(layOutCaptioned(run))).toContain('S3 catches up: caught up on 0–7');
+});
+
+test('several holes are filled by no-ops whose promises bring the values', () => {
+  const run = openRun({});
+  run.act(crash(3));
+  put(run, 'x', 'y');
+  playAfter(run, crash(1), restart(3));
+  expect(run.caption()).toContain('it waits for a decision or a new request');
+  put(run, 'z');
+  expect(run.caption()).toContain('it proposed no-ops, but S2’s promises brought');
+  for (const label of ['prepare for 2 no-ops', 'promises bring 2 values']) expect(readLabels(run)).toContain(label);
+});
+
+test('a delayed accept is not told as a lost vote', () => {
+  const run = openRun({});
+  run.call();
+  run.goByPhase(2);
+  const wire = run.state().snapshot.world.wires[0].id;
+  run.act({ type: 'hold', wire });
+  run.goByPhase(1);
+  playAfter(run, { type: 'release', wire });
+  expect(run.caption()).toBe('S1 got a=x decided without the delayed accept.');
+});
+
+test.each([
+  ['basic', 'Make a hole', /promise: no vote/],
+  ['multi', 'Make a hole', /promise: no vote in 1/],
+  ['multi', 'Crash the leader', /promise[^|]*a=1/],
+  ['pmmc', 'Crash the leader', /promise/],
+])('in %s, %s ends with its promise labelled', (protocol, title, label) => {
+  const run = openRun({ protocol });
+  const experiment = getExperiments(protocol).find((one) => one.title === title);
+  playExperiment(run.session, createExperimentScenario(experiment, { protocol, peers: 3 }));
+  run.session.playback.pause();
+  for (const screen of Object.values(SCREENS)) {
+    visitStops(run, () => {
+      const { text, evidence } = resolveCaption(run.state(), run.session.record);
+      expect(findUnlabelled(layOutCaptioned(run, screen), evidence), text).toEqual([]);
+    });
+    expect(readLabels(run, screen)).toMatch(label);
+  }
+});
+
+test.each(PROTOCOLS)('in %s, the machines show the open band’s slot while three clients keep sending', (protocol) => {
+  const run = openBusySandbox({ protocol, clerks: 3 });
+  const { record } = run.session;
+  for (const client of range(3)) run.put(client);
+  const slots = [];
+  run.playRequests(10, () => {
+    if (run.state().captionTopic !== 'routine') return;
+    const source = { ...run.state(), records: record, vocabulary: 'papers' as const };
+    const { evidence } = resolveCaption(source, record);
+    const { openSlot } = buildFocusedTimeline(source, { ...ROUND_OPTIONS, isBusy: true, evidence });
+    if (openSlot !== null) slots.push([openSlot, getSubject(source, record).seq]);
+  });
+  expect(slots.length).toBeGreaterThan(10);
+  expect(slots.filter(([band, row]) => band !== row).join(' ')).toBe('');
+});
