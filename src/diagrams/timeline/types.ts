@@ -57,7 +57,7 @@ export interface TimelineModel {
   /** The slot of the open band. */
   readonly openSlot?: number | null;
   readonly stubs?: readonly TimelineStub[];
-  
+
   /** The phases of a round that has one proposer. They get headings if there is room for all. */
   readonly phases?: readonly TimelinePhase[] | undefined;
 }

@@ -18,8 +18,8 @@ export interface Citation {
   readonly ids: readonly number[];
   /** What the sentence takes from it, if its usual label may leave that out. */
   readonly fact?: 'ballot' | 'higherBallot' | 'done' | 'noVote' | undefined;
-/** The slot in which a promise that covers all slots has no vote. */
-readonly slot?: number | null;
+  /** The slot in which a promise that covers all slots has no vote. */
+  readonly slot?: number | null;
 }
 
 /** A sentence or a clause with its evidence. */

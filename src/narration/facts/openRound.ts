@@ -5,6 +5,7 @@ import {
   listRecentSlotEvents,
   MAX_SLOT_EVENTS,
   type Position,
+  sliceBetween,
 } from '../../run/history/traceQueries';
 import { hasBusyClient } from '../../run/history/visibleChanges';
 import type { RunSource } from './recentEvents';
@@ -63,6 +64,22 @@ export function findRoundEnd(
 /** The event of the latest request up to this one; 0 if there is none. */
 export const getRequestedAt = (trace: Position['trace'], eventIndex: number): number =>
   trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
+
+/** The slot of the latest attempt. Null for an election, and until the latest request has led to one. */
+export function findAttemptedSlot({
+  trace,
+  eventIndex,
+}: Omit<Position, 'snapshot'>): number | null {
+  const since = getRequestedAt(trace, eventIndex);
+  const [attempt] = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    since,
+    eventIndex,
+    1,
+  );
+  return attempt?.slot ?? null;
+}
 
 /** The user's latest action, if that was a proposal which its server ignored. */
 export function findIgnoredProposal({

@@ -59,5 +59,5 @@ function selectCitations(
   const hasVote =
     promise && describeMessage(promise.message).reports.some((vote) => vote.slot === slot);
   const isReasonForNoOp = promise && proposesNoOp && !hasVote;
-return isReasonForNoOp ? [{ ids: [promise.id], fact: 'noVote', slot }] : citeMessage(promise);
+  return isReasonForNoOp ? [{ ids: [promise.id], fact: 'noVote', slot }] : citeMessage(promise);
 }

@@ -189,7 +189,9 @@ test('a Get with which its server catches up stays in bands', {
   expect(close(run)).toBe(
     'S3 caught up on instances 0 to 2 from S2 before it answered C1. C1’s Get returned 3.',
   );
-  const { column } = run.layout('instances').columns.columns.find((one) => /catches up/.test(one.column.name));
+  const { column } = run
+    .layout('instances')
+    .columns.columns.find((one) => /catches up/.test(one.column.name));
   expect([getText(column.heading), column.proposer]).toEqual(['get a loses catches up', 3]);
 });
 

@@ -21,7 +21,15 @@ import {
   describeDifferingMins,
   describeFreedSlots,
 } from './outcomes/forgetting';
-import { describeDelay, describeLostHeartbeat, describeMajority, describeMissedFault, describeRegainedMajority, describeSecondTry, describeLateFault } from './outcomes/harmlessFaults';
+import {
+  describeDelay,
+  describeLateFault,
+  describeLostHeartbeat,
+  describeMajority,
+  describeMissedFault,
+  describeRegainedMajority,
+  describeSecondTry,
+} from './outcomes/harmlessFaults';
 import {
   describeLateAccepts,
   describeLatePromises,
@@ -96,8 +104,8 @@ const NON_EVENTS: readonly Row[] = [
   [describeWaitingClients, 'answer'],
   [describeProposalResult, 'choice'],
   [describeLogOrder, 'choice'],
-[describeLateFault, 'choice'],
-[describeAnswer],
+  [describeLateFault, 'choice'],
+  [describeAnswer],
   [describeReadiness],
 ];
 

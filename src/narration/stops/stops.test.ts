@@ -128,7 +128,9 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
   expect(say(() => run.act({ type: 'restart', node: 3 }))).toMatch(
     /S3 catches up.*S3 has caught up on instance 1/s,
   );
-  expect(say(() => run.call(0, 'put', 'z'))).toMatch(/a=z was chosen, .* all servers have forgotten instances 0 and 1\.$/);
+  expect(say(() => run.call(0, 'put', 'z'))).toMatch(
+    /a=z was chosen, .* all servers have forgotten instance 1\.$/,
+  );
   expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is answered\.$/);
   const start = { type: 'start', seq: 5, value: 'pear' };
   expect(say(() => run.act({ type: 'call', node: 2, request: start }))).toMatch(
@@ -176,9 +178,9 @@ describe('the outcome', () => {
       run.act({ type, node });
     run.rest();
     expect(run.caption()).toMatch(/^A majority had already accepted a=x, so it stays chosen/);
-});
+  });
 
-test('concerns the slot that was hit', () => {
+  test('concerns the slot that was hit', () => {
     const run = openRun({ protocol: 'pmmc', clerks: 2 });
     run.call(0);
     run.call(1, 'get');

@@ -1,4 +1,5 @@
 import { cite, type Statement } from '../../narration/facts/evidence';
+import { findAttemptedSlot } from '../../narration/facts/openRound';
 import { isForgottenByAll } from '../../narration/facts/slotFacts';
 import { describeBusyCluster } from '../../narration/sentences/describeBusyCluster';
 import { describeCluster } from '../../narration/sentences/describeCluster';
@@ -172,7 +173,8 @@ function describeTopic(
       slot: round.slot,
     });
   }
-  if (captionTopic === 'routine') return cite(describeBusyCluster(source), {});
+  if (captionTopic === 'routine')
+    return cite(describeBusyCluster(source), { slot: findAttemptedSlot(source) });
   if (captionTopic === 'newRun') return null;
   if (typeof captionTopic === 'object') return describeStop(state, record, captionTopic);
   const outcome = isRoutineStep ? null : findOutcome(state, record);

@@ -2,11 +2,20 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
 import { choosePicture } from '../../narration/facts/choosePicture';
-import { findUnlabelled, layOutCaptioned, listLabels, SCREENS } from '../../testing/diagrams/citations.testkit';
+import {
+  findUnlabelled,
+  layOutCaptioned,
+  listLabels,
+  SCREENS,
+} from '../../testing/diagrams/citations.testkit';
 import { listBandNames, openRun, visitStops } from '../../testing/narration/clicks.testkit';
 import { PROTOCOLS } from '../../testing/run/faultyRuns.testkit';
 import { openBusySandbox } from '../../testing/session/busySandbox.testkit';
-import { createExperimentScenario, getExperiments, playExperiment } from '../experiments/experiments';
+import {
+  createExperimentScenario,
+  getExperiments,
+  playExperiment,
+} from '../experiments/experiments';
 import { resolveCaption } from './caption';
 import { getCaptionBelowHoldUp, getHoldUp } from './holdUp';
 import { getSubject } from './subject';
@@ -32,7 +41,8 @@ test('an old leader is seen to be rejected, and what deposes it names the higher
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
   put(run, 'x');
   playAfter(run, { type: 'heal' });
-  for (const label of [/accept 1\.S2/, /reject/, /1\.S3 is higher/]) expect(readLabels(run)).toMatch(label);
+  for (const label of [/accept 1\.S2/, /reject/, /1\.S3 is higher/])
+    expect(readLabels(run)).toMatch(label);
 });
 
 test('a failed election leaves the winner’s band open, and only a promise that counted is a source', () => {
@@ -50,7 +60,9 @@ test('a lost majority is told once, with its size', () => {
   run.act({ type: 'partition', groups: [range(1, 4), range(4, 7)] });
   put(run, 'x');
   const { record } = run.session;
-  expect(getHoldUp(run.state(), record).text).toBe('Each side has 3 of 6 servers, and a majority is 4.');
+  expect(getHoldUp(run.state(), record).text).toBe(
+    'Each side has 3 of 6 servers, and a majority is 4.',
+  );
   expect(getCaptionBelowHoldUp(run.state(), record)).toBe('C1 is still waiting.');
 });
 
@@ -82,7 +94,8 @@ test('several holes are filled by no-ops whose promises bring the values', () =>
   expect(run.caption()).toContain('it waits for a decision or a new request');
   put(run, 'z');
   expect(run.caption()).toContain('it proposed no-ops, but S2’s promises brought');
-  for (const label of ['prepare for 2 no-ops', 'promises bring 2 values']) expect(readLabels(run)).toContain(label);
+  for (const label of ['prepare for 2 no-ops', 'promises bring 2 values'])
+    expect(readLabels(run)).toContain(label);
 });
 
 test('a delayed accept is not told as a lost vote', () => {
@@ -115,18 +128,25 @@ test.each([
   }
 });
 
-test.each(PROTOCOLS)('in %s, the machines show the open band’s slot while three clients keep sending', (protocol) => {
-  const run = openBusySandbox({ protocol, clerks: 3 });
-  const { record } = run.session;
-  for (const client of range(3)) run.put(client);
-  const slots = [];
-  run.playRequests(10, () => {
-    if (run.state().captionTopic !== 'routine') return;
-    const source = { ...run.state(), records: record, vocabulary: 'papers' as const };
-    const { evidence } = resolveCaption(source, record);
-    const { openSlot } = buildFocusedTimeline(source, { ...ROUND_OPTIONS, isBusy: true, evidence });
-    if (openSlot !== null) slots.push([openSlot, getSubject(source, record).seq]);
-  });
-  expect(slots.length).toBeGreaterThan(10);
-  expect(slots.filter(([band, row]) => band !== row).join(' ')).toBe('');
-});
+test.each(PROTOCOLS)(
+  'in %s, the machines show the open band’s slot while three clients keep sending',
+  (protocol) => {
+    const run = openBusySandbox({ protocol, clerks: 3 });
+    const { record } = run.session;
+    for (const client of range(3)) run.put(client);
+    const slots = [];
+    run.playRequests(10, () => {
+      if (run.state().captionTopic !== 'routine') return;
+      const source = { ...run.state(), records: record, vocabulary: 'papers' as const };
+      const { evidence } = resolveCaption(source, record);
+      const { openSlot } = buildFocusedTimeline(source, {
+        ...ROUND_OPTIONS,
+        isBusy: true,
+        evidence,
+      });
+      if (openSlot !== null) slots.push([openSlot, getSubject(source, record).seq]);
+    });
+    expect(slots.length).toBeGreaterThan(10);
+    expect(slots.filter(([band, row]) => band !== row).join(' ')).toBe('');
+  },
+);

@@ -180,7 +180,7 @@ function isReplacedByHeading(request: LabelRequest, phases: readonly PlacedPhase
   // In one row with "waiting", the headings would read as further notes on the client.
   if (note?.span?.kind === 'calling') return phases.length > 0;
   if (kind !== 'arrow' || !arrow) return false;
-if (arrow.focus === 'pointed' && !arrow.isCited) return false;
+  if (arrow.focus === 'pointed' && !arrow.isCited) return false;
   const saysMore = getParts(rows).some((part) => part.kind === 'data' || part.kind === 'term');
   const valueCount = getParts(rows).filter((part) => part.kind === 'value').length;
   const isBroadcast = phases.some(({ phase }) => phase.broadcastIds.includes(arrow.id));

@@ -41,12 +41,20 @@ export function nameHigherBallot(arrow: TimelineArrow, { message }: TracedMessag
   return { ...arrow, lines: [getName(arrow), reason] };
 }
 
-function nameMissingVote(arrow: TimelineArrow, { message }: TracedMessage, { slot = null }: Citation): TimelineArrow {
-const name = getText([getName(arrow)]).replace(/:?$/, ':');
-const hasOtherVotes = describeMessage(message).reports.length > 0;
-if (hasOtherVotes && slot === null) return arrow;
-const text = hasOtherVotes ? `no vote in ${slot}` : 'no vote';
-return { ...arrow, lines: [[{ text: name, kind: 'name' }], [{ text, kind: 'data' }]], briefLines: undefined };
+function nameMissingVote(
+  arrow: TimelineArrow,
+  { message }: TracedMessage,
+  { slot = null }: Citation,
+): TimelineArrow {
+  const name = getText([getName(arrow)]).replace(/:?$/, ':');
+  const hasOtherVotes = describeMessage(message).reports.length > 0;
+  if (hasOtherVotes && slot === null) return arrow;
+  const text = hasOtherVotes ? `no vote in ${slot}` : 'no vote';
+  return {
+    ...arrow,
+    lines: [[{ text: name, kind: 'name' }], [{ text, kind: 'data' }]],
+    briefLines: undefined,
+  };
 }
 
 /** A promise to a leader may report more than fits. Undefined for any other message. */

@@ -209,11 +209,14 @@ export function buildFocusedTimeline(
   } satisfies TimelineOptions;
   if (!options.drawsBands) {
     const plain = buildTimelineModel(source, timeline);
-    const arrows = plain.arrows.map((arrow) => markIfCited(source, citations, arrow));
+    // Without bands, the label of a script's early promise would take the room of the round that follows.
+    const arrows = scripted
+      ? plain.arrows
+      : plain.arrows.map((arrow) => markIfCited(source, citations, arrow));
     return nameOwnVote({ ...plain, arrows }, explanation);
   }
   const pointedSlot = scripted && pointed ? pointed.slot : null;
-  const citedSlot = told.length > 0 ? caption.slot : null;
+  const citedSlot = told.length > 0 || options.isBusy ? caption.slot : null;
   const expectedSlot = openSlot ?? explanation.slot;
   const model = buildStoryTimeline(source, timeline, {
     slot: options.openSlot ?? pointedSlot ?? citedSlot ?? expectedSlot,

@@ -1,9 +1,8 @@
-import { getCause } from '../../facts/recentEvents';
-import { listBetween } from '../../../run/history/traceQueries';
 import { range } from 'd3-array';
 import { phrase } from '../../../paxos/phrase';
 import { formatServers, formatValue } from '../../../paxos/ruleText';
 import { getProtocol } from '../../../protocols/registry';
+import { listBetween } from '../../../run/history/traceQueries';
 import { endsWithCollection } from '../../../run/history/visibleChanges';
 import { listServers } from '../../../run/snapshot/connectedServers';
 import { getHighestMin, getLogProgress } from '../../../run/snapshot/logMarkers';
@@ -14,6 +13,7 @@ import { listCatchUps } from '../../facts/catchUps';
 import { cite, citeMessage } from '../../facts/evidence';
 import { findHeldSlots, findLowerMin } from '../../facts/minFacts';
 import type { OutcomeScope } from '../../facts/outcomeScope';
+import { getCause } from '../../facts/recentEvents';
 import { nameSlots, type Sentence } from './names';
 
 /** The request in which a server fails is about the majority. Those that follow show what its absence costs. */
@@ -74,9 +74,14 @@ export function describeFreedSlots(scope: OutcomeScope): Sentence {
   const catchUp = catchUps.find(({ missed }) => isFreed(missed.at(-1)));
   if (!catchUp) return null;
   const servers = listServersPast(snapshot, last);
-  const move = listBetween(scope.trace.notables, scope.since, scope.eventIndex).findLast((one) => one.kind === 'forget' && one.server === server);
-const carrier = move && !getProtocol(snapshot.protocol).hasLeader ? getCause(scope, move.eventIndex) : undefined;
-const subject =
+  const move = listBetween(scope.trace.notables, scope.since, scope.eventIndex).findLast(
+    (one) => one.kind === 'forget' && one.server === server,
+  );
+  const carrier =
+    move && !getProtocol(snapshot.protocol).hasLeader
+      ? getCause(scope, move.eventIndex)
+      : undefined;
+  const subject =
     servers.length === snapshot.world.nodes.length ? 'all servers' : formatServers(servers);
   return cite(
     phrase`${formatValue(request.value)} was chosen, and with ${formatAddress(catchUp.server)} caught up, ${subject} ${servers.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, ...range(min, last + 1))}`,

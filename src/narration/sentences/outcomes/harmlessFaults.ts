@@ -90,7 +90,7 @@ export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
 
 /** A single fault that took no vote away. */
 export function describeMissedFault(scope: OutcomeScope): Sentence {
-const { actions, request, snapshot } = scope;
+  const { actions, request, snapshot } = scope;
   if (!request?.choice || !Number.isFinite(request.endedAt)) return null;
   const { answer, choice } = request;
   const [fault, other] = actions.filter(({ eventIndex }) => eventIndex <= request.endedAt);
@@ -129,10 +129,15 @@ const { actions, request, snapshot } = scope;
 }
 
 export function describeLateFault({ actions: [fault], request }: OutcomeScope): Sentence {
-if (!fault || !request?.choice || isRepair(fault)) return null;
-const { choice, value, endedAt } = request;
-const cameTooLate = choice.eventIndex < fault.eventIndex && fault.eventIndex <= endedAt;
-return cameTooLate ? cite(phrase`a majority had already accepted ${nameValue(value)}, so it stays chosen`, getChoiceEvidence(choice)) : null;
+  if (!fault || !request?.choice || isRepair(fault)) return null;
+  const { choice, value, endedAt } = request;
+  const cameTooLate = choice.eventIndex < fault.eventIndex && fault.eventIndex <= endedAt;
+  return cameTooLate
+    ? cite(
+        phrase`a majority had already accepted ${nameValue(value)}, so it stays chosen`,
+        getChoiceEvidence(choice),
+      )
+    : null;
 }
 
 /** The servers whose replies completed phase 1, or null if it is not complete. */

@@ -123,7 +123,7 @@ export function buildOpenBand(
             arrows.filter(({ isBundle }) => !isBundle),
           ),
     stubs,
-    
+
     namesPhases: true,
   };
 }
@@ -179,7 +179,8 @@ function createEmphasis(
 
     if (wanted === 'evidence') return asEvidence;
     // No heading names an old leader's accept in a catch-up, so its label has to stay.
-if (role === 'refusal') return isCatchUp && getMessageCategory(message) === 'accept' ? 'pointed' : 'strong';
+    if (role === 'refusal')
+      return isCatchUp && getMessageCategory(message) === 'accept' ? 'pointed' : 'strong';
     // As in the pictures of columns, a rejection is strong if its proposer has counted it.
     const isOfContest = role === 'own' || (role !== undefined && isOfSlot && !isTimerRace);
     if (

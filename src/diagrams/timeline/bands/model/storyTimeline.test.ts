@@ -157,7 +157,9 @@ test('tries without a majority count up in one band', () => {
   for (const node of [2, 3]) run.act({ type: 'crash', node });
   run.put();
   const count = run.branch.trace.attempts.length;
-  expect(listBandNames(draw(run.sourceAt()))).toEqual([`instance 0 a=v0: ${count} tries, no majority`]);
+  expect(listBandNames(draw(run.sourceAt()))).toEqual([
+    `instance 0 a=v0: ${count} tries, no majority`,
+  ]);
 });
 
 test('a restart alone leaves the round in the picture, and the lane dotted while it was down', () => {

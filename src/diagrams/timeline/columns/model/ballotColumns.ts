@@ -134,12 +134,14 @@ function getKey(
 ): string[] {
   const marks = columns.flatMap((column) => column.marks);
   // The first ballot stays the same while the contest goes on.
-const ballot = contest.ballots[0]?.ballot;
-const meaning = ballot?.server ? `${formatBallot(ballot)}: round ${ballot.round} of ${formatAddress(ballot.server)}` : '';
-const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
+  const ballot = contest.ballots[0]?.ballot;
+  const meaning = ballot?.server
+    ? `${formatBallot(ballot)}: round ${ballot.round} of ${formatAddress(ballot.server)}`
+    : '';
+  const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
     [namesSlot, `${terms.position} ${contest.slot}`],
     [true, '▸ proposer'],
-[meaning !== '', meaning],
+    [meaning !== '', meaning],
     [marks.some(({ kind }) => kind === 'accepted'), `outlined value: ${terms.accepted}`],
     [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
     [marks.some(({ kind }) => kind === 'lost'), '✕ lost'],
