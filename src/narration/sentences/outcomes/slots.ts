@@ -171,7 +171,7 @@ export function describeOpenHoles(scope: OutcomeScope): Sentence {
   const state = holes.length === 1 ? 'is still a hole' : 'are still holes';
   return cite(
     phrase`${nameNewValue(last.value)} is decided in ${nameSlots(scope, last.slot)}, but ${nameSlots(scope, ...holes)} ${state}`,
-    { server: last.server, slot: holes[0] ?? null, state: 'cells' },
+    { server: last.server, slot: last.slot, state: 'cells' },
   );
 }
 

@@ -4,12 +4,7 @@ import { describeMessage } from '../../../../cluster/presenters';
 import { choosePicture } from '../../../../narration/facts/choosePicture';
 import { getLeaders } from '../../../../run/snapshot/requestOutlook';
 import { makeTwoHoles } from '../../../../testing/diagrams/contests.testkit';
-import {
-  buildPicture,
-  layOut,
-  listBandNames,
-  openRun,
-} from '../../../../testing/narration/clicks.testkit';
+import { buildPicture, layOut, listBandNames, openRun } from '../../../../testing/narration/clicks.testkit';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types';
 import { checkLayouts } from './columnChecks.testkit';
@@ -28,7 +23,7 @@ function put(run, value) {
 }
 
 test.each(['basic', 'multi'])(
-  'in %s, only the Put that completes a recovery rests on Instances',
+  'in %s, the Put that completes a recovery keeps its bands',
   { tags: ['slow'] },
   (protocol) => {
     const run = openRun({ protocol });
@@ -39,16 +34,9 @@ test.each(['basic', 'multi'])(
     run.act({ type: 'restart', node });
     run.goByPhase();
     pictures.push(choosePicture(run.state()).picture, put(run, 'd'));
-    expect(listNames(run.layout())).toContain(`S${node} crashed`);
-    pictures.push(put(run, 'e'));
-    expect(pictures).toEqual([
-      'messages',
-      'messages',
-      'messages',
-      'messages',
-      'instances',
-      'messages',
-    ]);
+    expect(listBandNames(run.layout()).join()).toContain(`S${node} catches up`);
+pictures.push(put(run, 'e'));
+    expect(pictures).toEqual(Array(6).fill('messages'));
   },
 );
 
