@@ -65,20 +65,14 @@ export function findRoundEnd(
 export const getRequestedAt = (trace: Position['trace'], eventIndex: number): number =>
   trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
 
-/** The slot of the latest attempt. Null for an election, and until the latest request has led to one. */
+/** The slot of the latest attempt. Null for an election, and if it was over before the latest request. */
 export function findAttemptedSlot({
   trace,
   eventIndex,
 }: Omit<Position, 'snapshot'>): number | null {
-  const since = getRequestedAt(trace, eventIndex);
-  const [attempt] = sliceBetween(
-    trace.attempts,
-    ({ startedAt }) => startedAt,
-    since,
-    eventIndex,
-    1,
-  );
-  return attempt?.slot ?? null;
+  const [attempt] = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, 0, eventIndex, 1);
+  const isCurrent = attempt && attempt.succeededAt >= getRequestedAt(trace, eventIndex);
+  return isCurrent ? attempt.slot : null;
 }
 
 /** The user's latest action, if that was a proposal which its server ignored. */

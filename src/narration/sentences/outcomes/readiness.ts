@@ -37,7 +37,7 @@ export function describeReadiness({ snapshot, actions }: OutcomeScope): Statemen
   if (connected.length === snapshot.world.nodes.length)
     return cite(phrase`every server can reach a majority`, {});
   const crashed = event?.type === 'crash' ? event.node : null;
-return cite(`${formatServers(connected)} can still reach a majority`, { server: crashed });
+  return cite(`${formatServers(connected)} can still reach a majority`, { server: crashed });
 }
 
 const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[] =>

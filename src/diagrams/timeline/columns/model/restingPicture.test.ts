@@ -4,7 +4,12 @@ import { describeMessage } from '../../../../cluster/presenters';
 import { choosePicture } from '../../../../narration/facts/choosePicture';
 import { getLeaders } from '../../../../run/snapshot/requestOutlook';
 import { makeTwoHoles } from '../../../../testing/diagrams/contests.testkit';
-import { buildPicture, layOut, listBandNames, openRun } from '../../../../testing/narration/clicks.testkit';
+import {
+  buildPicture,
+  layOut,
+  listBandNames,
+  openRun,
+} from '../../../../testing/narration/clicks.testkit';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types';
 import { checkLayouts } from './columnChecks.testkit';
@@ -35,7 +40,7 @@ test.each(['basic', 'multi'])(
     run.goByPhase();
     pictures.push(choosePicture(run.state()).picture, put(run, 'd'));
     expect(listBandNames(run.layout()).join()).toContain(`S${node} catches up`);
-pictures.push(put(run, 'e'));
+    pictures.push(put(run, 'e'));
     expect(pictures).toEqual(Array(6).fill('messages'));
   },
 );
