@@ -4,8 +4,6 @@ import type { ObservedTransition, RoleMachine } from '../sim/stepper';
 export interface RoleStatecharts<S = unknown> {
   /** By role, in the order in which they are shown. */
   readonly machines: Readonly<Record<string, RoleMachine>>;
-  /** By role. States without a position are drawn below the others. */
-  readonly layouts: Readonly<Record<string, StatechartGrid>>;
   /** By role. The machines' strip leaves out a role that has no summary. */
   readonly summaries: Readonly<Record<string, RoleSummary>>;
   /** The places in the machines' strip, each with the roles that may take it, the preferred first. */
@@ -29,8 +27,8 @@ type TransitionReasons = Readonly<Record<string, string>>;
 
 /** How the machines' strip tells what a role does. */
 export interface RoleSummary {
-  /** The number of states on the usual path, if there are others, which are drawn as a detour. */
-  readonly usualStateCount?: number;
+  /** The states of the usual path, if there are others, which are drawn above it. */
+  readonly usualPath?: readonly string[];
   /** What the server does, by the name of the action. An acceptor's verb is followed by the ballot. */
   readonly verbs?: Readonly<Record<string, string>>;
   readonly reasons: TransitionReasons;
@@ -45,12 +43,4 @@ export interface RoleStatus {
   /** Which of several machines it is, or why there is none. */
   readonly note?: string;
   readonly taken: readonly ObservedTransition[];
-}
-
-/** Columns run from 0 to 1. A chart has two rows, so that each loop has room above or below it. */
-export type GridPosition = readonly [column: number, row: number];
-
-export interface StatechartGrid {
-  /** In the order in which a row of states lists them: the usual path first. */
-  readonly states: Readonly<Record<string, GridPosition>>;
 }

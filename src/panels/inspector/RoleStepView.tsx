@@ -157,7 +157,7 @@ function StepChart({ subject, role, eventIndex }: StepChartProps): ReactNode {
       <p className="step-transition">
         {view.main && text(`${formatMove(view.main)}, ${formatTakenTransition(view.main)}`)}
       </p>
-      <RoleChart key={role} view={view} variables={null} subject={subject} />
+      <RoleChart key={role} view={view} direction="down" variables={null} subject={subject} />
     </>
   );
 }

@@ -1,7 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 import { formatAddress } from '../../sim/address';
-import { Statechart } from '../inspector/roles/Statechart';
-import type { ChartShape } from '../inspector/roles/statechartLayout';
+import { isSetback } from '../inspector/roles/statechartLabels';
 import { useChartText } from '../inspector/roles/useChartText';
 import type { DiscOptions } from '../inspector/roles/useDiscs';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
@@ -9,16 +8,15 @@ import { describeMove } from './machineWords';
 import type { ChartRole } from './useChartRoles';
 import './liveChart.css';
 
-interface LiveChartProps extends DiscOptions {
+interface LiveChartProps extends Pick<DiscOptions, 'subject'> {
   readonly view: ChartRole;
-  readonly shape: ChartShape;
-  /** The heading. */
+  readonly heading: ReactNode;
+  /** The chart. */
   readonly children: ReactNode;
 }
 
 /** A role's statechart beside the run, under a sentence on its last transition. */
-export function LiveChart({ children, ...chart }: LiveChartProps): ReactElement {
-  const { view, subject } = chart;
+export function LiveChart({ view, subject, heading, children }: LiveChartProps): ReactElement {
   const { role } = view.machine.chart;
   const text = useChartText();
   const getVariables = useRoleVariables(subject, subject.lastEvent);
@@ -27,13 +25,15 @@ export function LiveChart({ children, ...chart }: LiveChartProps): ReactElement 
     role === 'acceptor' && view.state !== null && (view.isEarlier || !view.main);
   const variables = isRestingAcceptor && getVariables(role);
   const sentence = variables
-    ? `${formatAddress(subject.server)} ${variables}.`
+    ? `${formatAddress(subject.server)} ${variables}`
     : text(describeMove(view, subject.server));
   return (
     <div className="live-chart" data-role={role} data-earlier={view.isEarlier}>
-      <div className="live-chart-head">{children}</div>
-      <p className="live-chart-sentence">{sentence}</p>
-      <Statechart {...chart} />
+      <div className="live-chart-head">{heading}</div>
+      <p className="live-chart-sentence" data-setback={isSetback(view.main)}>
+        {sentence}
+      </p>
+      {children}
     </div>
   );
 }

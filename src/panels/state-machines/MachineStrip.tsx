@@ -42,8 +42,10 @@ export const MachineStrip = memoByValue(function MachineStrip({
         isSingle={isSingle}
         onOpen={(role) => setOpenChart({ server, role })}
       >
-        <b>{isSingle ? `${formatAddress(server)}’s state machines` : 'State machines'}</b>{' '}
-        <StripSlot subject={subject} isSingle={isSingle} />
+        <span className="machine-strip-name">
+          {isSingle ? `${formatAddress(server)}’s state machines` : 'State machines'}
+        </span>{' '}
+        <StripSlot subject={subject} />
       </StripRoles>
       {openChart && code && (
         <code.StatechartDialog

@@ -14,8 +14,8 @@ export function MachinesTitle({ subject }: { readonly subject: StripSubject }): 
   const isPicked = useSession(getPickedServer) !== null;
   return (
     <>
-      <b className="machine-strip-name">State machines</b>{' '}
-      <ServerMenu server={subject.server} isPicked={isPicked} /> <StripSlot subject={subject} />
+      <span className="machine-strip-name">State machines</span> <StripSlot subject={subject} />{' '}
+      <ServerMenu server={subject.server} isPicked={isPicked} />
     </>
   );
 }
@@ -37,7 +37,7 @@ const ServerMenu = memoByValue(function ServerMenu({ server, isPicked }: ServerM
       trigger={
         <button
           type="button"
-          className="button button-link machine-strip-menu"
+          className="machine-strip-button"
           aria-label={`Machines of ${name}`}
           title="Choose whose transitions are shown"
         >

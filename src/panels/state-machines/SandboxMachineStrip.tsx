@@ -1,4 +1,4 @@
-import { ChevronsUp } from 'lucide-react';
+import { Maximize2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { MachinesTitle } from './MachinesTitle';
 import { StripRoles } from './StripRoles';
@@ -35,16 +35,21 @@ export function SandboxMachineStrip({
         subject={subject}
         onPick={onPick}
         openRole={openRole?.server === server ? openRole.role : null}
-        tool={
-          onUnfold && (
-            <button type="button" className="button button-plain machines-fold" onClick={onUnfold}>
-              Statecharts <ChevronsUp size={16} aria-hidden="true" />
-            </button>
-          )
-        }
+        isBrief={isBrief}
         onOpen={(role) => onOpen({ server, role })}
       >
         <MachinesTitle subject={subject} />
+        {onUnfold && (
+          <button
+            type="button"
+            className="machine-strip-button"
+            aria-label="Statecharts"
+            title="Show the full statecharts"
+            onClick={onUnfold}
+          >
+            <Maximize2 size={16} aria-hidden="true" />
+          </button>
+        )}
       </StripRoles>
     </section>
   );

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { formatAddress } from '../../sim/address';
 import { POPUP } from '../../ui/popups';
 import { useWindowKeys } from '../../ui/useWindowKeys';
+import { RoleChart } from '../inspector/roles/RoleChart';
 import { LiveChart } from './LiveChart';
 import { useChartRoles } from './useChartRoles';
 import { usePinnableSubject } from './usePinnableSubject';
@@ -35,23 +36,38 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
   const name = `${formatAddress(server)}’s ${role}`;
   return (
     <section ref={bringIntoView} className="side-chart" aria-label={name}>
-      <LiveChart view={view} shape="narrow" subject={subject} onPick={onPick}>
-        <b>{name}</b>
-        <button
-          type="button"
-          className="button button-link"
-          onClick={() => showRole({ server, role }, 'code')}
-        >
-          Pseudo-code
-        </button>
-        <button
-          type="button"
-          className="button button-plain"
-          aria-label="Close the statechart"
-          onClick={onClose}
-        >
-          <X size={16} aria-hidden="true" />
-        </button>
+      <LiveChart
+        view={view}
+        subject={subject}
+        heading={
+          <>
+            <b>{name}</b>
+            <button
+              type="button"
+              className="button button-link"
+              onClick={() => showRole({ server, role }, 'code')}
+            >
+              Pseudo-code
+            </button>
+            <button
+              type="button"
+              className="button button-plain"
+              aria-label="Close the statechart"
+              onClick={onClose}
+            >
+              <X size={16} aria-hidden="true" />
+            </button>
+          </>
+        }
+      >
+        <RoleChart
+          key={role}
+          view={{ ...view, note: null }}
+          direction="down"
+          variables={null}
+          subject={subject}
+          onPick={onPick}
+        />
       </LiveChart>
     </section>
   );

@@ -3,7 +3,9 @@ import { createPortal } from 'react-dom';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import type { StripSubject } from '../../session/views/subject';
 import { formatAddress } from '../../sim/address';
+import { BREAKPOINTS } from '../../ui/breakpoints';
 import { Dialog } from '../../ui/Dialog';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { RoleChart } from '../inspector/roles/RoleChart';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { useStripRoles } from './useStripRoles';
@@ -27,13 +29,20 @@ export function StatechartDialog({
   const { position } = useProtocolTerms();
   const { hasLeader } = useProtocolTraits();
   const variables = useRoleVariables(subject, subject.lastEvent)(role);
+  const isNarrow = useMediaQuery(BREAKPOINTS.narrow);
   if (!view) return null;
   const name = `${formatAddress(subject.server)}’s ${role}`;
   const title = hasLeader ? name : `${name} in ${position} ${subject.seq}`;
   // The portal keeps the styles of the strip and the slide away from the dialog.
   return createPortal(
     <Dialog title={title} className="pseudocode-dialog statechart-dialog" onClose={onClose}>
-      <RoleChart view={view} variables={variables} subject={subject} isSingle={isSingle} />
+      <RoleChart
+        view={view}
+        direction={isNarrow ? 'down' : 'across'}
+        variables={variables}
+        subject={subject}
+        isSingle={isSingle}
+      />
     </Dialog>,
     document.body,
   );

@@ -1,107 +1,118 @@
-import { getTextWidth } from '../../diagrams/textWidth';
-import type { Box, Point } from '../../lib/geometry';
+import { sum } from 'd3-array';
+import { type Box, clamp } from '../../lib/geometry';
 import type { RoleDisc } from '../../session/views/roleDiscs';
 import type { StripRole } from '../../session/views/stripRoles';
 import type { Address } from '../../sim/address';
-import { compareMarks, type DiscMark, getDiscMarks } from '../inspector/roles/discMarks';
-import { formatState } from '../inspector/roles/statechartLabels';
+import { getDiscMarks } from '../inspector/roles/discMarks';
+import {
+  DISC_PITCH,
+  getMarksBox,
+  getMarksWidth,
+  getPillWidth,
+  type MachineLayout,
+  PILL_HEIGHT,
+  type PlacedMark,
+  type PlacedState,
+  placeMarks,
+} from '../inspector/roles/machineLayout';
+import { getRowArrows } from './rowArrows';
+import { getRowStates, type RowStates } from './rowStates';
 
-export interface RowState extends Box {
-  readonly name: string;
-  readonly isDetour: boolean;
-}
-
-/** All lengths are in em, so that the build can draw Home's strip without measuring anything. */
-export interface RowLayout {
-  readonly width: number;
-  /** From left to right. */
-  readonly states: readonly RowState[];
-  /** Each with its centre. */
-  readonly marks: readonly (DiscMark & Point)[];
+/** A role with the servers on its states. */
+export interface OccupiedRole {
+  readonly view: StripRole;
+  readonly discs: readonly RoleDisc[];
 }
 
 export interface RowOptions {
-  /** How many discs the machine can have at once. */
-  readonly discCount: number;
-  /** The detour is drawn only while it is in use. */
-  readonly hidesDetour: boolean;
+  readonly subject: Address;
+  /** Only the subject has a disc, which stands inside its pill. */
+  readonly isSingle: boolean;
 }
 
-export const ROW_HEIGHT = 3.35;
-const STATE = { y: 0.25, height: 3 };
-const STATE_PADDING = 0.9;
-const ARROW_LENGTH = 1.3;
-const DETOUR = { y: 1.45, height: 1.8 };
-const DETOUR_TEXT_SCALE = 0.9;
-/** Between a detour and the states beside it. */
-const DETOUR_GAP = 1;
-/** A state has its name on the upper line, and its discs on the lower one. */
-export const LINES = { upper: 0.95, lower: 2.35 };
-const DISC_PITCH = { usual: 1.65, close: 1.4 };
-const DISC_PADDING = 0.4;
-const USUAL_CAPACITY = 3;
-const MAX_CAPACITY = 5;
+/** All lengths are in em. */
+const LEVELS = {
+  all: { above: { y: 0.2, height: 1.6 }, path: { y: 2, height: PILL_HEIGHT }, height: 6.05 },
+  single: { above: { y: 0.05, height: 1.3 }, path: { y: 1.45, height: 1.95 }, height: 3.4 },
+};
+const ROOMY_PILL = 6.8;
+/** Three discs stand under it. */
+const MIN_PILL = 5.2;
+const ARROW = { tight: 1.4, roomy: 3.6 };
+const HELD_DISC_WIDTH = 1.45;
+const DETOUR_CAPACITY = 2;
 
-const getLabelWidth = (state: string): number => getTextWidth(formatState(state)) + STATE_PADDING;
+const getTightWidth = (name: string, isSingle: boolean): number =>
+  Math.max(getPillWidth(name), isSingle ? 0 : MIN_PILL);
 
-/**
- * The usual path runs from left to right, with the discs inside its states. The states off that path share one
- * place, after the first state that leads to them: no run has two of them occupied at once.
- */
+/** The width of a machine whose pills have shrunk to their names. */
+export function getMinRowWidth(view: StripRole, isSingle: boolean): number {
+  const { usual } = getRowStates(view);
+  const pills = sum(usual, (name) => getTightWidth(name, isSingle));
+  return pills + (usual.length - 1) * ARROW.tight + (isSingle ? HELD_DISC_WIDTH : 0);
+}
+
+/** The usual path runs from left to right, with the discs under it and any other state above it. */
 export function layoutRow(
-  role: StripRole,
-  discs: readonly RoleDisc[],
-  subject: Address,
-  { discCount, hidesDetour }: RowOptions,
-): RowLayout {
-  const { machine, summary, main } = role;
-  const usual = machine.states.slice(0, summary.usualStateCount);
-  const others = machine.states.slice(usual.length);
-  const isInUse = (name: string): boolean =>
-    name === main?.from || discs.some(({ state }) => state === name);
-  const detour = others.find(isInUse) ?? (hidesDetour ? undefined : others[0]);
-  const fork = usual.find((name) =>
-    [...machine.used].some(({ from, to }) => from === name && to === detour),
-  );
-  const states: RowState[] = [];
-  const marks: (DiscMark & Point)[] = [];
+  { view, discs }: OccupiedRole,
+  width: number,
+  { subject, isSingle }: RowOptions,
+): MachineLayout {
+  const parts = getRowStates(view);
+  const { usual, others } = parts;
+  const levels = isSingle ? LEVELS.single : LEVELS.all;
+  const isOccupied = (name: string): boolean => discs.some(({ state }) => state === name);
+  const getGrowth = (name: string): number => ROOMY_PILL - getTightWidth(name, isSingle);
+  const arrowGrowth = ARROW.roomy - ARROW.tight;
+  const fullGrowth = sum(usual, getGrowth) + (usual.length - 1) * arrowGrowth;
+  const roominess = clamp((width - getMinRowWidth(view, isSingle)) / fullGrowth, 0, 1);
+  const gap = ARROW.tight + roominess * arrowGrowth;
+  const path: PlacedState[] = [];
+  const marks: PlacedMark[] = [];
+
   let x = 0;
-
-  const hasRoomForAll = discCount <= MAX_CAPACITY;
-  const capacity = hasRoomForAll ? discCount : USUAL_CAPACITY;
-  const pitch = capacity > USUAL_CAPACITY ? DISC_PITCH.close : DISC_PITCH.usual;
-
-  /** Each server has the same place in every state, so its disc stays still while the others come and go. */
-  function getOffset({ servers: [server = 1], offset }: DiscMark): number {
-    return hasRoomForAll && discCount > 1 ? server - (discCount + 1) / 2 : offset;
-  }
-
-  function addUsualState(name: string): void {
-    const width = Math.max(getLabelWidth(name), capacity * pitch + DISC_PADDING);
-    states.push({ name, isDetour: false, x, width, ...STATE });
-    for (const mark of getDiscMarks(discs, name, subject, capacity))
-      marks.push({ ...mark, x: x + width / 2 + getOffset(mark) * pitch, y: LINES.lower });
-    x += width;
-  }
-
-  /** The usual path passes above a detour, which therefore has its discs beside its name. */
-  function addDetour(name: string, isLast: boolean): void {
-    const places = Math.min(discCount, isLast ? USUAL_CAPACITY : 2);
-    const labelWidth = Math.max(...others.map(getLabelWidth)) * DETOUR_TEXT_SCALE;
-    const width = labelWidth + places * pitch;
-    x += DETOUR_GAP;
-    states.push({ name, isDetour: true, x, width, ...DETOUR });
-    const middle = x + (labelWidth + width - DISC_PADDING) / 2;
-    for (const mark of getDiscMarks(discs, name, subject, places))
-      marks.push({ ...mark, x: middle + mark.offset * pitch, y: LINES.lower });
-    x += width + DETOUR_GAP;
-  }
-
   for (const name of usual) {
-    const isLast = name === usual.at(-1);
-    addUsualState(name);
-    if (detour && name === fork) addDetour(detour, isLast);
-    else if (!isLast) x += ARROW_LENGTH;
+    const holdsDisc = isSingle && isOccupied(name);
+    const nameWidth = getTightWidth(name, isSingle) + roominess * getGrowth(name);
+    const pill = { x, width: nameWidth + (holdsDisc ? HELD_DISC_WIDTH : 0), ...levels.path };
+    // Discs may reach under the arrows, as long as they stay clearly apart from the next state's.
+    const capacity = Math.max(3, Math.floor((pill.width + gap / 2) / DISC_PITCH));
+    const here = getDiscMarks(discs, name, subject, capacity);
+    const roundEnd = { ...pill, x: x + pill.width - pill.height, width: pill.height };
+    marks.push(...placeMarks(here, holdsDisc ? roundEnd : getMarksBox(pill, 'below', here.length)));
+    path.push({ name, shape: holdsDisc ? 'holder' : 'pill', ...pill });
+    x += pill.width + gap;
   }
-  return { width: x, states, marks: marks.sort(compareMarks) };
+
+  const size = { width, height: levels.height };
+  const name = others.find(isOccupied) ?? others[0];
+  if (!name) return { ...size, states: path, marks, edges: getRowArrows(view, parts, path, null) };
+
+  const here = getDiscMarks(discs, name, subject, DETOUR_CAPACITY);
+  const wholeWidth = getPillWidth(name) + getMarksWidth(here.length);
+  const other: PlacedState = {
+    name,
+    shape: isOccupied(name) ? 'pill' : 'word',
+    x: findLeftEdge(parts, path, wholeWidth),
+    width: getPillWidth(name),
+    ...levels.above,
+  };
+  return {
+    ...size,
+    states: [...path, other],
+    marks: [...marks, ...placeMarks(here, getMarksBox(other, 'right', here.length))],
+    edges: getRowArrows(view, parts, path, { ...other, width: wholeWidth }),
+  };
+}
+
+/** A detour is in the middle of its arc, and another end stands above the usual one. */
+function findLeftEdge(
+  { fork, join }: RowStates,
+  path: readonly PlacedState[],
+  width: number,
+): number {
+  const left = path.find(({ name }) => name === join);
+  const right = path.find(({ name }) => name === fork);
+  if (!left || !right) return (path.at(-1) as Box).x;
+  return (left.x + right.x + right.width - width) / 2;
 }

@@ -1,7 +1,7 @@
 import { formatBallot } from '../../paxos/ballot';
 import { formatList } from '../../paxos/ruleText';
 import type { Snapshot } from '../../scenario/run';
-import type { RoleDisc } from '../../session/views/roleDiscs';
+import { listForgetters } from '../../session/views/roleDiscs';
 import type { StripRole } from '../../session/views/stripRoles';
 import { type Address, formatAddress } from '../../sim/address';
 import { formatState } from '../inspector/roles/statechartLabels';
@@ -9,17 +9,16 @@ import { formatState } from '../inspector/roles/statechartLabels';
 const nameServers = (servers: readonly Address[]): string =>
   servers.length > 2 ? `${servers.length} servers` : formatList(servers.map(formatAddress));
 
-/** Explains the pale and the missing discs of a proposer or leader; empty if there are none. */
-export function describeAbsentees(discs: readonly RoleDisc[], { world }: Snapshot): string {
-  const down = world.nodes
-    .filter(({ status }) => status === 'crashed')
-    .map(({ address }) => address);
-  const bystanders = discs.filter(({ kind }) => kind === 'bystander').map(({ server }) => server);
-  const notes = [
-    down.length > 0 && `${nameServers(down)} crashed`,
-    bystanders.length > 0 && `${nameServers(bystanders)} did not propose`,
-  ];
-  return notes.filter(Boolean).join(', ');
+/** Explains why discs are missing from all of a slot's machines; null if none are. */
+export function describeForgetters(
+  snapshot: Snapshot,
+  slot: number,
+  position: string,
+): string | null {
+  const forgetters = listForgetters(snapshot, slot);
+  if (forgetters.length === 0) return null;
+  const isEverywhere = forgetters.length === snapshot.world.nodes.length;
+  return `${position} ${slot} is forgotten${isEverywhere ? '' : ` by ${nameServers(forgetters)}`}`;
 }
 
 /** For example, "S2 rejects 1.S1". Without a verb, it is only the server's name. */
@@ -34,12 +33,11 @@ export function describeAction(
     .join(' ');
 }
 
-/** For example, "S1 moved to “accepting”: a majority promised." */
-export function describeMove({ state, note, main, reason }: StripRole, server: Address): string {
+/** For example, "S1 sends accepts: a majority promised". */
+export function describeMove(role: StripRole, server: Address): string {
+  const { state, note, reason } = role;
   const name = formatAddress(server);
-  if (state === null) return `${name}: ${note}.`;
-  const place = `“${formatState(state)}”`;
-  if (!main || !reason) return `${name} is in ${place}.`;
-  const verb = main.from === main.to ? 'stayed in' : 'moved to';
-  return `${name} ${verb} ${place}: ${reason.text}.`;
+  if (state === null) return `on ${name}: ${note}`;
+  if (!reason) return `${name} is in “${formatState(state)}”`;
+  return `${describeAction(role, server)}: ${reason.text}`;
 }

@@ -1,83 +1,95 @@
-import { cross } from 'd3-array';
+import { pairs } from 'd3-array';
 import type { Point } from '../../lib/geometry';
-import type { RoleView } from '../../session/views/roleViews';
-import type { StatechartTransition } from '../../session/views/statecharts';
-import { LINES, type RowState } from './layoutRow';
+import type { StripRole } from '../../session/views/stripRoles';
+import { getLoopPoints, trimToPills } from '../inspector/roles/edgeGeometry';
+import { getCentre, type PlacedEdge, type PlacedState } from '../inspector/roles/machineLayout';
+import { leadsTo, type RowStates } from './rowStates';
 
-interface ArrowShape {
-  readonly path: string;
-  /** The arrowhead's position, and its direction in degrees. */
-  readonly tip: Point & { readonly angle: number };
-}
+type Move = readonly [from: PlacedState, to: PlacedState];
 
-export interface RowArrow extends ArrowShape {
-  readonly id: string;
-  readonly isTaken: boolean;
-}
+/** How far from a pill's end an arc meets it, in em. A jump passes outside the detour's arc. */
+const INSET = { arc: 1.1, jump: 0.4 };
+/** An arc needs this much room beside its state for its corner and its tip. */
+const MIN_ARC_RUN = 0.9;
+/** Opposite arrows between two neighbours run this far from the middle. */
+const TWO_WAY_OFFSET = 0.35;
+const LOW_JUMP_HEIGHT = 0.7;
 
-/** A line ends inside its arrowhead, whose tip would otherwise be blunt. */
-const TIP_LENGTH = 0.3;
-/** How far the ways there and back lie above and below their line. */
-const SPREAD = 0.35;
-const LOOP_REACH = 1.2;
-const ARC_HEIGHT = 0.22;
-const ARC_SPAN = 0.7;
-
-/** The usual path, the ways into and out of the detour, and last the transition just taken. */
+/**
+ * The usual path, the way through the state above it, and the transition just taken.
+ * @param above the state off the usual path, as wide as it is with its discs
+ */
 export function getRowArrows(
-  { machine, main }: RoleView,
-  states: readonly RowState[],
-): readonly RowArrow[] {
-  const usual = states.filter(({ isDetour }) => !isDetour);
-  const transitions = [...machine.used];
-  const arrows = cross(states, states).flatMap(([a, b]): RowArrow | [] => {
-    const joins = ({ from, to }: StatechartTransition): boolean => from === a.name && to === b.name;
-    if (!transitions.some(joins)) return [];
-    const isTaken = main !== null && joins(main);
-    const arrow = { id: `${a.name} ${b.name}`, isTaken };
-    const next = states[states.indexOf(a) + 1];
-    if (a === b) return isTaken ? { ...arrow, ...getLoop(a, next?.isDetour ? -1 : 1) } : [];
-    const areNeighbours = Math.abs(states.indexOf(a) - states.indexOf(b)) === 1;
-    if (areNeighbours && a.isDetour !== b.isDetour)
-      return { ...arrow, ...getStep(a, b, LINES.lower + (b.isDetour ? -SPREAD : SPREAD)) };
-    const isUsualStep = !a.isDetour && usual.indexOf(b) === usual.indexOf(a) + 1;
-    if (isUsualStep) return { ...arrow, ...getStep(a, b, LINES.upper) };
-    return isTaken ? { ...arrow, ...getArc(a, b) } : [];
+  role: StripRole,
+  { fork, join }: RowStates,
+  path: readonly PlacedState[],
+  above: PlacedState | null,
+): readonly PlacedEdge[] {
+  const states = above ? [...path, above] : path;
+
+  function findMove(fromName: string | undefined, toName: string | undefined): Move[] {
+    const from = states.find(({ name }) => name === fromName);
+    const to = states.find(({ name }) => name === toName);
+    return from && to && leadsTo(role, from.name, to.name) ? [[from, to]] : [];
+  }
+
+  /** Each side of the state above has room for one arrow, so the one just taken replaces the usual one. */
+  function getTrack([from, to]: Move): string {
+    const isArc = from !== to && (from === above || to === above);
+    if (!isArc) return `${from.name} ${to.name}`;
+    const [upper, lower] = from === above ? [from, to] : [to, from];
+    return isLeftOf(lower, upper) ? 'left' : 'right';
+  }
+
+  const [taken] = findMove(role.main?.from, role.main?.to);
+  const candidates: readonly Move[] = [
+    ...pairs(path),
+    ...(states.length === 2 ? findMove(path[1]?.name, path[0]?.name) : []),
+    ...findMove(fork, above?.name),
+    ...findMove(above?.name, join),
+    ...(taken ? [taken] : []),
+  ];
+  const moves = [...new Map(candidates.map((move) => [getTrack(move), move])).values()];
+
+  function getJumpEnd(state: PlacedState): Point {
+    const centre = getCentre(state);
+    return state.name === join ? { ...centre, x: state.x + INSET.jump } : centre;
+  }
+
+  function getCorners([from, to]: Move): readonly Point[] {
+    if (to === above) return getArc(from, to);
+    if (from === above) return getArc(to, from).toReversed();
+    const distance = path.indexOf(to) - path.indexOf(from);
+    if (Math.abs(distance) > 1) {
+      const y = above ? 0 : from.y - LOW_JUMP_HEIGHT;
+      const tail = getJumpEnd(from);
+      const tip = getJumpEnd(to);
+      return [tail, { ...tail, y }, { ...tip, y }, tip];
+    }
+    const isTwoWay = moves.some((other) => other[0] === to && other[1] === from);
+    const offset = isTwoWay ? distance * TWO_WAY_OFFSET : 0;
+    return [from, to].map(getCentre).map(({ x, y }) => ({ x, y: y - offset }));
+  }
+
+  return moves.map((move) => {
+    const [from, to] = move;
+    const corner = from === above || from.name === join ? 'left corner' : 'right corner';
+    return {
+      id: `${from.name} ${to.name}`,
+      points: from === to ? getLoopPoints(from, corner) : trimToPills(getCorners(move), from, to),
+      isTaken: move === taken,
+      isTipless: to.shape === 'word' && join !== undefined,
+    };
   });
-  return arrows.sort((a, b) => Number(a.isTaken) - Number(b.isTaken));
 }
 
-/** @param side is -1 for the left edge, and 1 for the right one */
-const getEdge = ({ x, width }: RowState, side: number): number => (side < 0 ? x : x + width);
+const isLeftOf = (a: PlacedState, b: PlacedState): boolean => getCentre(a).x < getCentre(b).x;
 
-function getStep(a: RowState, b: RowState, y: number): ArrowShape {
-  const side = Math.sign(b.x - a.x);
-  const x = getEdge(b, -side);
-  return {
-    path: `M${getEdge(a, side)} ${y}H${x - side * TIP_LENGTH}`,
-    tip: { x, y, angle: side > 0 ? 0 : 180 },
-  };
-}
-
-function getLoop(state: RowState, side: number): ArrowShape {
-  const x = getEdge(state, side);
-  const far = x + side * LOOP_REACH;
-  const top = LINES.lower - 2 * SPREAD;
-  const y = LINES.lower + SPREAD;
-  return {
-    path: `M${x} ${top}C${far} ${top} ${far} ${y} ${x + side * TIP_LENGTH} ${y}`,
-    tip: { x, y, angle: side > 0 ? 180 : 0 },
-  };
-}
-
-/** Passes above the states. */
-function getArc(a: RowState, b: RowState): ArrowShape {
-  const span = b.x < a.x ? -ARC_SPAN : ARC_SPAN;
-  const start = a.x + a.width / 2 - span;
-  const end = b.x + b.width / 2 + span;
-  const top = Math.min(a.y, b.y) - ARC_HEIGHT;
-  return {
-    path: `M${start} ${a.y}Q${start} ${top} ${start + span} ${top}H${end - span}Q${end - span / 2} ${top} ${end} ${b.y}`,
-    tip: { x: end, y: b.y, angle: span > 0 ? 35 : 145 },
-  };
+/** Leads up from a state on the path, and then sideways into the state above. */
+function getArc(lower: PlacedState, upper: PlacedState): readonly Point[] {
+  const x = isLeftOf(lower, upper)
+    ? Math.min(lower.x + INSET.arc, upper.x - MIN_ARC_RUN)
+    : Math.max(lower.x + lower.width - INSET.arc, upper.x + upper.width + MIN_ARC_RUN);
+  const end = getCentre(upper);
+  return [{ x, y: getCentre(lower).y }, { x, y: end.y }, end];
 }

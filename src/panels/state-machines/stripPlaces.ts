@@ -3,6 +3,8 @@ import type { Snapshot } from '../../scenario/run';
 import type { ServerSlot } from '../../session/views/inspector';
 import { getRoleDiscs } from '../../session/views/roleDiscs';
 import type { StripRole } from '../../session/views/stripRoles';
+import { type DiscOptions, getShownDiscs } from '../inspector/roles/useDiscs';
+import type { OccupiedRole } from './layoutRow';
 
 export interface StripPlace {
   readonly shown: StripRole;
@@ -26,4 +28,17 @@ export function fillStripPlaces(
       candidates[0];
     return shown ? { shown, candidates } : [];
   });
+}
+
+/** The row leaves out a proposer that only learned the decision, and with it that transition. */
+export function occupyRole(
+  view: StripRole,
+  snapshot: Snapshot,
+  options: DiscOptions,
+): OccupiedRole {
+  const all = getShownDiscs(snapshot, view, options);
+  const own = all.find(({ server }) => server === options.subject.server);
+  const discs = all.filter(({ kind }) => kind !== 'bystander');
+  if (own?.kind !== 'bystander') return { view, discs };
+  return { view: { ...view, main: null, reason: null, note: 'did not propose' }, discs };
 }

@@ -2,10 +2,10 @@ import { useSession } from '../../page/hooks/useSession';
 import type { StripRole } from '../../session/views/stripRoles';
 import type { StripSubject } from '../../session/views/subject';
 import { useSubjectSnapshot } from '../inspector/roles/useDiscs';
-import { fillStripPlaces } from './stripPlaces';
+import { fillStripPlaces, type StripPlace } from './stripPlaces';
 import { useStripRoles } from './useStripRoles';
 
-export interface ChartRole extends StripRole {
+export interface ChartRole extends StripRole, Pick<StripPlace, 'candidates'> {
   /** Its transition was taken before the events that the caption is about. */
   readonly isEarlier: boolean;
 }
@@ -20,11 +20,11 @@ export function useChartRoles(subject: StripSubject, hasRoomForAll = true): read
   const snapshot = useSubjectSnapshot(subject);
   const all = useStripRoles(subject);
   const current = hasRoomForAll
-    ? all
-    : fillStripPlaces(all, snapshot, subject).map(({ shown }) => shown);
+    ? all.map((shown) => ({ shown, candidates: [shown] }))
+    : fillStripPlaces(all, snapshot, subject);
   const earlier = useStripRoles(isPlaying ? null : { ...subject, firstEvent: 1 });
-  return current.map((role) => {
+  return current.map(({ shown: role, candidates }) => {
     const last = role.main ? undefined : earlier.find(({ machine }) => machine === role.machine);
-    return { ...(last ?? role), isEarlier: last !== undefined };
+    return { ...(last ?? role), candidates, isEarlier: last !== undefined };
   });
 }

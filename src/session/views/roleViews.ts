@@ -101,12 +101,14 @@ function getRoleCharts(run: Run): readonly RoleChart[] {
   if (known) return known;
   const { cluster } = run.scenario;
   const { hasRole } = getPresenter(cluster.protocol);
+  const { summaries } = getRoleStatecharts(cluster.protocol);
   const charts = getStatecharts(cluster.protocol)
     .filter(({ role }) => hasRole(role, cluster))
     .map((chart): RoleChart => {
       const used = getReachableTransitions(chart, cluster);
       const reached = new Set([chart.initial, ...[...used].map(({ to }) => to)]);
-      const ordered = new Set([...Object.keys(chart.grid.states), ...chart.states]);
+      const usualPath = summaries[chart.role]?.usualPath ?? [];
+      const ordered = new Set([...usualPath, ...chart.states]);
       return { chart, used, states: [...ordered].filter((state) => reached.has(state)) };
     });
   chartsByRun.set(run, charts);

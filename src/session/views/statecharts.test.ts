@@ -49,8 +49,7 @@ describe.each(ALL_CHARTS)('the chart of %s, %s', (protocol, role, chart) => {
     expect(new Set(chart.transitions.map(({ id }) => id)).size).toBe(chart.transitions.length);
   });
 
-  test('has a position for every state, and pseudo-code beside it', () => {
-    expect(Object.keys(chart.grid.states).toSorted()).toEqual(chart.states.toSorted());
+  test('has pseudo-code beside it', () => {
     expect(getPseudocode(protocol).map((group) => group.role)).toContain(role);
   });
 });

@@ -1,7 +1,6 @@
 import type { AnyStateMachine } from 'xstate';
 import { getRoleStatecharts } from '../../cluster/statecharts';
 import { existsWith, type MachineSettings, type TransitionMeta } from '../../paxos/roleMachine';
-import type { StatechartGrid } from '../../protocols/roleStatecharts';
 import type { Snapshot } from '../../scenario/run';
 import type { ObservedTransition } from '../../sim/stepper';
 
@@ -26,7 +25,6 @@ export interface Statechart {
   readonly machineId: string;
   readonly initial: string;
   readonly states: readonly string[];
-  readonly grid: StatechartGrid;
   /** Those of one state and event are in the order in which they are tried. */
   readonly transitions: readonly StatechartTransition[];
 }
@@ -36,10 +34,8 @@ const charts = new Map<Snapshot['protocol'], readonly Statechart[]>();
 export function getStatecharts(protocol: Snapshot['protocol']): readonly Statechart[] {
   let known = charts.get(protocol);
   if (!known) {
-    const { machines, layouts } = getRoleStatecharts(protocol);
-    known = Object.entries(machines).map(([role, machine]) =>
-      chartOf(protocol, role, machine, layouts[role]),
-    );
+    const { machines } = getRoleStatecharts(protocol);
+    known = Object.entries(machines).map(([role, machine]) => chartOf(protocol, role, machine));
     charts.set(protocol, known);
   }
   return known;
@@ -80,7 +76,6 @@ function chartOf(
   protocol: Statechart['protocol'],
   role: string,
   machine: AnyStateMachine,
-  grid: StatechartGrid = { states: {} },
 ): Statechart {
   const nodes = Object.values(machine.states);
   return {
@@ -89,7 +84,6 @@ function chartOf(
     machineId: machine.id,
     initial: String(machine.config.initial),
     states: nodes.map(({ key }) => key),
-    grid,
     transitions: nodes.flatMap((node) =>
       [...node.transitions.values()]
         .flat()

@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from 'react';
+import type { ChartDirection } from '../../../protocols/chartPlan';
 import type { RoleView } from '../../../session/views/roleViews';
-import { Statechart } from './Statechart';
+import { ChartSource, Statechart } from './Statechart';
 import { TransitionList } from './TransitionList';
 import type { DiscOptions } from './useDiscs';
 import './pseudocode.css';
@@ -8,12 +9,13 @@ import './roleChart.css';
 
 interface RoleChartProps extends DiscOptions {
   readonly view: RoleView;
+  readonly direction: ChartDirection;
   /** The present values of the role's variables. */
   readonly variables: string | null;
 }
 
 /** Lists the transitions of the state that the user chose, or else those that the event chose from. */
-export function RoleChart({ view, variables, ...discOptions }: RoleChartProps): ReactElement {
+export function RoleChart({ view, variables, ...chart }: RoleChartProps): ReactElement {
   const [picked, setPicked] = useState<{ state: string; at: string } | null>(null);
   const at = `${view.state} ${view.main?.id}`;
   const listed =
@@ -25,14 +27,11 @@ export function RoleChart({ view, variables, ...discOptions }: RoleChartProps): 
       {view.note && <p className="role-chart-note muted">{view.note}</p>}
       {variables && <p className="role-chart-note">{`Now: ${variables}`}</p>}
       <Statechart
-        shape="narrow"
-        {...discOptions}
+        {...chart}
         view={view}
         listing={{ state: listed, onList: (state) => setPicked({ state, at }) }}
       />
-      <p className="role-chart-source muted">
-        This is the XState machine that the server is running.
-      </p>
+      <ChartSource view={view} />
       <TransitionList view={view} state={listed} />
     </div>
   );

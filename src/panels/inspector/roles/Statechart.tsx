@@ -1,164 +1,88 @@
-import {
-  type CSSProperties,
-  type KeyboardEvent,
-  type ReactElement,
-  type SVGProps,
-  useMemo,
-} from 'react';
+import type { CSSProperties, ReactElement } from 'react';
+import { getChartPlan } from '../../../cluster/chartPlans';
+import type { Point } from '../../../lib/geometry';
+import type { ChartDirection } from '../../../protocols/chartPlan';
 import type { RoleView } from '../../../session/views/roleViews';
-import { compareMarks, getDiscMarks } from './discMarks';
-import { LABEL_LINE_HEIGHT, placeEdgeLabels } from './edgeLabels';
-import { placeLoopLabels } from './loopLabels';
-import { formatMachineEvent, formatMove, formatState, formatTransition } from './statechartLabels';
+import type { StatechartTransition } from '../../../session/views/statecharts';
+import { getDiscMarks } from './discMarks';
+import { MachineDrawing, type StateListing } from './MachineDrawing';
+import { type MachineLayout, type PlacedEdge, placeMarks } from './machineLayout';
 import {
-  type ChartShape,
-  layoutStatechart,
-  STATE_NODE_SIZE,
-  type StatechartEdge,
-} from './statechartLayout';
+  formatMove,
+  formatState,
+  formatTakenTransition,
+  formatTransition,
+} from './statechartLabels';
+import { DISC_CAPACITY, getDiscRoom, layoutStatechart } from './statechartLayout';
 import { useChartText } from './useChartText';
-import { type DiscOptions, useDiscs } from './useDiscs';
+import { type DiscOptions, getShownDiscs, useSubjectSnapshot } from './useDiscs';
 import './statechart.css';
 
-/** The list of one state's transitions that goes with a chart. A click on a state lists that one. */
-interface StateListing {
-  readonly state: string;
-  onList(state: string): void;
-}
-
-const DISC = { radius: 9.5, ring: 11.3, pitch: 21.5, y: 9, capacity: 4 };
-const NAME_Y = -12;
-
 interface StatechartProps extends DiscOptions {
-  readonly shape: ChartShape;
+  readonly direction: ChartDirection;
   readonly view: RoleView;
   readonly listing?: StateListing;
 }
 
-/** A role's state machine, with the servers on its states and the transitions just taken. */
-export function Statechart({
-  view,
-  shape,
-  listing,
-  ...discOptions
-}: StatechartProps): ReactElement {
-  const { machine, state, taken } = view;
-  const { chart, used } = machine;
+/** A role's whole state machine, with the servers on its states and the transition just taken. */
+export function Statechart({ direction, ...drawing }: StatechartProps): ReactElement {
+  const { view, subject } = drawing;
+  const { machine, state, main } = view;
   const text = useChartText();
-  const layout = useMemo(() => layoutStatechart(machine, shape), [machine, shape]);
-  const labels = useMemo(() => placeEdgeLabels(layout), [layout]);
-  const { discs, isSliding, getStateProps, getMarkProps } = useDiscs(view, discOptions);
-  const marks = layout.nodes.flatMap((node) =>
-    getDiscMarks(discs, node.state, discOptions.subject.server, DISC.capacity).map((mark) => ({
-      ...mark,
-      x: node.x + mark.offset * DISC.pitch,
-      y: node.y + DISC.y,
-    })),
+  const chart = layoutStatechart(machine, direction);
+  const discs = getShownDiscs(useSubjectSnapshot(subject), view, drawing);
+  const hasMain = (all: readonly StatechartTransition[]): boolean =>
+    all.some((one) => one === main);
+  const describe = (one: StatechartTransition): string =>
+    `${formatMove(one)}: ${formatTransition(one, machine.used)}`;
+
+  const edges = chart.edges.map(
+    ({ id, points, transitions }): PlacedEdge => ({
+      id,
+      points,
+      isTaken: hasMain(transitions),
+      title: transitions.map(describe).join('\n'),
+    }),
   );
-  const isOccupied = (name: string): boolean => discs.some((disc) => disc.state === name);
-  const isTaken = ({ transitions }: StatechartEdge): boolean =>
-    transitions.some((transition) => taken.includes(transition));
-  const isTakenOn = ({ transitions }: StatechartEdge, label: string): boolean =>
-    transitions.some((one) => taken.includes(one) && formatMachineEvent(one.event) === label);
-  const describe = (edge: StatechartEdge): string =>
-    `${formatMove(edge)}: ${edge.transitions.map((one) => formatTransition(one, used)).join('; ')}`;
+  const extraLoop = edges.some(({ isTaken }) => isTaken) ? null : main;
+  const looping = chart.states.find(({ name }) => name === extraLoop?.from);
+  if (looping) edges.push({ id: 'loop', points: looping.spareLoop, isTaken: true });
+
+  const layout: MachineLayout = {
+    ...chart,
+    start: chart.entry[0] as Point,
+    edges: [{ id: 'entry', points: chart.entry, isTaken: false }, ...edges],
+    labels: chart.edges
+      .flatMap(({ labels }) => labels)
+      .map((label) => ({ ...label, isTaken: hasMain(label.transitions) })),
+    marks: chart.states.flatMap((place) => {
+      const marks = getDiscMarks(discs, place.name, subject.server, DISC_CAPACITY);
+      return placeMarks(marks, getDiscRoom(place, marks.length));
+    }),
+  };
   const now = state ? `, now ${formatState(state)}` : '';
+  const size = { '--chart-width': chart.width };
   return (
-    // biome-ignore lint/a11y/useSemanticElements: an SVG diagram with buttons in it
-    <svg
+    // biome-ignore lint/a11y/useSemanticElements: a diagram, and not a group of fields
+    <div
       className="chart"
-      viewBox={`0 0 ${layout.width} ${layout.height}`}
-      style={{ '--chart-width': layout.width } as CSSProperties}
       role="group"
-      aria-label={text(`Statechart of the ${chart.role}${now}`)}
+      aria-label={text(`Statechart of the ${machine.chart.role}${now}`)}
+      style={size as CSSProperties}
     >
-      {layout.edges.map((edge) => (
-        <g key={edge.id} className="chart-edge" data-taken={isTaken(edge) || undefined}>
-          <title>{text(describe(edge))}</title>
-          <path className="chart-line" d={edge.path} />
-          <path
-            className="chart-tip"
-            d="M0 0L-7 -3.5L-7 3.5Z"
-            transform={`translate(${edge.tip.x} ${edge.tip.y}) rotate(${edge.tip.angle})`}
-          />
-        </g>
-      ))}
-      {labels.map(({ edge, lines, box }) => (
-        <text key={edge.id} className="chart-label">
-          {lines.map((line, i) => (
-            <tspan
-              key={line}
-              data-taken={isTakenOn(edge, line) || undefined}
-              x={box.x + box.width / 2}
-              y={box.y + (i + 0.5) * LABEL_LINE_HEIGHT}
-            >
-              {text(line)}
-            </tspan>
-          ))}
-        </text>
-      ))}
-      {placeLoopLabels(layout, taken).map(({ edge, takenEvent, rest, box }) => (
-        <g key={edge.id}>
-          <title>{text(describe(edge))}</title>
-          <text
-            className="chart-label"
-            data-loop
-            x={box.x + box.width / 2}
-            y={box.y + box.height / 2}
-          >
-            {takenEvent && <tspan data-taken>{text(takenEvent)}</tspan>}
-            <tspan>{text(rest)}</tspan>
-          </text>
-        </g>
-      ))}
-      {layout.nodes.map(({ state: name, x, y }) => (
-        <g
-          key={name}
-          className="chart-node"
-          {...getStateProps(name)}
-          {...(listing && getButtonProps(name, listing))}
-        >
-          <rect
-            x={x - STATE_NODE_SIZE.width / 2}
-            y={y - STATE_NODE_SIZE.height / 2}
-            width={STATE_NODE_SIZE.width}
-            height={STATE_NODE_SIZE.height}
-            rx={9}
-          />
-          <text x={x} y={isOccupied(name) ? y + NAME_Y : y}>
-            {text(formatState(name))}
-          </text>
-        </g>
-      ))}
-      <g data-sliding={isSliding}>
-        {marks.sort(compareMarks).map((mark) => (
-          <g
-            key={mark.key}
-            style={{ transform: `translate(${mark.x}px, ${mark.y}px)` }}
-            {...getMarkProps(mark)}
-          >
-            <circle className="chart-ring" r={DISC.ring} />
-            <circle className="chart-disc" r={DISC.radius} />
-            <text>{mark.text}</text>
-          </g>
-        ))}
-      </g>
-    </svg>
+      <MachineDrawing {...drawing} discs={discs} layout={layout} />
+      <p className="chart-loop">{extraLoop && text(`Loop ${formatTakenTransition(extraLoop)}`)}</p>
+    </div>
   );
 }
 
-/** SVG has no button element. */
-function getButtonProps(name: string, { state, onList }: StateListing): SVGProps<SVGGElement> {
-  function onKeyDown(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' && event.key !== ' ') return;
-    event.preventDefault();
-    onList(name);
-  }
-  return {
-    role: 'button',
-    tabIndex: 0,
-    'aria-pressed': name === state,
-    onClick: () => onList(name),
-    onKeyDown,
-  };
+/** Says that a chart is no mere illustration, and where to read its code. */
+export function ChartSource({ view }: Pick<StatechartProps, 'view'>): ReactElement {
+  const { protocol, role } = view.machine.chart;
+  return (
+    <p className="chart-source">
+      {`This is the XState machine that runs the ${role}: `}
+      <span>{getChartPlan(protocol, role).source}</span>
+    </p>
+  );
 }

@@ -14,7 +14,7 @@ export interface DiscMark extends Pick<RoleDisc, 'state' | 'kind'> {
   readonly offset: number;
 }
 
-/** The marks on one state. Where the discs do not fit, all but the subject's become a count. */
+/** The marks on one state. Where the discs do not fit, they become a count, the subject's last. */
 export function getDiscMarks(
   discs: readonly RoleDisc[],
   state: string,
@@ -23,9 +23,9 @@ export function getDiscMarks(
 ): readonly DiscMark[] {
   const here = discs.filter((disc) => disc.state === state);
   const isCrowded = here.length > capacity;
-  const grouped = groups(here, ({ server, kind }) =>
-    isCrowded && server !== subject ? kind : server,
-  )
+  const keepsOwnDisc = (server: Address): boolean =>
+    !isCrowded || (server === subject && capacity > 1);
+  const grouped = groups(here, ({ server, kind }) => (keepsOwnDisc(server) ? server : kind))
     .map(([, members]) => members)
     .sort((a, b) => a.length - b.length);
   return grouped.map((members, index) => {

@@ -14,6 +14,18 @@ const STATE_LABELS: Readonly<Record<string, string>> = { outvoted: 'preempted' }
 
 export const formatState = (state: string): string => STATE_LABELS[state] ?? state;
 
+const FAILED_STATES: readonly string[] = ['outvoted', 'preempted', 'hole'];
+
+export const isFailedState = (state: string): boolean => FAILED_STATES.includes(state);
+
+/** A transition is red if it rejects a message, or enters a state in which something has failed. */
+export function isSetback(transition: StatechartTransition | null): boolean {
+  if (!transition) return false;
+  const { from, to, actions } = transition;
+  const fails = from !== to && isFailedState(to);
+  return fails || actions.some((action) => action.startsWith('reject'));
+}
+
 const EVENT_LABELS: Readonly<Record<string, string>> = {
   SEEN: 'any message',
   BEGIN: 'start',

@@ -1,101 +1,135 @@
-import { cross } from 'd3-array';
+import { readFileSync } from 'node:fs';
+import { cross, pairs, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import {
-  getReachableTransitions,
-  getStatecharts,
-  type Statechart,
-} from '../../../session/views/statecharts';
-import { placeEdgeLabels } from './edgeLabels';
-import { placeLoopLabels } from './loopLabels';
-import { layoutStatechart, STATE_NODE_SIZE } from './statechartLayout';
+import { getChartPlan } from '../../../cluster/chartPlans';
+import { boxesOverlap } from '../../../lib/geometry';
+import { getReachableTransitions, getStatecharts } from '../../../session/views/statecharts';
+import { getDistanceFromPill } from './edgeGeometry';
+import { DISC_CAPACITY, getDiscRoom, layoutStatechart } from './statechartLayout';
 
-const known = (['basic', 'multi', 'pmmc'] as const).flatMap(getStatecharts);
-const [learner] = getStatecharts('basic').slice(2) as [Statechart];
+const CHARTS = (['basic', 'multi', 'pmmc'] as const).flatMap(getStatecharts);
+const SETTINGS = cross(
+  [1, 2, 3],
+  ['wait', 'retry', 'backoff', 'pre-vote'],
+  ['once', 'until-answered'],
+);
+/** A panel has this many em at 12 px. */
+const PANEL_WIDTH = 27.3;
+const DOT = 0.1;
 
-const strange: Statechart = {
-  ...learner,
-  states: [...learner.states, 'puzzled', 'bored', 'asleep'],
-  transitions: [
-    ...learner.transitions,
-    { id: 'x', from: 'puzzled', to: 'asleep', event: 'TIRED', guard: null, meta: {}, actions: [] },
-  ],
-};
+/** The different machines that the editions and policies make of one chart. */
+function listMachines(chart) {
+  const machines = new Map();
+  for (const [edition, preemption, announce] of SETTINGS) {
+    const used = getReachableTransitions(chart, { edition, preemption, announce });
+    const states = [...new Set([chart.initial, ...[...used].map(({ to }) => to)])];
+    machines.set([...used].map(({ id }) => id).join(), { chart, used, states });
+  }
+  return [...machines.values()];
+}
 
-describe.each([
-  ...known.map((chart) => [`${chart.protocol}, ${chart.role}`, chart] as const),
-  ['a stranger', strange] as const,
-])('the statechart of %s', (_name, chart) => {
-  const layout = layoutStatechart(
-    {
-      chart,
-      states: chart.states,
-      used: new Set(chart.transitions),
-    },
-    'narrow',
+/** Covers a line with thin boxes: one for a level or upright stretch, and many for a slanted one. */
+const cover = (points) =>
+  pairs(points).flatMap(([a, b]) => {
+    const dx = b.x - a.x;
+    const dy = b.y - a.y;
+    const count = 1 + Math.floor(Math.min(Math.abs(dx), Math.abs(dy)) / DOT);
+    return range(count).map((i) => ({
+      x: a.x + (i * dx + Math.min(0, dx)) / count - DOT / 2,
+      y: a.y + (i * dy + Math.min(0, dy)) / count - DOT / 2,
+      width: Math.abs(dx) / count + DOT,
+      height: Math.abs(dy) / count + DOT,
+    }));
+  });
+
+const getBorder = ({ x, y, width, height }) =>
+  cover([
+    { x, y },
+    { x: x + width, y },
+    { x: x + width, y: y + height },
+    { x, y: y + height },
+    { x, y },
+  ]);
+
+const touch = (some, others) => some.some((a) => others.some((b) => boxesOverlap(a, b, -0.01)));
+
+/** Reads the states at an edge's end from the drawing alone. */
+function findStatesAt(point, { states, frame }) {
+  const isOnFrame = frame && touch(cover([point, point]), getBorder(frame));
+  const isThere = (state) =>
+    isOnFrame ? boxesOverlap(state, frame) : Math.abs(getDistanceFromPill(point, state)) < 0.4;
+  return states.filter(isThere).map(({ name }) => name);
+}
+
+function findCollisions(layout, { used }) {
+  const { states, edges, frame, entry } = layout;
+  const drawn = edges.flatMap(({ transitions }) => transitions);
+  const spareLoops = states
+    .filter(({ name }) => [...used].some((one) => one.from === name && !drawn.includes(one)))
+    .map(({ name, spareLoop }) => ({ id: `loop of ${name}`, points: spareLoop }));
+  const lines = [...edges, ...spareLoops, { id: 'entry', points: entry }].map(({ id, points }) => ({
+    id,
+    boxes: cover(points),
+    mayTouch: [
+      'frame',
+      ...[points[0], points.at(-1)].flatMap((end) => findStatesAt(end, { states })),
+    ],
+  }));
+  const parts = [
+    ...lines,
+    ...states.map((state) => ({ id: state.name, boxes: [state] })),
+    ...states.map((one) => ({
+      id: `discs of ${one.name}`,
+      boxes: [getDiscRoom(one, DISC_CAPACITY)],
+    })),
+    ...edges.map(({ id, labels }) => ({ id: `label of ${id}`, boxes: labels })),
+    { id: 'frame', boxes: frame ? getBorder(frame) : [] },
+  ];
+  return parts.flatMap((a, i) =>
+    parts
+      .slice(i + 1)
+      .filter((b) => !a.mayTouch?.includes(b.id) && touch(a.boxes, b.boxes))
+      .map((b) => `${a.id} touches ${b.id}`),
   );
-  const { nodes, edges, width, height } = layout;
+}
 
-  test('shows every state within bounds and without overlap', () => {
-    expect(nodes.map(({ state }) => state)).toEqual(chart.states);
-    for (const a of nodes) {
-      expect(a.x - STATE_NODE_SIZE.width / 2).toBeGreaterThanOrEqual(0);
-      expect(a.x + STATE_NODE_SIZE.width / 2).toBeLessThanOrEqual(width);
-      expect(a.y + STATE_NODE_SIZE.height / 2).toBeLessThanOrEqual(height);
-      for (const b of nodes) {
-        const apart =
-          Math.abs(a.x - b.x) >= STATE_NODE_SIZE.width ||
-          Math.abs(a.y - b.y) >= STATE_NODE_SIZE.height;
-        expect(a === b || apart).toBe(true);
-      }
-    }
-  });
-
-  test('shows every transition once', () => {
-    const shown = edges.flatMap(({ transitions }) => transitions);
-    expect(new Set(shown)).toEqual(new Set(chart.transitions));
-    expect(shown).toHaveLength(chart.transitions.length);
-  });
-
-  test.each(['wait', 'retry', 'backoff', 'pre-vote'] as const)(
-    'has and labels just the arrows in use under the policy %s, in bounds and clear of states and labels',
-    (preemption) => {
-      for (const [edition, shape] of cross([1, 2, 3], ['narrow', 'low'])) {
-        const used = getReachableTransitions(chart, { preemption, edition });
-        const reached = [...new Set([chart.initial, ...[...used].map(({ to }) => to)])];
-        const layout = layoutStatechart({ chart, states: reached, used }, shape);
-        const { nodes, width, height } = layout;
-        expect(new Set(layout.edges.flatMap(({ transitions }) => transitions))).toEqual(used);
-        const labels = [...placeEdgeLabels(layout), ...placeLoopLabels(layout, [])];
-        expect(new Set(labels.map(({ edge }) => edge.id))).toEqual(
-          new Set([...used].map(({ from, to }) => `${from} ${to}`)),
+describe.each(CHARTS)('the chart of $protocol, $role', (chart) => {
+  test.each(['across', 'down'])('%s: draws every change of state, and no other', (direction) => {
+    for (const machine of listMachines(chart)) {
+      const layout = layoutStatechart(machine, direction);
+      for (const { points, transitions } of layout.edges) {
+        const moves = cross(findStatesAt(points[0], layout), findStatesAt(points.at(-1), layout));
+        expect(new Set(moves.map(String))).toEqual(
+          new Set(transitions.map(({ from, to }) => `${from},${to}`)),
         );
-        const states = nodes.map(({ x, y }) => ({
-          x: x - STATE_NODE_SIZE.width / 2,
-          y: y - STATE_NODE_SIZE.height / 2,
-          ...STATE_NODE_SIZE,
-        }));
-        for (const { edge, box: a } of labels) {
-          const margins = [a.x, a.y, width - a.x - a.width, height - a.y - a.height];
-          expect(Math.min(...margins), edge.id).toBeGreaterThanOrEqual(0);
-          const hit = [...states, ...labels.map(({ box }) => box)].filter(
-            (b) =>
-              a.x < b.x + b.width &&
-              b.x < a.x + a.width &&
-              a.y < b.y + b.height &&
-              b.y < a.y + a.height,
-          );
-          expect(hit, edge.id).toEqual([a]);
-        }
       }
-    },
-  );
-
-  test('ends every arrow at the border of its state', () => {
-    for (const { to, tip } of edges) {
-      const node = nodes.find(({ state }) => state === to);
-      const dx = Math.abs(tip.x - (node?.x ?? 0)) - STATE_NODE_SIZE.width / 2;
-      const dy = Math.abs(tip.y - (node?.y ?? 0)) - STATE_NODE_SIZE.height / 2;
-      expect(Math.max(dx, dy)).toBeCloseTo(0, 0);
+      const labelled = layout.edges.flatMap(({ labels }) =>
+        labels.flatMap((one) => one.transitions),
+      );
+      const listChanges = (all) =>
+        new Set(all.filter(({ from, to }) => from !== to).map(({ id }) => id));
+      expect(listChanges(labelled)).toEqual(listChanges([...machine.used]));
+      if (direction === 'down') expect(layout.width).toBeLessThan(PANEL_WIDTH);
     }
+  });
+
+  test.each(['across', 'down'])('%s: no edges cross, and nothing overlaps', (direction) => {
+    const collisions = listMachines(chart).flatMap((machine) =>
+      findCollisions(layoutStatechart(machine, direction), machine),
+    );
+    expect([...new Set(collisions)]).toEqual([]);
+  });
+
+  test('names the file that has its states, and words only what the machine has', () => {
+    const { source, words, loops = {} } = getChartPlan(chart.protocol, chart.role);
+    expect(readFileSync(source, 'utf8')).toContain(`initial: '${chart.initial}'`);
+    const names = chart.transitions.flatMap(({ guard, actions, event }) => [
+      guard,
+      ...actions,
+      event,
+    ]);
+    expect(names).toEqual(
+      expect.arrayContaining([...Object.keys(words), ...Object.values(loops).flat()]),
+    );
   });
 });

@@ -1,144 +1,163 @@
-import type { Point } from '../../../lib/geometry';
-import type { GridPosition, StatechartGrid } from '../../../protocols/roleStatecharts';
+import { groups } from 'd3-array';
+import { getChartPlan } from '../../../cluster/chartPlans';
+import { type Box, boxesOverlap, getBoxAround, type Point, type Size } from '../../../lib/geometry';
+import type {
+  ChartDirection,
+  ChartPlaces,
+  ChartPlan,
+  Route,
+  Side,
+} from '../../../protocols/chartPlan';
 import type { RoleChart } from '../../../session/views/roleViews';
 import type { StatechartTransition } from '../../../session/views/statecharts';
+import { getLoopPoints, trimToPills } from './edgeGeometry';
+import { type EdgeLabel, placeEdgeLabels } from './edgeLabels';
+import { getCentre, getMarksBox, PILL_HEIGHT, type PlacedState } from './machineLayout';
 
-/** `x` and `y` are the state's centre. */
-export interface StatechartNode extends Point {
-  readonly state: string;
+interface ChartState extends PlacedState {
+  readonly discSide: Side;
+  readonly discShift: number;
+  /** The room for a loop that is drawn only when it has just been taken. */
+  readonly spareLoop: readonly Point[];
 }
 
-/** All transitions from one state to another (or to itself), drawn as one line. */
-export interface StatechartEdge {
+interface ChartEdge {
+  /** For example, "idle > preparing" or "frame > decided". */
   readonly id: string;
-  readonly from: string;
-  readonly to: string;
-  readonly path: string;
-  /** The arrowhead's position, and its direction in degrees. */
-  readonly tip: Point & { readonly angle: number };
-  /** The corners of the line, from start to end. */
-  readonly points: readonly Point[];
   readonly transitions: readonly StatechartTransition[];
+  readonly points: readonly Point[];
+  readonly labels: readonly EdgeLabel[];
 }
 
-export interface StatechartLayout {
-  readonly width: number;
-  readonly height: number;
-  readonly nodes: readonly StatechartNode[];
-  readonly edges: readonly StatechartEdge[];
+/** What stays in place throughout a run. All lengths are in em. */
+export interface StatechartLayout extends Size {
+  readonly origin: Point;
+  readonly states: readonly ChartState[];
+  readonly edges: readonly ChartEdge[];
+  readonly frame: Box | undefined;
+  /** The arrow into the initial state. */
+  readonly entry: readonly Point[];
 }
 
-/** A state has its name above its discs. */
-export const STATE_NODE_SIZE = { width: 88, height: 46 } as const;
+export const DISC_CAPACITY = 3;
+const PILL = { width: 6.8, height: PILL_HEIGHT };
+const ENTRY_LENGTH = 1.6;
+const MARGIN = 0.3;
+const FRAME = 'frame';
 
-/** A chart is `narrow` in a panel, and `low` beside others below the diagrams. */
-export type ChartShape = 'narrow' | 'low';
+export function getDiscRoom(state: ChartState, count: number): Box {
+  const room = getMarksBox(state, state.discSide, count);
+  return count < DISC_CAPACITY ? room : { ...room, x: room.x + state.discShift };
+}
 
-/** From the first column to the last, and from row to row. */
-const SPANS = {
-  narrow: { usual: { x: 230, y: 120 }, large: { x: 280, y: 200 } },
-  low: { usual: { x: 190, y: 112 }, large: { x: 400, y: 126 } },
+const LAYOUTS: Readonly<Record<ChartDirection, WeakMap<RoleChart, StatechartLayout>>> = {
+  across: new WeakMap(),
+  down: new WeakMap(),
 };
-/** A chart of one state needs width only for its loop's label. */
-const LONE_STATE_SPAN = 70;
-const MAX_USUAL_ARROWS = 3;
-/** From a state's centre to the chart's edge, with room for a loop and its label. */
-const MARGIN = { x: 46, y: 54 };
-const LOOP_HEIGHT = 13;
-/** Half the distance between two arrows in opposite directions. */
-const PARALLEL_OFFSET = 5;
 
-/** Has only the states and transitions that the run's edition and settings can reach. */
-export function layoutStatechart(
-  { chart, states, used }: RoleChart,
-  shape: ChartShape,
-): StatechartLayout {
-  const moves = [...used].filter(({ from, to }) => from !== to);
-  const arrowCount = new Set(moves.map(({ from, to }) => `${from} ${to}`)).size;
-  const span = SPANS[shape][arrowCount > MAX_USUAL_ARROWS ? 'large' : 'usual'];
-  const nodes = placeStates(states, chart.grid, span);
-  const pairs = new Map<string, StatechartTransition[]>();
-  for (const transition of chart.transitions.filter((one) => used.has(one))) {
-    const id = `${transition.from} ${transition.to}`;
-    pairs.set(id, [...(pairs.get(id) ?? []), transition]);
-  }
-  const edges = [...pairs].map(([id, transitions]) => edgeOf(nodes, id, transitions, pairs));
-  const lowest = Math.max(...nodes.map(({ y }) => y));
-  const width = nodes.length > 1 ? span.x : LONE_STATE_SPAN;
-  return { width: width + 2 * MARGIN.x, height: lowest + MARGIN.y, nodes, edges };
+/** Puts the states and transitions that a run can reach in the places that its protocol gives them. */
+export function layoutStatechart(machine: RoleChart, direction: ChartDirection): StatechartLayout {
+  const layout = LAYOUTS[direction].get(machine) ?? buildLayout(machine, direction);
+  LAYOUTS[direction].set(machine, layout);
+  return layout;
 }
 
-const toPoint = ([column, row]: GridPosition, span: Point): Point => ({
-  x: Math.round(MARGIN.x + column * span.x),
-  y: Math.round(MARGIN.y + row * span.y),
-});
+function buildLayout(machine: RoleChart, wanted: ChartDirection): StatechartLayout {
+  const { protocol, role, initial } = machine.chart;
+  const plan = getChartPlan(protocol, role);
+  const places = plan[wanted] ?? plan.down;
+  const runsDown = places === plan.down;
+  const states = machine.states.map((name) => placeState(name, places, runsDown));
+  const getState = (name: string): ChartState =>
+    states.find((one) => one.name === name) as ChartState;
+  const frameBox = places.frame ? getBounds(parsePoints(places.frame)) : undefined;
+  const framed = states
+    .filter((state) => frameBox && boxesOverlap(state, frameBox))
+    .map(({ name }) => name);
 
-/** States without a fixed position are placed below the others. */
-function placeStates(
-  states: readonly string[],
-  grid: StatechartGrid,
-  span: Point,
-): StatechartNode[] {
-  const places = grid.states;
-  const known = states.filter((state) => places[state]);
-  const below = 1 + Math.max(-1, ...known.map((state) => places[state]?.[1] ?? 0));
-  let unplacedCount = 0;
-  return states.map((state) => {
-    const position = places[state] ?? [unplacedCount % 2, below + Math.floor(unplacedCount++ / 2)];
-    return { state, ...toPoint(position, span) };
+  function placeEdge([id, transitions]: [string, StatechartTransition[]]): ChartEdge {
+    const { from, to } = transitions[0] as StatechartTransition;
+    const source = leavesFrame(id) ? null : getState(from);
+    const target = getState(to);
+    if (source === target) {
+      const side = runsDown ? 'right' : 'above';
+      const points = getLoopPoints(target, side);
+      const { x, y, width, height } = getBounds(points);
+      const route: Route = {
+        label: side,
+        labelAt: runsDown ? [x + width, y + height / 2] : [x + width / 2, y],
+      };
+      return { id, transitions, points, labels: placeEdgeLabels(transitions, points, route, plan) };
+    }
+    const route = places.routes?.[id] ?? {};
+    const corners = route.points
+      ? parsePoints(route.points)
+      : [getState(from), target].map(getCentre);
+    const points = trimToPills(corners, source, target);
+    return { id, transitions, points, labels: placeEdgeLabels(transitions, points, route, plan) };
+  }
+
+  const edges = groupByEdge([...machine.used], framed, plan).map(placeEdge);
+  const frame = edges.some(({ id }) => leavesFrame(id)) ? frameBox : undefined;
+  const entry = getEntry(getState(initial), runsDown);
+  const { x, y, ...size } = getBounds(
+    [
+      ...states.flatMap((state) => [state, getDiscRoom(state, DISC_CAPACITY), ...state.spareLoop]),
+      ...edges.flatMap(({ points, labels }) => [...points, ...labels]),
+      ...entry,
+      ...(frame ? [frame] : []),
+    ],
+    MARGIN,
+  );
+  return { origin: { x, y }, ...size, states, edges, frame, entry };
+}
+
+const leavesFrame = (edgeId: string): boolean => edgeId.startsWith(`${FRAME} >`);
+
+/** Every change of state gets an edge, and so do the loops that the plan names. */
+function groupByEdge(
+  all: readonly StatechartTransition[],
+  framed: readonly string[],
+  { loops }: ChartPlan,
+): [id: string, transitions: StatechartTransition[]][] {
+  function isShared({ from, to, event, guard }: StatechartTransition): boolean {
+    const alike = all.filter((one) => one.to === to && one.event === event && one.guard === guard);
+    return framed.includes(from) && framed.every((name) => alike.some((one) => one.from === name));
+  }
+  const isNamedLoop = ({ from, actions }: StatechartTransition): boolean =>
+    actions.some((action) => loops?.[from]?.includes(action));
+  const drawn = all.filter((one) => one.from !== one.to || isShared(one) || isNamedLoop(one));
+  return groups(drawn, (one) => `${isShared(one) ? FRAME : one.from} > ${one.to}`);
+}
+
+function placeState(name: string, places: ChartPlaces, runsDown: boolean): ChartState {
+  const place = places.states[name];
+  if (!place) throw new Error(`The state "${name}" has no place in its chart`);
+  const [x, y] = place.at;
+  const pill = getBoxAround({ x, y }, PILL);
+  const discSide = place.discs ?? (runsDown ? 'left' : 'below');
+  const isRightTaken = discSide === 'right' || (runsDown && discSide === 'below');
+  const spareLoop = getLoopPoints(pill, isRightTaken ? 'left corner' : 'right corner');
+  return { name, shape: 'pill', ...pill, discSide, discShift: place.discShift ?? 0, spareLoop };
+}
+
+function getEntry(initial: Box, runsDown: boolean): readonly Point[] {
+  const centre = getCentre(initial);
+  const offset = runsDown ? { y: initial.y - ENTRY_LENGTH } : { x: initial.x - ENTRY_LENGTH };
+  return trimToPills([{ ...centre, ...offset }, centre], null, initial);
+}
+
+function parsePoints(points: string): readonly Point[] {
+  return points.split(' ').map((pair) => {
+    const [x, y] = pair.split(',');
+    return { x: Number(x), y: Number(y) };
   });
 }
 
-function edgeOf(
-  nodes: readonly StatechartNode[],
-  id: string,
-  transitions: readonly StatechartTransition[],
-  pairs: ReadonlyMap<string, unknown>,
-): StatechartEdge {
-  const [{ from, to }] = transitions as [StatechartTransition];
-  const a = nodes.find(({ state }) => state === from) as StatechartNode;
-  const b = nodes.find(({ state }) => state === to) as StatechartNode;
-  const shared = { id, from, to, transitions };
-  if (a === b) return { ...shared, ...getLoopShape(a) };
-  return { ...shared, ...getStraightShape(a, b, pairs.has(`${to} ${from}`) ? PARALLEL_OFFSET : 0) };
+function getBounds(parts: readonly (Point & Partial<Size>)[], margin = 0): Box {
+  const left = Math.min(...parts.map(({ x }) => x)) - margin;
+  const top = Math.min(...parts.map(({ y }) => y)) - margin;
+  const right = Math.max(...parts.map(({ x, width = 0 }) => x + width)) + margin;
+  const bottom = Math.max(...parts.map(({ y, height = 0 }) => y + height)) + margin;
+  return { x: left, y: top, width: right - left, height: bottom - top };
 }
-
-type EdgeShape = Pick<StatechartEdge, 'path' | 'tip' | 'points'>;
-
-/** A small loop above a state of the first row, and below any other. Its first point is its summit. */
-function getLoopShape({ x, y }: Point): EdgeShape {
-  const side = y === MARGIN.y ? -1 : 1;
-  const edge = y + (side * STATE_NODE_SIZE.height) / 2;
-  const out = edge + side * 1.3 * LOOP_HEIGHT;
-  const path = `M${x - 8} ${edge}C${x - 14} ${out} ${x + 14} ${out} ${x + 8} ${edge}`;
-  const tip = { x: x + 8, y: edge, angle: -side * 95 };
-  return { path, tip, points: [{ x, y: edge + side * LOOP_HEIGHT }, tip] };
-}
-
-function getStraightShape(a: Point, b: Point, apart: number): EdgeShape {
-  const length = Math.hypot(b.x - a.x, b.y - a.y);
-  const unit = { x: (b.x - a.x) / length, y: (b.y - a.y) / length };
-  const shift = { x: -unit.y * apart, y: unit.x * apart };
-  const start = getBorderPoint(a, unit, shift);
-  const end = getBorderPoint(b, { x: -unit.x, y: -unit.y }, shift);
-  const angle = (Math.atan2(unit.y, unit.x) * 180) / Math.PI;
-  const path = `M${round(start.x)} ${round(start.y)}L${round(end.x)} ${round(end.y)}`;
-  const tip = { x: round(end.x), y: round(end.y), angle: round(angle) };
-  return { path, tip, points: [start, end] };
-}
-
-/** Where a line from a state's centre (plus `shift`) in the direction `unit` crosses its border. */
-function getBorderPoint(middle: Point, unit: Point, shift: Point): Point {
-  const alongX =
-    unit.x === 0
-      ? Infinity
-      : (STATE_NODE_SIZE.width / 2 - Math.sign(unit.x) * shift.x) / Math.abs(unit.x);
-  const alongY =
-    unit.y === 0
-      ? Infinity
-      : (STATE_NODE_SIZE.height / 2 - Math.sign(unit.y) * shift.y) / Math.abs(unit.y);
-  const along = Math.min(alongX, alongY);
-  return { x: middle.x + shift.x + unit.x * along, y: middle.y + shift.y + unit.y * along };
-}
-
-const round = (value: number) => Math.round(value * 10) / 10;

@@ -2,7 +2,7 @@ import type { RoleSummary } from '../../roleStatecharts';
 
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   proposer: {
-    usualStateCount: 4,
+    usualPath: ['idle', 'preparing', 'accepting', 'decided'],
     verbs: {
       'begin a round': 'prepares',
       'send accepts': 'sends accepts',

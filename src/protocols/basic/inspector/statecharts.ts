@@ -18,20 +18,6 @@ export const statecharts: RoleStatecharts<Peer> = {
   summaries: ROLE_SUMMARIES,
   stripPlaces: [['proposer'], ['acceptor'], ['learner']],
   durableRoles: ['acceptor', 'learner'],
-  layouts: {
-    proposer: {
-      states: {
-        idle: [0, 1],
-        preparing: [0.15, 0],
-        accepting: [1, 0],
-        decided: [0.5, 1],
-        outvoted: [1, 1],
-      },
-    },
-    acceptor: { states: { untouched: [0, 0], promised: [1, 0], accepted: [1, 0.8] } },
-    learner: { states: { unaware: [0, 0], decided: [1, 0] } },
-    replica: { states: { resting: [0, 0], waiting: [1, 0] } },
-  },
   getRoleStatus(role, server, slot, taken) {
     if (role === 'replica') return { state: (server as BasicKvServer).replica.value, taken };
     const name = role as keyof typeof INSTANCE_MACHINES;

@@ -3,7 +3,7 @@ import type { RoleSummary } from '../../roleStatecharts';
 
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   leader: {
-    usualStateCount: 3,
+    usualPath: ['following', 'electing', 'leading'],
     verbs: {
       'run phase 1': 'campaigns',
       lead: 'leads',
@@ -48,7 +48,6 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   },
   acceptor: LOG_ACCEPTOR_SUMMARY,
   learner: {
-    usualStateCount: 1,
     reasons: {
       'leaves no hole': 'told of a decision',
       'learn and execute': 'an earlier slot is missing',

@@ -13,13 +13,6 @@ export const statecharts: RoleStatecharts<MultiServer> = {
   summaries: ROLE_SUMMARIES,
   stripPlaces: [['leader'], ['acceptor'], ['learner']],
   durableRoles: ['acceptor', 'learner'],
-  layouts: {
-    leader: {
-      states: { following: [0, 0], electing: [0.7, 1], leading: [1, 0], 'backing off': [0, 1] },
-    },
-    acceptor: { states: { free: [0, 0], bound: [1, 0] } },
-    learner: { states: { 'in order': [0, 0], hole: [1, 1] } },
-  },
   getRoleStatus: (role, server, _slot, taken) => ({
     state: server[role as keyof typeof machines].value,
     taken,

@@ -17,7 +17,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     },
   },
   leader: {
-    usualStateCount: 2,
+    usualPath: ['scouting', 'active'],
     reasons: {
       BEGIN: 'the server started',
       PROPOSE: 'a replica proposed a value',
@@ -41,7 +41,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     },
   },
   scout: {
-    usualStateCount: 2,
+    usualPath: ['waiting', 'adopted'],
     reasons: {
       BEGIN: 'its leader needs promises',
       'ask again': 'promises are still missing',
@@ -55,7 +55,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     },
   },
   commander: {
-    usualStateCount: 2,
+    usualPath: ['waiting', 'decided'],
     reasons: {
       BEGIN: 'its leader needs votes',
       'ask again': 'votes are still missing',

@@ -24,20 +24,6 @@ export const statecharts: RoleStatecharts<PmmcServer> = {
   summaries: ROLE_SUMMARIES,
   stripPlaces: [['leader'], ['commander', 'scout', 'replica', 'lease'], ['acceptor']],
   durableRoles: ['replica', 'acceptor'],
-  layouts: {
-    replica: { states: { serving: [0, 0] } },
-    leader: {
-      states: { scouting: [1, 0], active: [0, 0], waiting: [0.35, 1], 'backing off': [0, 1] },
-    },
-    scout: {
-      states: { waiting: [0, 0], adopted: [1, 0], preempted: [1, 1], stopped: [0, 1] },
-    },
-    commander: {
-      states: { waiting: [0, 0], decided: [1, 0], preempted: [1, 1], stopped: [0, 1] },
-    },
-    acceptor: { states: { free: [0, 0], bound: [1, 0] } },
-    lease: { states: { idle: [0, 0], asking: [1, 0], holding: [0.5, 1] } },
-  },
   getRoleStatus(role, server, slot, taken) {
     if (role === 'scout')
       return pickOne(server.scouts, taken, ({ ballot }) => `ballot ${formatBallot(ballot)}`);

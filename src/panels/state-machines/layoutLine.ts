@@ -1,0 +1,86 @@
+import { descending, sum } from 'd3-array';
+import type { Address } from '../../sim/address';
+import { getDiscMarks } from '../inspector/roles/discMarks';
+import {
+  getMarksBox,
+  getMarksWidth,
+  getPillWidth,
+  type MachineLayout,
+  type PlacedLabel,
+  type PlacedMark,
+  type PlacedState,
+  placeMarks,
+} from '../inspector/roles/machineLayout';
+import type { OccupiedRole } from './layoutRow';
+
+/** All lengths are in em. */
+const HEIGHT = 2;
+const PILL = { y: 0.1, height: 1.8 };
+const STATE_GAP = 0.4;
+const ELLIPSIS_WIDTH = 1;
+
+interface Detail {
+  /** How many discs a state has before they become a count. */
+  readonly capacity: number;
+  readonly maxStates: number;
+}
+
+const FULL_DETAIL: Detail = { capacity: 5, maxStates: Infinity };
+/** Names are never shortened. Discs become counts, and then other servers' states become an ellipsis. */
+const LESSER_DETAILS: readonly Detail[] = [
+  { capacity: 2, maxStates: Infinity },
+  { capacity: 1, maxStates: Infinity },
+  { capacity: 1, maxStates: 2 },
+  { capacity: 1, maxStates: 1 },
+];
+
+/** Only the occupied states of roles that share a line, each followed by its discs. */
+export function layoutLine(
+  roles: readonly OccupiedRole[],
+  width: number,
+  subject: Address,
+): readonly MachineLayout[] {
+  const parts = roles.map((role) => ({ role, layout: layoutOccupied(role, subject, FULL_DETAIL) }));
+  const isTooWide = (): boolean => sum(parts, ({ layout }) => layout.width) > width;
+  for (const detail of LESSER_DETAILS) {
+    const widestFirst = parts.toSorted((a, b) => descending(a.layout.width, b.layout.width));
+    for (const part of widestFirst)
+      if (isTooWide()) part.layout = layoutOccupied(part.role, subject, detail);
+  }
+  return parts.map(({ layout }) => layout);
+}
+
+function layoutOccupied(
+  { view, discs }: OccupiedRole,
+  subject: Address,
+  { capacity, maxStates }: Detail,
+): MachineLayout {
+  const occupied = view.machine.states.filter((name) => discs.some(({ state }) => state === name));
+  // The subject's state matters most, and after it those that are furthest along.
+  const kept = occupied
+    .toSorted((a, b) => Number(a === view.state) - Number(b === view.state))
+    .slice(-maxStates);
+  const states: PlacedState[] = [];
+  const marks: PlacedMark[] = [];
+  const labels: PlacedLabel[] = [];
+  let width = 0;
+  for (const name of occupied.filter((one) => kept.includes(one))) {
+    const pill = { x: width > 0 ? width + STATE_GAP : 0, width: getPillWidth(name), ...PILL };
+    const here = getDiscMarks(discs, name, subject, capacity);
+    states.push({ name, shape: 'pill', ...pill });
+    marks.push(...placeMarks(here, getMarksBox(pill, 'right', here.length)));
+    width = pill.x + pill.width + getMarksWidth(here.length);
+  }
+  if (kept.length < occupied.length) {
+    labels.push({
+      text: '…',
+      align: 'end',
+      isTaken: false,
+      x: width,
+      width: ELLIPSIS_WIDTH,
+      ...PILL,
+    });
+    width += ELLIPSIS_WIDTH;
+  }
+  return { width, height: HEIGHT, states, marks, labels, edges: [] };
+}

@@ -1,0 +1,35 @@
+import type { ChartPlan } from './chartPlan';
+
+/** The places for two states that lead to each other. */
+export function placeTwoWayPair(first: string, second: string): Pick<ChartPlan, 'across' | 'down'> {
+  const forth = `${first} > ${second}`;
+  const back = `${second} > ${first}`;
+  return {
+    across: {
+      states: { [first]: { at: [0, 0] }, [second]: { at: [14, 0] } },
+      routes: {
+        [forth]: { points: '0,-0.4 14,-0.4', label: 'above', wraps: true },
+        [back]: { points: '14,0.4 0,0.4', label: 'below', wraps: true },
+      },
+    },
+    down: {
+      states: { [first]: { at: [0, 0] }, [second]: { at: [0, 7] } },
+      routes: {
+        [forth]: { points: '-1,0 -1,7', wraps: true },
+        [back]: { points: '1,7 1,0', label: 'right', wraps: true },
+      },
+    },
+  };
+}
+
+/** The acceptors of Multi-Paxos and PMMC make one promise for the whole log, by the same rules. */
+export const LOG_ACCEPTOR_PLAN: Omit<ChartPlan, 'source'> = {
+  words: {
+    'ballot > own': 'higher prepare',
+    adopt: 'first\nprepare',
+    accept: 'accept = its promise',
+  },
+  loops: { bound: ['adopt', 'accept'] },
+  across: { states: { free: { at: [0, 0] }, bound: { at: [12, 0] } } },
+  down: { states: { free: { at: [0, 0], discs: 'right' }, bound: { at: [0, 6], discs: 'below' } } },
+};
