@@ -40,7 +40,7 @@ function showReason(head: Element, reason: string): void {
   const shown = head.querySelector('.state-row-transition') ?? document.createElement('span');
   shown.className = 'state-row-transition';
   shown.textContent = reason;
-  head.append(shown);
+  head.replaceChildren(shown);
 }
 
 for (const [protocol, roles] of Object.entries(ROLES))
@@ -78,6 +78,9 @@ for (const [protocol, roles] of Object.entries(ROLES))
       await scope.button(role).click();
       await expect(page.getByRole('group', { name: `Statechart of the ${role}` })).toBeInViewport();
       await expect(page.getByText('This is the XState machine')).toBeInViewport();
+      await expect(page.getByRole('dialog')).toContainText(
+        `src/protocols/${protocol}/${role.toLowerCase()}.ts`,
+      );
       await page.keyboard.press('Escape');
       await expect(scope.button(role)).toBeFocused();
     }
@@ -140,7 +143,7 @@ test('each slide shows what its server did, and the diagrams stay in place', asy
   const download = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: 'SVG' }).first().click();
   const image = await readFile(await (await download).path(), 'utf8');
-  for (const text of ['Proposer', 'preparing', '<polygon', 'told of the decision'])
+  for (const text of ['Proposer', 'preparing', 'stroke-linecap="round"', 'told of the decision'])
     expect(image).toContain(text);
 });
 

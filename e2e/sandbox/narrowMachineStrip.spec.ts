@@ -32,7 +32,7 @@ for (const [place, options, width, height] of [
     for (const role of ['proposer', 'acceptor', 'learner']) {
       const row = strip.locator(`[data-role="${role}"]`);
       expect((await row.boundingBox()).x - end, role).toBeGreaterThan(MIN_GAP);
-      const state = await row.locator('.state-row-machine').boundingBox();
+      const state = await row.locator('.machine').boundingBox();
       end = state.x + state.width;
     }
     const box = await strip.boundingBox();

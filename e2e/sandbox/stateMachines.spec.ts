@@ -26,6 +26,9 @@ async function openWithPut(page: Page, protocol = 0, view = 'bench'): Promise<Pa
   return scope;
 }
 
+/** The lines of one label touch, and a browser rounds their edges by up to this many px. */
+const ROUNDING = 0.25;
+
 const roleChoice = (page: Page): Locator => page.getByRole('combobox', { name: 'Inspected role' });
 
 const getBoxes = (elements: Locator): Promise<DOMRect[]> =>
@@ -54,12 +57,16 @@ for (const [index, [name, roles]] of PROTOCOLS.entries()) {
     for (const role of roles) {
       await roleChoice(page).selectOption(role);
       await expectWhollyVisible(chart(page, role));
-      const boxes = await getBoxes(inspector.locator('.chart-label, .chart-node rect'));
+      const boxes = await getBoxes(inspector.locator('.machine-label, .machine-state'));
       const collisions = boxes.filter((a, i) =>
         boxes
           .slice(i + 1)
           .some(
-            (b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+            (b) =>
+              a.left < b.right &&
+              b.left < a.right &&
+              a.top + ROUNDING < b.bottom &&
+              b.top + ROUNDING < a.bottom,
           ),
       );
       expect(collisions).toEqual([]);
@@ -139,9 +146,9 @@ test('on a laptop, a role’s chart opens beside the log and follows the run', a
   await expect(scope.cell(/^S1, instance 0/)).toBeInViewport();
   await expectAxeToFindNothing(page, '.side-chart');
   await scope.toEnd();
-  await expect(chart(page, 'proposer, now decided').locator('tspan[data-taken]')).toHaveText(
-    'accepted',
-  );
+  await expect(
+    chart(page, 'proposer, now decided').locator('.machine-label[data-taken]'),
+  ).toHaveText('majority accepted');
   await scope.button('Share').click();
   const download = page.waitForEvent('download');
   await scope.button('Log as SVG').click();
@@ -166,7 +173,7 @@ test('a tall window has all charts below the diagrams, until they are folded', a
   await expectWhollyVisible(charts);
   const places = await getBoxes(charts);
   await scope.toEnd();
-  await expect(charts.locator('.chart-edge[data-taken]')).not.toHaveCount(0);
+  await expect(charts.locator('.machine-edge[data-taken]')).not.toHaveCount(0);
   expect(await getBoxes(charts)).toEqual(places);
   await expectAxeToFindNothing(page, '.all-charts');
   await scope.button('Fold').click();
@@ -195,7 +202,7 @@ test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
   expect([...acted]).toEqual(expect.arrayContaining(['Leader', 'Commander', 'Acceptor']));
 });
 
-/** For each role, the state that is drawn around the discs of S1, S2 and S3. */
+/** For each role, the state that is drawn above or beside the discs of S1, S2 and S3. */
 const readDiscs = (strip: Locator): Promise<string[]> =>
   strip.locator('.state-row').evaluateAll(async (rows) => {
     await Promise.allSettled(
@@ -204,10 +211,12 @@ const readDiscs = (strip: Locator): Promise<string[]> =>
     return rows.map((row) =>
       [...row.querySelectorAll('.machine-disc')]
         .map((disc) => {
-          const { x, width } = disc.getBoundingClientRect();
+          const { x, y, width } = disc.getBoundingClientRect();
           const states = [...row.querySelectorAll('li')];
-          return states.findLast((state) => state.getBoundingClientRect().x < x + width / 2)
-            .textContent;
+          return states.findLast((state) => {
+            const { left, bottom } = state.getBoundingClientRect();
+            return left < x + width && Math.abs(bottom - y) < 1.1 * width;
+          }).textContent;
         })
         .join(' '),
     );
@@ -235,7 +244,9 @@ test('the discs follow a race, and a click on one pins its server', async ({ pag
 
   await expect(strip.locator('[data-sliding="true"]')).toHaveCount(3);
 
-  await strip.getByRole('img', { name: 'S2: decided, did not propose' }).click();
+  // S2 only learned the decision, so it is not among the proposers.
+  expect(seen.at(-1)[0]).toBe('decided decided');
+  await strip.getByRole('img', { name: 'S2: decided' }).click();
   await scope.button('Go to start').click();
   await expect(strip.locator('[data-sliding="true"]')).toHaveCount(0);
   await expect(strip.locator('[data-subject="true"]')).toHaveText(['S2', 'S2', 'S2']);

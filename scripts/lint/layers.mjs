@@ -124,7 +124,7 @@ export const LAYER_RULES = {
     ),
     restrict(['src/protocols/{registry,protocolTypes}.ts'], [higherLayers('protocols')]),
     restrict(
-      ['src/cluster/{presenters,inspectors,pseudocode,statecharts,bugDescriptions}.ts'],
+      ['src/cluster/{presenters,inspectors,pseudocode,statecharts,chartPlans,bugDescriptions}.ts'],
       [higherLayers('cluster')],
     ),
     // Practice problems are marked by basic Paxos's machines and Multi-Paxos's takeover rule.

@@ -8,7 +8,7 @@ import { isSandboxView } from './saving/sandboxRuns';
 
 const POLICIES: Readonly<Partial<Record<PageView, PlaybackPolicy>>> = {
   sandbox: { afterAction: 'plays', playDrives: 'clock', pacesStops: true },
-  bench: { afterAction: 'plays', playDrives: 'clock', pacesStops: false },
+  bench: { afterAction: 'plays', playDrives: 'clock', pacesStops: true },
   // A lecturer explains an action before showing what comes of it.
   stage: { afterAction: 'waits', playDrives: 'next', pacesStops: true },
   // An author's caption belongs to one event.

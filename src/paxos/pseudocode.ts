@@ -86,12 +86,17 @@ export function getLineInEdition(original: PseudocodeLine, edition: Edition): Ps
   return text === undefined ? original : { ...original, text };
 }
 
-/** The lines executed by any of these rules, compared by identity. */
+/**
+ * The lines executed by any of these rules, compared by identity.
+ * @param effects what happened in the event, which tells whether an action with a condition was taken
+ */
 export function getExecutedLines(
   lines: readonly PseudocodeLine[],
   rules: readonly string[],
+  effects: readonly string[] = [],
 ): ReadonlySet<PseudocodeLine> {
-  return new Set(lines.filter((candidate) => candidate.rules.some((rule) => rules.includes(rule))));
+  const reached = lines.filter((one) => one.rules.some((rule) => rules.includes(rule)));
+  return new Set(reached.filter(({ effect }) => !effect || effects.includes(effect)));
 }
 
 /** The lines as servers with these bugs run them. */

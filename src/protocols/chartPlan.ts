@@ -33,7 +33,7 @@ export interface Route {
 
 export interface ChartPlaces {
   readonly states: Readonly<Record<string, StatePlace>>;
-  /** Two opposite corners. A transition that all states inside it share leaves the frame instead. */
+  /** Two opposite corners. A transition that all states inside it share leaves the frame, if it has a route from there. */
   readonly frame?: string;
   /** By "source > target", where the source may be "frame". */
   readonly routes?: Readonly<Record<string, Route>>;

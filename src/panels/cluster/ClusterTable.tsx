@@ -63,6 +63,9 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
   const pickServer = usePickServer();
   return (
     <table className="server-variables">
+      <caption>
+        <h3 className="details-title">Servers</h3> what each one holds
+      </caption>
       <thead>
         <tr>
           <th scope="col">{`${terms.position} ${subject.seq}`}</th>

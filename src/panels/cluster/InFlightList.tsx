@@ -36,10 +36,11 @@ export function InFlightList({ hasNames }: InFlightListProps): ReactElement {
   const timer = findNextTimer(world);
   return (
     <>
-      <p className="in-flight-count">
-        <span>{messages.length > 0 ? `${messages.length} in flight` : 'Nothing in flight'}</span>
-        {isPlayedByHand && <span> · by hand until you press Play</span>}
-      </p>
+      <div className="in-flight-count">
+        <h3 className="details-title">Messages</h3>{' '}
+        <span>{messages.length > 0 ? `${messages.length} in flight` : 'none in flight'}</span>
+        {isPlayedByHand && <span> · by hand until Play</span>}
+      </div>
       {/* The run pauses at the press, or the row could hold another message by the time of the click. */}
       <ul
         className="in-flight-list"

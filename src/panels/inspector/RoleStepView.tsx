@@ -11,6 +11,7 @@ import type { RoleView } from '../../session/views/roleViews';
 import { getRoleViews } from '../../session/views/roleViews';
 import type { Subject } from '../../session/views/subject';
 import { formatAddress } from '../../sim/address';
+import { useElementSize } from '../../ui/useElementSize';
 import { MessageText } from './MessageText';
 import { RoleData } from './RoleData';
 import { RoleChart } from './roles/RoleChart';
@@ -28,8 +29,8 @@ interface RoleStepViewProps {
 
 /** An acceptor's handler has seven lines, and is always shown whole. */
 const MIN_LINES = 7;
-/** This leaves about half of a large Inspector to the role's data. */
-const PIXELS_PER_LINE = 42;
+/** The Inspector's bar, the cause, the links and a line that wraps take this many lines. */
+const LINES_AROUND_CODE = 6;
 
 /** What arrived, the code or the transition that handled it, and the role's data. */
 export function RoleStepView({ subject, role, showsChart, height }: RoleStepViewProps): ReactNode {
@@ -38,20 +39,26 @@ export function RoleStepView({ subject, role, showsChart, height }: RoleStepView
   const cluster = useSession(({ scenario }) => scenario.cluster);
   const [isUnfolded, setUnfolded] = useState(false);
   const text = useChartText();
+  // The title is as high as a line of code, whose size grows with the window.
+  const [title, { height: lineHeight }] = useElementSize<HTMLHeadingElement>();
   const step = getRoleStep(subject, role, record, cluster);
   if (!step) return null;
-  const folded = foldLines(step.lines, Math.max(MIN_LINES, height / PIXELS_PER_LINE));
+  const room = lineHeight > 0 ? height / lineHeight - LINES_AROUND_CODE : 0;
+  const folded = foldLines(step.lines, Math.max(MIN_LINES, room));
   const canUnfold = !showsChart && folded.length < step.lines.length;
   const isIdleProposer = role === 'proposer' && hasOnlyLearned(snapshot, subject);
   return (
     <>
-      <p className="step-cause">
+      <div className="step-cause">
+        <h3 ref={title} className="details-title">
+          {showsChart ? 'Machine' : 'Code'}
+        </h3>{' '}
         {isIdleProposer ? (
           <span>{text('It did not propose here, and only learned the decision.')}</span>
         ) : (
           <StepCause subject={subject} step={step} />
         )}
-      </p>
+      </div>
       {step.hidesBug && (
         <p className="step-warning">This run has a bug enabled that the code does not show.</p>
       )}

@@ -65,6 +65,7 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
           view={{ ...view, note: null }}
           direction="down"
           variables={null}
+          listsOnRequest
           subject={subject}
           onPick={onPick}
         />

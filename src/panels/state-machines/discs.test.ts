@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { boxesOverlap, getBoxAround } from '../../lib/geometry';
 import { getAt } from '../../lib/intMap';
 import { getProtocol } from '../../protocols/registry';
-import { getRoleDiscs } from '../../session/views/roleDiscs';
 import { getStripRoles } from '../../session/views/stripRoles';
 import { getSubject } from '../../session/views/subject';
 import { testCases } from '../../testing/lib/cases.testkit';
@@ -14,11 +14,13 @@ import {
   repeatVerb,
 } from '../../testing/random/randomRun.testkit';
 import { openTestSandbox } from '../../testing/session/sandbox.testkit';
-import { layoutRow } from './layoutRow';
-import { getRowArrows } from './rowArrows';
+import { getPillWidth } from '../inspector/roles/machineLayout';
+import { getMinRowWidth, layoutRow } from './layoutRow';
+import { layoutStrip } from './layoutStrip';
+import { fillStripPlaces, occupyRole } from './stripPlaces';
 
 const INITIAL = { proposer: 'idle', acceptor: 'untouched', learner: 'unaware' };
-const DISC_SIZE = 1.3;
+const DISC = { width: 1.66, height: 1.66 };
 
 /** Reads a machine's state straight from the server's memory or disk. */
 function readState(protocol, { state, disk }, role, slot) {
@@ -37,13 +39,9 @@ function readState(protocol, { state, disk }, role, slot) {
 function checkRole(snapshot, view, subject, places) {
   const { protocol, world, facts } = snapshot;
   const { role } = view.machine.chart;
-  const options = { discCount: world.nodes.length, hidesDetour: false };
-  const { states, marks } = layoutRow(
-    view,
-    getRoleDiscs(snapshot, view, subject),
-    subject.server,
-    options,
-  );
+  const occupied = occupyRole(view, snapshot, { subject });
+  const width = getMinRowWidth(view, false) + 2 * (world.nodes.length - 3);
+  const { states, marks, edges } = layoutRow(occupied, width, { subject: subject.server });
   const isShortLived = role === 'scout' || role === 'commander';
   const finishedIn = isShortLived && view.main?.to !== 'waiting' && view.main?.to;
   const real = world.nodes.flatMap((node) => {
@@ -53,10 +51,9 @@ function checkRole(snapshot, view, subject, places) {
     const hasProposed = getAt(facts.instances, subject.seq)?.begun.some(
       ({ proposer }) => proposer === node.address,
     );
-    const liveKind =
-      role === 'proposer' && state === 'decided' && !hasProposed ? 'bystander' : 'running';
-    return state
-      ? `${node.address} ${state} ${node.status === 'crashed' ? 'crashed' : liveKind}`
+    const hasOnlyLearned = role === 'proposer' && state === 'decided' && !hasProposed;
+    return state && !hasOnlyLearned
+      ? `${node.address} ${state} ${node.status === 'crashed' ? 'crashed' : 'running'}`
       : [];
   });
   const drawn = marks.flatMap(({ servers, state, kind }) =>
@@ -65,20 +62,54 @@ function checkRole(snapshot, view, subject, places) {
   expect(drawn.sort(), role).toEqual(real);
 
   const misplaced = marks.filter((mark) => {
-    const { x, width } = states.find(({ name }) => name === mark.state);
-    const isOnState = Math.abs(mark.x - x - width / 2) < (width - DISC_SIZE) / 2;
-    return (
-      !isOnState || marks.some((other) => other !== mark && Math.abs(other.x - mark.x) < DISC_SIZE)
-    );
+    const disc = getBoxAround(mark, DISC);
+    const own = states.find(({ name }) => name === mark.state);
+    const isUnder = mark.y > own.y + own.height && boxesOverlap(disc, own, 0.5);
+    const isBeside = mark.y < own.y + own.height && boxesOverlap(disc, own, 2.5);
+    const others = marks.filter((other) => other !== mark).map((one) => getBoxAround(one, DISC));
+    return !(isUnder || isBeside) || [...states, ...others].some((box) => boxesOverlap(disc, box));
   });
   expect(misplaced).toEqual([]);
 
-  const bold = getRowArrows(view, states).filter(({ isTaken }) => isTaken);
-  expect(bold.map(({ id }) => id)).toEqual(view.main ? [`${view.main.from} ${view.main.to}`] : []);
+  const isLeftOut = !marks.some(({ servers }) => servers.includes(subject.server));
+  const bold = edges.filter(({ isTaken }) => isTaken).map(({ id }) => id);
+  expect(bold).toEqual(view.main && !isLeftOut ? [`${view.main.from} ${view.main.to}`] : []);
 
-  const place = states.map(({ x }) => x).join();
+  const place = states
+    .filter(({ y }) => y === states[0].y)
+    .map(({ x }) => x)
+    .join();
   places[role] ??= place;
   expect(place).toBe(places[role]);
+}
+
+/** The widths are in em: beside Details in two windows, the narrowest sheet, and a phone. */
+const STRIPS = [
+  [50, true, 'split-line'],
+  [68, true, 'line'],
+  [72, false, 'row'],
+  [25, false, 'stacked'],
+];
+
+function checkStrip(snapshot, views, subject) {
+  const columns = fillStripPlaces(views, snapshot, subject).map(({ shown, candidates }) => ({
+    ...occupyRole(shown, snapshot, { subject }),
+    candidates,
+  }));
+  for (const [width, isBrief, expected] of STRIPS) {
+    const { arrangement, machines, gap } = layoutStrip(columns, width, {
+      subject: subject.server,
+      isBrief,
+    });
+    const lineWidth = machines.reduce((total, one) => total + one.width + gap, -gap);
+    const isWhole = machines.every(
+      (one) =>
+        one.states.every((state) => state.width >= getPillWidth(state.name)) &&
+        one.marks.every(({ x }) => x < one.width),
+    );
+    const fits = arrangement === 'stacked' || lineWidth < width + 0.01;
+    expect([arrangement, isWhole, fits]).toEqual([expected, true, true]);
+  }
 }
 
 const TURNS = fc.array(arbitraryTurn([...repeatVerb(8, 'put'), ...COMMON_USER_VERBS], 30), {
@@ -107,8 +138,9 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
               for (let i = 0; i < count; i++) {
                 session.playback.step();
                 const subject = getSubject(state(), session.record);
-                for (const view of getStripRoles(subject, session.record))
-                  checkRole(state().snapshot, view, subject, places);
+                const views = getStripRoles(subject, session.record);
+                checkStrip(state().snapshot, views, subject);
+                for (const view of views) checkRole(state().snapshot, view, subject, places);
               }
             }
             put(0);

@@ -1,5 +1,4 @@
 import { descending, sum } from 'd3-array';
-import type { Address } from '../../sim/address';
 import { getDiscMarks } from '../inspector/roles/discMarks';
 import {
   getMarksBox,
@@ -11,11 +10,11 @@ import {
   type PlacedState,
   placeMarks,
 } from '../inspector/roles/machineLayout';
-import type { OccupiedRole } from './layoutRow';
+import type { OccupiedRole, RowOptions } from './layoutRow';
 
 /** All lengths are in em. */
-const HEIGHT = 2;
-const PILL = { y: 0.1, height: 1.8 };
+const HEIGHT = { all: 2, single: 1.71 };
+const PILL_MARGIN = 0.08;
 const STATE_GAP = 0.4;
 const ELLIPSIS_WIDTH = 1;
 
@@ -38,23 +37,25 @@ const LESSER_DETAILS: readonly Detail[] = [
 export function layoutLine(
   roles: readonly OccupiedRole[],
   width: number,
-  subject: Address,
+  options: RowOptions,
 ): readonly MachineLayout[] {
-  const parts = roles.map((role) => ({ role, layout: layoutOccupied(role, subject, FULL_DETAIL) }));
+  const parts = roles.map((role) => ({ role, layout: layoutOccupied(role, options, FULL_DETAIL) }));
   const isTooWide = (): boolean => sum(parts, ({ layout }) => layout.width) > width;
   for (const detail of LESSER_DETAILS) {
     const widestFirst = parts.toSorted((a, b) => descending(a.layout.width, b.layout.width));
     for (const part of widestFirst)
-      if (isTooWide()) part.layout = layoutOccupied(part.role, subject, detail);
+      if (isTooWide()) part.layout = layoutOccupied(part.role, options, detail);
   }
   return parts.map(({ layout }) => layout);
 }
 
 function layoutOccupied(
   { view, discs }: OccupiedRole,
-  subject: Address,
+  { subject, isSingle }: RowOptions,
   { capacity, maxStates }: Detail,
 ): MachineLayout {
+  const height = isSingle ? HEIGHT.single : HEIGHT.all;
+  const level = { y: PILL_MARGIN, height: height - 2 * PILL_MARGIN };
   const occupied = view.machine.states.filter((name) => discs.some(({ state }) => state === name));
   // The subject's state matters most, and after it those that are furthest along.
   const kept = occupied
@@ -65,7 +66,7 @@ function layoutOccupied(
   const labels: PlacedLabel[] = [];
   let width = 0;
   for (const name of occupied.filter((one) => kept.includes(one))) {
-    const pill = { x: width > 0 ? width + STATE_GAP : 0, width: getPillWidth(name), ...PILL };
+    const pill = { x: width > 0 ? width + STATE_GAP : 0, width: getPillWidth(name), ...level };
     const here = getDiscMarks(discs, name, subject, capacity);
     states.push({ name, shape: 'pill', ...pill });
     marks.push(...placeMarks(here, getMarksBox(pill, 'right', here.length)));
@@ -78,9 +79,9 @@ function layoutOccupied(
       isTaken: false,
       x: width,
       width: ELLIPSIS_WIDTH,
-      ...PILL,
+      ...level,
     });
     width += ELLIPSIS_WIDTH;
   }
-  return { width, height: HEIGHT, states, marks, labels, edges: [] };
+  return { width, height, states, marks, labels, edges: [] };
 }

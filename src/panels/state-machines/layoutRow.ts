@@ -32,7 +32,7 @@ export interface RowOptions {
 
 /** All lengths are in em. */
 const LEVELS = {
-  all: { above: { y: 0.2, height: 1.6 }, path: { y: 2, height: PILL_HEIGHT }, height: 6.05 },
+  all: { above: { y: 0.2, height: 1.6 }, path: { y: 2, height: PILL_HEIGHT }, height: 6 },
   single: { above: { y: 0.05, height: 1.3 }, path: { y: 1.45, height: 1.95 }, height: 3.4 },
 };
 const ROOMY_PILL = 6.8;

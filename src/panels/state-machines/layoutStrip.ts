@@ -39,11 +39,11 @@ interface StripOptions extends RowOptions {
 
 const GAP = { line: 1, tight: 1.5, roomy: 3.6 };
 /** Each gap gets this share of the width that the row has to spare. */
-const GAP_SHARE = 0.12;
+const GAP_SHARE = 0.2;
 const TITLE_WIDTH = { short: 9.6, long: 17.5 };
 const NAME_GAP = 0.6;
 /** For example, "S2 promises 1.S3: ", or without a verb "S2: ". */
-const ACTION_WIDTH = { withVerb: 7.5, withoutVerb: 2 };
+const ACTION_WIDTH = { withVerb: 8.5, withoutVerb: 2 };
 /** Reasons are set in regular type, which is narrower than the estimate. */
 const REGULAR_TYPE = 0.97;
 const MIN_WIDTH = { wrapped: 40, list: 50, line: 68, lineWithLongTitle: 88 };
@@ -66,7 +66,7 @@ export function layoutStrip(
   width: number,
   options: StripOptions,
 ): StripLayout {
-  const { subject, isSingle, isBrief } = options;
+  const { isSingle, isBrief } = options;
   if (isBrief) return layoutBrief(columns, width, options);
   const whole = layoutWhole(columns, width, options);
   if (whole) return whole;
@@ -74,7 +74,7 @@ export function layoutStrip(
   const isList = isSingle || width >= MIN_WIDTH.list;
   const listedWidth = isSingle ? LISTED_STATES_WIDTH.single : LISTED_STATES_WIDTH.all;
   const room = isList ? listedWidth : width;
-  const machines = columns.flatMap((column) => layoutLine([column], room, subject));
+  const machines = columns.flatMap((column) => layoutLine([column], room, options));
   return {
     arrangement: isList ? 'list' : 'stacked',
     gap: 0,
@@ -86,7 +86,7 @@ export function layoutStrip(
 function layoutBrief(
   columns: readonly StripColumn[],
   width: number,
-  { subject }: RowOptions,
+  options: RowOptions,
 ): StripLayout {
   const isOneLine = width >= MIN_WIDTH.line;
   const hasLongTitle = width >= MIN_WIDTH.lineWithLongTitle;
@@ -96,7 +96,7 @@ function layoutBrief(
   return {
     arrangement: isOneLine ? 'line' : 'split-line',
     gap: GAP.line,
-    machines: layoutLine(columns, room, subject),
+    machines: layoutLine(columns, room, options),
     hasLongTitle,
   };
 }
@@ -120,7 +120,11 @@ function measureColumn(column: StripColumn, hasTitle: boolean, isSingle: boolean
       hasTitle ? getNameWidth(view) + TITLE_WIDTH.short : 0,
     ];
   });
-  return { column, min: Math.max(...needs), head: getHeadWidth(column.view) };
+  return {
+    column,
+    min: Math.max(...needs),
+    head: Math.max(...column.candidates.map(getHeadWidth)),
+  };
 }
 
 /** Returns null if the whole machines do not fit. */
@@ -131,10 +135,16 @@ function layoutWhole(
 ): StripLayout | null {
   const { isSingle } = options;
   const last = columns.at(-1);
-  const needs = columns.map((column) => measureColumn(column, column === last, isSingle));
+  const tight = columns.map((column) => measureColumn(column, column === last, isSingle));
   const gapCount = columns.length - 1;
+  const room = width - gapCount * GAP.tight;
+  // Spare width first goes to the reasons. The last role's shares its line with the title, and would need too much.
+  const generous = tight.map((one) =>
+    one.column === last ? one : { ...one, min: Math.max(one.min, one.head) },
+  );
+  const needs = sum(generous, ({ min }) => min) <= room ? generous : tight;
   const minWidth = sum(needs, ({ min }) => min);
-  const spare = width - minWidth - gapCount * GAP.tight;
+  const spare = room - minWidth;
   const isOneRow = spare >= 0;
   const canWrap = isSingle && width >= MIN_WIDTH.wrapped;
   if (!isOneRow && !canWrap) return null;

@@ -35,8 +35,9 @@ export function getRowArrows(
 
   /** Each side of the state above has room for one arrow, so the one just taken replaces the usual one. */
   function getTrack([from, to]: Move): string {
-    const isArc = from !== to && (from === above || to === above);
+    const isArc = from === above || to === above;
     if (!isArc) return `${from.name} ${to.name}`;
+    if (from === to) return 'left';
     const [upper, lower] = from === above ? [from, to] : [to, from];
     return isLeftOf(lower, upper) ? 'left' : 'right';
   }
@@ -73,10 +74,11 @@ export function getRowArrows(
 
   return moves.map((move) => {
     const [from, to] = move;
-    const corner = from === above || from.name === join ? 'left corner' : 'right corner';
+    const corner = from.name === join ? 'left corner' : 'right corner';
+    const loop = from === above ? 'left' : corner;
     return {
       id: `${from.name} ${to.name}`,
-      points: from === to ? getLoopPoints(from, corner) : trimToPills(getCorners(move), from, to),
+      points: from === to ? getLoopPoints(from, loop) : trimToPills(getCorners(move), from, to),
       isTaken: move === taken,
       isTipless: to.shape === 'word' && join !== undefined,
     };

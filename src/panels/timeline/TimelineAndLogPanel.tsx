@@ -64,7 +64,7 @@ const renderTimeline = (rows?: SharedRows): ReactElement => (
 );
 
 const renderLog = (rows?: SharedRows): ReactElement => (
-  <ThrottledRender pace="close">
+  <ThrottledRender pace="joint">
     <LogPanel rows={rows} />
   </ThrottledRender>
 );

@@ -86,7 +86,11 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
           className="slide-code-page"
           {...(pages.length > 1 && getTabPanelProps(prefix, page.title))}
         >
-          <PageContent page={page} rules={(!hidesBug && step?.rules) || []} />
+          <PageContent
+            page={page}
+            rules={(!hidesBug && step?.rules) || []}
+            effects={step?.effects ?? []}
+          />
         </div>
       )}
     </Dialog>
@@ -96,9 +100,10 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
 interface PageContentProps {
   readonly page: CodePage;
   readonly rules: readonly string[];
+  readonly effects: readonly string[];
 }
 
-function PageContent({ page: { title, roles }, rules }: PageContentProps): ReactElement {
+function PageContent({ page: { title, roles }, rules, effects }: PageContentProps): ReactElement {
   const text = useChartText();
   const legend = roles.find((role) => role.legend)?.legend;
   const columns = useRef<HTMLDivElement>(null);
@@ -114,7 +119,7 @@ function PageContent({ page: { title, roles }, rules }: PageContentProps): React
         {roles.map((group) => (
           <section key={group.role}>
             {roles.length > 1 && <h3>{capitalize(group.role)}</h3>}
-            <CodeListing group={group} rules={rules} changeLabel="idea" />
+            <CodeListing group={group} rules={rules} effects={effects} changeLabel="idea" />
           </section>
         ))}
       </div>

@@ -103,3 +103,17 @@ test('a step is routine only if it has nothing but heartbeats', () => {
   });
   expect(routine).toEqual([false, false, true]);
 });
+
+test('of the servers that apply a request, only the one that replies has that line marked', async () => {
+  const { session, lines, step } = await open('why-paxos/one-request');
+  const reply = lines().filter(({ effect }) => effect === 'reply');
+  const markedByServer = {};
+  session.lesson.setSteppingMode('events');
+  for (let i = 0; i < 40; i++) {
+    session.playback.step();
+    const latest = step([1, 2, 3], 0, true);
+    if (latest?.rules.some((rule) => reply[0].rules.includes(rule)))
+      markedByServer[latest.server] = getExecutedLines(reply, latest.rules, latest.effects).size;
+  }
+  expect(markedByServer).toEqual({ 1: 1, 2: 0, 3: 0 });
+});

@@ -15,6 +15,7 @@ import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { type LogPart, resolveSlideOptions } from '../../session/lesson/slideOptions';
 import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
+import { listEffects } from '../../session/views/actingRoles';
 import type { Address } from '../../sim/address';
 
 /** The roles that are shown together. */
@@ -65,6 +66,7 @@ export interface CodeStep {
   readonly eventIndex: number;
   readonly server: Address;
   readonly rules: readonly string[];
+  readonly effects: readonly string[];
   /** The title of the page to open for it. */
   readonly page: string;
 }
@@ -98,11 +100,12 @@ export function findLatestStep(
     const server = servers.find((one) => one === record.recordAt(eventIndex)?.node);
     if (server === undefined || (!includesHeartbeats && record.isRoutineAt(eventIndex))) continue;
     const rules = getFiredRules({ server, seq }, eventIndex, record);
+    const effects = listEffects(record.recordAt(eventIndex));
     // Later pages build on earlier ones, so they are the more likely topic.
     const page = pages.findLast(({ roles }) =>
-      roles.some(({ lines }) => getExecutedLines(lines, rules).size > 0),
+      roles.some(({ lines }) => getExecutedLines(lines, rules, effects).size > 0),
     );
-    if (page) return { eventIndex, server, rules, page: page.title };
+    if (page) return { eventIndex, server, rules, effects, page: page.title };
   }
   return null;
 }

@@ -87,6 +87,29 @@ describe('throttled parts of the page', () => {
     expect(played.one).toBeGreaterThan(10);
   });
 
+  test.each([0.05, 0.2, 1])(
+    'that are joint show the same event in every frame at speed %d',
+    (speed) => {
+      const { session, playback, frames } = watched();
+      const [log, machines] = [0, 1].map(() =>
+        session.renderScheduler.createThrottledSession('joint'),
+      );
+      log.attach();
+      playback.setSpeed(speed);
+      playback.play();
+      frames(2);
+      machines.attach();
+      frames(8);
+      const seen = new Set();
+      for (let i = 0; i < 20 / speed; i++) {
+        frames(1);
+        seen.add(log.store.getState().eventIndex);
+        expect(machines.store.getState().eventIndex).toBe(log.store.getState().eventIndex);
+      }
+      expect(seen.size).toBeGreaterThan(2);
+    },
+  );
+
   test('follow playback, and catch up when it stops', () => {
     const { playback, frames, state, eventIndexes, ring, session } = watched();
     playback.setSpeed(1);

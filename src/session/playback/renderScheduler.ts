@@ -5,10 +5,15 @@ import { getApparentSpeed } from './pace';
 
 /**
  * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.
+ * The log and the machines show the same facts, so they have the pace 'joint': a diagram's, in one shared turn.
  */
-export type RenderPace = 'close' | 'legible';
+export type RenderPace = 'close' | 'joint' | 'legible';
 
-const FRAMES_BETWEEN_RENDERS: Readonly<Record<RenderPace, number>> = { close: 4, legible: 18 };
+const FRAMES_BETWEEN_RENDERS: Readonly<Record<RenderPace, number>> = {
+  close: 4,
+  joint: 4,
+  legible: 18,
+};
 
 /** The run counts as idle after this many frames without a rapid step. */
 const IDLE_AFTER_FRAMES = 8;
@@ -99,6 +104,8 @@ interface Subscriber extends SessionToRender {
   shown: SessionState | null;
 }
 
+const isJoint = ({ pace }: Subscriber): boolean => pace === 'joint';
+
 export function createRenderScheduler(
   session: SessionToRender,
   frames: Pick<FrameScheduler, 'request'>,
@@ -154,16 +161,19 @@ export function createRenderScheduler(
   /**
    * During playback every frame animates, so components take turns, longest waiting first. Between
    * manual steps nothing moves, and one frame costs the browser the same for several components as
-   * for one, so all 'close' ones render together. A drag leaves no frame free for text, so text
+   * for one, so all diagrams render together. A drag leaves no frame free for text, so text
    * that is due renders with them.
    */
   function drawDue(): void {
     const state = session.store.getState();
     const stale = [...subscribers].filter(({ isInView, shown }) => isInView && shown !== state);
     const due = stale.filter(({ due }) => due <= frameCount).sort((a, b) => a.due - b.due);
-    const close = isPlaying() ? [] : due.filter(({ pace }) => pace === 'close');
-    if (isDragged) stale.filter((one) => one.pace === 'close' || due.includes(one)).forEach(draw);
-    else (close.length > 0 ? close : due.slice(0, 1)).forEach(draw);
+    const close = isPlaying() ? [] : due.filter(({ pace }) => pace !== 'legible');
+    const dragged = stale.filter((one) => one.pace !== 'legible' || due.includes(one));
+    const next = close.length > 0 ? close : due.slice(0, 1);
+    const turn = isDragged ? dragged : next;
+    const partners = turn.some(isJoint) ? stale.filter(isJoint) : [];
+    new Set([...turn, ...partners]).forEach(draw);
   }
 
   function wake(): void {

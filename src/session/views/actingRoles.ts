@@ -141,3 +141,12 @@ export function hasOnlyLearned({ facts }: Snapshot, { server, seq }: ServerSlot)
     !begun.some(({ proposer }) => proposer === server)
   );
 }
+
+/** The rules that fired in an event, and the kinds of the messages that it sent. */
+export function listEffects(outcome: ClusterOutcome | undefined): readonly string[] {
+  if (!outcome) return [];
+  return [
+    ...outcome.explanations.map(({ rule }) => rule),
+    ...outcome.posted.map(({ wire }) => wire.message.kind),
+  ];
+}

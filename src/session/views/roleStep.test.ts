@@ -289,3 +289,17 @@ describe.each(['basic', 'multi', 'pmmc'])(
     test('with many runs', { tags: ['slow', 'soak'] }, () => checkRuns(protocol, 30));
   },
 );
+
+test.each([
+  [8, 'abcdefgh'],
+  [7, 'abcdef'],
+  [5, 'abcdf'],
+  [4, 'abcd'],
+  [1, 'acd'],
+])('with room for %d lines, a handler folds only what does not fit', (maxLines, expected) => {
+  const lines = [0, 1, 1, 2, 1, 1, 0, 1].map((indent, index) => {
+    const text = 'abcdefgh'[index];
+    return { text, indent, index, hasRun: text === 'd', topic: text === 'e' && 'detail' };
+  });
+  expect(foldLines(lines, maxLines).map(({ text }) => text)).toEqual([...expected]);
+});

@@ -1,7 +1,9 @@
+import { sort } from 'd3-array';
 import { getPresenter } from '../../cluster/presenters';
 import { getPseudocode } from '../../cluster/pseudocode';
 import type { PseudocodeLine, RolePseudocode } from '../../paxos/pseudocode';
 import {
+  getExecutedLines,
   getLineInEdition,
   getLinesWithBugs,
   isLineInUse,
@@ -16,7 +18,7 @@ import {
   getScopeExplanations,
 } from '../../run/history/branchRecords';
 import type { Explanation } from '../../sim/actor';
-import { findRoleEvent } from './actingRoles';
+import { findRoleEvent, listEffects } from './actingRoles';
 import type { LineFacts, LineValue } from './lineValues';
 import { getLineValue } from './lineValues';
 import type { Subject } from './subject';
@@ -74,12 +76,9 @@ export function getRoleStep(
   const fired = getScopeExplanations(scope, outcome).filter(
     ({ rule }) => getRuleRole(rule) === role,
   );
-  const hasHappened = (effect: string): boolean =>
-    outcome !== undefined &&
-    (outcome.explanations.some(({ rule }) => rule === effect) ||
-      outcome.posted.some(({ wire }) => wire.message.kind === effect));
-  const listRuns = ({ rules, effect }: PseudocodeLine): readonly Explanation[] =>
-    effect && !hasHappened(effect) ? [] : fired.filter(({ rule }) => rules.includes(rule));
+  const effects = listEffects(outcome);
+  const listRuns = (line: PseudocodeLine): readonly Explanation[] =>
+    fired.filter(({ rule }) => getExecutedLines([line], [rule], effects).has(line));
   const bugs = after.world.broken ?? [];
   const hidesBug = !showsAllBugs(allCode, bugs);
   const used = code.lines
@@ -114,8 +113,8 @@ export function getRoleStep(
 }
 
 /**
- * The handlers that ran. If they have too many lines, those that did not run are left out, unless
- * they enclose one that did.
+ * The handlers that ran, as whole as `maxLines` allows. Details give way first, and then the lines
+ * furthest from those that ran. A line that ran always stays, and so do those that enclose it.
  */
 export function foldLines(lines: readonly StepLine[], maxLines: number): readonly StepLine[] {
   const needed = lines.filter(({ hasRun, value }) => hasRun || value);
@@ -129,5 +128,12 @@ export function foldLines(lines: readonly StepLine[], maxLines: number): readonl
   }
   const kept = new Set(needed.flatMap(withAncestors));
   const handlers = lines.filter((line) => withAncestors(line).some((one) => kept.has(one)));
-  return handlers.length <= maxLines ? handlers : lines.filter((line) => kept.has(line));
+  const getDistance = ({ index }: StepLine): number =>
+    Math.min(...needed.map((one) => Math.abs(one.index - index)));
+  for (const line of sort(handlers, ({ topic }) => topic === 'detail', getDistance)) {
+    const added = withAncestors(line).filter((one) => !kept.has(one));
+    if (kept.size + added.length > maxLines) break;
+    for (const one of added) kept.add(one);
+  }
+  return lines.filter((line) => kept.has(line));
 }

@@ -7,13 +7,20 @@ interface CodeListingProps {
   readonly group: RolePseudocode;
   /** The rules whose lines are marked. */
   readonly rules: readonly string[];
+  /** What happened in their event. */
+  readonly effects: readonly string[];
   /** The tag on a line that a bug has changed. */
   readonly changeLabel: string;
 }
 
-export function CodeListing({ group, rules, changeLabel }: CodeListingProps): ReactElement {
+export function CodeListing({
+  group,
+  rules,
+  effects,
+  changeLabel,
+}: CodeListingProps): ReactElement {
   const text = useChartText();
-  const ran = getExecutedLines(group.lines, rules);
+  const ran = getExecutedLines(group.lines, rules, effects);
 
   return (
     <ol className="code" aria-label={`Pseudo-code of the ${group.role}`}>

@@ -15,7 +15,7 @@ import './machineDrawing.css';
 
 /** The list of one state's transitions that goes with a chart. A click on a state lists that one. */
 export interface StateListing {
-  readonly state: string;
+  readonly state: string | null;
   onList(state: string): void;
 }
 

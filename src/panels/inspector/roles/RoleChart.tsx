@@ -12,16 +12,24 @@ interface RoleChartProps extends DiscOptions {
   readonly direction: ChartDirection;
   /** The present values of the role's variables. */
   readonly variables: string | null;
+  /** Beside a running picture, the list would distract, so it waits for a click. */
+  readonly listsOnRequest?: boolean;
 }
 
 /** Lists the transitions of the state that the user chose, or else those that the event chose from. */
-export function RoleChart({ view, variables, ...chart }: RoleChartProps): ReactElement {
+export function RoleChart({
+  view,
+  variables,
+  listsOnRequest,
+  ...chart
+}: RoleChartProps): ReactElement {
   const [picked, setPicked] = useState<{ state: string; at: string } | null>(null);
   const at = `${view.state} ${view.main?.id}`;
   const listed =
     picked?.at === at
       ? picked.state
       : (view.main?.from ?? view.state ?? view.machine.chart.initial);
+  const isListed = !listsOnRequest || picked !== null;
   return (
     <div className="role-chart">
       {view.note && <p className="role-chart-note muted">{view.note}</p>}
@@ -29,10 +37,20 @@ export function RoleChart({ view, variables, ...chart }: RoleChartProps): ReactE
       <Statechart
         {...chart}
         view={view}
-        listing={{ state: listed, onList: (state) => setPicked({ state, at }) }}
+        listing={{ state: isListed ? listed : null, onList: (state) => setPicked({ state, at }) }}
       />
       <ChartSource view={view} />
-      <TransitionList view={view} state={listed} />
+      {isListed ? (
+        <TransitionList view={view} state={listed} />
+      ) : (
+        <button
+          type="button"
+          className="button button-small role-chart-request"
+          onClick={() => setPicked({ state: listed, at })}
+        >
+          List the transitions
+        </button>
+      )}
     </div>
   );
 }

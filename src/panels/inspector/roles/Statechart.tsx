@@ -82,7 +82,7 @@ export function ChartSource({ view }: Pick<StatechartProps, 'view'>): ReactEleme
   return (
     <p className="chart-source">
       {`This is the XState machine that runs the ${role}: `}
-      <span>{getChartPlan(protocol, role).source}</span>
+      <code>{getChartPlan(protocol, role).source}</code>
     </p>
   );
 }

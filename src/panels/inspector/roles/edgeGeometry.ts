@@ -46,6 +46,7 @@ export function trimToPills(points: readonly Point[], from: Box | null, to: Box)
 /** A loop at a corner is small, since it must fit between whatever surrounds its state. */
 const LOOPS = {
   above: { end: 0, angle: -Math.PI / 2, radius: 0.85 },
+  left: { end: -1, angle: Math.PI, radius: 0.55 },
   right: { end: 1, angle: 0, radius: 0.7 },
   'left corner': { end: -1, angle: -2.25, radius: 0.5 },
   'right corner': { end: 1, angle: -0.9, radius: 0.5 },

@@ -36,11 +36,14 @@ export function placeEdgeLabels(
   const wraps = route.wraps ?? side === 'astride';
   // What happens when no guard holds comes last.
   const ordered = transitions.toSorted((a, b) => Number(!a.guard) - Number(!b.guard));
-  const lines = groups(ordered, (one) => findWords(plan, one)).flatMap(([words, members], i) => {
-    const whole = i === 0 ? words : `or ${words}`;
-    const texts = wraps ? whole.split('\n') : [whole.replaceAll('\n', ' ')];
-    return texts.map((text) => ({ text, transitions: members }));
-  });
+  const lines = groups(ordered, (one) => findWords(plan, one)).flatMap(
+    ([words, members], i, all) => {
+      const isLast = i === all.length - 1;
+      const whole = isLast ? `${i > 0 ? 'or ' : ''}${words}` : `${words},`;
+      const texts = wraps ? whole.split('\n') : [whole.replaceAll('\n', ' ')];
+      return texts.map((text) => ({ text, transitions: members }));
+    },
+  );
 
   return lines.map((line, i): EdgeLabel => {
     const width = getTextWidth(line.text);

@@ -97,7 +97,7 @@ function buildLayout(machine: RoleChart, wanted: ChartDirection): StatechartLayo
     return { id, transitions, points, labels: placeEdgeLabels(transitions, points, route, plan) };
   }
 
-  const edges = groupByEdge([...machine.used], framed, plan).map(placeEdge);
+  const edges = groupByEdge([...machine.used], framed, places, plan).map(placeEdge);
   const frame = edges.some(({ id }) => leavesFrame(id)) ? frameBox : undefined;
   const entry = getEntry(getState(initial), runsDown);
   const { x, y, ...size } = getBounds(
@@ -118,9 +118,11 @@ const leavesFrame = (edgeId: string): boolean => edgeId.startsWith(`${FRAME} >`)
 function groupByEdge(
   all: readonly StatechartTransition[],
   framed: readonly string[],
+  { routes }: ChartPlaces,
   { loops }: ChartPlan,
 ): [id: string, transitions: StatechartTransition[]][] {
   function isShared({ from, to, event, guard }: StatechartTransition): boolean {
+    if (!routes?.[`${FRAME} > ${to}`]) return false;
     const alike = all.filter((one) => one.to === to && one.event === event && one.guard === guard);
     return framed.includes(from) && framed.every((name) => alike.some((one) => one.from === name));
   }

@@ -14,7 +14,7 @@ const proposer: ChartPlan = {
   across: {
     states: {
       idle: { at: [0, 0] },
-      preparing: { at: [12.8, 0], discShift: 0.8 },
+      preparing: { at: [12.8, 0], discShift: 0.95 },
       accepting: { at: [25.6, 0] },
       decided: { at: [39, 0] },
       outvoted: { at: [19.2, -5.2], discs: 'right' },
@@ -23,7 +23,7 @@ const proposer: ChartPlan = {
     routes: {
       'idle > preparing': { labelAt: [6, 0] },
       'accepting > decided': { labelAt: [32.7, 0] },
-      'preparing > outvoted': { points: '13.4,0 18.4,-5.2', labelAt: [14.9, -3], wraps: true },
+      'preparing > outvoted': { points: '13.4,0 18.4,-5.2', labelAt: [14.8, -2.8], wraps: true },
       'accepting > outvoted': {
         points: '25,0 20,-5.2',
         label: 'right',
@@ -86,15 +86,15 @@ const acceptor: ChartPlan = {
     'ballot > n_p': 'higher prepare',
     'ballot ≥ n_p': 'accept\n≥ its promise',
     promise: 'first\nprepare',
-    'reject prepare': 'too low: reject',
-    'reject accept': 'too low: reject',
+    'reject prepare': 'reject if too low',
+    'reject accept': 'reject if too low',
   },
   loops: { promised: ANSWERS, accepted: ANSWERS },
   across: {
     states: {
       untouched: { at: [0, 0], discs: 'above' },
       promised: { at: [11.8, 0] },
-      accepted: { at: [26.2, 0], discShift: 0.8 },
+      accepted: { at: [26.2, 0], discShift: 0.95 },
     },
     routes: { 'untouched > accepted': { points: '0,0 0,4.9 23.9,4.9 23.9,0', label: 'above' } },
   },
@@ -109,7 +109,7 @@ const acceptor: ChartPlan = {
       'untouched > accepted': {
         points: '0,0 -9.9,0 -9.9,12.4 0,12.4',
         label: 'above',
-        labelAt: [-6.7, 0],
+        labelAt: [-6.9, 0],
         wraps: true,
       },
     },

@@ -6,7 +6,7 @@ const replica: ChartPlan = {
   words: { REQUEST: 'new request', DECISION: 'new decision' },
   loops: { serving: ['take the request', 'perform and propose'] },
   across: { states: { serving: { at: [0, 0] } } },
-  down: { states: { serving: { at: [0, 0] } } },
+  down: { states: { serving: { at: [0, 0], discs: 'below' } } },
 };
 
 /** A preempted leader waits or backs off, as its policy says, so the two states share their place. */
