@@ -30,7 +30,7 @@ interface RoleStepViewProps {
 /** An acceptor's handler has seven lines, and is always shown whole. */
 const MIN_LINES = 7;
 /** The Inspector's bar, the cause, the links and a line that wraps take this many lines. */
-const LINES_AROUND_CODE = 6;
+const LINES_AROUND_CODE = 5.8;
 
 /** What arrived, the code or the transition that handled it, and the role's data. */
 export function RoleStepView({ subject, role, showsChart, height }: RoleStepViewProps): ReactNode {
@@ -122,7 +122,7 @@ function StepCause({
         </>
       )}
       {/* A translating browser replaces text nodes, so React must replace the whole element. */}
-      <span key={`${eventIndex} ${isLocal}`}>
+      <span key={`${eventIndex} ${isLocal}`} className="step-arrival">
         {isLocal ? 'received its own server’s message' : describeArrival(record, eventIndex)}
       </span>
     </>

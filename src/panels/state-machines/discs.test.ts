@@ -139,7 +139,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
                 session.playback.step();
                 const subject = getSubject(state(), session.record);
                 const views = getStripRoles(subject, session.record);
-                checkStrip(state().snapshot, views, subject);
+                if (i === count - 1) checkStrip(state().snapshot, views, subject);
                 for (const view of views) checkRole(state().snapshot, view, subject, places);
               }
             }

@@ -40,6 +40,7 @@ const ROOMY_PILL = 6.8;
 const MIN_PILL = 5.2;
 const ARROW = { tight: 1.4, roomy: 3.6 };
 const HELD_DISC_WIDTH = 1.45;
+const DETOUR_PADDING = 0.4;
 const DETOUR_CAPACITY = 2;
 
 const getTightWidth = (name: string, isSingle: boolean): number =>
@@ -89,12 +90,13 @@ export function layoutRow(
   if (!name) return { ...size, states: path, marks, edges: getRowArrows(view, parts, path, null) };
 
   const here = getDiscMarks(discs, name, subject, DETOUR_CAPACITY);
-  const wholeWidth = getPillWidth(name) + getMarksWidth(here.length);
+  const pillWidth = getPillWidth(name) + (isOccupied(name) ? DETOUR_PADDING : 0);
+  const wholeWidth = pillWidth + getMarksWidth(here.length);
   const other: PlacedState = {
     name,
     shape: isOccupied(name) ? 'pill' : 'word',
     x: findLeftEdge(parts, path, wholeWidth),
-    width: getPillWidth(name),
+    width: pillWidth,
     ...levels.above,
   };
   return {

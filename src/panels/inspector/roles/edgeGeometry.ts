@@ -49,6 +49,7 @@ const LOOPS = {
   left: { end: -1, angle: Math.PI, radius: 0.55 },
   right: { end: 1, angle: 0, radius: 0.7 },
   'left corner': { end: -1, angle: -2.25, radius: 0.5 },
+  'lower corner': { end: 1, angle: 0.9, radius: 0.5 },
   'right corner': { end: 1, angle: -0.9, radius: 0.5 },
 };
 /** How far a loop runs to either side of its outermost point, in radians. */

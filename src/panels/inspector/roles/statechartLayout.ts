@@ -139,7 +139,8 @@ function placeState(name: string, places: ChartPlaces, runsDown: boolean): Chart
   const pill = getBoxAround({ x, y }, PILL);
   const discSide = place.discs ?? (runsDown ? 'left' : 'below');
   const isRightTaken = discSide === 'right' || (runsDown && discSide === 'below');
-  const spareLoop = getLoopPoints(pill, isRightTaken ? 'left corner' : 'right corner');
+  const upperCorner = isRightTaken ? 'left corner' : 'right corner';
+  const spareLoop = getLoopPoints(pill, discSide === 'above' ? 'lower corner' : upperCorner);
   return { name, shape: 'pill', ...pill, discSide, discShift: place.discShift ?? 0, spareLoop };
 }
 
