@@ -321,3 +321,13 @@ test('a small embed shows every server, with the drawer and the panel below', as
   await scope.openDetails();
   await expect(scope.tab('Inspector')).toBeInViewport();
 });
+
+test('with room for it, the proposer’s whole handler stands around its marked lines', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const scope = await openDetails(page);
+  await scope.step();
+  await scope.select('Inspected role', 'Proposer');
+  await expect(markedLines(scope)).toContainText(['send prepare']);
+  for (const line of ['to propose my own value', 'decide, and send', 'back off for a random time'])
+    await expect(scope.panel('Inspector').getByText(line)).toBeInViewport({ ratio: 1 });
+});

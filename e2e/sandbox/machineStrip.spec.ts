@@ -100,7 +100,7 @@ test('Home has the machines above the fold, and downloads a chart on a click', a
   await scope.button('Pause').click();
   await page.clock.resume();
   await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
-  const download = page.waitForRequest(/Statechart-.*\.js/);
+  const download = page.waitForRequest(/RoleChart-.*\.js/);
   await scope.button('Acceptor').click();
   await download;
   await expect(page.getByRole('dialog', { name: /^S\d’s acceptor/ })).toContainText('XState');

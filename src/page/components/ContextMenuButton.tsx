@@ -9,7 +9,7 @@ interface ContextMenuButtonProps {
 
 export const ContextMenuButton = memo(function ContextMenuButton({
   target,
-  className = 'button button-plain icon-button',
+  className = 'button button-plain button-icon',
 }: ContextMenuButtonProps) {
   return (
     <button

@@ -33,7 +33,7 @@ export function DetailsPanel(): ReactElement {
         <PanelTabs tabs={PANEL_TABS} open={tab} prefix={prefix} />
         <button
           type="button"
-          className="button button-plain icon-button"
+          className="button button-plain button-icon"
           aria-label="Close the panel"
           title={close.title}
           onClick={close.perform}

@@ -44,7 +44,7 @@ export function Drawer(): ReactElement {
       <RunTools isBrief={!isOpen}>
         <button
           type="button"
-          className="button button-plain icon-button"
+          className="button button-plain button-icon"
           aria-label={isOpen ? 'Close the drawer' : 'Open the drawer'}
           onClick={() => setDrawer(isOpen ? 'closed' : 'events')}
         >
