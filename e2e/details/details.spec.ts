@@ -322,7 +322,9 @@ test('a small embed shows every server, with the drawer and the panel below', as
   await expect(scope.tab('Inspector')).toBeInViewport();
 });
 
-test('with room for it, the proposer’s whole handler stands around its marked lines', async ({ page }) => {
+test('with room for it, the proposer’s whole handler stands around its marked lines', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   const scope = await openDetails(page);
   await scope.step();

@@ -40,7 +40,7 @@ interface StripOptions extends RowOptions {
 const GAP = { line: 1, tight: 1.5, roomy: 3.6 };
 /** Each gap gets this share of the width that the row has to spare. */
 const GAP_SHARE = 0.2;
-const TITLE_WIDTH = { short: 9.6, long: 17.5 };
+const TITLE_WIDTH = { short: 9.6, withMenu: 11, long: 17.5 };
 const NAME_GAP = 0.6;
 /** For example, "S2 promises 1.S3: ", or without a verb "S2: ". */
 const ACTION_WIDTH = { withVerb: 8.5, withoutVerb: 2 };
@@ -110,6 +110,7 @@ interface ColumnNeeds {
 
 /** @param hasTitle the strip's title ends this column's first line */
 function measureColumn(column: StripColumn, hasTitle: boolean, isSingle: boolean): ColumnNeeds {
+  const shortTitle = isSingle ? TITLE_WIDTH.short : TITLE_WIDTH.withMenu;
   const getHeadWidth = (view: StripRole): number =>
     getNameWidth(view) + getWordsWidth(view, isSingle) + (hasTitle ? TITLE_WIDTH.long : 0);
   const needs = column.candidates.flatMap((view) => {
@@ -117,7 +118,7 @@ function measureColumn(column: StripColumn, hasTitle: boolean, isSingle: boolean
     return [
       getMinRowWidth(view, isSingle),
       hasRoomBelowName ? getWordsWidth(view, isSingle) : getHeadWidth(view),
-      hasTitle ? getNameWidth(view) + TITLE_WIDTH.short : 0,
+      hasTitle ? getNameWidth(view) + shortTitle : 0,
     ];
   });
   return {

@@ -26,7 +26,7 @@ const MIN_ROW_HEIGHT = 56;
 /** What the statecharts take beyond the strip's height, and what keeps the lanes from being tight. */
 const CHARTS_HEIGHT = 345;
 const MIN_CHARTS_WIDTH = 1280;
-const MIN_ALL_CHARTS_WIDTH = 1700;
+const MIN_ALL_CHARTS_WIDTH = 1600;
 
 /** A window of 1280 px has the timeline, the log and a panel side by side. */
 const MIN_JOINED_WIDTH_WITH_PANEL = 1236;
