@@ -143,22 +143,19 @@ test('a stuck Put says why without moving anything, and the remedy finishes it',
   await expect(user.narration).not.toContainText('No majority');
 });
 
-test('playback lingers on “chosen”, except with Details open', async ({ page }) => {
-  const user = await openSandbox(page);
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.01');
-  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('multi');
-  const chosen = user.narration.getByText('is now chosen');
-  for (const lingers of [true, false]) {
+for (const details of ['closed', 'open'])
+  test(`playback lingers on “chosen” with Details ${details}`, async ({ page }) => {
+    const user = await openSandbox(page);
+    await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.01');
+    await page.getByRole('combobox', { name: 'Protocol' }).selectOption('multi');
+    const chosen = user.narration.getByText('is now chosen');
+    if (details === 'open') await user.openDetails();
     await user.button('Put').click();
     await user.playUntil(chosen);
     // The replies take a second, and a new caption stays for longer.
     for (let frame = 0; frame < 12; frame++) await page.clock.fastForward(100);
-    await expect(chosen).toBeVisible({ visible: lingers });
-    await user.button('Go to end').click();
-    await user.playUntil(user.narration.getByText(`a=${lingers ? 'x' : 'y'} is answered`));
-    if (lingers) await user.openDetails();
-  }
-});
+    await expect(chosen).toBeVisible();
+  });
 
 test('the picture fills the window, down to the state machines', async ({ page }) => {
   const scope = await openSandbox(page);
