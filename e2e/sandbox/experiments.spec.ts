@@ -47,10 +47,10 @@ for (const [size, input, viewport] of [
     test('one click shows a race, and Put works afterwards', async ({ page }) => {
       const user = await openSandbox(page, input);
       await start(user, 'Race two proposers');
-      await user.playUntil(caption(user, 'a=x needs another instance'));
+      await user.playUntil(caption(user, 'a=x took instance 1'));
       await expect(user.narration).toBeInViewport();
       await user.playUntil(user.button('Play'));
-      await expect(user.cell(/^S\d, instance 0, decided/)).toHaveCount(3);
+      await expect(user.cell(/^S\d, instance 1, decided/)).toHaveCount(3);
       await expect(page.locator('.details-toggle')).toHaveAttribute('aria-expanded', 'false');
       await user.send('Put', 'a=z ok');
       await user.playUntil(caption(user, /a=z is answered/));

@@ -7,7 +7,7 @@ import type { TimelinePicture } from './pictures';
 /** The picture is read on every change of the session's state. */
 const PICTURES = new WeakMap<Scenario, TimelinePicture>();
 /** A file may call any script an experiment, however long it is. */
-const MAX_EVENTS = 500;
+const MAX_EVENTS = 2000;
 
 /** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else *Messages*, in which its rounds can be seen to travel. */
 export function getExperimentPicture(scenario: Scenario): TimelinePicture {

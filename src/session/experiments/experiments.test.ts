@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
-import { cross } from 'd3-array';
+import { cross, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { describeMessage } from '../../cluster/presenters';
 import { getFirstRetainedVote, getNodeKvState } from '../../cluster/serverQueries';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
 import { RUNNING_LOG_OPTIONS } from '../../diagrams/log/model/runningLog';
 import { getPace } from '../../diagrams/pace';
 import { getFocusedLanes } from '../../diagrams/timeline/model/focusedTimeline';
 import { resolveSlideHighlight } from '../../narration/facts/slideHighlight';
+import { formatValueLabel } from '../../narration/facts/valueBadges';
 import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getSlides } from '../../run/history/slides';
@@ -109,47 +111,84 @@ test.each(getExperiments('multi'))('$title keeps the setting to exchange logs', 
   expect(runToVerdict(scenario)).toMatchObject({ verdict: 'pass' });
 });
 
-test('the race rests in Ballots once all know the winner, and Play goes on to the loser', () => {
-  const race = getExperiments('basic').find(({ title }) => title === 'Race two proposers');
-  const { session, state, playOn } = start(
-    createExperimentScenario(race, { protocol: 'basic', peers: 3 }),
+const createNamed = (protocol, title, peers = 3): Scenario =>
+  createExperimentScenario(
+    getExperiments(protocol).find((one) => one.title === title),
+    { protocol, peers },
   );
-  expect(getShownPicture(state(), false)).toBe('ballots');
+
+function goToEnd(scenario: Scenario) {
+  const { session, state, frames } = start(scenario);
+  session.playback.finish();
+  frames(50);
+  return { ...state(), caption: getCaption(state(), session.record) };
+}
+
+test('in the race, S1’s accept is rejected before the winner sends its own', () => {
+  const { session, state, playOn } = start(createNamed('basic', 'Race two proposers'));
   const captions = [...new Set(playOn())];
-  expect(captions).toContain(
-    'S1 sends accept, but abandons ballot 1.S1: too many have rejected it.',
+  expect(captions.join()).toMatch(
+    /S1 sends accept.*rejects? accept 1.S1.*S3 sends accept.*won, because a majority voted/,
   );
-  expect(captions.at(-1)).toContain('needs another instance');
-  for (const server of [1, 2, 3])
-    expect(getLogCell(state().snapshot, server, 0).state).toBe('decided');
-  session.playback.playOn();
-  expect([...new Set(playOn())].slice(-2)).toEqual([
-    'S1 runs an ordinary round in instance 1.',
-    expect.stringMatching(/^a=x lost instance 0/),
-  ]);
+  expect(getLogCell(state().snapshot, 2, 0).state).toBe('decided');
+  session.playback.finish();
+  expect(getCaption(state(), session.record)).toBe(captions.at(-1));
 });
 
-test.each([3, 5])('the race of %i servers ends by pointing only at the contested slot', (peers) => {
-  const race = getExperiments('basic').find(({ title }) => title === 'Race two proposers');
-  const { state, playOn } = start(createExperimentScenario(race, { protocol: 'basic', peers }));
-  playOn();
-  const { snapshot, lesson, trace } = state();
-  const ids = resolveSlideHighlight(snapshot, lesson.point, trace.messages).messages;
-  const pointed = trace.messages.filter(({ id }) => ids.has(id));
-  expect(new Set(pointed.map(({ message }) => getMessageSlot(message)))).toEqual(new Set([0]));
-  expect(pointed.filter(({ from }) => from === 1).map(({ message }) => message.kind)).toEqual(
-    expect.arrayContaining(['prepare', 'accept']),
-  );
+test('Go to end plays past a script whose client still waits, and gives the outcome', {
+  tags: ['slow'],
+}, () => {
+  const { caption } = goToEnd(createNamed('pmmc', 'Race two proposers'));
+  expect(caption).toMatch(/^a=x lost slot 1/);
 });
+
+const CONTESTS = [
+  ['basic', 'Race two proposers'],
+  ['basic', 'Crash the proposer'],
+  ...PROTOCOL_NAMES.map((protocol) => [protocol, 'Split the network']),
+];
+
+test.each(sampleCases(cross(CONTESTS, [9, 3, 4], (contest, peers) => [...contest, peers])))(
+  'in %s, %s with %i servers ends on its contest in Ballots, with every client answered',
+  { tags: ['slow'] },
+  (protocol, title, peers) => {
+    const scenario = createNamed(protocol, title, peers);
+    const end = goToEnd(scenario);
+    expect(end.caption).toBe(getSlides(scenario).at(-1).text);
+    expect(getShownPicture(end, false)).toBe('ballots');
+    expect(end.getCurrentSlot()).toBe(getProtocol(protocol).first);
+    expect(end.snapshot.facts.calls.map(({ returnedAt }) => returnedAt !== null)).toEqual([
+      true,
+      true,
+    ]);
+  },
+);
+
+const CRASHES = [
+  ['basic', 'Crash the proposer', 'a=x'],
+  ['multi', 'Crash the leader', 'a=1'],
+  ['pmmc', 'Crash the leader', 'a=1'],
+];
+
+test.each(sampleCases(cross(CRASHES, range(3, 10), (crash, peers) => [...crash, peers])))(
+  'in %s, %s ends by pointing at a promise that carried %s, with %i servers',
+  { tags: ['slow'] },
+  (protocol, title, value, peers) => {
+    const { snapshot, lesson, trace, caption } = goToEnd(createNamed(protocol, title, peers));
+    const { messages } = resolveSlideHighlight(snapshot, lesson.point, trace.messages);
+    const promise = trace.messages.find(
+      ({ id, message }) => messages.has(id) && describeMessage(message).category === 'promise',
+    );
+    expect(promise.fate).toBe('received');
+    expect(caption).toContain(`S${promise.from}’s promise`);
+    const { values } = describeMessage(promise.message);
+    expect(values.map((one) => formatValueLabel(one.value))).toEqual([value]);
+  },
+);
 
 describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
   const experiments = getExperiments(protocol);
-  const create = (title: string, peers = 3): Scenario => {
-    const experiment = experiments.find((one) => one.title === title);
-    if (!experiment) throw new Error(`No experiment "${title}"`);
-    return createExperimentScenario(experiment, { protocol, peers });
-  };
-
+  const create = (title: string, peers = 3): Scenario => createNamed(protocol, title, peers);
   const titles = experiments.map(({ title }) => title);
 
   describe.each(titles)('%s', (title) => {
@@ -167,14 +206,10 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       for (const peers of sampleCases([5, 4, 6, 7, 8, 9])) expectTrueCaptions(peers);
     });
 
-    test('every request of its own is answered, and a store has every key', {
+    test('after one Go to end, every request is answered, and a store has every key', {
       tags: ['slow'],
     }, () => {
-      const { session, state, playOn } = start(create(title));
-      playOn();
-      session.playback.autoplay();
-      playOn();
-      const { facts, world } = state().snapshot;
+      const { facts, world } = goToEnd(create(title)).snapshot;
       const keys = facts.calls.map(({ key }) => key).sort();
       const stores = world.nodes.map((node) =>
         getNodeKvState(node)

@@ -12,49 +12,73 @@ import {
 } from './blockedGarbageCollection';
 import { withClientsForHole, writeHole } from './hole';
 import { writeLeaderCrash } from './leaderCrash';
+import { withPatientClients, writeNetworkSplit } from './networkSplit';
+import { writeProposerCrash } from './proposerCrash';
 import { writeRace } from './race';
 import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder';
 
 /** A short scenario with captions, written for the protocol and number of servers in use. */
 export interface Experiment {
   readonly title: string;
-  /** One sentence on what it shows. */
+  /** What it shows, in a few words that fit on one line of the sidebar. */
   readonly summary: string;
   /** The diagram to watch. */
   readonly panel: 'Timeline' | 'Log';
-  readonly needsLeader?: true;
+  /** Limits it to the protocols with a leader, or to those without. */
+  readonly hasLeader?: boolean;
   adjustCluster?(cluster: ClusterSettings): ClusterSettings;
   write(script: ScriptBuilder): void;
+}
+
+/** Two clients compete for a slot. If servers relayed each other's Done, they would all forget its winner at once. */
+function withContest(cluster: ClusterSettings): ClusterSettings {
+  const { hasLeader } = getProtocol(cluster.protocol);
+  return { ...cluster, clerks: 2, ...(!hasLeader && { tellDone: 'own' }) };
 }
 
 const EXPERIMENTS: readonly Experiment[] = [
   {
     title: 'Race two proposers',
-    summary: 'Two servers compete, and only one value wins.',
+    summary: 'Only one value wins',
     panel: 'Timeline',
-    adjustCluster: (cluster) => ({ ...cluster, clerks: 2 }),
+    adjustCluster: withContest,
     write: writeRace,
   },
   {
     title: 'Make a hole',
-    summary: 'A crash leaves a gap in the log, and a no-op fills it.',
+    summary: 'A no-op fills the gap',
     panel: 'Log',
     adjustCluster: withClientsForHole,
     write: writeHole,
   },
   {
     title: 'Block garbage collection',
-    summary: 'One server is down, so nobody may forget.',
+    summary: 'All wait for one server',
     panel: 'Log',
     adjustCluster: withBlockableGarbageCollection,
     write: writeBlockedGarbageCollection,
   },
   {
-    title: 'Crash the leader',
-    summary: 'Another server notices, and takes over.',
+    title: 'Crash the proposer',
+    summary: 'A chosen value survives',
     panel: 'Timeline',
-    needsLeader: true,
+    hasLeader: false,
+    adjustCluster: withContest,
+    write: writeProposerCrash,
+  },
+  {
+    title: 'Crash the leader',
+    summary: 'Another server takes over',
+    panel: 'Timeline',
+    hasLeader: true,
     write: writeLeaderCrash,
+  },
+  {
+    title: 'Split the network',
+    summary: 'Only the majority goes on',
+    panel: 'Timeline',
+    adjustCluster: (cluster) => withPatientClients(withContest(cluster)),
+    write: writeNetworkSplit,
   },
 ];
 
@@ -62,7 +86,8 @@ const EXPERIMENTS: readonly Experiment[] = [
 const MIN_SERVERS = 3;
 
 export function getExperiments(protocol: ProtocolName): readonly Experiment[] {
-  return EXPERIMENTS.filter(({ needsLeader }) => !needsLeader || getProtocol(protocol).hasLeader);
+  const { hasLeader } = getProtocol(protocol);
+  return EXPERIMENTS.filter((one) => one.hasLeader === undefined || one.hasLeader === hasLeader);
 }
 
 /** All other settings are the sandbox's, because the scripts rely on its timing. */

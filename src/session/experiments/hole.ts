@@ -2,8 +2,9 @@ import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Condition, PeerName } from '../../scenario/format';
 import type { MessageKindName } from '../../scenario/format/messageKinds';
+import { haveApplied, PUT_B } from './conditions';
 import { decidingRound, sent } from './points';
-import { beginningWith, encodeFirstPut, type ScriptBuilder } from './scriptBuilder';
+import { beginningWith, type ScriptBuilder } from './scriptBuilder';
 
 /** Without a leader, the client's own retry is the later proposal. */
 export const withClientsForHole = (cluster: ClusterSettings): ClusterSettings =>
@@ -20,12 +21,7 @@ const HOLES: Record<ProtocolTraits['commandRole'], (script: ScriptBuilder) => vo
   replica: crashReplica,
 };
 
-const LATER_PUT = encodeFirstPut('C2', 'b', 'y');
-
 const holdsNoOp = (slot: number): Condition => ({ chosen: { slot, allowed: [null] } });
-
-const haveApplied = (servers: readonly PeerName[], slot: number): Condition[] =>
-  servers.map((peer) => ({ executed: { peer, test: { atLeast: slot } } }));
 
 function dropBroadcast(script: ScriptBuilder, kind: MessageKindName, from: PeerName): void {
   script.add('run', { ms: 4 });
@@ -63,12 +59,12 @@ function crashLeader(script: ScriptBuilder): void {
   script.startPut('C2', 'b', 'y', beginningWith(script, leader));
   script.say(
     `The leader ${leader} proposes **a=x** for slot 1, but those messages are lost. It proposes **b=y** for slot 2.`,
-    { asked: { peer: leader, seq: 2, allowed: [LATER_PUT] } },
+    { asked: { peer: leader, seq: 2, allowed: [PUT_B] } },
   );
   script.point(...[1, 2].map((seq) => sent({ kind: 'p2a', seq })));
   script.waitFor({ hole: { peer: leader, slot: 1 } });
   script.say(`Slot 1 is a **hole**: ${leader} cannot apply **b=y** before it.`, {
-    chosen: { slot: 2, allowed: [LATER_PUT] },
+    chosen: { slot: 2, allowed: [PUT_B] },
   });
   script.add('kill', { peer: leader });
   script.add('run', { ms: 1 });
@@ -106,7 +102,7 @@ function crashReplica(script: ScriptBuilder): void {
   script.waitFor({ hole: { peer: leader, slot: 1 } });
   script.say(
     'Slot 1 is a **hole**: nobody can apply **b=y** before it. After a wait, a replica proposes a no-op there.',
-    { chosen: { slot: 2, allowed: [LATER_PUT] } },
+    { chosen: { slot: 2, allowed: [PUT_B] } },
   );
   script.waitFor(...haveApplied(others, 2));
   script.waitForAnswers();

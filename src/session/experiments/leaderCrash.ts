@@ -1,3 +1,4 @@
+import type { PeerName } from '../../scenario/format';
 import { callTo, decidingRound, sent } from './points';
 import type { ScriptBuilder } from './scriptBuilder';
 
@@ -23,13 +24,18 @@ export function writeLeaderCrash(script: ScriptBuilder): void {
       sent({ kind: 'p1b', from: voter, to: next }),
     ]),
   );
+  const witness = voters[0] as PeerName;
   script.put('b', '2');
   script.waitFor({ leader: next }, { kv: { peer: next, key: 'b', allowed: ['2'] } });
   script.say(
-    `${next} took over because a majority was still up. **a=1** survived the crash, and **b=2** is answered.`,
+    `${next} took over because a majority was still up. ${witness}’s promise carried **a=1** across the crash, and **b=2** is answered.`,
     { leader: next },
     { kv: { peer: next, key: 'a', allowed: ['1'] } },
     { waiting: { clerk: 'C1', value: false } },
   );
-  script.point(...decidingRound(script, 2, { withElection: true }), ...callTo(next));
+  script.point(
+    sent({ kind: 'p1b', from: witness, to: next }),
+    ...decidingRound(script, 2),
+    ...callTo(next),
+  );
 }

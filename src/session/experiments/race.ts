@@ -3,13 +3,11 @@ import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
 import { getActiveLeaders } from '../../run/snapshot/leaderView';
-import type { Condition, PeerName, ScriptHighlightTarget } from '../../scenario/format';
+import type { PeerName, ScriptHighlightTarget } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
+import { haveApplied, isChosen, isKnownToAll, isOpen, PUT_A, PUT_B } from './conditions';
 import { decidingRound, sent } from './points';
-import { beginningWith, encodeFirstPut, type ScriptBuilder } from './scriptBuilder';
-
-const LOSER = encodeFirstPut('C1', 'a', 'x');
-const WINNER = encodeFirstPut('C2', 'b', 'y');
+import { beginningWith, type ScriptBuilder } from './scriptBuilder';
 
 /** Two servers propose different clients' Puts for one slot. */
 export function writeRace(script: ScriptBuilder): void {
@@ -22,53 +20,37 @@ const RACES: Record<ProtocolTraits['commandRole'], (script: ScriptBuilder) => vo
   replica: raceReplicas,
 };
 
-const isChosen = (slot: number, value: string): Condition => ({
-  chosen: { slot, allowed: [value] },
-});
-
-const isOpen = (slot: number): Condition => ({ not: { chosen: { slot } } });
-
-const isKnownToAll = ({ servers }: ScriptBuilder, seq: number): Condition => ({
-  decided: { seq, peers: { is: servers.length } },
-});
-
 function raceProposers(script: ScriptBuilder): void {
   const rival = script.servers.at(-1) as PeerName;
   const ballot = `1.${rival}`;
-  const others = script.servers.slice(1, -1);
-  /** The rival reaches the others just before S1, so that their replies make its majority. */
-  function reachOthersFirst(kind: 'prepare' | 'accept'): void {
-    script.add('run', { ms: 9 });
-    for (const to of others) script.add('deliver', { kind, from: rival, to, nth: 1 });
-  }
   script.startPut('C1', 'a', 'x', script.servers);
-  script.say('S1 proposes **a=x** for instance 0, with ballot 1.S1.');
-  script.add('run', { ms: 7 });
+  // A server that has heard of instance 0 would propose in instance 1.
+  script.add('drop', { kind: 'prepare', from: 'S1', to: rival, nth: 1 });
+  script.say(`S1 wants instance 0 for **a=x**, and prepares ballot 1.S1. ${rival} misses that.`);
+  script.add('run', { ms: 12 });
   script.startPut('C2', 'b', 'y', beginningWith(script, rival));
-  script.say(`${rival} proposes **b=y** for the same instance, with the higher ballot ${ballot}.`, {
-    promised: { peer: rival, seq: 0, ballot },
-  });
-  reachOthersFirst('prepare');
-  script.waitFor({ asked: { peer: rival, seq: 0, allowed: [WINNER] } });
+  // S1's promise would report its own vote, which the rival might have to adopt.
+  script.add('drop', { kind: 'prepare', from: rival, to: 'S1', nth: 1 });
   script.say(
-    `A majority has promised ${ballot} and reported no accepted value, so ${rival} asks them to accept **b=y**.`,
+    `${rival} wants it for **b=y**, and prepares the higher ballot ${ballot}. S1 misses that.`,
+    {
+      promised: { peer: rival, seq: 0, ballot },
+    },
   );
-  reachOthersFirst('accept');
-  script.waitFor(isChosen(0, WINNER));
+  script.waitFor({ sent: { kinds: ['reject'], count: { is: script.servers.length - 1 } } });
+  script.waitFor(isChosen(0, PUT_B));
   script.say('A majority has accepted **b=y**, so it is chosen.');
-  script.waitFor(isKnownToAll(script, 0));
+  script.waitForAnswers();
+  script.waitFor(...haveApplied(script.servers, 1));
   script.say(
-    `**b=y** won, because a majority promised its higher ballot ${ballot}. **a=x** needs another instance.`,
-    isChosen(0, WINNER),
-    isOpen(1),
+    `**b=y** won, because a majority voted for it. S1 had promises, but its accept was rejected, so **a=x** took instance 1.`,
+    isChosen(0, PUT_B),
+    isChosen(1, PUT_A),
   );
   script.point(
-    ...others.flatMap((to) => [
-      sent({ kind: 'prepare', from: 'S1', to, seq: 0 }),
-      sent({ kind: 'accept', from: 'S1', to, seq: 0 }),
-    ]),
+    sent({ kind: 'accept', from: 'S1', to: 'S2', seq: 0 }),
     sent({ kind: 'reject', from: 'S2' }),
-    ...decidingRound(script, 0, { except: 'S1' }),
+    ...decidingRound(script, 0),
   );
 }
 
@@ -86,8 +68,8 @@ function raceLeaders(script: ScriptBuilder): void {
   script.startPut('C2', 'b', 'y', beginningWith(script, rival));
   script.say(
     `${rival} was elected while ${old} was cut off, so both believe they lead. ${old} proposes **a=x** for slot 1, and ${rival} **b=y**.`,
-    { asked: { peer: old, seq: 1, allowed: [LOSER] } },
-    { asked: { peer: rival, seq: 1, allowed: [WINNER] } },
+    { asked: { peer: old, seq: 1, allowed: [PUT_A] } },
+    { asked: { peer: rival, seq: 1, allowed: [PUT_B] } },
   );
   // The rejection comes back first, so that the two rounds do not overlap in the timeline.
   const witness = others.find((server) => server !== rival) as PeerName;
@@ -101,8 +83,8 @@ function raceLeaders(script: ScriptBuilder): void {
   const ballot = formatBallot(getSlotFacts(script.simulate().facts, 1).chosen[0]?.ballot ?? null);
   script.say(
     `**b=y** won, because a majority had promised ${rival}’s higher ballot ${ballot}. **a=x** needed another slot.`,
-    isChosen(1, WINNER),
-    isChosen(2, LOSER),
+    isChosen(1, PUT_B),
+    isChosen(2, PUT_A),
     { leader: rival },
   );
   script.point(
@@ -135,7 +117,7 @@ function raceReplicas(script: ScriptBuilder): void {
   script.waitFor(isKnownToAll(script, 1));
   script.say(
     `**b=y** won, because it reached the leader ${leader} first. **a=x** needs another slot.`,
-    isChosen(1, WINNER),
+    isChosen(1, PUT_B),
     isOpen(2),
   );
   script.point(proposal(early, 1), proposal(late, 1), ...decidingRound(script, 1));

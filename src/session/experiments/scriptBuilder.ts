@@ -42,8 +42,8 @@ export interface ScriptBuilder {
   waitForAnswers(): void;
   /** Runs the first election, and returns the only server that then leads. */
   electLeader(): PeerName;
-  /** Waits until all running servers have promised the ballot that wins the coming election. */
-  waitForLeader(): PeerName;
+  /** Waits until all running servers, or those among `voters`, have promised the ballot that wins the coming election. */
+  waitForLeader(voters?: readonly PeerName[]): PeerName;
   /** The state after the steps so far. */
   simulate(): Snapshot;
 }
@@ -104,10 +104,12 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
       waitFor({ leader });
       return leader;
     },
-    waitForLeader() {
+    waitForLeader(voters = servers) {
       add('run', { ms: ELECTION_MS });
       const up = simulate().world.nodes.flatMap(({ address, state }) =>
-        state ? [{ peer: formatAddress(address), promised: getPromises(state)[0]?.[1] }] : [],
+        state && voters.includes(formatAddress(address))
+          ? [{ peer: formatAddress(address), promised: getPromises(state)[0]?.[1] }]
+          : [],
       );
       script.pop();
       const winning = up[0]?.promised ?? null;

@@ -228,6 +228,15 @@ test('without a slide, a race has its rejected round and a hole the round that f
     ['Race two proposers', 'Make a hole'].map((title) => {
       const run = open(protocol);
       run.experiment(title);
+      // The race without a leader goes on to the loser's next instance.
+      if (protocol === 'basic' && title.startsWith('Race'))
+        run.session.playback.seek(
+          run
+            .state()
+            .trace.messages.findLast(
+              ({ message }) => message.kind === 'decided' && message.seq === 0,
+            ).endEventIndex,
+        );
       return run.labels();
     }),
   );
@@ -259,7 +268,8 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
           resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
         ).toBeGreaterThan(0);
       expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
-      const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: 'b=2' }[title[0]];
+      const afterCrash = title === 'Crash the leader' ? 'b=2' : 'a=x';
+      const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: afterCrash, S: 'b=y' }[title[0]];
       expect(lesson.text).toContain(`**${value}**`);
       const { picture, contestedSlot } = choosePicture(run.state());
       if (picture !== 'messages') {

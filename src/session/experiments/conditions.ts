@@ -1,0 +1,19 @@
+import type { Condition, PeerName } from '../../scenario/format';
+import { encodeFirstPut, type ScriptBuilder } from './scriptBuilder';
+
+/** The values in the log of C1's put(a, x) and C2's put(b, y). */
+export const PUT_A = encodeFirstPut('C1', 'a', 'x');
+export const PUT_B = encodeFirstPut('C2', 'b', 'y');
+
+export const isChosen = (slot: number, value: string): Condition => ({
+  chosen: { slot, allowed: [value] },
+});
+
+export const haveApplied = (servers: readonly PeerName[], slot: number): Condition[] =>
+  servers.map((peer) => ({ executed: { peer, test: { atLeast: slot } } }));
+
+export const isOpen = (slot: number): Condition => ({ not: { chosen: { slot } } });
+
+export const isKnownToAll = ({ servers }: ScriptBuilder, seq: number): Condition => ({
+  decided: { seq, peers: { is: servers.length } },
+});
