@@ -10,9 +10,11 @@ import {
 } from '../../narration/stops/stops';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { TracedRequest } from '../../run/history/runTrace';
+import { isExperiment } from '../../run/history/slides';
 import { cursorAt, findLastChange, findNextChange } from '../../run/history/visibleChanges';
 import { msToMicros } from '../../sim/time';
 import { type Breakpoint, isSameBreakpoint } from '../state/breakpoints';
+import { endsEarly } from '../state/earlyEnd';
 import {
   isAutoplayOn,
   isClockRunning,
@@ -69,7 +71,7 @@ export interface PlaybackControls {
   goToStart(): void;
   /** Goes to the end of the script and then calls `arrived`. */
   goToEnd(arrived?: () => void): void;
-  /** Goes to the end, and on to the result of the user's requests if they can finish. */
+  /** Goes to the end, and on to the result of the user's or an experiment's requests if they can finish. */
   finish(): void;
   /** Advances a run that has just been created to where it has a leader, if its protocol has one. */
   electFirstLeader(): void;
@@ -325,8 +327,15 @@ export function createPlayback(
 
   /** @param wasAutoplaying whether the user's next action should play by itself */
   function goToResult(wasAutoplaying: boolean): void {
-    // A scenario that the user has not touched ends with its script.
-    if (branch().departures.length === 0) return;
+    const { run, slides, slideEventIndexes, departures } = branch();
+    const saidAt = slideEventIndexes[slides.length - 1];
+    const leavesClientWaiting = saidAt !== undefined && endsEarly(run.scenario, branch(), saidAt);
+    const endsWithScript = departures.length === 0 && !leavesClientWaiting;
+    if (endsWithScript) {
+      // An experiment that has played beyond its last caption keeps that caption.
+      if (wasAutoplaying && isExperiment(run.scenario)) core.rest('REST');
+      return;
+    }
     const stops = getStopsUntilRest(cursorAt(branch(), branch().eventIndex));
     let target = 0;
     playUntilReached(core, {

@@ -4,8 +4,8 @@ import { hasBusyClient } from '../../run/history/visibleChanges';
 import type { Scenario } from '../../scenario/format';
 
 /**
- * Whether an experiment has made its point while a client still waits, as the race has. Playing halts there, and
- * what follows is an ordinary run. A bug's run goes on, since its wrong answer has yet to arrive.
+ * Whether an experiment has made its point while a client still waits, as PMMC's race has. Playing halts there,
+ * unlike Go to end, and what follows is an ordinary run. A bug's run goes on, since its wrong answer has yet to arrive.
  * @param saidAt the event of the last caption
  */
 export function endsEarly(
