@@ -61,6 +61,8 @@ export interface ProtocolTraits {
   readonly preemptions: readonly ClusterSettings['preemption'][];
   readonly first: 0 | 1;
   readonly calls: readonly ServerCall[];
+  /** The roles that a link may pin in the Inspector. */
+  readonly roleIds: readonly string[];
   /** The role that takes a command and finds a slot for it. */
   readonly commandRole: 'proposer' | 'leader' | 'replica';
   /** Kinds of server-to-server messages, and the request and reply kinds of each phase. */

@@ -7,8 +7,12 @@ import items1e9776b0 from '../../../fixtures/releases/1e9776b0/items.json';
 import attempts from '../../../fixtures/releases/2e93b16/attempts.json';
 import items from '../../../fixtures/releases/2e93b16/items.json';
 import resumedByHand from '../../../fixtures/releases/4c2039ca/by-hand-tab.json';
+import visitEmbeds from '../../../fixtures/releases/4c2039ca/embeds.json';
+import links4c2039ca from '../../../fixtures/releases/4c2039ca/links.json';
 import storedVisit from '../../../fixtures/releases/4c2039ca/local-storage.json';
+import roles from '../../../fixtures/releases/4c2039ca/roles.json';
 import resumedVisit from '../../../fixtures/releases/4c2039ca/visit-tab.json';
+import whatIf from '../../../fixtures/releases/4c2039ca/what-if.json';
 import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.json';
 import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
 import pictureKeys from '../../../fixtures/releases/09795bbe/commands/slide-keys-7.json';
@@ -26,9 +30,15 @@ import machineKeys from '../../../fixtures/releases/ed311fb5/commands/slide-keys
 import undoHistory from '../../../fixtures/releases/ed311fb5/undo-history.json';
 import places from '../../../fixtures/releases/lesson-links.json';
 import { browserSessionStorage } from '../../app/browserSessionStorage';
+import { getNodeKvState } from '../../cluster/serverQueries';
+import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
+import { RUNNING_LOG_OPTIONS } from '../../diagrams/log/model/runningLog';
+import { formatRole } from '../../panels/inspector/roles/statechartLabels';
 import { findProblem } from '../../practice/problems';
 import { formatTable } from '../../practice/table';
+import { getProtocol } from '../../protocols/registry';
 import { getLogCell } from '../../run/snapshot/logCells';
+import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { findLesson } from '../../scenario/course/course';
 import { createExercise } from '../../scenario/exercise/exercise';
 import { gradeSubmission } from '../../scenario/exercise/grade';
@@ -39,6 +49,8 @@ import { openEmbed } from '../../screens/presentation/embed/openEmbed';
 import { getActionGroups } from '../../screens/presentation/exercise/availableActions';
 import { getDraftSlides } from '../../session/drafts/lessonDraft';
 import { resolveSlideOptions } from '../../session/lesson/slideOptions';
+import { getCaption } from '../../session/views/caption';
+import { getRoleCode } from '../../session/views/roleStep';
 import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { openTab, reopenTab } from '../../testing/app/tab.testkit';
 import { runCliJson } from '../../testing/cli/runCli.testkit';
@@ -404,6 +416,63 @@ test('a tab of 4c2039ca keeps its role, and is still played by hand', async () =
     pickedRole: 'learner',
     isPlayedByHand: true,
   });
+});
+
+test.each(Object.entries(roles))(
+  'links to %s keep their roles, in any letter case',
+  async (protocol, labels) => {
+    for (const [role, label] of Object.entries(labels)) {
+      const hash = `#view=bench&scenario=${getProtocol(protocol).firstLesson}&resume=Role-${role.toUpperCase()}`;
+      const { state } = await openLink(hash);
+      expect(state().pickedRole).toBe(role);
+      expect(formatRole(role)).toBe(label);
+      const offered = getRoleCode({ ...state().scenario.cluster, clerks: 1 });
+      expect(offered.map((code) => code.role)).toEqual(getProtocol(protocol).roleIds);
+    }
+  },
+);
+
+test.each(['scout', 'x%26theme%3Ddark'])(
+  'a link to basic Paxos ignores the role %s, and can be played by hand',
+  async (role) => {
+    const { state } = await openLink(`#view=bench&scenario=opening&resume=role-${role},by-hand`);
+    expect(state()).toMatchObject({ pickedRole: null, isPlayedByHand: true, playing: false });
+  },
+);
+
+test.each(visitEmbeds)(
+  'the embed of a visit opens at event $event',
+  async ({ hash, event, picture }) => {
+    const { state } = await openLink(getFullPageHash(hash));
+    expect(state()).toMatchObject({
+      eventIndex: event,
+      picture: picture.toLowerCase(),
+      visitOrigin: null,
+      problem: null,
+    });
+  },
+);
+
+test('a what-if of 4c2039ca keeps its slide’s crash, and asks only about its own drop', async () => {
+  const { session, state } = await openLink(whatIf.hash);
+  const { describeActions, describeStop } = session.lessonPlayer;
+  expect(`What if ${describeActions()}? ${describeStop()}`).toBe(whatIf.caption);
+  const log = buildLogModel({
+    ...state(),
+    labels: getProtocolLabels('basic'),
+    ...RUNNING_LOG_OPTIONS,
+  });
+  const cells = [0, 1].flatMap((slot) => log.getColumn(slot).cells);
+  expect(cells.map(({ accessibleName }) => accessibleName).sort()).toEqual(whatIf.cells);
+});
+
+test('Go to end finishes the race that 4c2039ca halted on its winner', async () => {
+  const { link } = links4c2039ca.find(({ about }) => about.startsWith('Race two proposers'));
+  const { session, state } = await openLink(`#${link}`);
+  session.playback.finish();
+  for (const node of state().snapshot.world.nodes)
+    expect(Object.fromEntries(getNodeKvState(node).database)).toEqual({ a: 'x', b: 'y' });
+  expect(getCaption(state(), session.record)).toMatch(/^a=x lost instance 0/);
 });
 
 test.each(lesson8Links)('$hash opens the same point', async ({ hash, position }) => {

@@ -264,7 +264,7 @@ function startLinkedRun({ store, playback }: Session, link: LinkPlace, view: Pag
   if (link.run || link.draft) return;
   if (store.getState().lesson.stepping !== 'beats') {
     if (view !== 'bench' && view !== 'write') return;
-    if (link.paused) playback.pause();
+    if (link.paused || store.getState().isPlayedByHand) playback.pause();
     else playback.play();
   }
   // In the sandbox, a link to a scenario opens before the events of its first slide.

@@ -35,7 +35,7 @@ export async function encodePlaceLink(
     const sharesEvent = page.record.getSlideEventIndex(lesson.slide - 1) === eventIndex;
     if (isAtSlide && sharesEvent) options.push(`slide=${lesson.slide + 1}`);
     const resume = formatResume(page.store.getState());
-    if (resume) options.push(`resume=${encodeURI(resume)}`);
+    if (resume) options.push(`resume=${resume}`);
     options.push(...getDrawingUrlOptions(getDrawing(page.store.getState())));
     options.push(...getDetailsUrlOptions(view, details));
     const linkView = view === 'stage' || view === 'bench' ? view : 'sandbox';

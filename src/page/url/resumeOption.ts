@@ -1,5 +1,6 @@
 /* What the user was in the middle of, as links and saved sessions hold it: "visit-96,role-learner,by-hand". */
 
+import { getProtocol } from '../../protocols/registry';
 import type { SessionState } from '../../session/state/state';
 import type { PageStores } from './place';
 
@@ -13,20 +14,18 @@ export function formatResume({ visitOrigin, pickedRole, isPlayedByHand }: Sessio
   return words.filter(Boolean).join(',');
 }
 
-/** Ignores unknown words, and a visit that does not fit the open run. */
+/** Ignores letter case, unknown words, and a visit or role that does not fit the open run. */
 export function applyResume({ session, layout }: PageStores, text = ''): void {
-  const { eventIndex, length } = session.store.getState();
-  const words = text.split(',');
-  const findValue = (prefix: string): string | undefined =>
-    words.find((word) => word.startsWith(prefix))?.slice(prefix.length);
+  const { eventIndex, length, snapshot } = session.store.getState();
+  const words = text.toLowerCase().split(',');
 
-  const origin = Number(findValue('visit-'));
+  const origin = Number(words.find((word) => word.startsWith('visit-'))?.slice('visit-'.length));
   const isAhead = Number.isInteger(origin) && origin > eventIndex && origin <= length;
   if (isAhead) session.visits.resume(origin);
 
   // Only Details has the Inspector, and the buttons to deliver messages.
   if (layout.getState().view !== 'bench') return;
-  const role = findValue('role-');
+  const role = getProtocol(snapshot.protocol).roleIds.find((id) => words.includes(`role-${id}`));
   if (role) session.pickRole(role);
   if (words.includes('by-hand')) session.store.setState({ isPlayedByHand: true });
 }

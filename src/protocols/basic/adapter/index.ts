@@ -50,6 +50,7 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   preemptions: [],
   first: 0,
   calls: ['start', 'done'],
+  roleIds: ['proposer', 'acceptor', 'learner', 'library', 'replica'],
   commandRole: 'proposer',
   messageKinds: BASIC_MESSAGE_KINDS,
   phaseMessageKinds: { promised: ['prepare', 'promise'], voted: ['accept', 'accepted'] },

@@ -53,6 +53,7 @@ export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessag
   preemptions: ['wait', 'backoff', 'retry', 'pre-vote'],
   first: 1,
   calls: ['propose'],
+  roleIds: ['leader', 'acceptor', 'learner', 'service'],
   commandRole: 'leader',
   messageKinds: MULTI_MESSAGE_KINDS,
   phaseMessageKinds: { promised: ['p1a', 'p1b'], voted: ['p2a', 'p2b'] },

@@ -49,6 +49,7 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   preemptions: ['wait', 'backoff', 'retry'],
   first: 1,
   calls: ['propose', 'reconfigure'],
+  roleIds: ['replica', 'leader', 'scout', 'commander', 'acceptor', 'service'],
   commandRole: 'replica',
   messageKinds: PMMC_MESSAGE_KINDS,
   phaseMessageKinds: { promised: ['p1a', 'p1b'], voted: ['p2a', 'p2b'] },
