@@ -96,6 +96,18 @@ test.each([
     fixture('forgets-early').replace(/.*"decide".*\n/g, ''),
     /line 6\)\. Refuse.*Delete/,
   ],
+  [
+    'after all have decided a later instance',
+    log(
+      ...ONE_VOTE,
+      ...[...ONE_VOTE, vote(1, 3, 'fig'), ...[0, 1, 2].map((peer) => decide(peer, 'fig'))].map(
+        (line) => ({ ...line, seq: 1 }),
+      ),
+      { kind: 'forget', peer: 0, seq: 0 },
+      promise(0, 5),
+    ),
+    /\)\. Refuse.*Delete/,
+  ],
   ['without logging it', fixture('forgotten-instance'), /Refuse.*Delete .* only below Min/],
 ])('a peer that forgets %s gets both cures, the likelier first', (_, text, advice) => {
   expect(check(text).likelyCause).toEqual({

@@ -158,7 +158,7 @@ function describeForgetting(trace: ImportedTrace, deletion: ImportedStep): strin
   return `${answered}, too early: ${formatPeerNames(trace, undecided)} had not decided. ${DELETE_LATE} ${REFUSE_FORGOTTEN}`;
 }
 
-/** The peers that the log shows not to have decided an instance when it was deleted. */
+/** The peers that had decided neither a deleted instance nor a later one, for which they could have called Done. */
 function listUndecidedPeers(
   { steps, names, isMerged }: ImportedTrace,
   deletion: ImportedStep,
@@ -167,7 +167,8 @@ function listUndecidedPeers(
   if (!decisions.some(({ act }) => act === 'decide')) return [];
   // The order between several files is unknown, so any of their decisions may have come first.
   const earlier = decisions.filter(
-    ({ position, line }) => position === deletion.position && (isMerged || line < deletion.line),
+    ({ position, line }) =>
+      (position ?? -1) >= (deletion.position ?? -1) && (isMerged || line < deletion.line),
   );
   return names.map((_, i) => i + 1).filter((peer) => earlier.every((it) => it.peer !== peer));
 }
