@@ -4,6 +4,7 @@ import { memo, useId, useState } from 'react';
 import { findPropertyById } from '../../../check/properties/lookup';
 import { usePageSession } from '../../../page/hooks/useSession';
 import type { BugListing } from './bugListings';
+import { openBugLesson } from './openBugLesson';
 import { setBugEnabled } from './toggleBugs';
 
 /**
@@ -63,7 +64,7 @@ export const BugCard = memo(function BugCard({
           <button
             type="button"
             className="button"
-            onClick={() => void session.scenarios.openById(card.lesson ?? '')}
+            onClick={() => void openBugLesson(session, card.lesson ?? '')}
           >
             <BookOpen size={14} aria-hidden="true" /> Play the lesson
           </button>

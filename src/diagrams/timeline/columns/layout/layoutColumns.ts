@@ -11,7 +11,7 @@
  * A mark's word and a stretch's label stand just above their lane, in room that their column takes.
  */
 
-import { max, sort, sum } from 'd3-array';
+import { least, max, sort, sum } from 'd3-array';
 import { type Box, clamp, type Point } from '../../../../lib/geometry';
 import { getTextWidth } from '../../../textWidth';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../../layout/geometry';
@@ -25,7 +25,7 @@ export interface ColumnsLayout {
   readonly columns: readonly PlacedColumn[];
   readonly folds: readonly PlacedFold[];
   readonly stretches: readonly Placed<Stretch>[];
-  readonly delays: readonly (Placed<Delay> & { readonly y: number; readonly detourY: number })[];
+  readonly delays: readonly PlacedDelay[];
   /** The line of the value row, and the parts of it in which the value is held. */
   readonly row: (Extent & { readonly y: number; readonly holds: readonly Extent[] }) | null;
   /** The stretches' labels, the value row and the key. */
@@ -40,6 +40,11 @@ export interface Extent {
 }
 
 type Placed<T> = T & Extent;
+
+interface PlacedDelay extends Placed<Delay> {
+  readonly y: number;
+  readonly detourY: number;
+}
 
 export interface PlacedText {
   readonly kind: 'heading' | 'footer' | 'word' | 'stretch' | 'row' | 'key';
@@ -100,6 +105,7 @@ export const NARROW_PLOT = 30;
 const NARROW_FOLD_WIDTH = 2;
 export const NARROW_GAP = 0.4;
 const TEXT_OFFSET = 0.2;
+const TRACK_GAP = 0.45;
 const ROW_GAP = 0.5;
 /** Most results are shorter than the room that is kept for them, and this centres those. */
 const TALLY_INDENT = 0.7;
@@ -264,9 +270,12 @@ export function layoutColumns(
     columns,
     folds,
     stretches,
-    delays: (model.delays ?? [])
-      .filter(({ from, to }) => scale.isInView(from) && scale.isInView(to))
-      .map((delay) => ({ ...delay, ...scale.getExtent(delay), ...placeDelay(delay, rows) })),
+    delays: placeDelays(
+      (model.delays ?? [])
+        .filter(({ from, to }) => scale.isInView(from) && scale.isInView(to))
+        .map((delay) => ({ ...delay, ...scale.getExtent(delay) })),
+      rows,
+    ),
     row,
     texts: [
       ...stretches.flatMap((one) =>
@@ -395,9 +404,15 @@ function placeFold(
   const hidesChoice = hidden.some(({ footer }) => footer?.some(({ tone }) => tone === 'chosen'));
   if (hidesChoice) texts.push(centreText('footer', STAR, x, rows.footerTop));
   // A server whose decision is folded would seem never to have learned it.
-  const learners = hidden.flatMap(({ marks }) => marks.filter(({ kind }) => kind === 'learned'));
-  for (const lane of new Set(learners.map((mark) => mark.lane)))
-    texts.push(centreText('word', CHECK, x, rows.lanes.yOf(lane) - LINE_HEIGHT / 2));
+  // A bare tick under "1 more ballot" would read as a vote, so it has its column's word where that fits.
+  const decisions = new Map<number, Label>();
+  for (const { marks, heading } of hidden) {
+    const worded = [...CHECK, ...(heading[0] ?? [])];
+    const label = getLabelWidth(worded) <= x2 - x1 + GAP ? worded : CHECK;
+    for (const { kind, lane } of marks) if (kind === 'learned') decisions.set(lane, label);
+  }
+  for (const [lane, label] of decisions)
+    texts.push(centreText('word', label, x, rows.lanes.yOf(lane) - LINE_HEIGHT / 2));
   return {
     x1,
     x2,
@@ -446,11 +461,25 @@ function labelStretch(
   return [placeText('stretch', [{ text: stretch.label, tone: 'fault' }], x, y)];
 }
 
-/** The arrow leaves its lane, so that it passes the marks in between. */
-function placeDelay({ lane }: Delay, { lanes, firstLane }: Rows): { y: number; detourY: number } {
-  const y = lanes.yOf(lane);
-  const offset = Math.min(lanes.gap / 2, MARK_HEIGHT + 0.2);
-  return { y, detourY: y === firstLane ? y + offset : y - offset };
+/** An arrow leaves its lane, so that it passes the marks in between. Arrows that overlap take different tracks. */
+function placeDelays(delays: readonly Placed<Delay>[], rows: Rows): PlacedDelay[] {
+  const placed: PlacedDelay[] = [];
+  for (const delay of delays) {
+    const y = rows.lanes.yOf(delay.lane);
+    const overlapping = placed.filter(({ x1, x2 }) => x1 < delay.x2 && delay.x1 < x2);
+    const countUsers = (track: number): number =>
+      overlapping.filter(({ detourY }) => Math.abs(detourY - track) < TRACK_GAP / 2).length;
+    placed.push({ ...delay, y, detourY: least(listTracks(y, rows), countUsers) ?? y });
+  }
+  return placed;
+}
+
+/** The heights at which an arrow can run beside a lane, the best first. */
+function listTracks(y: number, { lanes, firstLane, lastLane }: Rows): number[] {
+  const usual = Math.min(lanes.gap / 2, MARK_HEIGHT + 0.2);
+  const sides = [...(y > firstLane ? [-1] : []), ...(y < lastLane ? [1] : [])];
+  const offsets = [usual, usual + TRACK_GAP, usual - TRACK_GAP];
+  return offsets.flatMap((offset) => sides.map((side) => y + side * offset));
 }
 
 function placeRow(
