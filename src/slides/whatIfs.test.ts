@@ -79,6 +79,8 @@ const listProblems = (whatIfs) =>
 
 test.each([
   ['why-paxos', 2, 1, 'S1 tried again with ballot 2.S1, and got a=x chosen in instance 0.'],
+  ['why-paxos/ask-first', 2, 19, 'a=x was chosen in ballot 2.S1, and that stands.'],
+  ['why-paxos/forgetting', 3, 24, 'S3 has learned it. Only then did its Min rise to 1.'],
   ['why-paxos/promise', 3, 7, 'a=x'],
   ['why-paxos/hole', 5, 19, 'S2 got no-op chosen in instance 0, in ballot 2.S2.'],
   [
@@ -121,3 +123,23 @@ test('taking back the only drop returns to the slide, although its own loss was 
   click();
   expect(state()).toMatchObject({ lesson, snapshot });
 });
+
+test.each([
+  ['hole', 4, 2, 'But S2 had already voted. A no-op fills'],
+  ['one-request', 3, 1, 'a no-op (an empty value)'],
+  ['ask-first', 2, 3, 'a=x was chosen in ballot 2.S1, and that stands.'],
+])(
+  'on the tour’s %s, slide %i, a crash of S%i is explained',
+  { tags: ['slow'] },
+  (id, slide, node, words) => {
+    const { telling } = createLessonFixture(loadBundled(`why-paxos/${id}`));
+    telling.goToSlide(slide - 1);
+    telling.perform({ type: 'crash', node }, '');
+    const captions = [];
+    while (!telling.hasWhatIfEnded()) {
+      telling.next();
+      captions.push(telling.describeStop());
+    }
+    expect(captions.join()).toContain(words);
+  },
+);

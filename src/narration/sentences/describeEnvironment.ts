@@ -138,10 +138,14 @@ function describeMessageEvent(
       return context.outcome.ended?.how === 'crashed'
         ? phrase`The ${getMessageTitle(envelope.message)} from ${formatAddress(envelope.from)} reaches ${to}, which is down: it is lost.${describeLostDecision(envelope, context.after)}`
         : phrase`${message} arrives.`;
-    case 'drop':
-      return hasCopy(context.after, envelope)
-        ? phrase`${message} is dropped, but a copy of it is still in flight.`
-        : phrase`${message} is dropped: ${to} will never receive it.${describeLostDecision(envelope, context.after)}`;
+    case 'drop': {
+      if (hasCopy(context.after, envelope))
+        return phrase`${message} is dropped, but a copy of it is still in flight.`;
+      const sequel = describeLostDecision(envelope, context.after);
+      return sequel
+        ? phrase`${message} is dropped: this copy is lost.${sequel}`
+        : phrase`${message} is dropped: ${to} will never receive it.`;
+    }
     case 'hold':
       return phrase`${message} is held until it is released: to ${to} it only looks slow.`;
     case 'release':

@@ -1,10 +1,14 @@
 import { withMessageAsRead } from '../../cluster/presenters';
+import { formatServers } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterEvent } from '../../protocol-api/world';
+import { hasNoMajority, isUp } from '../../run/snapshot/obstacles';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
 import { toFault } from '../facts/faults';
+import type { Milestone } from '../stops/milestones';
 import { describeFault, nameMessageByRoute } from './faultWords';
 
 /**
@@ -31,4 +35,13 @@ export function describeWhatIfEvent(event: ClusterEvent, { world }: Snapshot): s
     default:
       return describeFault(toFault({ event, message }), 'whatIf');
   }
+}
+
+/** Why a slot is settled although the caption has just said that there is no majority. Null if it needs no reason. */
+export function describeEarlierVotes({ parts }: Milestone, snapshot: Snapshot): string | null {
+  const slot = parts.find(({ kind }) => kind === 'chosen' || kind === 'decided')?.slot;
+  if (slot === undefined || !hasNoMajority(snapshot)) return null;
+  const voters = getSlotFacts(snapshot.facts, slot).chosen[0]?.acceptors ?? [];
+  const down = voters.filter((voter) => !isUp(snapshot.world, voter));
+  return down.length > 0 ? `But ${formatServers(down)} had already voted.` : null;
 }

@@ -1,12 +1,17 @@
 import { getMainViolation } from '../../check/mainViolation';
+import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatList, formatValue } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Branch } from '../../run/history/branch';
 import type { Action } from '../../run/history/externalEvents';
+import type { TracedMessage } from '../../run/history/runTrace';
+import { getHighestSlot } from '../../run/snapshot/logCells';
 import { describeProgressObstacle, isOrAre } from '../../run/snapshot/obstacles';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
+import type { MessagePattern } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
+import { matchesMessage } from '../../scenario/stepEvents';
 import { explainRun } from '../facts/explainRun';
 import { getOutcomeScope } from '../facts/outcomeScope';
 import { describeOutcome } from './outcome';
@@ -15,8 +20,15 @@ import { describeReadiness } from './outcomes/readiness';
 import { toSentence } from './toSentence';
 import { describeViolation } from './violationSummaries';
 
-/** The answer to a slide's "What if …?". It is the sandbox's outcome of what followed the actions. */
-export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): PhraseOrString {
+/**
+ * The answer to a slide's "What if …?". It is the sandbox's outcome of what followed the actions.
+ * @param hidden the messages that the slide leaves out
+ */
+export function describeWhatIfEnd(
+  branch: Branch,
+  actions: readonly Action[],
+  hidden: readonly MessagePattern[],
+): PhraseOrString {
   const { trace, eventIndex, snapshot, run, departures } = branch;
   if (isBeforePaxos(run.scenario)) return describeLoneDecisions(snapshot);
   const leftAt = departures[0] ?? eventIndex;
@@ -24,6 +36,8 @@ export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): P
   if (violation) return describeViolation(violation, snapshot.protocol);
   const obstacle = describeProgressObstacle(snapshot);
   if (obstacle) return obstacle;
+  const unexplained = describeChoiceWithHiddenPhase1(branch, leftAt, hidden);
+  if (unexplained) return unexplained;
 
   const cursor = { trace, eventIndex, snapshot, records: branch };
   // The script's own faults have been explained by its slides.
@@ -35,6 +49,23 @@ export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): P
       (describeProposalResult(scope) ?? describeAnswer(scope) ?? describeReadiness(scope)).text,
     )
   );
+}
+
+/** The outcome explains a race by what the winner's promises reported, which means nothing if they were never drawn. */
+function describeChoiceWithHiddenPhase1(
+  { trace, snapshot }: Branch,
+  leftAt: number,
+  hidden: readonly MessagePattern[],
+): PhraseOrString | null {
+  const [choice] = getSlotFacts(snapshot.facts, 0).chosen;
+  const isAboutOneValue = snapshot.world.clerks.length === 0 && getHighestSlot(snapshot) === 0;
+  if (!choice || !isAboutOneValue) return null;
+  const ballot = formatBallot(choice.ballot);
+  const promises = trace.messages.filter((one) => matchesMessage(one, { kind: 'promise', ballot }));
+  const isHidden = (one: TracedMessage): boolean =>
+    one.sentEventIndex < leftAt && hidden.some((pattern) => matchesMessage(one, pattern));
+  if (promises.length === 0 || !promises.every(isHidden)) return null;
+  return phrase`${formatValue(choice.value)} was chosen in ballot ${ballot}, and that stands.`;
 }
 
 function describeLoneDecisions({ facts }: Snapshot): PhraseOrString {

@@ -190,7 +190,7 @@ describe('a lost decision', () => {
   test('is not resent by the lecture’s pseudocode, however it is lost', () => {
     const never = 'The lecture’s pseudo-code does not send a lost decision again.';
     expect(source({}, { drop: toS3 }).at(-1)?.headline).toBe(
-      `The decided 1.S1 from S1 to S3 is dropped: S3 will never receive it. ${never}`,
+      `The decided 1.S1 from S1 to S3 is dropped: this copy is lost. ${never}`,
     );
     expect(source({}, { kill: 'S3' }, { deliver: toS3 }).at(-1)?.headline).toBe(
       `The decided 1.S1 from S1 reaches S3, which is down: it is lost. ${never}`,
@@ -210,7 +210,7 @@ describe('a lost decision', () => {
   test('is resent if acknowledgements are required and the sender is up', () => {
     const asking = { announce: 'until-answered' };
     expect(source(asking, { drop: toS3 }).at(-1)?.headline).toMatch(
-      / never receive it\. S1 will send it again, until S3 answers\.$/,
+      / this copy is lost\. S1 will send it again, until S3 answers\.$/,
     );
     expect(source(asking, { kill: 'S1' }, { drop: toS3 }).at(-1)?.headline).toMatch(
       / never receive it\.$/,

@@ -257,7 +257,11 @@ function getDueEvent(
 }
 
 /** The same in every run in which the message occurs, unlike its id. */
-export function getMessageKey({ from, to, message }: TracedMessage): string {
+export function getMessageKey({
+  from,
+  to,
+  message,
+}: Pick<TracedMessage, 'from' | 'to' | 'message'>): string {
   const { slots, ballot } = describeMessage(message);
   const request = message.kind === 'request' ? message.operation : message;
   return [

@@ -6,12 +6,14 @@ import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getProtocol } from '../../protocols/registry';
 import type { Branch } from '../../run/history/branch';
 import type { Action } from '../../run/history/externalEvents';
 import type { TracedMessage } from '../../run/history/runTrace';
 import { hasBusyClient } from '../../run/history/visibleChanges';
 import { getMessageKey } from '../../run/history/whatIf';
 import { getHighestSlot } from '../../run/snapshot/logCells';
+import { getLogProgress } from '../../run/snapshot/logMarkers';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Snapshot } from '../../scenario/run';
@@ -78,7 +80,7 @@ const isCopy = (a: TracedMessage, b: TracedMessage): boolean =>
   getMessageKey(a) === getMessageKey(b);
 
 function describeLostDecision(
-  { trace, snapshotAt, eventIndex: end }: Branch,
+  { trace, snapshot, snapshotAt, eventIndex: end }: Branch,
   { eventIndex, lost, slot }: SlotDrop,
   place: string,
 ): PhraseOrString {
@@ -94,7 +96,16 @@ function describeLostDecision(
   if (!cause || describeMessage(cause.message).category === 'accepted')
     return phrase`${receiver} learned the decision for ${place} from a round of its own.`;
   const sender = formatAddress(cause.from);
-  return isCopy(cause, lost)
-    ? phrase`${sender} sent the decision for ${place} again, so ${receiver} has learned it.`
-    : phrase`${receiver} learned the decision for ${place} later, from ${sender}.`;
+  if (!isCopy(cause, lost))
+    return phrase`${receiver} learned the decision for ${place} later, from ${sender}.`;
+  const getMin = (at: number): number =>
+    getLogProgress(snapshotAt(at) as Snapshot, lost.to).firstKept;
+  const hasMin = !getProtocol(snapshot.protocol).hasLeader;
+  const hasMovedMin = hasMin && getMin(learnedAt) > getMin(learnedAt - 1);
+  const min = hasMovedMin ? ` Only then did its Min rise to ${getMin(learnedAt)}.` : '';
+  return phrase`${sender} sent the decision for ${place} again, so ${receiver} has learned it.${min}`;
 }
+
+/** Whether the lost message is on its way again, so that its story is not over. */
+export const isResendInFlight = ({ lost }: SlotDrop, { world }: Snapshot): boolean =>
+  world.wires.some((one) => getMessageKey(one) === getMessageKey(lost));

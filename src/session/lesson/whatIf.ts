@@ -1,6 +1,9 @@
 import { describeLeftBehind } from '../../narration/sentences/describeActions';
 import { describeMilestone } from '../../narration/sentences/describeMilestone';
-import { describeWhatIfEvent } from '../../narration/sentences/describeWhatIf';
+import {
+  describeEarlierVotes,
+  describeWhatIfEvent,
+} from '../../narration/sentences/describeWhatIf';
 import { describeWhatIfEnd } from '../../narration/sentences/describeWhatIfEnd';
 import { hasPart } from '../../narration/stops/milestones';
 import type { Stop } from '../../narration/stops/stops';
@@ -171,11 +174,17 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
       const drop = findSlotDrop(getOwnActions());
       const options = resolveSlideOptions(run.scenario, getOrigin());
       const answer = drop && describeSlotDrop(branch(), drop, hidesCalls(options));
-      return renderPhrase(answer ?? describeWhatIfEnd(branch(), getActions()), words);
+      const end = answer ?? describeWhatIfEnd(branch(), getActions(), options.hiddenMessages);
+      const text = renderPhrase(end, words);
+      // Short what-ifs are for beginners, who meet the no-op only in a run with holes.
+      const isNoOpNew = run.scenario.playback?.shortWhatIfs && !options.outline.hasHoles;
+      return isNoOpNew ? text.replace(/\ba no-op\b/i, '$& (an empty value)') : text;
     }
     const milestone = listStops().find(({ step }) => step.eventIndex === eventIndex)?.milestone;
     if (!milestone || hasPart(milestone, 'action') || isBeforePaxos(run.scenario)) return null;
-    return describeMilestone(milestone, words);
+    const sentence = describeMilestone(milestone, words);
+    const reason = describeEarlierVotes(milestone, branch().snapshot);
+    return reason ? `${reason} ${sentence}` : sentence;
   }
 
   function returnToLesson(): void {

@@ -11,7 +11,7 @@ import { cursorAt, type RunCursor } from '../../run/history/visibleChanges';
 import { describeProgressObstacle } from '../../run/snapshot/obstacles';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import { isLeftover } from './exerciseMoves';
-import { findSlotDrop, type SlotDrop } from './slotDrop';
+import { findSlotDrop, isResendInFlight, type SlotDrop } from './slotDrop';
 
 /** Bounds the simulation of a what-if in which something new happens for ever. */
 const MAX_STOPS_AFTER_ACTION = 60;
@@ -33,6 +33,7 @@ export function listWhatIfStops(
   if (isBeforePaxos(branch.run.scenario)) return listLoneDecisions(cursor);
   const stops: Stop[] = [];
   const drop = findSlotDrop(own);
+  let isAnswered = false;
   let stopsLeft = MAX_STOPS_AFTER_ACTION;
   let awaitedCalls = branch.snapshotAt(lastActionAt)?.facts.calls.length ?? 0;
   for (const stop of getStopsUntilRest(cursor)) {
@@ -46,14 +47,15 @@ export function listWhatIfStops(
     if (step.eventIndex <= lastActionAt) continue;
     const { calls } = step.after.facts;
     awaitedCalls ||= calls.length;
-    const isAnswered =
+    isAnswered ||=
       hasPart(milestone, 'answered') &&
       calls.slice(0, awaitedCalls).every(({ returnedAt }) => returnedAt !== null);
     const isHarmed = step.after.violations.some(
       ({ kind, step: at }) => kind === 'outcome' && at > lastActionAt,
     );
     stopsLeft--;
-    if (isAnswered || isHarmed || stopsLeft === 0) break;
+    const awaitsResend = drop !== null && isResendInFlight(drop, step.after);
+    if ((isAnswered && !awaitsResend) || isHarmed || stopsLeft === 0) break;
   }
   // The slide has already told of its own losses.
   const isKeptDrop = ({ step }: Stop): boolean =>
