@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { pathCrossesBox } from '../diagrams/cluster/layout/geometry';
 import { layoutNodes } from '../diagrams/cluster/layout/layoutNodes';
 import { layoutScene } from '../diagrams/cluster/layout/layoutScene';
 import {
@@ -404,4 +405,20 @@ test.each([
   const { servers } = layoutNodes({ width: 65, height: 24 }, counts, 'presentation');
   const { rows } = fitCardContent(model.servers[server - 1], null, servers[server - 1]);
   expect(toPlainText(rows.map(({ parts }) => parts))).toContain(text);
+});
+
+test('a tally does not answer the question of how many promises are needed', () => {
+  expect(showSlide('course/01-why-consensus-paxos', 3).card(1)).toMatch(/●○○ has 1 promise$/);
+});
+
+test('the prepares that a partition stops end at its line, and one of them is labelled', () => {
+  const { model } = showSlide('course/02-two-phases-partition', 1);
+  const counts = { servers: 5, clients: 0, cardLines: 3 };
+  const nodes = layoutNodes({ width: 68, height: 29 }, counts, 'presentation');
+  const { messages, partition } = layoutScene(model, nodes, true);
+  const dropped = messages.filter(({ message }) => message.state === 'dropped');
+  const endsAtLine = ({ path }) =>
+    pathCrossesBox(partition, { ...path.at(-1), width: 2, height: 2 });
+  expect(dropped.map(endsAtLine)).toEqual([true, true, true]);
+  expect(dropped.some(({ visibleLines }) => visibleLines > 0)).toBe(true);
 });

@@ -3,7 +3,7 @@ import './badges.css';
 
 interface ValueChipProps {
   readonly text: string;
-  /** Selects the value's colour; null for a value without one, such as the no-op. */
+  /** Selects the value's colour; null for the no-op's. */
   readonly styleIndex: number | null;
 }
 

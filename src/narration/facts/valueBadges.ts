@@ -30,7 +30,7 @@ const badgesByScenario = new WeakMap<Scenario, ReadonlyMap<string, ValueBadge>>(
 const isProtocolCommand = (value: Value): boolean =>
   value === NO_OP || decodeReconfiguration(value) !== null;
 
-/** In the no-op's grey, its accepts would look like prepares. Few runs have enough values to reach this style. */
+/** It must not be taken for a no-op. Few runs have enough values to reach this style. */
 const RECONFIGURATION_STYLE = 4;
 
 const getCommandStyle = (value: Value): number | null =>

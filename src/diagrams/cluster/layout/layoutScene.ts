@@ -1,6 +1,7 @@
 import { sum } from 'd3-array';
 import type { Point } from '../../../lib/geometry';
 import type { ClusterModel, QuorumModel, ServerModel, TextLine } from '../types';
+import { placeBlockedMessages } from './blockedMessages';
 import {
   type CenteredBox,
   distance,
@@ -103,11 +104,15 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
     model.violation && placeViolation(model.violation.detail, obstacles, layout.zoom);
   if (violation) labels.push(violation.box);
 
+  const blocked = partition
+    ? placeBlockedMessages(model.messages, boxes, partition, obstacles)
+    : [];
+  const others = model.messages.filter((one) => !blocked.some(({ message }) => message === one));
   const place = (isFaint: boolean) => {
-    const some = model.messages.filter((one) => !!one.isFaint === isFaint);
+    const some = others.filter((one) => !!one.isFaint === isFaint);
     return placeMessages(some, boxes, obstacles, isSlide, outlines);
   };
-  const messages = place(false);
+  const messages = [...blocked, ...place(false)];
 
   function addCutNote(text: string, candidates: readonly Point[]): void {
     const line: TextLine = [{ text, kind: 'strong' }];

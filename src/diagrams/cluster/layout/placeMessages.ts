@@ -26,13 +26,13 @@ export interface PlacedMessage extends Route {
 }
 
 /** What is drawn so far. Placed messages are added to it. */
-interface Drawing extends Obstacles {
+export interface Drawing extends Obstacles {
   readonly labels: CenteredBox[];
   readonly paths: (readonly Point[])[];
 }
 
 /** The place to click for a message without a label. */
-const HANDLE: Size = { width: 2, height: 2 };
+export const HANDLE: Size = { width: 2, height: 2 };
 /** Once this many messages have found no room for a label, the diagram is full. */
 const MAX_FAILED_LABELS = 6;
 /** Among more messages than this, a bent arrow is hard to follow, and a tall label hides others. */

@@ -77,6 +77,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
   const context: TextContext = {
     namesSlot,
     omitsRivalry: isPresentation,
+    hidesNeed: slide?.showsNotes === false,
     showsOnlyDecisions,
     showsOwnValue: !namesSlot && !getProtocol(protocol).hasLeader,
     terms,

@@ -26,6 +26,8 @@ export interface TextContext {
   readonly namesSlot?: boolean;
   /** Whether a proposer says nothing of a higher ballot until it has been rejected. */
   readonly omitsRivalry?: boolean;
+  /** Whether a proposer's tally leaves out how many replies it still needs. */
+  readonly hidesNeed?: boolean;
   /** Whether a crashed server says how to restart it. */
   readonly offersRestart?: boolean;
   /** Whether cards leave out promises and votes. */
@@ -307,22 +309,31 @@ function getProcessRows(
   return rows;
 }
 
+interface TallyOptions {
+  /** That of the value which is voted for, if it is known. */
+  readonly styleIndex?: number | null | undefined;
+  readonly hidesNeed?: boolean | undefined;
+}
+
 /** "●○○ has heard 1, needs 1 more vote", with a dot for each acceptor. */
 function getTallyRow(
   { phase, replies, needed }: ReplyTally,
   acceptors: readonly Address[],
-  styleIndex: number | null = null,
+  { styleIndex, hidesNeed }: TallyOptions = {},
 ): CardRow {
-  const missing = needed - replies.length;
-  const noun = `${phase === 1 ? 'promise' : 'vote'}${missing === 1 ? '' : 's'}`;
+  const count = hidesNeed ? replies.length : needed - replies.length;
+  const noun = `${phase === 1 ? 'promise' : 'vote'}${count === 1 ? '' : 's'}`;
   const dots = acceptors.map((one) => (replies.includes(one) ? '●' : '○'));
+  const need = [
+    // More acceptors may have agreed than the proposer knows of.
+    { ...term(`has heard ${replies.length},`), isOptional: true },
+    // "1 of 2" would be read as one of the two other servers.
+    term(`needs ${count} more`),
+  ];
   return {
     parts: [
-      { text: dots.join(''), kind: 'dots', styleIndex },
-      // More acceptors may have agreed than the proposer knows of.
-      { ...term(`has heard ${replies.length},`), isOptional: true },
-      // "1 of 2" would be read as one of the two other servers.
-      term(`needs ${missing} more`),
+      { text: dots.join(''), kind: 'dots', ...(styleIndex !== undefined && { styleIndex }) },
+      ...(hidesNeed ? [term(`has ${count}`)] : need),
       { ...term(noun), isOptional: true },
     ],
     priority: PRIORITY.activity,
@@ -332,7 +343,7 @@ function getTallyRow(
 
 function getActivityRows(
   view: ServerView,
-  { omitsRivalry, acceptors, formatValue }: TextContext,
+  { omitsRivalry, hidesNeed, acceptors, formatValue }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
@@ -345,8 +356,8 @@ function getActivityRows(
     // A tally does not know its value, but the proposer's own vote in that ballot does.
     const ownBallot = round?.ballot ?? leadership?.own ?? null;
     const hasOwnVote = accepted && isSameBallot(accepted.ballot, ownBallot);
-    const styleIndex = hasOwnVote ? formatValue(accepted.value).styleIndex : null;
-    return [getTallyRow(activity, acceptors, styleIndex)];
+    const styleIndex = hasOwnVote ? formatValue(accepted.value).styleIndex : undefined;
+    return [getTallyRow(activity, acceptors, { styleIndex, hidesNeed })];
   }
   if (omitsRivalry && view.round && view.round.phase !== 'outvoted') return [];
   if (activity.length > 0)

@@ -24,13 +24,18 @@ interface LineProps {
 export const Line = memoByValue(function Line({ parts, tone }: LineProps) {
   return (
     <span className="cluster-line" data-tone={tone}>
-      {parts.map(({ text, kind, styleIndex = null }, i) => {
+      {parts.map(({ text, kind, styleIndex }, i) => {
         const key = `${i} ${kind}`;
         if (kind === 'strong') return <b key={key}>{text}</b>;
-        if (kind === 'value') return <ValueChip key={key} text={text} styleIndex={styleIndex} />;
+        if (kind === 'value')
+          return <ValueChip key={key} text={text} styleIndex={styleIndex ?? null} />;
         if (kind !== 'dots') return <span key={key}>{text}</span>;
         return (
-          <span key={key} className="cluster-dots" data-look={styleIndex ?? undefined}>
+          <span
+            key={key}
+            className="cluster-dots"
+            data-look={styleIndex === null ? 'none' : styleIndex}
+          >
             {[...text].map((dot, place) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity
               <i key={place} data-filled={dot === '●' || undefined} />

@@ -81,7 +81,7 @@ export function ServerCard(props: ServerCardProps) {
                 key={row.box}
                 className="cluster-box"
                 data-tone={row.tone}
-                data-look={value?.styleIndex ?? undefined}
+                data-look={value && (value.styleIndex ?? 'none')}
               >
                 {boxed.map(renderRow)}
               </span>

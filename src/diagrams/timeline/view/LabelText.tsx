@@ -8,6 +8,7 @@ import {
   PART_GAP,
 } from '../layout/geometry';
 import type { Label } from '../types';
+import { getLook } from '../types';
 
 /** Converts em to pixels. */
 export type ToPixels = (em: number) => number;
@@ -59,7 +60,7 @@ export const LabelText = memoByValue(function LabelText({
           {part.kind === 'value' && (
             <rect
               className="timeline-chip"
-              data-look={part.styleIndex ?? 'none'}
+              data-look={getLook(part)}
               x={px(x - width / 2)}
               y={px(y - CHIP_HEIGHT / 2)}
               width={px(width)}
@@ -70,7 +71,7 @@ export const LabelText = memoByValue(function LabelText({
           <text
             x={px(x)}
             y={px(y + BASELINE)}
-            data-look={part.kind === 'value' ? (part.styleIndex ?? 'none') : undefined}
+            data-look={part.kind === 'value' ? getLook(part) : undefined}
             data-tone={part.kind === 'value' ? 'value' : part.tone}
           >
             {part.text}
