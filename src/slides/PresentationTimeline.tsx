@@ -1,4 +1,5 @@
 import { type ReactElement, useMemo } from 'react';
+import { getAcceptorsAt } from '../cluster/members';
 import type { SharedRows } from '../diagrams/rowScale';
 import type { TimelineTarget } from '../diagrams/timeline/layout/findTarget';
 import { Timeline } from '../diagrams/timeline/view/Timeline';
@@ -8,6 +9,7 @@ import { useDiagramSession, useSession } from '../page/hooks/useSession';
 import { useTimelineMotion } from '../page/hooks/useTransition';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
 import { capitalize } from '../paxos/protocolLabels';
+import type { Address } from '../sim/address';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { wordAsAnswer } from './answerWords';
@@ -21,10 +23,11 @@ import { useSlidePlan } from './useSlidePlan';
 export interface SlideTimelineView extends ShownTimeline {
   /** The quorums to frame among the arrows. */
   readonly quorums?: SlideHighlight['quorums'] | undefined;
+  readonly acceptors?: readonly Address[];
   readonly hasAnswers?: boolean;
 }
 
-export function useSlideTimeline({ options, spotlight }: SlideDisplay): SlideTimelineView {
+export function useSlideTimeline({ options, spotlight, seq }: SlideDisplay): SlideTimelineView {
   const source = useTimelineSource();
   const { record } = useDiagramSession();
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
@@ -45,7 +48,8 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): SlideTim
   const shown = useSlideColumnClicks(source, own, options);
   const framesQuorums = options.isGrowing && !shown.model.hasOnlyColumns;
   const quorums = framesQuorums ? spotlight?.quorums : undefined;
-  return { ...shown, quorums, hasAnswers: options.hasAnswers };
+  const acceptors = getAcceptorsAt(source.snapshot.world, seq);
+  return { ...shown, quorums, acceptors, hasAnswers: options.hasAnswers };
 }
 
 interface PresentationTimelineProps extends SlideTimelineView {
@@ -54,7 +58,7 @@ interface PresentationTimelineProps extends SlideTimelineView {
 
 /** The slide's sequence diagram. */
 export function PresentationTimeline(props: PresentationTimelineProps): ReactElement {
-  const { model, rows, getColumnAction, wayBack, quorums = [], hasAnswers } = props;
+  const { model, rows, getColumnAction, wayBack, quorums = [], acceptors = [], hasAnswers } = props;
   const clicks = useTimelineClicks();
   const snapshot = useSession((state) => state.snapshot);
   const motion = useTimelineMotion();
@@ -77,7 +81,7 @@ export function PresentationTimeline(props: PresentationTimelineProps): ReactEle
         {...clicks}
         getReason={getReason}
         renderOverlay={(drawing) =>
-          quorums.length > 0 && <QuorumFrames {...{ quorums, drawing }} />
+          quorums.length > 0 && <QuorumFrames {...{ quorums, acceptors, drawing }} />
         }
         getAction={(target) => getColumnAction(target) ?? clicks.getAction?.(target) ?? null}
       />

@@ -3,24 +3,29 @@ import { getArrowLook } from '../diagrams/timeline/types';
 import { createToPixels } from '../diagrams/timeline/view/LabelText';
 import type { TimelineDrawing } from '../diagrams/timeline/view/Timeline';
 import { boxesOverlap } from '../lib/geometry';
-import { formatServers } from '../paxos/ruleText';
 import type { Address } from '../sim/address';
+import { nameQuorum } from './nameQuorum';
 import './quorumFrames.css';
 
 interface QuorumFramesProps {
   readonly quorums: readonly (readonly Address[])[];
+  /** The servers that vote in the slide's slot. */
+  readonly acceptors: readonly Address[];
   readonly drawing: TimelineDrawing;
 }
 
 /** In em: around the arrows, and from a frame to the middle of its word. */
 const PADDING = 0.3;
+/** A frame encloses its servers' discs, so that a shared server is seen to be in both. */
+const DISC_PADDING = 1.4;
 const WORD_OFFSET = 0.65;
 const WORD_WIDTH = 4.6;
 
-/** Frames the arrows among each quorum's servers, up to the one that the slide points at. */
-export function QuorumFrames({ quorums, drawing }: QuorumFramesProps): ReactElement {
+/** Frames each quorum's servers and the arrows among them, up to the one that the slide points at. */
+export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps): ReactElement {
   const { layout, labels, fontSize, nameWidth } = drawing;
   const px = createToPixels(fontSize);
+  const padding = Math.min(DISC_PADDING, layout.lanes.gap / 3.5);
 
   /** The middle of a frame's word, which moves to the left of a label that has taken its place. */
   function placeWord(x: number, y: number): number {
@@ -40,25 +45,24 @@ export function QuorumFrames({ quorums, drawing }: QuorumFramesProps): ReactElem
     const label = labels.find(({ request }) => request.arrow?.id === last.arrow.id)?.box;
     const labelEdges = label && !label.isAtEnd ? [label.x, label.x + label.width] : [];
     const ys = servers.map(layout.lanes.yOf);
-    const left = nameWidth + Math.min(first.x1, ...labelEdges) - PADDING;
     const right = nameWidth + Math.max(last.x2, ...labelEdges) + PADDING;
-    const top = Math.min(...ys) - PADDING;
-    const bottom = Math.max(...ys) + PADDING;
+    const top = Math.min(...ys) - padding;
+    const bottom = Math.max(...ys) + padding;
     const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);
     const wordY = hasLastLane ? bottom + WORD_OFFSET : top - WORD_OFFSET;
-    const wordX = placeWord(left + Math.max(right - left, WORD_WIDTH) / 2, wordY);
-    const name = `Majority of ${formatServers(servers)}`;
+    const wordX = placeWord(Math.max(right, WORD_WIDTH) / 2, wordY);
+    const { word, name } = nameQuorum(servers, acceptors);
     return (
       <g key={name} data-look={getArrowLook(first.arrow)} {...{ role: 'img', 'aria-label': name }}>
         <rect
-          x={px(left)}
+          x={px(-PADDING)}
           y={px(top)}
-          width={px(right - left)}
+          width={px(right + PADDING)}
           height={px(bottom - top)}
           rx={px(0.5)}
         />
         <text x={px(wordX)} y={px(wordY)}>
-          majority
+          {word}
         </text>
       </g>
     );

@@ -4,16 +4,14 @@ import type { Label, TimelineArrow, TimelineModel, TimelineNote } from '../diagr
 /**
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its
  * arrow. It gives up what the picture says elsewhere.
- * @param comparesChoices two stars name their values, and are the point of the slide
+ * @param stars those of rival choices, which name their values and are the point of the slide
  * @param hasAnswers the run calls a promise an answer
  */
 export function shortenForPhone(
   model: TimelineModel,
-  comparesChoices: boolean,
+  stars: readonly TimelineNote[],
   hasAnswers: boolean,
 ): TimelineModel {
-  const stars = comparesChoices ? model.notes.filter(({ kinds }) => kinds.includes('chosen')) : [];
-
   function shorten(arrow: TimelineArrow): TimelineArrow {
     const { lines, sent, end, category, reportsVotes } = arrow;
     const endsAtStar = stars.some(({ at }) => at.step === end.step);

@@ -1,4 +1,3 @@
-import { getSlotFacts } from '../check/recordFacts';
 import { describeMessage } from '../cluster/presenters';
 import { formatLogRoles } from '../diagrams/log/model/buildLogModel';
 import { getLogRow } from '../diagrams/log/model/logRow';
@@ -36,6 +35,7 @@ import { findEnvelope, findServer } from '../sim/world';
 import { labelAsAnswer } from './answerWords';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 import { shortenForPhone } from './phoneLabels';
+import { listRivalChoices, withStars } from './rivalChoices';
 import { buildSlideColumns } from './slideColumns';
 import { listViewerDrops } from './whatIfMessages';
 
@@ -182,13 +182,12 @@ export function buildSlideTimeline(
     },
   } satisfies TimelineOptions;
   const runStart = trace.messages.find((one) => !isClerk(one.from))?.sentEventIndex;
-  const built = buildTimelineModel(source, timeline);
+  const stars = listRivalChoices(slide);
+  const built = withStars(buildTimelineModel(source, timeline), stars);
   const arrows = options.hasAnswers ? built.arrows.map(labelAsAnswer) : built.arrows;
   const worded = { ...built, arrows, runStart };
   const plain =
-    isPhone && options.isGrowing
-      ? shortenForPhone(worded, comparesChoices(slide), options.hasAnswers)
-      : worded;
+    isPhone && options.isGrowing ? shortenForPhone(worded, stars, options.hasAnswers) : worded;
   const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }
@@ -228,14 +227,6 @@ function mattersInWhatIf(one: TracedMessage, slide: TimelineSlide): boolean {
   const getCell = (at: number): LogCellState =>
     getLogCell(records.snapshotAt(at) as Snapshot, to, slots[0]);
   return !isJsonEqual(getCell(end - 1), getCell(end));
-}
-
-/** A growing timeline still has the arrows of a first choice when its slide points at a second. */
-function comparesChoices({ options, snapshot }: TimelineSlide): boolean {
-  const hasRivals = (slot: number): boolean =>
-    new Set(getSlotFacts(snapshot.facts, slot).chosen.map(({ value }) => value)).size > 1;
-  const targets = options.point ?? [];
-  return options.isGrowing && targets.some((one) => 'chosen' in one && hasRivals(one.chosen));
 }
 
 /** With many lanes, a message to the next lane is labelled where "leader" would be. */
@@ -294,7 +285,6 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
       isBesideLog && pointedChoices
         ? pointedChoices.filter((slot) => showsChosen(options, slot))
         : options.chosenSlots,
-    comparesChoices: comparesChoices(slide),
     notesDone: introducedParts.includes('done') || introducedParts.includes('heard'),
     notesMin: introducedParts.includes('min'),
     applyingServer: stores?.length === 1 ? (stores[0] ?? null) : null,

@@ -1,13 +1,15 @@
 import { useMemo } from 'react';
 import { buildLessonLog, type LessonLog } from '../diagrams/log/model/buildLessonLog';
+import { withSlideFocus } from '../diagrams/log/model/slideFocus';
 import type { LogGridModel } from '../diagrams/log/types';
-import { useSession } from '../page/hooks/useSession';
+import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import type { Snapshot } from '../scenario/run';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { withAnsweredCells } from './answerWords';
+import { findFocusStep } from './slideTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
 
 export interface SlideLog extends LessonLog {
@@ -23,6 +25,11 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
   const isAsking = useSession(({ lesson }) => Boolean(lesson.question));
   const labels = useProtocolTerms();
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
+  const record = useSessionPart('record');
+  // A what-if or an exercise has no slide whose events could be its subject.
+  const focusStep = useSession((state) =>
+    state.lesson.leftAtEvent === null ? findFocusStep(state, record.getSlideEventIndex) : null,
+  );
   return useMemo(() => {
     const targets = spotlight?.targets ?? [];
     const slide = { scenario, labels, options, slot: seq, targets };
@@ -31,10 +38,27 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
       return options.hasAnswers ? { ...log, model: withAnsweredCells(log.model) } : log;
     };
     const final = build(destination);
+    const end = final.model;
+    const model = snapshot === destination ? end : build(snapshot, end).model;
+    const origin = focusStep === null ? undefined : record.snapshotAt(Math.max(0, focusStep - 1));
+    const start = origin && build(origin, end).model;
     return {
       ...final,
-      model: snapshot === destination ? final.model : build(snapshot, final.model).model,
+      model: start ? withSlideFocus(model, { targets, start, end }) : model,
       earlier: before && build(before).model,
     };
-  }, [destination, snapshot, before, scenario, labels, options, seq, spotlight, isAsking, isPhone]);
+  }, [
+    destination,
+    snapshot,
+    before,
+    scenario,
+    labels,
+    options,
+    seq,
+    spotlight,
+    isAsking,
+    isPhone,
+    record,
+    focusStep,
+  ]);
 }

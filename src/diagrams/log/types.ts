@@ -194,6 +194,12 @@ export interface LogCell {
   /** The encoded operation, whose key gives way before its value. */
   readonly operation?: string | undefined;
   readonly isHole?: boolean;
+  /** A slide neither changes its column nor points at it. */
+  readonly isFaded?: boolean;
+  /** On a slide that points at no cell, it has just become as certain as another in its column. */
+  readonly hasCaughtUp?: boolean;
+  /** The value of the vote that this one has replaced on the slide. */
+  readonly replacedText?: string | undefined;
   /** Names the majority that this vote belongs to, where that is disputed. */
   readonly majority?: string | undefined;
   readonly isSelected?: boolean | undefined;

@@ -210,6 +210,8 @@ export interface TimelineNote {
   readonly lane: number;
   readonly at: Moment;
   readonly lines: readonly Label[];
+  /** What it says at the left edge once its event is out of view. Otherwise it is left out then. */
+  readonly edgeLines?: readonly Label[];
   /** One event may change several things. */
   readonly kinds: readonly NoteKind[];
   /** The span that it names. It then has no dot. */
@@ -268,7 +270,7 @@ const CATEGORY_TONES: Partial<Record<MessageCategory, Tone>> = {
 
 /** The value of `data-look` that selects a value's colour. */
 export const getLook = (value: LabelPart | undefined): number | 'none' | undefined =>
-  value && (value.styleIndex ?? 'none');
+  value?.styleIndex === null ? 'none' : value?.styleIndex;
 
 /** Phase 2 and decisions have the colour of their value. All other messages are grey or ink. */
 export function getArrowLook({ category, value }: Journey): ReturnType<typeof getLook> {

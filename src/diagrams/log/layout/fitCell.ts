@@ -8,7 +8,7 @@ import { SPACE } from './sizes';
 export const getChipWidth = (text: string): number => getTextWidth(text) + 0.75;
 
 export interface CellPart {
-  readonly role: 'value' | 'detail' | 'status';
+  readonly role: 'value' | 'detail' | 'status' | 'replaced';
   readonly text: string;
 }
 
@@ -26,11 +26,14 @@ export interface CellRoom {
 /** A status is lighter and tighter than the text that the estimate is for. */
 const STATUS_SHARE = 0.92;
 const CELL_PADDING = 0.4;
+/** Two states on one line must clear a hole's thick border, or else one of them is enough. */
+const TWO_STATES_MARGIN = 0.6;
 /** An ellipsis is wider than its estimate, and a wrapped line is not quite full. */
 const ELLIPSIS_MARGIN = 0.6;
 /** Between the parts of a line. */
 const SPACING = 0.3;
 
+const IN_HOLE = ', hole';
 const SYMBOLS: Partial<Record<LogCellKind, string>> = { decided: '✓', applied: '✓✓', skipped: '✕' };
 
 const toPart = (role: CellPart['role'], ...words: readonly string[]): CellPart => ({
@@ -43,7 +46,9 @@ const TWO_TICKS_WIDTH = 1.6;
 
 function getPartWidth({ role, text }: CellPart): number {
   if (role !== 'status') return getTextWidth(text);
-  return text === SYMBOLS.applied ? TWO_TICKS_WIDTH : getTextWidth(text) * STATUS_SHARE;
+  if (text === SYMBOLS.applied) return TWO_TICKS_WIDTH;
+  const margin = text.endsWith(IN_HOLE) ? TWO_STATES_MARGIN : 0;
+  return getTextWidth(text) * STATUS_SHARE + margin;
 }
 
 const withoutEmptyParts = (form: CellText): CellText =>
@@ -83,7 +88,7 @@ function listForms(cell: LogCell, value: CellPart, namesEveryState: boolean): re
   const word = say(isHole && kind !== 'accepted' ? 'hole' : status);
 
   if (kind === 'promised') {
-    const fullWord = isHole ? say(`${status}, hole`) : word;
+    const fullWord = isHole ? say(status + IN_HOLE) : word;
     const initial = isHole ? word : say('P');
     return [
       [[detail], [fullWord]],
@@ -94,9 +99,14 @@ function listForms(cell: LogCell, value: CellPart, namesEveryState: boolean): re
     ];
   }
   if (kind === 'accepted') {
-    const inHole = [[value, detail], [say(`${status}, hole`)]];
+    const inHole = [[value, detail], [say(status + IN_HOLE)]];
     const withoutBallot = [[value], [word]];
+    const withReplaced = [
+      [toPart('replaced', cell.replacedText ?? ''), value],
+      [say(status, cell.detail)],
+    ];
     return [
+      ...(cell.replacedText ? [withReplaced] : []),
       isHole ? inHole : [[value], [say(status, cell.detail)]],
       [[value, detail], [word]],
       [[value], [word], [detail]],

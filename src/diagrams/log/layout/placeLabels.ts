@@ -175,7 +175,9 @@ function placeBoundaries(
     } else if (!namedInHead.has(column)) {
       namedInHead.add(column);
       const isFirstStep = step[0] === rows[0];
-      if (!isFirstStep && hasOwnField) continue;
+      // On a slide, the number of rows that have forgotten nothing would only label the first row's forgotten cells.
+      const isEvident = layout.namesEveryState && column === 0;
+      if (!isFirstStep && (hasOwnField || isEvident)) continue;
       // Only the first row's line reaches the head. Any other number says whose it is, and so may stand aside.
       const owners = nameRows(rows, (one) => one.boundary?.column === column);
       const owned = `${owners}: ${text}`;

@@ -17,11 +17,17 @@ interface LogCellViewProps extends CellRoom {
   readonly children: ReactNode;
 }
 
-const PART_CLASSES = { value: 'log-value', detail: 'log-detail', status: 'log-status' };
+const PART_CLASSES = {
+  value: 'log-value',
+  detail: 'log-detail',
+  status: 'log-status',
+  replaced: 'log-replaced',
+};
 
 const renderPart = ({ role, text }: CellPart): ReactNode => (
   <span key={role} className={PART_CLASSES[role]}>
     {text}
+    {role === 'replaced' && <i />}
   </span>
 );
 
@@ -64,6 +70,8 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       data-hole={cell.isHole || undefined}
       data-majority={cell.majority}
       data-boundary={props.isBoundary || undefined}
+      data-faded={cell.isFaded || undefined}
+      data-caught-up={cell.hasCaughtUp || undefined}
       data-lit={cell.highlight}
       {...gridProps}
     >

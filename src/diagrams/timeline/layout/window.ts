@@ -30,6 +30,11 @@ function getSpanNote(span: TimelineSpan, firstStep: number): readonly TimelineNo
   return [{ lane, at, lines, kinds: ['status'], importance, span }];
 }
 
+function keepInView(note: TimelineNote, firstStep: number): readonly TimelineNote[] {
+  if (note.at.step >= firstStep) return [note];
+  return note.edgeLines ? [{ ...note, at: getEdge(firstStep), lines: note.edgeLines }] : [];
+}
+
 /** The part of the model from this step on. */
 export function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
   // The past does not begin with the tail of a message, unless that is the request behind it all.
@@ -56,7 +61,7 @@ export function cutBefore(model: TimelineModel, firstStep: number): TimelineMode
     ),
     notes: [
       ...spans.flatMap((span) => getSpanNote(span, firstStep)),
-      ...model.notes.filter(({ at }) => at.step >= firstStep),
+      ...model.notes.flatMap((note) => keepInView(note, firstStep)),
     ],
     ...(model.stubs && { stubs: model.stubs.filter(({ sent }) => sent.step >= firstStep) }),
     markers: model.markers.filter(({ at }) => at.step >= firstStep),

@@ -134,7 +134,6 @@ export function describeStateChanges(
     if (chosenSlots !== 'all' && !chosenSlots.includes(slot)) return [];
     const star = ['★', getValuePart(choice.value, context)];
     const past = createLabel(star, 'chosen');
-    if (style.comparesChoices) return [{ kind: 'chosen', label: past, past }];
     // The log names the value and keeps it in view.
     if (isBesideLog) {
       const voters = choice.acceptors.toSorted().map(formatAddress).join(', ');

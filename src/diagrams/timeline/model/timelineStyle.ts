@@ -49,8 +49,6 @@ export interface TimelineStyle {
   readonly explainsChoices: boolean;
   /** Slots that get a star. */
   readonly chosenSlots: 'all' | readonly number[];
-  /** Beside the log too, each star names its value, and stays once it is past. */
-  readonly comparesChoices: boolean;
   readonly notesDone: boolean;
   readonly notesMin: boolean;
   /** Beside the log, only this server notes what it applies. */
@@ -78,7 +76,6 @@ export const DEFAULT_STYLE: TimelineStyle = {
   hiddenSlots: [],
   explainsChoices: false,
   chosenSlots: 'all',
-  comparesChoices: false,
   notesDone: true,
   notesMin: true,
   applyingServer: null,
