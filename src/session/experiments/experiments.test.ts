@@ -181,8 +181,8 @@ test.each(sampleCases(cross(CRASHES, range(3, 10), (crash, peers) => [...crash, 
     );
     expect(promise.fate).toBe('received');
     expect(caption).toContain(`S${promise.from}’s promise`);
-    const { values } = describeMessage(promise.message);
-    expect(values.map((one) => formatValueLabel(one.value))).toEqual([value]);
+    const { reports } = describeMessage(promise.message);
+    expect(reports.map((one) => formatValueLabel(one.value))).toEqual([value]);
   },
 );
 

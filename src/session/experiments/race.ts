@@ -50,7 +50,8 @@ function raceProposers(script: ScriptBuilder): void {
   script.point(
     sent({ kind: 'accept', from: 'S1', to: 'S2', seq: 0 }),
     sent({ kind: 'reject', from: 'S2' }),
-    ...decidingRound(script, 0),
+    sent({ kind: 'accept', from: rival, seq: 0 }),
+    { chosen: 0 },
   );
 }
 
