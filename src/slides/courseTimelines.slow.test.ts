@@ -142,14 +142,8 @@ test('beside the log, the star names its value only where several are in play', 
   const getNotes = (slides) =>
     slides.flatMap(({ model }) => model.notes.map(({ lines }) => getText(lines)));
   expect(getNotes(TIMELINES.get('course/06-holes-no-op'))).toContain('★ chosen');
-
-  // Pointing at the first round as well brings its value onto the timeline of the second.
-  const scenario = getBundledScenarios('.').load('course/08-garbage-collection.json');
-  const last = scenario.script.at(-1);
-  const point = [...last.arg.point, { sent: { kind: 'accept', from: 'S1', to: 'S2', seq: 0 } }];
-  const script = scenario.script.with(-1, { ...last, arg: { ...last.arg, point } });
-  const slides = layoutRun({ ...scenario, script }).slice(-1);
-  expect(getNotes(slides)).toContain('★ no-op chosen');
+  const race = layoutRun(getBundledScenarios('.').load('why-paxos/slow-accept.json'));
+  expect(getNotes(race)).toContain('★ a=x chosen');
 });
 
 test('a growing timeline begins anew with a slide that hides its past', () => {

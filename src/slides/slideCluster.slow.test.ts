@@ -86,7 +86,7 @@ test('the dots of votes have their value’s colour, and those of promises have 
     rows.flatMap(({ parts }) => parts).find((one) => one.kind === kind);
   const voting = showSlide('course/02-two-phases', 3).model.servers[1];
   expect(getPart(voting, 'dots').styleIndex).toBe(getPart(voting, 'value').styleIndex);
-  expect(getPart(showSlide('introduction', 6).model.servers[2], 'dots').styleIndex).toBeNull();
+  expect(getPart(showSlide('introduction', 6).model.servers[2], 'dots').styleIndex).toBeUndefined();
 });
 
 test('a tally shows the threshold in force, not the correct one', () => {

@@ -221,10 +221,10 @@ async function openNamedPlace(
   if (place.regions) layout.setState({ columns: place.regions });
   if (place.full) layout.setState({ full: place.full });
   session.showDrawing(place);
-  // What was saved is newer than the link that is still in the address.
-  applyResume(page, (getPosition(place) ?? place).resume ?? '');
   applyPreferences(session, place);
   if (isNewRun && place.kind === 'link') startLinkedRun(session, place, view);
+  // What was saved is newer than the link that is still in the address.
+  applyResume(page, (getPosition(place) ?? place).resume ?? '');
   return true;
 }
 
@@ -264,7 +264,7 @@ function startLinkedRun({ store, playback }: Session, link: LinkPlace, view: Pag
   if (link.run || link.draft) return;
   if (store.getState().lesson.stepping !== 'beats') {
     if (view !== 'bench' && view !== 'write') return;
-    if (link.paused || store.getState().isPlayedByHand) playback.pause();
+    if (link.paused) playback.pause();
     else playback.play();
   }
   // In the sandbox, a link to a scenario opens before the events of its first slide.

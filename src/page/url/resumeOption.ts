@@ -16,7 +16,7 @@ export function formatResume({ visitOrigin, pickedRole, isPlayedByHand }: Sessio
 
 /** Ignores letter case, unknown words, and a visit or role that does not fit the open run. */
 export function applyResume({ session, layout }: PageStores, text = ''): void {
-  const { eventIndex, length, snapshot } = session.store.getState();
+  const { eventIndex, length, snapshot, playing } = session.store.getState();
   const words = text.toLowerCase().split(',');
 
   const origin = Number(words.find((word) => word.startsWith('visit-'))?.slice('visit-'.length));
@@ -25,7 +25,10 @@ export function applyResume({ session, layout }: PageStores, text = ''): void {
 
   // Only Details has the Inspector, and the buttons to deliver messages.
   if (layout.getState().view !== 'bench') return;
+  if (words.includes('by-hand')) {
+    if (playing) session.playback.pause();
+    session.store.setState({ isPlayedByHand: true });
+  }
   const role = getProtocol(snapshot.protocol).roleIds.find((id) => words.includes(`role-${id}`));
   if (role) session.pickRole(role);
-  if (words.includes('by-hand')) session.store.setState({ isPlayedByHand: true });
 }
