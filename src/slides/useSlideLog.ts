@@ -9,7 +9,6 @@ import type { Snapshot } from '../scenario/run';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { withAnsweredCells } from './answerWords';
-import { findFocusStep } from './slideTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
 
 export interface SlideLog extends LessonLog {
@@ -27,8 +26,8 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const record = useSessionPart('record');
   // A what-if or an exercise has no slide whose events could be its subject.
-  const focusStep = useSession((state) =>
-    state.lesson.leftAtEvent === null ? findFocusStep(state, record.getSlideEventIndex) : null,
+  const previousSlideAt = useSession(({ lesson }) =>
+    lesson.leftAtEvent === null ? (record.getSlideEventIndex(lesson.slide - 1) ?? 0) : null,
   );
   return useMemo(() => {
     const targets = spotlight?.targets ?? [];
@@ -40,7 +39,7 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
     const final = build(destination);
     const end = final.model;
     const model = snapshot === destination ? end : build(snapshot, end).model;
-    const origin = focusStep === null ? undefined : record.snapshotAt(Math.max(0, focusStep - 1));
+    const origin = previousSlideAt === null ? undefined : record.snapshotAt(previousSlideAt);
     const start = origin && build(origin, end).model;
     return {
       ...final,
@@ -59,6 +58,6 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
     isAsking,
     isPhone,
     record,
-    focusStep,
+    previousSlideAt,
   ]);
 }
