@@ -25,7 +25,6 @@ const WORD_WIDTH = 4.6;
 export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps): ReactElement {
   const { layout, labels, fontSize, nameWidth } = drawing;
   const px = createToPixels(fontSize);
-  const padding = Math.min(DISC_PADDING, layout.lanes.gap / 3.5);
 
   /** The middle of a frame's word, which moves to the left of a label that has taken its place. */
   function placeWord(x: number, y: number): number {
@@ -46,21 +45,15 @@ export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps)
     const labelEdges = label && !label.isAtEnd ? [label.x, label.x + label.width] : [];
     const ys = servers.map(layout.lanes.yOf);
     const right = nameWidth + Math.max(last.x2, ...labelEdges) + PADDING;
-    const top = Math.min(...ys) - padding;
-    const bottom = Math.max(...ys) + padding;
+    const top = Math.min(...ys) - DISC_PADDING;
+    const bottom = Math.max(...ys) + DISC_PADDING;
     const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);
-    const wordY = hasLastLane ? bottom + WORD_OFFSET : top - WORD_OFFSET;
-    const wordX = placeWord(Math.max(right, WORD_WIDTH) / 2, wordY);
+    const wordY = hasLastLane ? bottom - WORD_OFFSET : top + WORD_OFFSET;
+    const wordX = placeWord(nameWidth + Math.max(right - nameWidth, WORD_WIDTH) / 2, wordY);
     const { word, name } = nameQuorum(servers, acceptors);
     return (
       <g key={name} data-look={getArrowLook(first.arrow)} {...{ role: 'img', 'aria-label': name }}>
-        <rect
-          x={px(-PADDING)}
-          y={px(top)}
-          width={px(right + PADDING)}
-          height={px(bottom - top)}
-          rx={px(0.5)}
-        />
+        <rect y={px(top)} width={px(right)} height={px(bottom - top)} rx={px(0.5)} />
         <text x={px(wordX)} y={px(wordY)}>
           {word}
         </text>

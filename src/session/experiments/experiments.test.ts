@@ -124,7 +124,9 @@ function goToEnd(scenario: Scenario) {
   return { ...state(), caption: getCaption(state(), session.record) };
 }
 
-test('in the race, S1’s accept is rejected before the winner sends its own', { tags: ['slow'] }, () => {
+test('in the race, S1’s accept is rejected before the winner sends its own', {
+  tags: ['slow'],
+}, () => {
   const { session, state, playOn } = start(createNamed('basic', 'Race two proposers'));
   const captions = [...new Set(playOn())];
   expect(captions.join()).toMatch(

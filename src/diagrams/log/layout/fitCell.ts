@@ -101,12 +101,13 @@ function listForms(cell: LogCell, value: CellPart, namesEveryState: boolean): re
   if (kind === 'accepted') {
     const inHole = [[value, detail], [say(status + IN_HOLE)]];
     const withoutBallot = [[value], [word]];
+    const replaced = toPart('replaced', cell.replacedText ?? '');
     const withReplaced = [
-      [toPart('replaced', cell.replacedText ?? ''), value],
-      [say(status, cell.detail)],
+      [[replaced, value], [say(status, cell.detail)]],
+      [[replaced, value, say(status, cell.detail)]],
     ];
     return [
-      ...(cell.replacedText ? [withReplaced] : []),
+      ...(cell.replacedText ? withReplaced : []),
       isHole ? inHole : [[value], [say(status, cell.detail)]],
       [[value, detail], [word]],
       [[value], [word], [detail]],
