@@ -49,6 +49,7 @@ const OMITTED_DECISIONS = {
     'slide 2: decided from S1 to S3',
     'slide 2: decided from S2 to S1',
   ],
+  'course/12-leader-garbage-collection-five': ['slide 1: heartbeat from S1 to S3'],
 };
 
 test.each([...RUNS.keys()])(
