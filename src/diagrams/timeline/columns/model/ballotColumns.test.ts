@@ -303,7 +303,7 @@ test('a fold shows which servers decide in it', () => {
     { ...model, columns: { ...model.columns, pannedBy: 1 } },
     { width: 60, height: 20, zoom: 1, maxStretch: 1, spacing: 'even' },
   );
-  const checks = columns.folds[0].texts.filter(({ label }) => getText([label]) === '✓');
+  const checks = columns.folds[0].texts.filter(({ label }) => getText([label]) === '✓ decided');
   expect(checks.map(({ box }) => box.y + box.height / 2)).toEqual(
     [1, 2].map((lane) => expect.closeTo(lanes.yOf(lane))),
   );
