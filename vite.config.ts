@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { compileTimelineEarly } from './scripts/build/compileTimelineEarly.mjs';
+import { CONTAINER_SIZES } from './scripts/build/containerSizes.mjs';
 import { contentSecurityPolicy } from './scripts/build/contentSecurityPolicy.mjs';
 import { firstPictures } from './scripts/build/firstPictures.mjs';
 import { namedBreakpoints } from './scripts/build/namedBreakpoints.mjs';
@@ -12,7 +13,7 @@ import { withoutSchemaDescriptions } from './scripts/build/withoutSchemaDescript
 import { EnvironmentSequencer } from './scripts/test/environmentSequencer.mjs';
 import { plainExports } from './scripts/test/plainExports.mjs';
 import { LARGE_YOUNG_GENERATION } from './scripts/test/v8Flags.mjs';
-import { BREAKPOINTS, CONTAINER_SIZES } from './src/ui/breakpoints.ts';
+import { BREAKPOINTS } from './src/ui/breakpoints.ts';
 
 export default defineConfig(({ mode }) => ({
   // Relative URLs let the build work from any folder on any host.

@@ -59,7 +59,7 @@ const NOTES_BESIDE_LOG: readonly NoteKind[] = [
 /** What remains on a slide that hides its notes. */
 const ESSENTIAL_NOTES: readonly NoteKind[] = ['crash', 'status', 'chosen'];
 
-/** So many of the latest messages are in focus once the viewer has left the script. */
+/** This many of the latest messages are in focus once the viewer has left the script. */
 const WHAT_IF_MESSAGES = 3;
 
 /**

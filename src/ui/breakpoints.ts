@@ -19,27 +19,3 @@ export const BREAKPOINTS = {
   portrait: '(max-aspect-ratio: 3 / 4)',
   landscape: '(min-aspect-ratio: 6 / 5)',
 } as const;
-
-/** Likewise for containers, which may also use the names above: `@container cards (--four-cards)`. */
-export const CONTAINER_SIZES = {
-  /** The film keeps 71 em beside the sidebar. */
-  'home-sidebar': '(width >= 90em)',
-  'no-experiment-summaries': '(height < 234px)',
-  'main-experiments-only': '(height < 156px)',
-  'no-card-summaries': '((height < 5.2em) or (width < 80em))',
-  'four-cards': '(width < 66em)',
-  'three-cards': '(width < 43em)',
-  'no-cards': '(width < 31em)',
-  'narrow-cluster': '(max-width: 52em)',
-  'low-cluster': '(max-height: 32em)',
-  'wide-events': '(min-width: 30em)',
-  'narrow-vote': '(max-width: 36px)',
-  'low-requests': '(min-width: 24em) and (max-height: 13em)',
-  'narrow-requests': '(max-width: 17em) and (min-height: 15em)',
-  'low-figure': '(height < 21em)',
-  'upright-figure': '(aspect-ratio < 1.3)',
-  'narrow-figure': '(width < 38em)',
-  'two-line-events': '(width < 820px)',
-  'three-line-events': '(width < 480px)',
-  'wide-safety': '(min-width: 640px)',
-} as const;

@@ -13,7 +13,7 @@ export interface LookBack {
   readonly round: OpenedRound | null;
   /** The last event in view; null follows the cursor. */
   readonly lastStep: number | null;
-  /** So many of the last columns are out of view. */
+  /** This many of the last columns are out of view. */
   readonly pannedBy: number;
   /** Arrows replace the columns until the next request, so that a click on one shows what comes of it. */
   readonly showsMessages: boolean;

@@ -102,7 +102,8 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
       expectGrownFrom(usual, run);
       run.act({ type: 'restart', node });
       expect(finish(run)).toBeLessThan(2);
-      put(run, 2);
+      // A replica of PMMC catches up only during the next request, which is then not routine.
+      put(run, protocol === 'pmmc' ? 3 : 2);
       expectGrownFrom(usual, run);
     });
 });

@@ -53,7 +53,7 @@ export interface LogSource {
   readonly showsWindows?: boolean;
   /** By default, a request shows its id if a neighbour has the same text. */
   readonly showsRequestIds?: boolean | undefined;
-  /** So many columns count as in use, and so do those in a replica's window, even if they are empty. */
+  /** This many columns count as in use, and so do those in a replica's window, even if they are empty. */
   readonly minColumnCount?: number;
   /** The room to keep for the notes of a whole run. */
   readonly footer?: Pick<LogGridModel, 'footerLines' | 'hasLongNotes'>;

@@ -20,7 +20,7 @@ import { shortenKey } from './shortenKey';
 
 /** A click on the store lists the others. */
 const MAX_KEYS = 5;
-/** So many of a run's first calls decide the order of its keys. */
+/** This many of a run's first calls decide the order of its keys. */
 const FIRST_CALLS = 50;
 const MAX_TEXT_LENGTH = 12;
 const MAX_NAMED_ITEMS = 4;

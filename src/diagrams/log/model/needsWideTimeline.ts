@@ -7,13 +7,14 @@ import {
   type Position,
   sliceBetween,
 } from '../../../run/history/traceQueries';
+import { divideIntoBands, isRecovering } from '../../timeline/bands/model/divideIntoBands';
 
 /** Bounds the work for a request that never ends. */
 const MAX_ATTEMPTS = 100;
 
 /**
- * Whether a recovery or a contest has happened during the latest request or the one before it. It
- * follows from the trace alone, so the answer can only turn to false when a request is sent.
+ * Whether a recovery or a contest has happened during the latest request or the one before it.
+ * The second request keeps the line between the diagrams from moving back and forth.
  */
 export function needsWideTimeline(run: Position, keepsSending: boolean): boolean {
   const { trace, eventIndex, snapshot } = run;
@@ -32,9 +33,14 @@ export function needsWideTimeline(run: Position, keepsSending: boolean): boolean
   );
 
   const firstActionAt = trace.actions[0] ?? Infinity;
-  const hasTakeover = attempts.some(
+  const election = attempts.find(
     ({ slot, startedAt }) => slot === null && startedAt > firstActionAt,
   );
+  // An election may go on in the band of the request that waits for it, whose arrows must hold still.
+  const hasTakeover =
+    election !== undefined &&
+    (election.startedAt < (latest?.eventIndex ?? 0) ||
+      isRecovering(run, divideIntoBands(run).bands));
   const hasCatchUp = listLagsBetween(trace, since, eventIndex).some(
     ({ learned }) => listBetween(learned, since, eventIndex, 1).length > 0,
   );
@@ -51,5 +57,6 @@ export function needsWideTimeline(run: Position, keepsSending: boolean): boolean
     (one) => getStanding(run, one.eventIndex).decidedCount,
   );
   const requestsOverlap = requests.length > 1 && decidedAtFirst === decidedAtSecond;
-  return sharesRequest || sharesSlot || requestsOverlap;
+  const waiting = snapshot.world.clerks.filter(({ state }) => state?.context.operation);
+  return waiting.length > 1 || sharesRequest || sharesSlot || requestsOverlap;
 }

@@ -13,7 +13,7 @@ export interface ColumnsModel {
   /** What a fold counts, such as "instance", and how many of those precede the first column. */
   readonly unit: string;
   readonly earlierCount: number;
-  /** So many of the last columns are out of view, because the user has panned back. */
+  /** This many of the last columns are out of view, because the user has panned back. */
   readonly pannedBy?: number | undefined;
   /** The columns have their short wording, so a fold has only its count as well. */
   readonly isAbbreviated?: boolean;

@@ -7,7 +7,7 @@ import type { TimelineLayout } from './layout';
 /** A stub goes this share of the way to the next lane, and is steeper than any arrow. */
 const STUB_SHARE = 0.42;
 const STUB_WIDTH = 0.15;
-/** In em. Without the clearance, it would be read as a line of another label. */
+/** In em. Without the clearance, it may be read as a line of another label. */
 const LABEL = { gap: 0.4, height: 1, clearance: 1.1 };
 
 export function placeStub(
@@ -45,9 +45,11 @@ export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
     }));
   });
   const texts = [...labels.map(({ box }) => box), ...phases.map(({ heading }) => heading)];
-  return candidates.find(({ box }) => {
-    const isInPlot = box.x >= left && box.x + box.width <= width;
-    const coversLabel = texts.some((text) => boxesOverlap(text, box, LABEL.clearance));
-    return isInPlot && !coversLabel && !arrows.some((arrow) => segmentCrossesBox(arrow, box));
-  });
+  const findClear = (clearance: number): StubLabel | undefined =>
+    candidates.find(({ box }) => {
+      const isInPlot = box.x >= left && box.x + box.width <= width;
+      const coversLabel = texts.some((text) => boxesOverlap(text, box, clearance));
+      return isInPlot && !coversLabel && !arrows.some((arrow) => segmentCrossesBox(arrow, box));
+    });
+  return findClear(LABEL.clearance) ?? findClear(0);
 }

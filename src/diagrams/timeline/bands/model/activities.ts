@@ -57,7 +57,7 @@ export type Activity = AttemptActivity | CatchUpActivity | RequestActivity;
 
 /** Bounds the work in a story of any length. */
 const MAX_ATTEMPTS = 300;
-/** So many simultaneous rounds in decided slots only repeat what the log shows. */
+/** This many simultaneous rounds in decided slots only repeat what the log shows. */
 const MIN_REPEATING_ROUNDS = 3;
 const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
 

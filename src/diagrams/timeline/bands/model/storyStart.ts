@@ -28,7 +28,7 @@ import { getCutOffByPartition } from '../../../../run/snapshot/cutOff';
 /** These bound the work in a run of any length. */
 const MAX_REQUESTS = 120;
 const MAX_MESSAGES_PER_REQUEST = 200;
-/** So many slots beside their leader's election show that one phase 1 serves them all. */
+/** This many slots beside their leader's election show that one phase 1 serves them all. */
 const SLOTS_WITH_ELECTION = 3;
 
 /** One request may bring a server's Done to the proposer, and only the next moves Min. */

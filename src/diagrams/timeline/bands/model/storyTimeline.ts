@@ -37,7 +37,7 @@ interface StoryOptions {
   readonly openStep?: number;
 }
 
-/** So many bands after a picked one show what came of it. */
+/** This many bands after a picked one show what came of it. */
 const MAX_LATER_BANDS = 2;
 
 /** *Messages*: the story as arrows, in a band for each round. */
