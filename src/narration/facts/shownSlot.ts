@@ -29,9 +29,11 @@ export function getShownSlot(
       ? getFirstChosenSlot(snapshot.facts, selection)
       : (selectedInstance(selection, snapshot, trace, eventAt) ?? -1);
   if (selected >= 0) return selected;
+  // Ballots draws a single slot, even if its caption goes on to say where the loser went.
+  const followsCaption = picture !== 'ballots';
   const slot = isFollowingLesson(branch)
     ? getNewestActiveSlot(snapshot)
-    : (getCitedSlot() ?? findCurrentSlot({ ...branch, records: branch }, picture));
+    : ((followsCaption ? getCitedSlot() : null) ?? findCurrentSlot({ ...branch, records: branch }, picture));
   return Math.max(getProtocolLabels(snapshot.protocol).first, slot ?? getHighestSlot(snapshot));
 }
 
