@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { isRoutineMessage } from '../../cluster/presenters';
 import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
+import { withCitedColumns } from '../../diagrams/timeline/model/citedColumns';
 import { withClientRequests } from '../../diagrams/timeline/model/clientRequests';
 import {
   buildBallotsTimeline,
@@ -44,18 +45,19 @@ export function useTimelineModel(
     [present, forecast],
   );
   const model = useMemo(() => {
+    const finishColumns = (columns: TimelineModel): TimelineModel =>
+      withCitedColumns(withClientRequests(columns, source), messageOptions.evidence);
     if (picture === 'instances')
-      return withClientRequests(
+      return finishColumns(
         buildInstancesTimeline(source, {
           pannedBy,
           isBusy,
           showsMessages: true,
           explainsWaiting: true,
         }),
-        source,
       );
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
-    return withClientRequests(
+    return finishColumns(
       buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
         pannedBy,
         describedEvent,
@@ -63,7 +65,6 @@ export function useTimelineModel(
         marksBrokenRule: true,
         showsElections: isManualExperiment(source.scenario),
       }),
-      source,
     );
   }, [source, picture, slot, pannedBy, isBusy, describedEvent, messageOptions]);
   const plan = useTimelinePlan(source, model, messageOptions, forecast);
