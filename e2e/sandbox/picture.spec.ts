@@ -152,13 +152,13 @@ for (const protocol of PROTOCOLS) {
         .locator('.timeline-label, .log-heading')
         .evaluateAll((all) => all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
       expect(Math.min(...sizes)).toBeGreaterThanOrEqual(14);
-      // `clicks.testkit.ts` lays the timeline out in this width.
+      // Beside the sidebar, the picture keeps 72 em.
       const box = await page.locator('.timeline-with-log').evaluate((picture) => {
         const { paddingLeft, paddingRight } = getComputedStyle(picture);
         const padding = Number.parseFloat(paddingLeft) + Number.parseFloat(paddingRight);
         return { width: picture.clientWidth - padding };
       });
-      expect(box.width).toBeCloseTo(1234, -1);
+      expect(box.width).toBeCloseTo(1012, -1);
     });
 }
 

@@ -16,7 +16,7 @@ import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { openTestSandbox } from '../session/sandbox.testkit';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
-/** The joined timeline and log in a window of 1280×720. `e2e/sandbox/picture.spec.ts` checks the width. */
+/** The joined timeline and log on a low laptop without the sidebar. `citations.testkit.ts` has narrower pictures. */
 const PICTURE = { width: 1232, height: 263, em: 14 };
 
 export function layOut(model, source, picture = PICTURE) {
