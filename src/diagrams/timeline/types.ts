@@ -48,7 +48,11 @@ export interface TimelineModel {
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
   /** Columns draw no messages of clients, so each client's latest request stands in their room. */
-  readonly clientRequests?: readonly { readonly lane: TimelineLane; readonly label: Label }[];
+  readonly clientRequests?: readonly {
+    readonly lane: TimelineLane;
+    readonly label: Label;
+    readonly status: Label;
+  }[];
   /** Missing if a picture of columns has none yet. */
   readonly columns?: ColumnsModel | undefined;
   /** The picture is *Ballots* or *Instances*, which have no arrows. */

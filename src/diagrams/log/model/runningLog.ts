@@ -67,7 +67,10 @@ const MAX_DRAWN_BANDS = 4;
 export function listBandSlots(run: Position): readonly number[] {
   const { bands } = divideIntoBands(run);
   if (!isRecovering(run, bands)) return [];
+  // Earlier rounds may be one block, which names none of them singly.
+  const requestedAt = getRequestedAt(run.trace, run.eventIndex);
   return bands
+    .filter(({ lastStep }) => lastStep >= requestedAt)
     .slice(-MAX_DRAWN_BANDS)
     .flatMap((band) => getBandSlot(band) ?? [])
     .reverse();

@@ -13,12 +13,9 @@ export function withClientRequests(
     const call = snapshot.facts.calls.findLast(({ clerk }) => clerk === address);
     if (!call) return [];
     const { text, styleIndex } = getValueBadge(scenario, encodeOperation(call));
-    const label: Label = [
-      { text: 'request' },
-      { kind: 'value', text, styleIndex },
-      { text: call.returnedAt === null ? 'waiting' : 'answered' },
-    ];
-    return { lane: { id: address, name: formatAddress(address), isClient: true }, label };
+    const label: Label = [{ text: 'request' }, { kind: 'value', text, styleIndex }];
+    const status: Label = [{ text: call.returnedAt === null ? 'waiting' : 'answered' }];
+    return { lane: { id: address, name: formatAddress(address), isClient: true }, label, status };
   });
   return { ...model, clientRequests };
 }

@@ -16,7 +16,7 @@ import './controls.css';
 const DROP_HINTS: Readonly<Record<PictureName, string>> = {
   messages: 'Click an arrow to drop it',
   ballots: 'Click a mark to drop it',
-  instances: 'Click a column, then an arrow',
+  instances: 'Open a column to drop one',
   cluster: 'Click a message to drop it',
 };
 

@@ -14,15 +14,18 @@ import { measureColumns, NARROW_GAP } from './layoutColumns';
 /** In em. Tablets and phones have narrower plots than this. */
 export const THREE_ROW_PLOT = 38;
 
-/** Columns that fit, or have no brief wording, are returned as they are. */
+/** The dotted lane between these two symbols says the same. */
+const SYMBOL_WORDS: readonly string[] = ['crashed', 'restarted'];
+
+/** Columns that fit are returned as they are. */
 export function abbreviateColumns(model: ColumnsModel, width: number): ColumnsModel {
   const isNarrow = width < THREE_ROW_PLOT;
   // A wide plot would rather fold the minor columns, which explain nothing.
   const needed = model.columns.filter(({ importance }) => isNarrow || importance !== 'minor');
   const earlierCount = model.earlierCount + model.columns.length - needed.length;
   const hasBriefWording = model.columns.some(({ brief }) => brief);
-  if (!hasBriefWording || measureColumns({ ...model, columns: needed, earlierCount }) <= width)
-    return model;
+  if (!hasBriefWording) return omitRepeatedWords(model, width);
+  if (measureColumns({ ...model, columns: needed, earlierCount }) <= width) return model;
   // Room that is only reserved goes before any word does, and a heading's words before an answer's.
   const unreserve = (column: Column): Column => ({ ...column, minWidth: undefined });
   const shortenHeading = (column: Column): Column => ({
@@ -37,6 +40,21 @@ export function abbreviateColumns(model: ColumnsModel, width: number): ColumnsMo
   if (milder) return { ...model, columns: model.columns.map(milder) };
   const abbreviate = isNarrow ? toNarrowColumn : toBriefColumn;
   return { ...model, columns: model.columns.map(abbreviate), isAbbreviated: true };
+}
+
+/** Only the first crash and the first restart keep their word, if that saves a fold. */
+function omitRepeatedWords(model: ColumnsModel, width: number): ColumnsModel {
+  if (measureColumns(model, NARROW_GAP) <= width) return model;
+  const said = new Set<string | undefined>();
+  const columns = model.columns.map((column) => {
+    const marks = column.marks.map((mark) =>
+      said.has(mark.word) ? { ...mark, word: undefined } : mark,
+    );
+    for (const { word } of marks) if (word && SYMBOL_WORDS.includes(word)) said.add(word);
+    return { ...column, marks };
+  });
+  const shorter = { ...model, columns };
+  return measureColumns(shorter, NARROW_GAP) <= width ? shorter : model;
 }
 
 function toBriefColumn(column: Column): Column {

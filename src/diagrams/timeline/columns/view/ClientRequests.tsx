@@ -26,8 +26,10 @@ export function ClientRequests({ layout, nameWidth, fontSize }: ClientRequestsPr
   if (lowestTop < 0) return null;
 
   const px = createToPixels(fontSize);
-  return requests.map(({ lane, label }, index) => {
+  return requests.map(({ lane, label, status }, index) => {
     const y = Math.min(lanes.yOf(lane.id), lowestTop + (index + 0.5) * ROW_HEIGHT);
+    // The status is that of the present, which is at the right.
+    const statusX = width - getLabelWidth(status);
     return (
       <g key={lane.id} className="client-request">
         <LaneName
@@ -45,7 +47,14 @@ export function ClientRequests({ layout, nameWidth, fontSize }: ClientRequestsPr
         >
           <LabelText rows={[label]} align={0} fontSize={fontSize} />
         </g>
-        <path d={`M${px(getLabelWidth(label) + LINE_GAP)} ${px(y)}H${px(width)}`} />
+        <g
+          className="timeline-result"
+          data-tone="plain"
+          transform={`translate(${px(statusX)} ${px(y - LINE_HEIGHT / 2)})`}
+        >
+          <LabelText rows={[status]} align={0} fontSize={fontSize} />
+        </g>
+        <path d={`M${px(getLabelWidth(label) + LINE_GAP)} ${px(y)}H${px(statusX - LINE_GAP)}`} />
       </g>
     );
   });
