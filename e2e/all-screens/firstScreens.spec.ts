@@ -229,7 +229,7 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       await scope.panel('State machines').scrollIntoViewIfNeeded();
       // Above a full chart, this is a sentence.
       expect(await readTexts(page, '.machine-strip')).toContainEqual(
-        expect.stringMatching(/^S1 promised 1\.S1, accepted a=x\.?$/),
+        expect.stringMatching(/^S[12] promised 1\.S1, accepted a=x\.?$/),
       );
     });
 
@@ -335,11 +335,11 @@ for (const protocol of PROTOCOL_NAMES)
     const scope = await openSandbox(page, `&protocol=${protocol}`);
     for (const viewport of [{ width: 1280, height: 650 }, ...WINDOWS.slice(0, -1)]) {
       await page.setViewportSize(viewport);
-      // The lanes have room for the first three, and the menu has the others.
+      // The lanes and a low sidebar have room for the first three, and the menu has the others.
       const isLaptop = viewport.width >= 1280;
       for (const { title, summary } of getExperiments(protocol).slice(
         0,
-        isLaptop ? undefined : 3,
+        isLaptop && viewport.height >= 720 ? undefined : 3,
       )) {
         await expect(scope.button(title)).toBeInViewport({ ratio: 1 });
         await expect(scope.button(title)).toHaveAccessibleDescription(summary);

@@ -34,7 +34,6 @@ test.describe('bands', { tag: '@ci' }, () => {
     await page.mouse.up();
     await user.playUntil(user.onTimeline(/^accept 1\.S2, S2 to S3, instance 1, dropped/));
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.1');
-    await user.button('Play').click();
     await user.playUntil(user.button('instance 1 a=x: unfinished'));
   });
 

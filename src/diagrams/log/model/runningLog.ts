@@ -109,10 +109,13 @@ export function measureRunningLog(
     ...measure(clamp(used, leastCount, COLUMNS.needed)),
     compactWidth: measure(leastCount).minWidth + foldRoom,
   };
+  // Beside the columns that the user has chosen, a log that forgets needs only its latest slots.
+  const isBrief = asksForColumns && forgotten > 0 && used - forgotten <= COLUMNS.first;
   const hasEmptyColumns = used < COLUMNS.first;
   const routineWidth = TIMELINE_WIDTHS[hasEmptyColumns ? 'besideEmptyColumns' : 'round'];
   return {
     ...needed,
+    minWidth: isBrief ? needed.compactWidth : needed.minWidth,
     width: getWidth(Math.max(COLUMNS.first, used - forgotten), forgotten),
     timelineWidth: givesWay ? TIMELINE_WIDTHS.wide : routineWidth,
   };

@@ -13,10 +13,7 @@ export function SlideControls() {
   const runSlide = useSession((state) => state.lesson.slide);
   const deck = useStore(useSessionPart('order'));
   const stepsBySlide = useSession((state) => state.lesson.stepping === 'beats');
-  // The editor has its own slide list.
-  const isEditing = useStore(useSessionPart('layout'), ({ view }) => view === 'write');
-  const isOffered = useSession(({ scenario }) => scenario.playback?.slideButtons ?? true);
-  if (runSlides === 0 || isEditing || !(isOffered || stepsBySlide)) return null;
+  if (!useHasSlideControls()) return null;
   // A slide has the same number as in the presentation, unless the playlist leaves it out.
   const shown = deck && getRunSlideAt(deck.slides, deck.at);
   const [slide, slides] =
@@ -40,5 +37,16 @@ export function SlideControls() {
         <Captions />
       </PlaybackButton>
     </div>
+  );
+}
+
+export function useHasSlideControls(): boolean {
+  // The editor has its own slide list.
+  const isEditing = useStore(useSessionPart('layout'), ({ view }) => view === 'write');
+  return (
+    useSession(({ scenario, lesson }) => {
+      const isOffered = (scenario.playback?.slideButtons ?? true) || lesson.stepping === 'beats';
+      return lesson.slides > 0 && isOffered;
+    }) && !isEditing
   );
 }

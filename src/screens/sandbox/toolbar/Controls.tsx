@@ -31,11 +31,11 @@ export function Controls({ arrangement }: { readonly arrangement: Arrangement })
       aria-label="Controls"
       data-tight={arrangement.isTight}
     >
-      {hasSwitch && (
+      {(hasForm || hasSwitch) && (
         <div className={`${group} request-group`}>
           {isSidebar && <h2 className="sidebar-title">Send a request</h2>}
           {hasForm && <RequestBar isOnFrame />}
-          <KeepSendingSwitch />
+          {hasSwitch && <KeepSendingSwitch />}
         </div>
       )}
       {arrangement.hasServerButtons && (

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useHasSlideControls } from '../playback/SlideControls';
 import { useShowsOnePicture } from '../useShowsOnePicture';
 
 interface RequestControls {
@@ -16,5 +17,8 @@ export function useRequestControls(): RequestControls {
     useSessionPart('layout'),
     ({ view, embeddedIn }) => view !== 'write' && embeddedIn === null,
   );
-  return { hasForm, hasSwitch: hasForm || (hasClients && isFullSandbox) };
+  const keepsSending = useSession((state) => state.keepsSending);
+  const followsSlides = useHasSlideControls() && !keepsSending;
+  const maySend = hasForm || (hasClients && isFullSandbox);
+  return { hasForm, hasSwitch: maySend && !followsSlides };
 }
