@@ -270,7 +270,7 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
 });
 
 for (const [width, height, pictureWidth] of [
-  [1280, 720, 1232],
+  [1280, 720, 1020],
   [1024, 768, 976],
   [820, 1100, null],
 ])

@@ -38,7 +38,7 @@ for (const [size, input, viewport] of [
       await user.playUntil(caption(user, 'Instance 0 is a hole'));
       expect(await user.position.boundingBox()).toEqual(slider);
       await expect(user.panel('Log')).toBeInViewport({ ratio: 0.99 });
-      await expect(user.button('Make a hole')).toBeHidden();
+      await expect(page.locator('.experiment-cards')).toHaveCount(0);
       await user.playUntil(caption(user, 'a no-op filled the hole'));
       await user.playUntil(user.cell('S2, instance 0, decided: no-op'));
       await user.playUntil(user.request('a=x ok'));

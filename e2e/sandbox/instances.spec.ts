@@ -130,7 +130,13 @@ test('each of four clicks takes the whole screen to an instance of an outage, an
     await target.click({ force: true });
   }
   const earlier = log.getByRole('button', { name: /earlier instances/ });
-  const openByLabel = () => sandbox.button('Go to the outcome of a=q').click();
+  // Only a wide slider has a label for each of twenty requests.
+  async function openByLabel() {
+    const viewport = page.viewportSize();
+    await page.setViewportSize({ ...viewport, width: 2200 });
+    await sandbox.button('Go to the outcome of a=q').click();
+    await page.setViewportSize(viewport);
+  }
   const ways = [
     () => clickEarlier(log.getByRole('columnheader', { name: /^Instance 7\b/ }), earlier),
     () => clickEarlier(getCell(/^S2, instance 7,/), earlier),

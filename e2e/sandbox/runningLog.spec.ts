@@ -212,7 +212,7 @@ test.describe('at rest', () => {
     await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
     await expectLegible(scope);
     await scope.button('Show 4 more instances').click();
-    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6']);
+    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6', 'a=7']);
     await scope.button('Newest').click();
     await expect(scope.button('Show 4 more instances')).toBeVisible();
   });

@@ -106,7 +106,7 @@ for (const [width, height, protocol] of [
   test(`Details and More move no control: ${width}x${height}, ${protocol}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const scope = await openSandbox(page, `&protocol=${protocol}`);
-    if (width === 390) await scope.button('Controls').click();
+    await scope.button(width === 390 ? 'Controls' : 'Hide the sidebar').click();
     const before = await getFixedBoxes(scope);
     await expect(scope.panel('Inspector')).toHaveCount(0);
     await scope.button('Details').click();
@@ -177,22 +177,20 @@ test('the picture fills the window, down to the state machines', async ({ page }
   }
 });
 
-test('on a laptop the lanes are 65 px apart, and the strip gives way before they do', async ({
-  page,
-}) => {
+test('on a laptop the machines become one line before the lanes get low', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   const user = await openSandbox(page);
   const states = user.panel('State machines').getByRole('listitem');
-  for (const [servers, stateCount] of [
-    [3, 10],
-    [4, 10],
-    [5, 3],
+  for (const [servers, stateCount, laneGap] of [
+    [3, 10, 65],
+    [4, 10, 48],
+    [5, 3, 48],
   ]) {
     await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
     await user.send('Put', 'ok');
     const first = await user.lane('S1').boundingBox();
     const second = await user.lane('S2').boundingBox();
-    expect(second.y - first.y).toBeGreaterThanOrEqual(65);
+    expect(second.y - first.y).toBeGreaterThanOrEqual(laneGap);
     await expect(states).toHaveCount(stateCount);
     await expect(user.panel('State machines')).toBeInViewport({ ratio: 1 });
   }

@@ -46,5 +46,5 @@ export function MessageCountsPopover({ counters }: { readonly counters: RunCount
 }
 
 function isInPlaybackBar(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('.playback') !== null;
+  return target instanceof Element && target.closest('.playback, .slide-controls') !== null;
 }

@@ -33,7 +33,8 @@ export function getShownSlot(
   const followsCaption = picture !== 'ballots';
   const slot = isFollowingLesson(branch)
     ? getNewestActiveSlot(snapshot)
-    : ((followsCaption ? getCitedSlot() : null) ?? findCurrentSlot({ ...branch, records: branch }, picture));
+    : ((followsCaption ? getCitedSlot() : null) ??
+      findCurrentSlot({ ...branch, records: branch }, picture));
   return Math.max(getProtocolLabels(snapshot.protocol).first, slot ?? getHighestSlot(snapshot));
 }
 

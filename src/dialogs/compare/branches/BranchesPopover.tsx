@@ -73,7 +73,7 @@ export function BranchesPopover() {
 
 /** The list stays open while the user steps through the run. */
 const isInPlaybackBar = (target: EventTarget | null) =>
-  target instanceof Element && target.closest('.playback') !== null;
+  target instanceof Element && target.closest('.playback, .slide-controls') !== null;
 
 const loadComparison = () => import('./CompareBranchesDialog');
 
