@@ -67,7 +67,7 @@ test.describe('shortcuts still work after clicking a control', () => {
 test('a control focused by keyboard keeps its own keys', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
-  await scope.button('Step').focus();
+  await scope.button('Go to end').focus();
   await page.keyboard.press('Tab');
   const speed = page.getByRole('combobox', { name: 'Speed' });
   await expect(speed).toBeFocused();

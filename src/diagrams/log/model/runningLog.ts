@@ -112,12 +112,14 @@ export function measureRunningLog(
   // Beside the columns that the user has chosen, a log that forgets needs only its latest slots.
   const isBrief = asksForColumns && forgotten > 0 && used - forgotten <= COLUMNS.first;
   const hasEmptyColumns = used < COLUMNS.first;
+  // A script may draw its whole run, and invites no proposals into empty columns.
+  const sparesColumns = hasEmptyColumns && source.scenario.script.length > 0;
   const routineWidth = TIMELINE_WIDTHS[hasEmptyColumns ? 'besideEmptyColumns' : 'round'];
   return {
     ...needed,
     minWidth: isBrief ? needed.compactWidth : needed.minWidth,
     width: getWidth(Math.max(COLUMNS.first, used - forgotten), forgotten),
-    timelineWidth: givesWay ? TIMELINE_WIDTHS.wide : routineWidth,
+    timelineWidth: givesWay || sparesColumns ? TIMELINE_WIDTHS.wide : routineWidth,
   };
 }
 
