@@ -4,6 +4,7 @@ import { min } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
 import { getRequestedAt } from '../../../narration/facts/openRound';
 import type { HistorySource } from '../../../narration/facts/slotHistory';
+import { comparesRequests } from '../../../run/history/slides';
 import type { SlotEvent } from '../../../run/history/slotTrace';
 import type { Position } from '../../../run/history/traceQueries';
 import { countSlotEvents, getStanding } from '../../../run/history/traceQueries';
@@ -139,10 +140,13 @@ function withUsualValues(field: LogField): LogField {
 
 /** The latest request counts before it has a slot, so that the log keeps its width during the round. */
 function countUsedSlots(
-  { snapshot, labels }: LogSource,
+  { snapshot, scenario, labels }: LogSource,
   { trace, eventIndex }: HistorySource,
 ): number {
+  const touchedCount = getHighestSlot(snapshot) - labels.first + 1;
+  // With a bug, a request may be answered without ever getting a slot.
+  if (comparesRequests(scenario)) return Math.max(1, touchedCount);
   const count = countSlotEvents(trace.slotEvents, getRequestedAt(trace, eventIndex));
   const { decidedCount } = (trace.slotEvents[count - 1] as SlotEvent).after;
-  return Math.max(decidedCount + 1, getHighestSlot(snapshot) - labels.first + 1);
+  return Math.max(decidedCount + 1, touchedCount);
 }

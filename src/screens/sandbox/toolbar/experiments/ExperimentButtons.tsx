@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react';
 import { Menu } from '../../../../ui/Menu';
 import { BugMenuItems } from './BugMenuItems';
-import { useExperiments } from './useExperiments';
+import { MAIN_EXPERIMENT_COUNT, useExperiments } from './useExperiments';
 import './experiments.css';
 
-/** The experiments in one line, for Details and the cluster's picture. */
+/** The main experiments in one line, for Details and the cluster's picture. */
 export function ExperimentButtons(): ReactElement {
-  const experiments = useExperiments();
+  const experiments = useExperiments().slice(0, MAIN_EXPERIMENT_COUNT);
   return (
     <div className="experiment-buttons">
       {experiments.map(({ title, summary, play }) => (

@@ -5,7 +5,7 @@ import { useId } from 'react';
 import { useSession } from '../../../../page/hooks/useSession';
 import { Menu } from '../../../../ui/Menu';
 import { BugMenuItems } from './BugMenuItems';
-import { useExperiments } from './useExperiments';
+import { MAIN_EXPERIMENT_COUNT, useExperiments } from './useExperiments';
 import './experiments.css';
 
 const ICONS: Readonly<Record<string, LucideIcon>> = {
@@ -17,9 +17,6 @@ const ICONS: Readonly<Record<string, LucideIcon>> = {
   'Split the network': Split,
   'See a bug': Bug,
 };
-
-/** Where room is short, the later experiments are only in the menu. */
-const MAIN_EXPERIMENT_COUNT = 3;
 
 /** The experiments between a new run's lanes, where there is no sidebar. */
 export function ExperimentCards(): ReactElement {

@@ -6,6 +6,9 @@ import {
   playExperiment,
 } from '../../../../session/experiments/experiments';
 
+/** Where room is short, the later experiments are only in the menu. */
+export const MAIN_EXPERIMENT_COUNT = 3;
+
 interface OfferedExperiment {
   readonly title: string;
   readonly summary: string;
