@@ -29,8 +29,9 @@ export function getShownSlot(
       ? getFirstChosenSlot(snapshot.facts, selection)
       : (selectedInstance(selection, snapshot, trace, eventAt) ?? -1);
   if (selected >= 0) return selected;
-  // Ballots draws a single slot, even if its caption goes on to say where the loser went.
-  const followsCaption = picture !== 'ballots';
+  // A finished race is about the contested slot, although its outcome also says where the loser went.
+  const isClientWaiting = snapshot.world.clerks.some(({ state }) => state?.context.operation);
+  const followsCaption = picture !== 'ballots' || isClientWaiting;
   const slot = isFollowingLesson(branch)
     ? getNewestActiveSlot(snapshot)
     : ((followsCaption ? getCitedSlot() : null) ??
