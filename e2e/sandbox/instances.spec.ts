@@ -342,6 +342,24 @@ test('a finished round shrinks towards the log when the next begins', async ({ p
   await expect(page.locator('.timeline-closing')).toHaveCount(0);
 });
 
+test('the timeline has its new width in the same render that moves the log’s edge', async ({
+  page,
+}) => {
+  const sandbox = new Sandbox(page);
+  await sandbox.begin();
+  await sandbox.put(3);
+  const errors = await page.locator('.timeline-with-log > div').evaluateHandle((picture) => {
+    const found = [];
+    new MutationObserver(() => {
+      const svg = picture.querySelector('.timeline > svg');
+      found.push(Math.abs(svg.getAttribute('width') - svg.parentElement.offsetWidth));
+    }).observe(picture, { attributeFilter: ['style'] });
+    return found;
+  });
+  await sandbox.put(2);
+  expect(await errors.jsonValue()).toEqual([0, 0]);
+});
+
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 

@@ -14,6 +14,8 @@ export interface SharedRows {
   readonly scale: ScaleBand<number>;
   /** The width of both diagrams together, in em. */
   readonly pictureWidth: number;
+  /** What the log leaves of that width, in px. */
+  readonly timelineWidth: number;
 }
 
 /** The least width of the timeline with its names, in em. */
@@ -116,5 +118,7 @@ export function layoutSharedRows(
   const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
   const wanted = Math.max(least, Math.min(log.width + added, width - timelineWidth, width / 2));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
-  return { rows: { fontSize, scale, pictureWidth: width }, logShare: logShare ?? logWidth / width };
+  const share = logShare ?? logWidth / width;
+  const widths = { pictureWidth: width, timelineWidth: Math.round((1 - share) * box.width) };
+  return { rows: { fontSize, scale, ...widths }, logShare: share };
 }

@@ -30,6 +30,7 @@ import { Lanes } from './Lanes';
 import { PhaseView } from './PhaseView';
 import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
+import { useComingWidth } from './useComingWidth';
 import { useKeptFocus } from './useKeptFocus';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
@@ -104,8 +105,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const [focusedKey, setFocusedKey] = useState<string | null>(null);
   useKeptFocus(svgRef);
   const isMeasured = measured.width > 0 && measured.height > 0 && probe.width > 0;
+  const comingWidth = useComingWidth(containerRef, measured.width, props.rows?.timelineWidth);
   const box = isMeasured
-    ? { ...measured, em: probe.width / PROBE_WIDTH_EM }
+    ? { width: comingWidth, height: measured.height, em: probe.width / PROBE_WIDTH_EM }
     : (props.unmeasuredSize ?? UNMEASURED);
   const { width, height } = box;
   const { fontSize, nameWidth, plotWidth } = measurePlot(
