@@ -51,6 +51,8 @@ export interface TimelineModel {
   readonly clientRequests?: readonly {
     readonly lane: TimelineLane;
     readonly label: Label;
+    /** The event at which it was sent. */
+    readonly step: number;
     readonly status: Label;
   }[];
   /** Missing if a picture of columns has none yet. */

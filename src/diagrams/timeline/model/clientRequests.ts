@@ -7,7 +7,7 @@ import type { TimelineSource } from './buildTimelineModel';
 /** Adds what each client has last asked for, and whether it has its answer. */
 export function withClientRequests(
   model: TimelineModel,
-  { snapshot, scenario }: TimelineSource,
+  { snapshot, scenario, trace, eventIndex }: TimelineSource,
 ): TimelineModel {
   const clientRequests = snapshot.world.clerks.flatMap(({ address }) => {
     const call = snapshot.facts.calls.findLast(({ clerk }) => clerk === address);
@@ -15,7 +15,11 @@ export function withClientRequests(
     const { text, styleIndex } = getValueBadge(scenario, encodeOperation(call));
     const label: Label = [{ text: 'request' }, { kind: 'value', text, styleIndex }];
     const status: Label = [{ text: call.returnedAt === null ? 'waiting' : 'answered' }];
-    return { lane: { id: address, name: formatAddress(address), isClient: true }, label, status };
+    const sent = trace.requests.findLast(
+      (request) => request.eventIndex <= eventIndex && request.call?.clerk === address,
+    );
+    const lane = { id: address, name: formatAddress(address), isClient: true };
+    return { lane, label, step: sent?.eventIndex ?? 0, status };
   });
   return { ...model, clientRequests };
 }

@@ -9,7 +9,7 @@
  */
 
 import type { Column, ColumnMark, ColumnsModel } from '../types';
-import { measureColumns, NARROW_GAP } from './layoutColumns';
+import { measureColumns, measureWithMinorFolded, NARROW_GAP } from './layoutColumns';
 
 /** In em. Tablets and phones have narrower plots than this. */
 export const THREE_ROW_PLOT = 38;
@@ -19,27 +19,26 @@ const SYMBOL_WORDS: readonly string[] = ['crashed', 'restarted'];
 
 /** Columns that fit are returned as they are. */
 export function abbreviateColumns(model: ColumnsModel, width: number): ColumnsModel {
-  const isNarrow = width < THREE_ROW_PLOT;
-  // A wide plot would rather fold the minor columns, which explain nothing.
-  const needed = model.columns.filter(({ importance }) => isNarrow || importance !== 'minor');
-  const earlierCount = model.earlierCount + model.columns.length - needed.length;
   const hasBriefWording = model.columns.some(({ brief }) => brief);
   if (!hasBriefWording) return omitRepeatedWords(model, width);
-  if (measureColumns({ ...model, columns: needed, earlierCount }) <= width) return model;
+  const reword = (shorten: (column: Column) => Column): ColumnsModel => ({
+    ...model,
+    columns: model.columns.map(shorten),
+  });
+  if (measureColumns(model) <= width) return model;
+  if (width < THREE_ROW_PLOT) return { ...reword(toNarrowColumn), isAbbreviated: true };
+
   // Room that is only reserved goes before any word does, and a heading's words before an answer's.
   const unreserve = (column: Column): Column => ({ ...column, minWidth: undefined });
   const shortenHeading = (column: Column): Column => ({
     ...toBriefColumn(column),
     marks: column.marks,
   });
-  const milder = [unreserve, shortenHeading].find(
-    (shorten) =>
-      !isNarrow &&
-      measureColumns({ ...model, columns: model.columns.map(shorten) }, NARROW_GAP) <= width,
+  // A wide plot would rather fold the minor columns, which explain nothing.
+  const fitting = [model, reword(unreserve), reword(shortenHeading)].find(
+    (one) => measureWithMinorFolded(one) <= width,
   );
-  if (milder) return { ...model, columns: model.columns.map(milder) };
-  const abbreviate = isNarrow ? toNarrowColumn : toBriefColumn;
-  return { ...model, columns: model.columns.map(abbreviate), isAbbreviated: true };
+  return fitting ?? { ...reword(toBriefColumn), isAbbreviated: true };
 }
 
 /** Only the first crash and the first restart keep their word, if that saves a fold. */

@@ -107,6 +107,9 @@ export const NARROW_GAP = 0.4;
 const TEXT_OFFSET = 0.2;
 const TRACK_GAP = 0.45;
 const ROW_GAP = 0.5;
+/** So much room above the first lane holds the clients' requests and well-spaced headings. */
+const CLIENTS_ROOM = 8.5;
+const ROOMY_HEADING_GAP = 0.8;
 /** Most results are shorter than the room that is kept for them, and this centres those. */
 const TALLY_INDENT = 0.7;
 /** The row of tallies, with the distance that keeps it from being read as part of the last lane. */
@@ -118,6 +121,21 @@ export const FOOTER_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + LINE_HEIGHT;
 /** The width that all columns take together. */
 export const measureColumns = (model: ColumnsModel, gap = GAP): number =>
   sum(getWidths(model, 2, gap)) + (model.earlierCount > 0 ? FOLD_WIDTH + gap : 0);
+
+/** The least width that shows all columns but the minor ones, of which each run takes a fold. */
+export function measureWithMinorFolded(model: ColumnsModel): number {
+  const { columns, earlierCount } = model;
+  const foldWidth = NARROW_FOLD_WIDTH + NARROW_GAP;
+  const isFolded = (index: number): boolean =>
+    index < 0
+      ? earlierCount > 0
+      : index < columns.length - 1 && columns[index]?.importance === 'minor';
+  const widths = getWidths(model, 2, NARROW_GAP).map((width, index) => {
+    if (!isFolded(index)) return width;
+    return isFolded(index - 1) ? 0 : foldWidth;
+  });
+  return sum(widths) + (isFolded(-1) ? foldWidth : 0);
+}
 
 function getMarkWidth({ kind, label }: ColumnMark): number {
   if (!label) return SYMBOL_SIZE;
@@ -201,7 +219,11 @@ function getRows(model: ColumnsModel, lanes: LaneLayout, { servers, height }: Co
   const lastLane = lanes.yOf(servers.at(-1) ?? 0);
   const roomAbove = firstLane - markHeight / 2 - TEXT_OFFSET;
   // The headings stand a little further from the marks if that costs them no row.
-  const headingBottom = roomAbove - Math.min(0.3, (roomAbove + 0.01) % LINE_HEIGHT);
+  const hasClientsRoom = roomAbove >= CLIENTS_ROOM;
+  const headingGap = hasClientsRoom
+    ? ROOMY_HEADING_GAP
+    : Math.min(0.3, (roomAbove + 0.01) % LINE_HEIGHT);
+  const headingBottom = roomAbove - headingGap;
   const belowMarks = lastLane + markHeight / 2 + TEXT_OFFSET;
   // The footers and the key matter more than the dots.
   const hasRoomForTallies = belowMarks + TALLY_ROOM + 2 * LINE_HEIGHT <= height + 0.01;
@@ -318,6 +340,8 @@ function chooseFolding(model: ColumnsModel, { headingCount }: Rows, room: Column
     (one) => -count(one, ({ importance }) => importance === 'cited' || importance === 'pointed'),
     (one) => -count(one, ({ importance }) => importance === 'kept'),
     (one) => -count(one, (column) => column === columns.at(-1)),
+    (one) =>
+      -count(one, ({ importance, line }) => importance !== 'minor' && line?.kind === 'divider'),
     countFolds,
   )[0] as Folding;
 }
