@@ -211,7 +211,8 @@ export function getArrowCandidates(
     return { y, leftShare: Math.min(a, b), rightShare: Math.max(a, b) };
   });
   const isPointedAt = arrow.focus === 'pointed';
-  const isCramped = isNarrow || height >= MAX_SHARE_OF_GAP * lanes.gap || lanes.gap < NARROW_GAP;
+  const isBulky = rows.length > 1 || height >= MAX_SHARE_OF_GAP * lanes.gap;
+  const isCramped = isNarrow || isBulky || lanes.gap < NARROW_GAP;
   const getTop = (y: number, isAbove: boolean) => (isAbove ? y - height - 0.15 : y + 0.15);
   // A label extends over its own arrow, not over the one that precedes or answers it.
   const ends: { step: number; y: number; align: 0 | 1 }[] = [];

@@ -40,10 +40,13 @@ const MIN_PLOT_WIDTH = 34;
 const MIN_TWO_BAND_WIDTH = 27;
 const FORMS = {
   full: { arrowWidth: 1.3, stepGap: 0.16 },
+  /** It keeps the whole title, and has its result on two lines. */
+  titled: { arrowWidth: 0.75, stepGap: 0.08 },
   brief: { arrowWidth: 0.75, stepGap: 0.08 },
 };
 /** With room to spare, closed bands grow by up to this factor. */
 const MAX_STRETCH = 1.5;
+const MODEST_STRETCH = 1.2;
 /** However many arrows a closed band has, they take no more than so many in a row would. */
 const MAX_ARROWS_IN_ROW = 11;
 const MAX_EARLIER_MARKS = 2;
@@ -79,20 +82,26 @@ export function packClosedBands(story: TimelineStory, plotWidth: number): readon
     return cited.map((band) => packBand(story, band, 'brief'));
   const openWidth = getOpenWidth(story);
   const room = plotWidth - openWidth - getWidth(packLaterBands(story, plotWidth));
+  // The open band shares its comfort with closed bands that would be cramped.
+  const sharedRoom = room - OPEN_COMFORT / 2;
   const preludeCount = closed.filter(({ lastStep }) => lastStep < faultStep).length;
 
   function choose(): readonly PackedBand[] {
     const full = packLatest(story, 'full', closed.length, room - OPEN_COMFORT);
     const storyCount = closed.length - preludeCount;
     const hasWholeStory = full.count >= storyCount && getWidth(full.packed) <= room - OPEN_COMFORT;
-    return hasWholeStory ? full.packed : packLatest(story, 'brief', storyCount, room).packed;
+    if (hasWholeStory) return full.packed;
+    const titled = packLatest(story, 'titled', storyCount, sharedRoom);
+    const fitsTitled = titled.count === storyCount && getWidth(titled.packed) <= sharedRoom;
+    return fitsTitled ? titled.packed : packLatest(story, 'brief', storyCount, room).packed;
   }
   const latest = choose();
   const hasAllCited = cited.every((one) => latest.some(({ band }) => band === one));
   const packed = hasAllCited ? latest : packAroundCited(story, room);
   const needed = getWidth(packed);
   const stretch = clamp(plotWidth / (needed + openWidth), 1, MAX_STRETCH);
-  const limit = Math.max(1, (room - OPEN_COMFORT) / needed);
+  const modestLimit = Math.min(MODEST_STRETCH, sharedRoom / needed);
+  const limit = Math.max(1, modestLimit, (room - OPEN_COMFORT) / needed);
   return packed.map((one) =>
     one.band.kind === 'earlier' ? one : { ...one, width: one.width * Math.min(stretch, limit) },
   );
@@ -211,7 +220,7 @@ function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBan
     (arrow) => arrow.isCited || (arrow.focus !== 'past' && arrow.status !== 'dropped'),
   );
   const labelWidth = getRowsWidth(labelled.flatMap(({ lines, briefLines }) => briefLines ?? lines));
-  const title = form === 'full' ? band.titles.at(-2) : undefined;
+  const title = form === 'brief' ? undefined : band.titles.at(-2);
   const texts = [
     title ?? band.titles.at(-1) ?? [],
     ...(form === 'full' ? [joinRows(band.result)] : band.result),

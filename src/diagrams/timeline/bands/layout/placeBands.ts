@@ -44,6 +44,8 @@ const TWO_ROW_HEADER = 2 * LINE_HEIGHT + 3 * TEXT_MARGIN;
 
 const MAX_HEADING_Y = 1.8;
 
+const hasTwoRowHeader = ({ ys }: LaneLayout): boolean => (ys[0] ?? 0) >= TWO_ROW_HEADER;
+
 export function placeBands(
   { fit, closed, left, right }: StoryFit,
   lanes: LaneLayout,
@@ -53,7 +55,7 @@ export function placeBands(
   if (!story) return { bands: [], phases: placePhases(fit, lanes, extent) };
   const room = { x1: left + TEXT_MARGIN, x2: right - TEXT_MARGIN };
   const open = placeBand(story.open, extent, lanes, true);
-  const hasTwoRows = (lanes.ys[0] ?? 0) >= TWO_ROW_HEADER;
+  const hasTwoRows = hasTwoRowHeader(lanes);
   // In one row with the headings, which name the value, the title is only the band's name.
   const getName = ({ titles }: TimelineBand): Label => titles[0]?.slice(0, 1) ?? [];
   const nameWidth = getLabelWidth(getName((plan?.story ?? story).open));
@@ -96,6 +98,12 @@ function placeBand(
     const width = Math.max(...rows.map(getLabelWidth));
     return { rows, box: { x: (x1 + x2 - width) / 2, y, width, height: rows.length * LINE_HEIGHT } };
   }
+  // A closed band has no headings, so its value moves into their row before its name loses a word.
+  const mayStack = !isOpen && hasTwoRowHeader(lanes);
+  const titles = band.titles.flatMap((title) =>
+    mayStack && title.length > 1 ? [[title], [title.slice(0, 1), title.slice(1)]] : [[title]],
+  );
+  const title = titles.find((rows) => rows.every(fits)) ?? [band.titles.at(-1) ?? []];
   const resultY = getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
   const joined = joinRows(band.result);
   const result = fits(joined) ? [joined] : band.result;
@@ -107,7 +115,7 @@ function placeBand(
     band,
     isOpen,
     ground: { x: x1, y: 0, width: x2 - x1, height },
-    title: center([band.titles.find(fits) ?? band.titles.at(-1) ?? []], TEXT_MARGIN),
+    title: center(title, TEXT_MARGIN),
     result:
       band.result.length > 0 ? center(result, resultY - (result.length - 1) * LINE_HEIGHT) : null,
   };
@@ -152,7 +160,7 @@ export function placeClosedLabels(
   return labels.slice(area.labels.length);
 }
 
-/** A label beyond an end of its arrow can move along the lane, and so stay in its band. */
+/** A note, or a label beyond an end of its arrow, can move along the lane, and so stay in its band. */
 function endBefore(edge: number, request: LabelRequest): LabelRequest {
   return {
     ...request,
@@ -160,7 +168,9 @@ function endBefore(edge: number, request: LabelRequest): LabelRequest {
       request
         .getCandidates(xOf)
         .map((box) =>
-          box.isAtEnd ? { ...box, x: Math.min(box.x, edge - box.width - BAND_GAP) } : box,
+          box.isAtEnd || request.note
+            ? { ...box, x: Math.min(box.x, edge - box.width - BAND_GAP) }
+            : box,
         ),
   };
 }
