@@ -20,7 +20,7 @@ import {
   SPACE,
   SPARE_WIDTH,
 } from './sizes';
-import { limitKeys } from './storeField';
+import { limitKeys, narrowEmptyStore } from './storeField';
 
 /** Lengths are in em. */
 export interface LogLayout extends CellRoom {
@@ -112,6 +112,7 @@ function listFieldsForms(
   // Further keys come before the older forgotten entries, but not before those that are kept.
   const beforeKeys = clamp(keptCount, MIN_COLUMNS + 1, AMPLE_COLUMNS - 1);
   const forms = [take(all.length, Infinity, beforeKeys)];
+  forms.push({ fields: all.map(narrowEmptyStore), minColumns: beforeKeys });
   for (let count = all.length; count > ESSENTIAL_FIELDS; count--)
     forms.push(take(count, USUAL_KEYS, MIN_COLUMNS + 1));
   for (let keys = USUAL_KEYS; keys > 0; keys--)

@@ -4,8 +4,9 @@ import type { LogField, LogSubcolumn } from '../types';
 
 /** The column that counts further keys, in em. */
 export const MORE_KEYS_WIDTH = 2.2;
-/** Holds the word "empty". */
-const MIN_STORE_WIDTH = 3.8;
+/** These hold the word "empty", with and without a box around it. */
+export const MIN_STORE_WIDTH = 3.8;
+const BARE_STORE_WIDTH = 3;
 const MIN_KEY_WIDTH = 2.1;
 const KEY_PADDING = 1;
 
@@ -45,4 +46,10 @@ export function limitKeys(field: LogField, count: number): LogField {
   );
   // The count of a single short key would take as much room as that key.
   return limited.width < field.width ? { ...field, ...limited } : field;
+}
+
+/** A store in which no request has named a key can do without its box. Other fields stay as they are. */
+export function narrowEmptyStore(field: LogField): LogField {
+  const isEmptyStore = field.role === 'store' && field.subcolumns?.length === 0;
+  return isEmptyStore ? { ...field, width: BARE_STORE_WIDTH } : field;
 }

@@ -162,3 +162,29 @@ test.each(WIDTHS)(
     expect(layout.phases).toHaveLength(2);
   },
 );
+
+test('the closed bands of a hole keep the word “instance” at every width', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  run.call();
+  run.goByPhase(1);
+  run.act({ type: 'crash', node: 1, storage: 'kept' });
+  run.rest();
+  const model = buildPicture(run.source(), 'messages');
+  for (const width of range(900, 1400, 60)) {
+    const { bands } = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
+    const names = bands.map(({ title }) => title.rows[0][0].text);
+    expect(names, `${width} px`).toEqual(['instance 0', 'instance 1', 'instance 0']);
+  }
+});
+
+test('an empty store narrows beside Ballots, and keeps its column', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  const source = getSource(run);
+  const { width, minWidth } = measureRunningLog(source, { ...run.state(), picture: 'ballots' });
+  const [usual, narrow] = [width, minWidth].map((room) =>
+    layoutSharedLog(buildLogModel(source), { width: room, density: 'compact' }, 5).fields.find(
+      ({ role }) => role === 'store',
+    ),
+  );
+  expect(narrow.width).toBeLessThan(usual.width);
+});

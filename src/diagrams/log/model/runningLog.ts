@@ -24,7 +24,7 @@ import {
   measureLog,
   SPARE_WIDTH,
 } from '../layout/sizes';
-import { createStoreField, getKeyWidth, limitKeys } from '../layout/storeField';
+import { createStoreField, getKeyWidth, limitKeys, narrowEmptyStore } from '../layout/storeField';
 import type { LogField, LogGridModel, LogShape } from '../types';
 import { getLogShape } from './buildLogModel';
 import { chooseNote, describeHoles, describeKeptDecisions } from './logNotes';
@@ -93,35 +93,47 @@ export function measureRunningLog(
   const { trace, eventIndex, keepsSending = false } = run;
   const used = keepsSending ? Infinity : countUsedSlots(source, run);
   const shape = getSteadyShape(getLogShape(source), used);
-  const measure = (count: number): LogMeasures => measureLog(shape, count, 'compact');
-  const getWidth = (kept: number, forgotten: number): number =>
-    measure(kept).minWidth + forgotten * (getForgottenWidth(shape) + GAP.compact);
-
   // Min moves during a round, when the edge must stay, so this is Min as the latest request found it.
   const { min: requestMin } = getStanding(run, getRequestedAt(trace, eventIndex));
   const forgotten = clamp(requestMin - source.labels.first, 0, used - COLUMNS.first);
+  const kept = Math.max(COLUMNS.first, used - forgotten);
+  const forgottenWidth = forgotten * (getForgottenWidth(shape) + GAP.compact);
+
   const asksForColumns = run.picture === 'instances' || run.picture === 'ballots';
   const givesWay = needsWideTimeline(run, keepsSending) || (asksForColumns && !keepsSending);
-
-  const leastCount = givesWay ? Math.min(used, COLUMNS.least) : COLUMNS.least;
-  // In the narrowest log, a fold takes the place of the empty column.
-  const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;
-  const needed = {
-    ...measure(clamp(used, leastCount, COLUMNS.needed)),
-    compactWidth: measure(leastCount).minWidth + foldRoom,
-  };
+  const needed = measureNeededRoom(shape, used, givesWay);
   // Beside the columns that the user has chosen, a log that forgets needs only its latest slots.
-  const isBrief = asksForColumns && forgotten > 0 && used - forgotten <= COLUMNS.first;
-  const hasEmptyColumns = used < COLUMNS.first;
-  // A script may draw its whole run, and invites no proposals into empty columns.
-  const sparesColumns = hasEmptyColumns && source.scenario.script.length > 0;
-  const routineWidth = TIMELINE_WIDTHS[hasEmptyColumns ? 'besideEmptyColumns' : 'round'];
+  const isBrief = asksForColumns && forgotten > 0 && kept === COLUMNS.first;
   return {
     ...needed,
     minWidth: isBrief ? needed.compactWidth : needed.minWidth,
-    width: getWidth(Math.max(COLUMNS.first, used - forgotten), forgotten),
-    timelineWidth: givesWay || sparesColumns ? TIMELINE_WIDTHS.wide : routineWidth,
+    width: measureLog(shape, kept, 'compact').minWidth + forgottenWidth,
+    timelineWidth: givesWay ? TIMELINE_WIDTHS.wide : getRoutineTimelineWidth(source, used),
   };
+}
+
+/** A log that gives way keeps no room for empty columns, and little for an empty store. */
+function measureNeededRoom(
+  shape: LogShape,
+  used: number,
+  givesWay: boolean,
+): LogMeasures & { readonly compactWidth: number } {
+  const fields = givesWay ? shape.fields.map(narrowEmptyStore) : shape.fields;
+  const measure = (count: number): LogMeasures =>
+    measureLog({ ...shape, fields }, count, 'compact');
+  const leastCount = givesWay ? Math.min(used, COLUMNS.least) : COLUMNS.least;
+  // In the narrowest log, a fold takes the place of the empty column.
+  const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;
+  return {
+    ...measure(clamp(used, leastCount, COLUMNS.needed)),
+    compactWidth: measure(leastCount).minWidth + foldRoom,
+  };
+}
+
+function getRoutineTimelineWidth({ scenario }: LogSource, used: number): number {
+  if (used >= COLUMNS.first) return TIMELINE_WIDTHS.round;
+  // A script may draw its whole run, and invites no proposals into empty columns.
+  return scenario.script.length > 0 ? TIMELINE_WIDTHS.wide : TIMELINE_WIDTHS.besideEmptyColumns;
 }
 
 /** Values come and go in a log that has filled its columns, so its room is measured for short ones. */
