@@ -124,3 +124,12 @@ test('Search runs commands, and Network says what they did', async ({ page }) =>
   await run('statechart', 'Show a statechart');
   await expect(scope.panel('Inspector')).toContainText('XState');
 });
+
+test('a folded log keeps the forgotten instance that a script’s caption is about', async ({
+  page,
+}) => {
+  await page.goto('./#view=sandbox&scenario=opening');
+  await page.getByRole('button', { name: 'Go to end' }).click();
+  await expect(page.locator('.narration')).toContainText('instances 0 to 4');
+  await expect(page.getByRole('gridcell', { name: /^S1, instance 4, forgotten/ })).toBeVisible();
+});

@@ -1,9 +1,14 @@
 import { explainRun } from '../../narration/facts/explainRun';
 import type { BranchRecords } from '../../run/history/branchRecords';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
 import type { SessionState } from '../state/state';
+import { resolveCaption } from './caption';
 
 /** The slots that the caption is about, the most important first. */
-export function listNamedSlots(state: SessionState, records: BranchRecords): readonly number[] {
+export function listNamedSlots(
+  state: SessionState,
+  records: CurrentBranchReader,
+): readonly number[] {
   const { captionTopic, getCurrentSlot, playing } = state;
   // At full speed no caption can be read, and explaining each frame would cost time.
   if (captionTopic === 'event' && playing) return [getCurrentSlot()];
@@ -16,7 +21,9 @@ export function listNamedSlots(state: SessionState, records: BranchRecords): rea
   });
   const chosen = explainRun({ ...state, records }).choices.map(({ slot }) => slot);
   const ofEvent = captionTopic === 'event' ? listEventSlots(records, state.eventIndex) : [];
-  return [...new Set([...ofParts, getCurrentSlot(), ...ofEvent, ...chosen])];
+  // The current slot is never one that all have forgotten, although the caption may be about one.
+  const cited = resolveCaption(state, records).evidence.slot ?? getCurrentSlot();
+  return [...new Set([...ofParts, cited, getCurrentSlot(), ...ofEvent, ...chosen])];
 }
 
 /** The facts of a rule that hold a slot's number. */
