@@ -31,6 +31,7 @@ interface RoleStepViewProps {
 const MIN_LINES = 7;
 /** The Inspector's bar, the cause, the links and a line that wraps take this many lines. */
 const LINES_AROUND_CODE = 5.8;
+const DATA_LINES = 4;
 
 /** What arrived, the code or the transition that handled it, and the role's data. */
 export function RoleStepView({ subject, role, showsChart, height }: RoleStepViewProps): ReactNode {
@@ -44,7 +45,7 @@ export function RoleStepView({ subject, role, showsChart, height }: RoleStepView
   const step = getRoleStep(subject, role, record, cluster);
   if (!step) return null;
   const room = lineHeight > 0 ? height / lineHeight - LINES_AROUND_CODE : 0;
-  const folded = foldLines(step.lines, Math.max(MIN_LINES, room));
+  const folded = fitLines(step.lines, room);
   const canUnfold = !showsChart && folded.length < step.lines.length;
   const isIdleProposer = role === 'proposer' && hasOnlyLearned(snapshot, subject);
   return (
@@ -90,6 +91,13 @@ export function RoleStepView({ subject, role, showsChart, height }: RoleStepView
       <RoleData subject={subject} role={role} />
     </>
   );
+}
+
+/** A handler that cannot be whole anyway leaves room for the role's data. */
+function fitLines(lines: RoleStep['lines'], room: number): RoleStep['lines'] {
+  const handlers = foldLines(lines, lines.length - 1);
+  const maxLines = Math.max(MIN_LINES, room);
+  return foldLines(lines, handlers.length <= maxLines ? maxLines : room - DATA_LINES);
 }
 
 function StepCause({
