@@ -1,3 +1,6 @@
+/** The breakpoints that code also computes with, in pixels. */
+export const WINDOW_SIZES = { narrow: 760, twoRowToolbar: 999, laptop: 1260, short: 560 } as const;
+
 /**
  * The window sizes at which a layout changes, as media queries. Style sheets write them as custom
  * media: `@media (--small-phone)`.
@@ -6,15 +9,15 @@ export const BREAKPOINTS = {
   'small-phone': '(max-width: 379px)',
   phone: '(max-width: 540px)',
   'three-row-dock': '(max-width: 639px)',
-  narrow: '(max-width: 760px)',
+  narrow: `(max-width: ${WINDOW_SIZES.narrow}px)`,
   medium: '(max-width: 900px)',
-  'two-row-toolbar': '(max-width: 999px)',
+  'two-row-toolbar': `(max-width: ${WINDOW_SIZES.twoRowToolbar}px)`,
   wide: '(min-width: 1100px)',
-  laptop: '(min-width: 1260px)',
+  laptop: `(min-width: ${WINDOW_SIZES.laptop}px)`,
   roomy: '(min-width: 1340px) and (min-height: 640px)',
   'very-wide': '(min-width: 1800px)',
   low: '(max-height: 419px)',
-  short: '(max-height: 560px)',
+  short: `(max-height: ${WINDOW_SIZES.short}px)`,
   tall: '(min-height: 841px)',
   portrait: '(max-aspect-ratio: 3 / 4)',
   landscape: '(min-aspect-ratio: 6 / 5)',

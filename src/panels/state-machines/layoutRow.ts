@@ -32,13 +32,15 @@ export interface RowOptions {
 
 /** All lengths are in em. */
 const LEVELS = {
-  all: { above: { y: 0.2, height: 1.6 }, path: { y: 2, height: PILL_HEIGHT }, height: 6 },
+  all: { above: { y: 0.3, height: 1.6 }, path: { y: 2.1, height: PILL_HEIGHT }, height: 6.3 },
   single: { above: { y: 0.05, height: 1.3 }, path: { y: 1.45, height: 1.95 }, height: 3.4 },
 };
 const ROOMY_PILL = 6.8;
 /** Three discs stand under it. */
 const MIN_PILL = 5.2;
 const ARROW = { tight: 1.4, roomy: 3.6 };
+/** Keeps a disc's ring off the pill above it. */
+const RING_GAP = 0.15;
 const HELD_DISC_WIDTH = 1.45;
 const DETOUR_PADDING = 0.4;
 const DETOUR_CAPACITY = 2;
@@ -80,7 +82,8 @@ export function layoutRow(
     const capacity = Math.max(3, Math.floor((pill.width + gap / 2) / DISC_PITCH));
     const here = getDiscMarks(discs, name, subject, capacity);
     const roundEnd = { ...pill, x: x + pill.width - pill.height, width: pill.height };
-    marks.push(...placeMarks(here, holdsDisc ? roundEnd : getMarksBox(pill, 'below', here.length)));
+    const below = getMarksBox({ ...pill, height: pill.height + RING_GAP }, 'below', here.length);
+    marks.push(...placeMarks(here, holdsDisc ? roundEnd : below));
     path.push({ name, shape: holdsDisc ? 'holder' : 'pill', ...pill });
     x += pill.width + gap;
   }

@@ -60,6 +60,7 @@ export function Sandbox(): ReactElement {
         className="sandbox sheet-top"
         data-arrangement={arrangement.name}
         data-tight={arrangement.isTight}
+        data-spacious={arrangement.isSpacious}
         data-side-panel={Boolean(details) || hasSideChart}
       >
         {isEmbedded && !isEditing && <h1 className="visually-hidden">Paxoscope</h1>}

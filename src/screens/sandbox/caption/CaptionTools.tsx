@@ -22,6 +22,9 @@ import { SafetyStatus } from '../toolbar/SafetyStatus';
 import { useShowsOnePicture } from '../useShowsOnePicture';
 import './captionTools.css';
 
+/** In px. Above a narrower log, the verdict would push these words over the timeline. */
+const MIN_LOG_WIDTHS = { name: 135, title: 215 };
+
 /** The titles' row: the picture's switch, and the state of the run. On a tight sheet it stands beside the caption. */
 export function CaptionTools({ arrangement }: { readonly arrangement: Arrangement }): ReactElement {
   const isEmbedded = useEmbeddedIn() !== null;
@@ -55,9 +58,9 @@ export function CaptionTools({ arrangement }: { readonly arrangement: Arrangemen
         <BackToLatestButton />
         <BranchesPopover />
         <div className="titles-end" style={hasTitles ? { flexBasis: logWidth } : undefined}>
-          {hasTitles && logWidth > 0 && (
+          {hasTitles && logWidth >= MIN_LOG_WIDTHS.name && (
             <span aria-hidden="true">
-              <b>Log</b> {`by ${position}`}
+              <b>Log</b> {logWidth >= MIN_LOG_WIDTHS.title && `by ${position}`}
             </span>
           )}
           <SafetyStatus />

@@ -42,3 +42,10 @@ test('a sheet that is tight stays so in a lower window and with more servers', (
   }
   expect(arrange(1280, 650).isTight).toBe(false);
 });
+
+test('the sheet’s rows move apart only while the lanes can spare the height', () => {
+  expect(arrange(1366, 768).isSpacious).toBe(true);
+  expect(arrange(1366, 650).isSpacious).toBe(false);
+  expect(arrange(1366, 768, { serverCount: 5 }).isSpacious).toBe(false);
+  expect(arrange(1366, 768, { isEmbedded: true }).isSpacious).toBe(false);
+});

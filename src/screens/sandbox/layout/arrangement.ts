@@ -1,4 +1,6 @@
 import type { Size } from '../../../lib/geometry';
+import { WINDOW_SIZES } from '../../../ui/breakpoints';
+import { MIN_JOINED_WIDTH } from '../picture/fitPicture';
 
 /** Where the sandbox has its controls, and how much room its sheet can spare. */
 export interface Arrangement {
@@ -8,6 +10,8 @@ export interface Arrangement {
   readonly hasServerButtons: boolean;
   /** The titles' row joins the caption's, and the sheet has no margin. */
   readonly isTight: boolean;
+  /** The lanes are high enough to leave some height to the gaps between the sheet's rows. */
+  readonly isSpacious: boolean;
 }
 
 export interface SandboxContents {
@@ -25,11 +29,7 @@ export interface SandboxContents {
 }
 
 /** All sizes are in pixels, at the usual size of text. */
-const MAX_COMPACT: Size = { width: 760, height: 560 };
-const MIN_SIDEBAR_WIDTH = 1260;
-/** In a narrower window, the log lies below the timeline. */
-const MIN_JOINED_WIDTH = { alone: 984, withPanel: 1260 };
-const MIN_ONE_ROW_TOOLBAR_WIDTH = 1000;
+const SHEET_MARGINS = 24;
 const TOOLBAR_WIDTHS = { menus: 560, requests: 550, server: 56 };
 /** `fixed` is the header, the sheet's other rows with one line of machines, and the picture's own text. */
 const HEIGHTS = {
@@ -38,39 +38,50 @@ const HEIGHTS = {
   closedDrawer: 28,
   openDrawer: 130,
   banner: 60,
-  lane: 42,
 };
+/** Without a panel, spare height first goes to the whole machines. */
+const LANE_HEIGHTS = { least: 42, spaciousWithPanel: 85, spacious: 97 };
 
 export function arrangeSandbox(window: Size, contents: SandboxContents): Arrangement {
   const { isEmbedded, isSidebarFolded, body, serverCount, clientCount, textScale } = contents;
-  const isSmall = window.width <= MAX_COMPACT.width || window.height <= MAX_COMPACT.height;
+  const isSmall = window.width <= WINDOW_SIZES.narrow || window.height <= WINDOW_SIZES.short;
   if (isSmall || isEmbedded)
-    return { name: 'compact', hasRoomForSidebar: false, hasServerButtons: false, isTight: true };
+    return {
+      name: 'compact',
+      hasRoomForSidebar: false,
+      hasServerButtons: false,
+      isTight: true,
+      isSpacious: false,
+    };
 
   const scaled = { width: window.width / textScale, height: window.height / textScale };
-  const hasRoomForSidebar = body === 'picture' && scaled.width >= MIN_SIDEBAR_WIDTH;
+  const hasRoomForSidebar = body === 'picture' && scaled.width >= WINDOW_SIZES.laptop;
   const hasSidebar = hasRoomForSidebar && !isSidebarFolded;
   const { menus, requests, server } = TOOLBAR_WIDTHS;
-  const sharesRowWithRequests = clientCount > 0 && window.width >= MIN_ONE_ROW_TOOLBAR_WIDTH;
+  const sharesRowWithRequests = clientCount > 0 && window.width > WINDOW_SIZES.twoRowToolbar;
   const toolbarWidth = menus + (sharesRowWithRequests ? requests : 0) + serverCount * server;
+  const laneHeight = getLaneHeight(scaled, contents, hasSidebar);
   return {
     name: hasSidebar ? 'sidebar' : 'toolbar',
     hasRoomForSidebar,
     hasServerButtons: hasSidebar || window.width >= toolbarWidth,
-    isTight: body === 'grid' || wouldSqueezeLanes(scaled, contents, hasSidebar),
+    isTight: laneHeight < LANE_HEIGHTS.least,
+    isSpacious: laneHeight >= LANE_HEIGHTS[body === 'picture' ? 'spacious' : 'spaciousWithPanel'],
   };
 }
 
-function wouldSqueezeLanes(window: Size, contents: SandboxContents, hasSidebar: boolean): boolean {
+/** About what the window leaves for each lane, or 0 if panels need all of its height. */
+function getLaneHeight(window: Size, contents: SandboxContents, hasSidebar: boolean): number {
   const { body, hasOpenDrawer, hasBanner, serverCount, clientCount } = contents;
   const hasPanel = body === 'side panel';
-  const isStacked = window.width < MIN_JOINED_WIDTH[hasPanel ? 'withPanel' : 'alone'];
-  if (isStacked && hasPanel) return true;
+  const isStacked =
+    window.width - SHEET_MARGINS < MIN_JOINED_WIDTH[hasPanel ? 'withPanel' : 'alone'];
+  if (body === 'grid' || (isStacked && hasPanel)) return 0;
 
   const diagramCount = isStacked ? 2 : 1;
-  let height = HEIGHTS.fixed + diagramCount * (serverCount + clientCount) * HEIGHTS.lane;
+  let height = HEIGHTS.fixed;
   if (!hasSidebar) height += HEIGHTS.toolbar;
   if (hasPanel) height += hasOpenDrawer ? HEIGHTS.openDrawer : HEIGHTS.closedDrawer;
   if (hasBanner) height += HEIGHTS.banner;
-  return window.height < height;
+  return (window.height - height) / (diagramCount * (serverCount + clientCount));
 }

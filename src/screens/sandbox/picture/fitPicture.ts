@@ -14,8 +14,8 @@ export interface PictureFit {
   readonly hasRoomForAllCharts: boolean;
 }
 
-/** All sizes are in pixels, at the usual size of text. */
-const MIN_JOINED_WIDTH = 960;
+/** All sizes are in pixels, at the usual size of text. In a narrower picture, the log lies below the timeline. */
+export const MIN_JOINED_WIDTH = { alone: 960, withPanel: 1236 };
 /** A window that is too low for two diagrams joins them down to this width. */
 const MIN_LOW_JOINED_WIDTH = 600;
 const MIN_STACKED_HEIGHT = 366;
@@ -28,8 +28,6 @@ const CHARTS_HEIGHT = 345;
 const MIN_CHARTS_WIDTH = 1280;
 const MIN_ALL_CHARTS_WIDTH = 1600;
 
-/** A window of 1280 px has the timeline, the log and a panel side by side. */
-const MIN_JOINED_WIDTH_WITH_PANEL = 1236;
 const MIN_SIDE_PANEL_WIDTH = 660;
 /** About how much of a large window's width a panel leaves. */
 const SHARE_BESIDE_PANEL = 0.74;
@@ -39,8 +37,8 @@ export function fitPicture(size: Size, rowCount: number, hasPanel: boolean): Pic
   const { height } = size;
   const width = hasPanel ? size.width * SHARE_BESIDE_PANEL : size.width;
   const isLow = height < MIN_STACKED_HEIGHT;
-  const minWidthAlone = isLow ? MIN_LOW_JOINED_WIDTH : MIN_JOINED_WIDTH;
-  const isStacked = size.width < (hasPanel ? MIN_JOINED_WIDTH_WITH_PANEL : minWidthAlone);
+  const minWidthAlone = isLow ? MIN_LOW_JOINED_WIDTH : MIN_JOINED_WIDTH.alone;
+  const isStacked = size.width < (hasPanel ? MIN_JOINED_WIDTH.withPanel : minWidthAlone);
   const isPanelBelow = size.width < MIN_SIDE_PANEL_WIDTH;
   const spareHeight = height - FIXED_HEIGHT - rowCount * MIN_ROW_HEIGHT;
   return {

@@ -81,6 +81,7 @@ function Card({ name, summary, ...button }: CardProps): ReactElement {
       className="experiment-card"
       aria-label={name}
       aria-describedby={summaryId}
+      title={summary}
       {...button}
     >
       <Icon size={16} aria-hidden="true" />
