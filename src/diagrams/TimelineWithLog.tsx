@@ -37,10 +37,11 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
       : UNMEASURED;
   const { lanes, serverCount, log, room, onDivide } = props;
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal lanes and measures keep the scale, and so the timeline's layout
-  const { rows, logShare } = useMemo(
+  const rows = useMemo(
     () => layoutSharedRows({ width, height }, em, lanes, serverCount, log, room),
     [width, height, em, serverCount, JSON.stringify([lanes, log, room])],
   );
+  const { logShare } = rows;
   const logWidth = Math.round(logShare * width);
   useLayoutEffect(() => {
     onDivide?.({ logWidth });
@@ -58,7 +59,7 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
       <div
         ref={box}
         style={{
-          gridTemplateColumns: `minmax(0, 1fr) max(${(100 * logShare).toFixed(2)}%, var(--min-log-width, 0px))`,
+          gridTemplateColumns: `minmax(0, 1fr) max(${(100 * logShare).toFixed(4)}%, var(--min-log-width, 0px))`,
         }}
       >
         <span ref={probe} className="timeline-probe" style={{ width: `${PROBE_WIDTH_EM}em` }} />

@@ -9,7 +9,7 @@ test.each([
   [[101, 102, 1, 2, 3], 3],
   [[101, 1, 2, 3, 4, 5], 5],
 ])('the lanes %j leave room for the log’s head and footer', (lanes, servers) => {
-  const { scale, fontSize } = layoutSharedRows(SLIDE, 18, lanes, servers, LOG).rows;
+  const { scale, fontSize } = layoutSharedRows(SLIDE, 18, lanes, servers, LOG);
   expect(fontSize).toBeGreaterThanOrEqual(18);
   expect(scale(1)).toBeGreaterThanOrEqual(LOG.headHeight - 1e-9);
   expect(scale(lanes[0]) + scale.bandwidth() / 2).toBeGreaterThan(1.5);

@@ -14,8 +14,7 @@ export interface SharedRows {
   readonly scale: ScaleBand<number>;
   /** The width of both diagrams together, in em. */
   readonly pictureWidth: number;
-  /** What the log leaves of that width, in px. */
-  readonly timelineWidth: number;
+  readonly logShare: number;
 }
 
 /** The least width of the timeline with its names, in em. */
@@ -88,7 +87,7 @@ export function layoutSharedRows(
   serverCount: number,
   log: LogMeasures,
   { enlargingWidth, headingMargin, logShare }: TimelineRoom = SLIDE_ROOM,
-): { readonly rows: SharedRows; readonly logShare: number } {
+): SharedRows {
   const getBottom = (fontSize: number): number =>
     box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
   const getRowHeight = (fontSize: number, topMargin = LANE_MARGIN): number =>
@@ -118,7 +117,7 @@ export function layoutSharedRows(
   const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
   const wanted = Math.max(least, Math.min(log.width + added, width - timelineWidth, width / 2));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
-  const share = logShare ?? logWidth / width;
-  const widths = { pictureWidth: width, timelineWidth: Math.round((1 - share) * box.width) };
-  return { rows: { fontSize, scale, ...widths }, logShare: share };
+  // With the edge on a whole pixel, each diagram can tell its width without measuring it.
+  const share = Math.round((logShare ?? logWidth / width) * box.width) / box.width;
+  return { fontSize, scale, pictureWidth: width, logShare: share };
 }

@@ -60,18 +60,13 @@ function layoutFrame(frame) {
       )
     : null;
   const box = { ...card, width: card.width * (1 - (shared?.logShare ?? 0)) };
-  const { fontSize, plotWidth } = measurePlot(
-    box,
-    model.lanes,
-    'presentation',
-    shared?.rows.fontSize,
-  );
+  const { fontSize, plotWidth } = measurePlot(box, model.lanes, 'presentation', shared?.fontSize);
   const layout = layoutTimeline(
     { ...model, ...positions },
     {
       width: plotWidth,
       height: box.height / fontSize,
-      laneScale: shared?.rows.scale,
+      laneScale: shared?.scale,
       spacing: 'even',
       zoom: 1,
       maxStretch: 4,

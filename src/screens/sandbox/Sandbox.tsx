@@ -51,7 +51,7 @@ export function Sandbox(): ReactElement {
     <>
       {!isCompact && !isEditing && (
         <ErrorBoundary name="The controls">
-          <ThrottledRender pace="close">
+          <ThrottledRender pace="legible">
             <Controls arrangement={arrangement} />
           </ThrottledRender>
         </ErrorBoundary>

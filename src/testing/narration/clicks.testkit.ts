@@ -27,7 +27,7 @@ export function layOut(model, source, picture = PICTURE) {
     labels: getProtocolLabels(snapshot.protocol),
     ...RUNNING_LOG_OPTIONS,
   };
-  const { rows, logShare } = layoutSharedRows(
+  const rows = layoutSharedRows(
     picture,
     picture.em,
     model.lanes.map(({ id }) => id),
@@ -35,7 +35,7 @@ export function layOut(model, source, picture = PICTURE) {
     measureRunningLog(log, source),
     SANDBOX_ROOM,
   );
-  const box = { ...picture, width: picture.width * (1 - logShare) };
+  const box = { ...picture, width: picture.width * (1 - rows.logShare) };
   return layoutTimeline(model, {
     width: measurePlot(box, model.lanes, 'compact', rows.fontSize).plotWidth,
     height: picture.height / rows.fontSize,

@@ -15,6 +15,7 @@ import { useRecycledKeys } from '../../../ui/useRecycledKeys';
 import type { Pace } from '../../pace';
 import type { SharedRows } from '../../rowScale';
 import { getTextWidth } from '../../textWidth';
+import { useDiagramSize } from '../../useDiagramSize';
 import { type LogLayout, layoutLogGrid, layoutSharedLog } from '../layout/layout';
 import { type LabelSource, placeLabels } from '../layout/placeLabels';
 import { hasSecondHeadRow } from '../layout/sizes';
@@ -67,7 +68,7 @@ const TITLE_HEIGHT = 1.9;
 /** Each server's state in each slot, with its markers and store. Renders only visible columns. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const { model, density, hasAutoHeight, maxColumns, actions, rows, hasTitleAbove = false } = props;
-  const [box, size] = useElementSize<HTMLDivElement>();
+  const [box, size] = useDiagramSize('log', rows);
   const [probe, { width: probeWidth }] = useElementSize<HTMLElement>();
   const em = probeWidth / PROBE_WIDTH || 1;
   const isPhone = useMediaQuery(BREAKPOINTS.phone);

@@ -169,6 +169,7 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   const taken = (layout.columns?.columns ?? [])
     .flatMap(({ marks, texts }) => [...marks, ...texts])
     .map(({ box }) => box);
+  taken.push(...layout.phases.map(({ heading }) => heading));
   const tokens: PlacedToken[] = [];
   let { labels } = layout;
 

@@ -4,6 +4,7 @@ import { useElementSize } from '../../../ui/useElementSize';
 import { useRecycledKeys } from '../../../ui/useRecycledKeys';
 import { getPace } from '../../pace';
 import type { SharedRows } from '../../rowScale';
+import { useDiagramSize } from '../../useDiagramSize';
 import { BandView } from '../bands/view/BandView';
 import { holdBackColumns } from '../columns/layout/holdBackColumns';
 import { ClientRequests } from '../columns/view/ClientRequests';
@@ -30,7 +31,6 @@ import { Lanes } from './Lanes';
 import { PhaseView } from './PhaseView';
 import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
-import { useComingWidth } from './useComingWidth';
 import { useKeptFocus } from './useKeptFocus';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
@@ -99,15 +99,14 @@ function isWaiting({ kind, arrow, wait, step }: LabelRequest, hop: Hop | null): 
 /** A sequence diagram that fills its container: a lane per server, with arrows or columns. */
 export const Timeline = memo(function Timeline(props: TimelineProps) {
   const { model, density, spacing = 'even', zoom = 1, timeRange, emphasized } = props;
-  const [containerRef, measured] = useElementSize<HTMLDivElement>();
+  const [containerRef, measured] = useDiagramSize('timeline', props.rows);
   const [probeRef, probe] = useElementSize<HTMLSpanElement>();
   const svgRef = useRef<SVGSVGElement>(null);
   const [focusedKey, setFocusedKey] = useState<string | null>(null);
   useKeptFocus(svgRef);
   const isMeasured = measured.width > 0 && measured.height > 0 && probe.width > 0;
-  const comingWidth = useComingWidth(containerRef, measured.width, props.rows?.timelineWidth);
   const box = isMeasured
-    ? { width: comingWidth, height: measured.height, em: probe.width / PROBE_WIDTH_EM }
+    ? { ...measured, em: probe.width / PROBE_WIDTH_EM }
     : (props.unmeasuredSize ?? UNMEASURED);
   const { width, height } = box;
   const { fontSize, nameWidth, plotWidth } = measurePlot(
