@@ -38,7 +38,6 @@ export type HolderFact =
   | {
       readonly kind: 'holderUnheard';
       readonly observer: Address;
-      readonly lastHeard: number | null;
     };
 
 /** Nothing more can be forgotten without these servers. */
@@ -84,8 +83,8 @@ export type SlotFact =
       readonly server: Address;
       readonly slot: number;
     }
-  /** The server is now proposing a no-op for a hole. */
-  | { readonly kind: 'proposingNoOp'; readonly server: Address; readonly slot: number }
+  /** The server is now proposing a no-op for each of these holes. */
+  | { readonly kind: 'proposingNoOp'; readonly server: Address; readonly slots: readonly number[] }
   /** A no-op has just been decided in this slot, which was a hole. */
   | { readonly kind: 'fillingHole'; readonly slot: number }
   /** These replicas can apply nothing more until the hole is filled. */

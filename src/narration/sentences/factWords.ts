@@ -61,10 +61,7 @@ const FACT_WORDS: FactWords = {
   },
   // These two follow the label of the server's bar in the log.
   holderBehind: (_fact, { hasLeader }) => (hasLeader ? 'holds clearing back' : 'holds Min back'),
-  holderUnheard: ({ observer, lastHeard }) =>
-    lastHeard === null
-      ? `unknown to ${formatAddress(observer)}`
-      : `but ${formatAddress(observer)} knows only ${lastHeard}`,
+  holderUnheard: ({ observer }) => `has not reached ${formatAddress(observer)}`,
 
   newHoles: ({ slots, later }, terms) =>
     phrase`${describeHoles(slots, terms)}, because ${terms.position} ${later} is decided first`,
@@ -74,8 +71,8 @@ const FACT_WORDS: FactWords = {
     `${formatServers(servers)} ${isOrAre(servers.length)} waiting for the hole in ${position} ${slot}`,
   applyingBlocked: ({ slot }, { position }) =>
     phrase`applying waits at the hole in ${position} ${slot}`,
-  proposingNoOp: ({ server, slot }, { position }) =>
-    `${formatAddress(server)} proposes a no-op for the hole in ${position} ${slot}`,
+  proposingNoOp: ({ server, slots }, terms) =>
+    `${formatAddress(server)} proposes ${slots.length === 1 ? 'a no-op for the hole' : 'no-ops for the holes'} in ${formatSlots(slots, terms)}`,
   fillingHole: ({ slot }, { position }) => phrase`a no-op fills a hole in ${position} ${slot}`,
   fillingOwnHole: ({ server, slot }, { position }) =>
     `${formatAddress(server)} catches up and fills its hole in ${position} ${slot}`,

@@ -185,12 +185,20 @@ function describePrepare(context: Context): Wording | null {
   const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because.own;
   if (!now || typeof value !== 'string') return null;
   const proposes = phrase`proposes ${nameNewValue(value)} in ${place}`;
-  const full =
-    value === NO_OP && isHole(now, slot)
-      ? describeFact({ kind: 'proposingNoOp', server: node, slot }, after.protocol)
-      : phrase`${name} ${proposes} and sends prepare`;
+  const holes = listNoOpSlots(context).filter((one) => isHole(now, one));
+  const full = holes.includes(slot)
+    ? describeFact({ kind: 'proposingNoOp', server: node, slots: holes }, after.protocol)
+    : phrase`${name} ${proposes} and sends prepare`;
+  // A shared sentence has room for only one of the slots.
+  if (holes.length > 1 && holes.includes(slot)) return { full };
   return describeVainAttempt(context, proposes) ?? describeDeed(context, proposes, full);
 }
+
+/** One timeout starts a round in each of a server's holes. */
+const listNoOpSlots = ({ outcome }: BranchStep): readonly number[] =>
+  outcome.explanations
+    .filter(({ rule, because }) => rule === 'proposer.start' && because.own === NO_OP)
+    .map(({ because }) => Number(because.seq));
 
 function describeElection(context: Context): Wording {
   const { outcome, after, node, name, hasBug } = context;

@@ -167,6 +167,13 @@ const CLAUSES = [
     (run, server, slot) => wasProposed(run, 'no-op', slot) && hadHole(run, slot, server),
   ],
   [
+    pattern('S(\\d) proposes no-ops for the holes in \\w+ (.+)'),
+    (run, server, slots) =>
+      listSlots(slots).every(
+        (slot) => wasProposed(run, 'no-op', slot) && hadHole(run, slot, server),
+      ),
+  ],
+  [
     pattern(`(A majority promised, so )?S(\\d) sends accept for ${VALUE}${IN_SLOT}`),
     (run, reason, server, value, slot) =>
       isAdopted(run, value, getSlot(run, slot).slot) === false &&

@@ -212,6 +212,13 @@ function adopted(run, name, value, slot, source) {
   );
 }
 
+const hasFreedSlots = (run, value, name, names, slots) =>
+  inOrder(chosen(run, value)) &&
+  !listSlots(slots).some((slot) => lacks(run, toAddress(name), slot)) &&
+  (names ? toAddresses(names) : listServers(run)).every(
+    (one) => getMin(run, one) > listSlots(slots).at(-1),
+  );
+
 /** The first of these no-ops, if a later slot is decided above each. */
 function filled(run, names) {
   const isFilled = (slot) =>
@@ -549,18 +556,10 @@ const RECOVERY_CLAIMS = {
       listSlots(slots).every(
         (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
       ),
-  'VALUE was chosen, and with NODE caught up, (?:all servers|NODES) HAS forgotten SLOTS': (
-    run,
-    value,
-    name,
-    names,
-    slots,
-  ) =>
-    inOrder(chosen(run, value)) &&
-    !listSlots(slots).some((slot) => lacks(run, toAddress(name), slot)) &&
-    (names ? toAddresses(names) : listServers(run)).every(
-      (one) => getMin(run, one) > listSlots(slots).at(-1),
-    ),
+  'VALUE was chosen, and with NODE caught up, (?:all servers|NODES) HAS forgotten SLOTS':
+    hasFreedSlots,
+  'Min had to wait for NODE to catch up, but with VALUE chosen, (?:all servers|NODES) HAS forgotten SLOTS':
+    (run, name, value, names, slots) => hasFreedSlots(run, value, name, names, slots),
   'NODES have caught up on the \\w+ that they missed': (run, names) =>
     forAll(names, (one) =>
       run.slots.every(

@@ -77,14 +77,18 @@ export function describeFreedSlots(scope: OutcomeScope): Sentence {
   const move = listBetween(scope.trace.notables, scope.since, scope.eventIndex).findLast(
     (one) => one.kind === 'forget' && one.server === server,
   );
-  const carrier =
-    move && !getProtocol(snapshot.protocol).hasLeader
-      ? getCause(scope, move.eventIndex)
-      : undefined;
+  const { hasLeader } = getProtocol(snapshot.protocol);
+  const carrier = move && !hasLeader ? getCause(scope, move.eventIndex) : undefined;
   const subject =
     servers.length === snapshot.world.nodes.length ? 'all servers' : formatServers(servers);
+  const value = formatValue(request.value);
+  const returned = formatAddress(catchUp.server);
+  // With a leader there is no Min, and PMMC need not wait for every replica.
+  const cause = hasLeader
+    ? phrase`${value} was chosen, and with ${returned} caught up`
+    : phrase`Min had to wait for ${returned} to catch up, but with ${value} chosen`;
   return cite(
-    phrase`${formatValue(request.value)} was chosen, and with ${formatAddress(catchUp.server)} caught up, ${subject} ${servers.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, ...range(min, last + 1))}`,
+    phrase`${cause}, ${subject} ${servers.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, ...range(min, last + 1))}`,
     { server, slot: request.choice.slot, citations: citeMessage(carrier, 'done'), state: 'min' },
   );
 }
