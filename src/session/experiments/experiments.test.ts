@@ -140,7 +140,10 @@ test('in the race, S1’s accept is rejected before the winner sends its own', {
 test('Go to end plays past a script whose client still waits, and gives the outcome', {
   tags: ['slow'],
 }, () => {
-  const { caption } = goToEnd(createNamed('pmmc', 'Race two proposers'));
+  const race = createNamed('pmmc', 'Race two proposers');
+  const lastRequest = race.script.findLastIndex(({ verb }) => verb === 'call');
+  const end = race.script.findIndex(({ verb }, at) => verb === 'say' && at > lastRequest);
+  const { caption } = goToEnd({ ...race, script: race.script.slice(0, end + 1) });
   expect(caption).toMatch(/^a=x lost slot 1/);
 });
 

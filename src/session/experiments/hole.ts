@@ -1,10 +1,9 @@
 import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Condition, PeerName } from '../../scenario/format';
-import type { MessageKindName } from '../../scenario/format/messageKinds';
-import { haveApplied, PUT_B } from './conditions';
+import { haveApplied, isChosen, PUT_A, PUT_B } from './conditions';
 import { decidingRound, sent } from './points';
-import { beginningWith, type ScriptBuilder } from './scriptBuilder';
+import { beginningWith, dropBroadcast, type ScriptBuilder } from './scriptBuilder';
 
 /** Without a leader, the client's own retry is the later proposal. */
 export const withClientsForHole = (cluster: ClusterSettings): ClusterSettings =>
@@ -22,11 +21,6 @@ const HOLES: Record<ProtocolTraits['commandRole'], (script: ScriptBuilder) => vo
 };
 
 const holdsNoOp = (slot: number): Condition => ({ chosen: { slot, allowed: [null] } });
-
-function dropBroadcast(script: ScriptBuilder, kind: MessageKindName, from: PeerName): void {
-  script.add('run', { ms: 4 });
-  for (const to of script.servers) if (to !== from) script.add('drop', { kind, from, to, nth: 1 });
-}
 
 function crashProposer(script: ScriptBuilder): void {
   script.add('call', { clerk: 'C1', op: 'put', key: 'a', value: 'x' });
@@ -73,8 +67,9 @@ function crashLeader(script: ScriptBuilder): void {
   script.waitFor(...haveApplied(others, 2));
   script.waitForAnswers();
   script.say(
-    `Nobody reported a value for slot 1, so the new leader ${next} filled the hole with a **no-op**. Then **b=y** was applied, and C1’s retry of **a=x**.`,
+    `Nobody reported a value for slot 1, so the new leader ${next} filled the hole with a **no-op**. Then **b=y** was applied, and C1’s retry put **a=x** in slot 3.`,
     holdsNoOp(1),
+    isChosen(3, PUT_A),
     { kv: { peer: next, key: 'a', allowed: ['x'] } },
     { leader: next },
   );
@@ -107,8 +102,9 @@ function crashReplica(script: ScriptBuilder): void {
   script.waitFor(...haveApplied(others, 2));
   script.waitForAnswers();
   script.say(
-    `The leader ${leader} had no proposal for slot 1, so a **no-op** filled the hole. Then **b=y** was applied, and C1’s retry of **a=x**.`,
+    `The leader ${leader} had no proposal for slot 1, so a **no-op** filled the hole. Then **b=y** was applied, and C1’s retry put **a=x** in slot 3.`,
     holdsNoOp(1),
+    isChosen(3, PUT_A),
     { kv: { peer: leader, key: 'a', allowed: ['x'] } },
     { leader },
   );

@@ -5,7 +5,7 @@ import { getProtocol } from '../../protocols/registry';
 import { getActiveLeaders } from '../../run/snapshot/leaderView';
 import type { PeerName, ScriptHighlightTarget } from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
-import { haveApplied, isChosen, isKnownToAll, isOpen, PUT_A, PUT_B } from './conditions';
+import { haveApplied, isChosen, isKnownToAll, PUT_A, PUT_B } from './conditions';
 import { decidingRound, sent } from './points';
 import { beginningWith, type ScriptBuilder } from './scriptBuilder';
 
@@ -99,7 +99,8 @@ function raceLeaders(script: ScriptBuilder): void {
 /** Replicas pick slots on their own, and the leader takes the first proposal for each. */
 function raceReplicas(script: ScriptBuilder): void {
   const leader = script.electLeader();
-  const [early, late] = script.servers.filter((server) => server !== leader) as [string, string];
+  // The late proposal has the longer arrow, which has room for its longer label.
+  const [late, early] = script.servers.filter((server) => server !== leader) as [string, string];
   const proposal = (from: PeerName, seq: number): ScriptHighlightTarget =>
     sent({ kind: 'propose', from, to: leader, seq });
   script.add('run', { ms: 30 });
@@ -115,11 +116,12 @@ function raceReplicas(script: ScriptBuilder): void {
   script.startPut('C1', 'a', 'x', [late]);
   script.say(`${late} does not know that, and proposes **a=x** for the same slot.`);
   script.point(proposal(early, 1), proposal(late, 1));
-  script.waitFor(isKnownToAll(script, 1));
+  script.waitFor(isKnownToAll(script, 2));
+  script.waitForAnswers();
   script.say(
-    `**b=y** won, because it reached the leader ${leader} first. **a=x** needs another slot.`,
+    `**b=y** won, because ${early}’s proposal for slot 1 reached the leader ${leader} first. ${late}’s came too late, so **a=x** took slot 2.`,
     isChosen(1, PUT_B),
-    isOpen(2),
+    isChosen(2, PUT_A),
   );
-  script.point(proposal(early, 1), proposal(late, 1), ...decidingRound(script, 1));
+  script.point(proposal(early, 1), proposal(late, 1), { chosen: 1 });
 }

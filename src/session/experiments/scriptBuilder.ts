@@ -11,6 +11,7 @@ import type {
   ScriptHighlightTarget,
   Step,
 } from '../../scenario/format';
+import type { MessageKindName } from '../../scenario/format/messageKinds';
 import type { ScriptVerb, StepArgs } from '../../scenario/format/types';
 import { createRun, type Snapshot } from '../../scenario/run';
 import { type Address, formatAddress, parseAddress } from '../../sim/address';
@@ -119,6 +120,11 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
       return formatAddress(winning?.server ?? 0);
     },
   };
+}
+
+export function dropBroadcast(script: ScriptBuilder, kind: MessageKindName, from: PeerName): void {
+  script.add('run', { ms: 4 });
+  for (const to of script.servers) if (to !== from) script.add('drop', { kind, from, to, nth: 1 });
 }
 
 /** The value in the log of a client's first request, if that is this Put. */

@@ -40,9 +40,12 @@ test('an old leader is seen to be rejected, and what deposes it names the higher
   const run = openRun({ protocol: 'multi' });
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
   put(run, 'x');
-  playAfter(run, { type: 'heal' });
-  for (const label of [/accept 1\.S2/, /reject/, /1\.S3 is higher/])
-    expect(readLabels(run)).toMatch(label);
+  run.act({ type: 'heal' });
+  const seen = [];
+  visitStops(run, () => seen.push(readLabels(run)));
+  for (const label of [/accept 1\.S2/, /reject/]) expect(seen.join()).toMatch(label);
+  expect(readLabels(run)).toMatch(/1\.S3 is higher/);
+  expect(readLabels(run)).not.toMatch(/reject/);
 });
 
 test('a failed election leaves the winner’s band open, and only a promise that counted is a source', () => {
@@ -92,7 +95,10 @@ test('several holes are filled by no-ops whose promises bring the values', () =>
   put(run, 'x', 'y');
   playAfter(run, crash(1), restart(3));
   expect(run.caption()).toContain('it waits for a decision or a new request');
-  put(run, 'z');
+  run.call(0, 'put', 'z');
+  const captions = [];
+  visitStops(run, () => captions.push(run.caption()));
+  expect(captions).toContain('S3 proposes no-ops for the holes in instances 0 and 1.');
   expect(run.caption()).toContain('it proposed no-ops, but S2’s promises brought');
   for (const label of ['prepare for 2 no-ops', 'promises bring 2 values'])
     expect(readLabels(run)).toContain(label);
@@ -114,7 +120,8 @@ test.each([
   ['multi', 'Make a hole', /promise: no vote in 1/],
   ['multi', 'Crash the leader', /promise[^|]*a=1/],
   ['pmmc', 'Crash the leader', /promise/],
-])('in %s, %s ends with its promise labelled', (protocol, title, label) => {
+  ['pmmc', 'Race two proposers', /propose a=x[^|]*too late/],
+])('in %s, %s ends with its evidence labelled', (protocol, title, label) => {
   const run = openRun({ protocol });
   const experiment = getExperiments(protocol).find((one) => one.title === title);
   playExperiment(run.session, createExperimentScenario(experiment, { protocol, peers: 3 }));
@@ -126,6 +133,15 @@ test.each([
     });
     expect(readLabels(run, screen)).toMatch(label);
   }
+});
+
+test('a request whose proposal is in flight stays in the story of its rival', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  const [race] = getExperiments('pmmc');
+  playExperiment(run.session, createExperimentScenario(race, { protocol: 'pmmc', peers: 3 }));
+  run.session.playback.pause();
+  run.goByPhase();
+  for (const label of ['request b=y', 'request a=x']) expect(readLabels(run)).toContain(label);
 });
 
 test.each(PROTOCOLS)(

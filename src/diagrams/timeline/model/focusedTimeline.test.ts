@@ -246,7 +246,7 @@ test('without a slide, a race has its rejected round and a hole the round that f
       "crashed | timed out | retry a=x | ★ a=x chosen by S2, S3 | accept 1.S2 a=x inst. 1 | timed out | prepare inst. 0 | promise no vote | ★ no-op chosen by S2, S3 | accept 1.S2 no-op | reply ok",
       "leader 1.S3 | request b=y | preempted | request a=x | ★ b=y chosen by S1, S3 | accept b=y slot 1 | ★ a=x chosen by S1, S3 | accept a=x slot 2 | reply ok | reply ok",
       "accept dropped | request b=y | ★ b=y chosen by S1, S2 | crashed | timed out | prepare 1.S3 | promise 1.S3 accepted 1.S2 b=y slot 2 | leader 1.S3 | ★ no-op chosen by S1, S3 | accept 1.S3 no-op slot 1 b=y slot 2 | timed out | timed out | retry a=x | already applied | reply ok | reply ok",
-      "leader 0.S3 | waiting | request b=y | waiting | request a=x | propose b=y slot 1 | ★ b=y chosen by S1, S3 | accept 0.S3 b=y | reply ok",
+      "leader 0.S3 | request b=y | ★ b=y chosen by S1, S3 | accept b=y | reply ok | ★ a=x chosen by S1, S3 | accept a=x | reply ok",
       "leader 0.S3 | dropped | request a=x | dropped | propose dropped | request b=y | crashed | ★ b=y chosen by S2, S3 | timed out | ★ no-op chosen by S2, S3 | reply ok | timed out | retry a=x | ★ a=x chosen by S2, S3 | reply ok",
     ]
   `);
@@ -268,7 +268,7 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
           resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
         ).toBeGreaterThan(0);
       expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
-      const afterCrash = title === 'Crash the leader' ? 'b=2' : 'a=x';
+      const afterCrash = title === 'Crash the leader' ? 'a=1' : 'a=x';
       const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: afterCrash, S: 'b=y' }[title[0]];
       expect(lesson.text).toContain(`**${value}**`);
       const { picture, contestedSlot } = choosePicture(run.state());
@@ -282,7 +282,12 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
         return;
       }
       expect(run.labels(options)).toMatch(new RegExp(`(accept|accepted|A) [^|]*${value}`));
-      expect(run.labels(options)).toContain('★');
+      // A round in a slot that is already chosen has its star only in its band's result.
+      if (title === 'Crash the leader')
+        expect(
+          JSON.stringify(run.model({ ...options, drawsBands: true }).story.open.result),
+        ).toMatch(/★ already.*chosen/);
+      else expect(run.labels(options)).toContain('★');
     },
   );
 });

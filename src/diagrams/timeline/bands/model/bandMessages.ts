@@ -34,8 +34,9 @@ import { type Band, listBandCatchUps } from './divideIntoBands';
 /**
  * A message is the subject's `own`, or came too `late` to count. It is `beside` the subject in another
  * attempt, is the `carrier` of a missed decision, was `touched` by the user, or is part of a `refusal` to follow an old leader.
+ * That is a `lateRefusal` once another message has deposed the leader.
  */
-type MessageRole = 'own' | 'late' | 'beside' | 'carrier' | 'touched' | 'refusal';
+type MessageRole = 'own' | 'late' | 'beside' | 'carrier' | 'touched' | 'refusal' | 'lateRefusal';
 
 export interface BandMessages {
   /** By the id of the message. */
@@ -90,7 +91,11 @@ export function selectBandMessages(source: TimelineSource, band: Band): BandMess
   const depositions = listStepDowns(source, band).flatMap(
     ({ eventIndex }) => getCause(source, eventIndex) ?? [],
   );
-  for (const { id } of listRefusals(source, depositions, candidates)) roles.set(id, 'refusal');
+  const isRefusalLate =
+    depositions.length > 0 && !depositions.some(({ message }) => isRejection(message));
+  for (const { id } of listRefusals(source, depositions, candidates))
+    roles.set(id, isRefusalLate ? 'lateRefusal' : 'refusal');
+  for (const { id } of depositions) roles.set(id, 'refusal');
   for (const at of listActionsBetween(trace, firstStep, lastStep)) {
     const event = records.eventAt(at);
     if (event && 'wire' in event) roles.set(event.wire, 'touched');
@@ -185,7 +190,7 @@ function listRefusals(
   const rejected = rejections.flatMap(
     ({ sentEventIndex }) => getCause(source, sentEventIndex) ?? [],
   );
-  return [...rejected, ...rejections, ...depositions];
+  return [...rejected, ...rejections];
 }
 
 const isVote = ({ message }: TracedMessage): boolean => getMessageCategory(message) === 'accepted';

@@ -188,7 +188,11 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
     const role = roles.get(traced.id);
     const isCited = wanted.cited.includes(traced);
     if (traced !== labelled && !isCited)
-      return { ...arrow, focus: 'past', keepsColor: role !== 'late' && role !== 'beside' };
+      return {
+        ...arrow,
+        focus: 'past',
+        keepsColor: role !== 'late' && role !== 'lateRefusal' && role !== 'beside',
+      };
     if (arrow.status === 'dropped' && !isCited)
       return { ...arrow, focus: 'evidence', lines: omitValues(arrow) };
     const rows = bundle ?? (isRetry(traced) ? ['retry'] : undefined);

@@ -155,7 +155,7 @@ function createEmphasis(
     if (snapshot.world.clerks.length < 2) return wanted;
     // Only its label tells whose request an arrow is, but several clients' copies to all servers would be a smear.
     const isMainCopy = leader === undefined || [from, to].includes(leader);
-    if (isMainCopy) return 'strong';
+    if (isMainCopy || isOnlyCopy(source, traced)) return 'strong';
     return isRoutine(traced) && wanted === 'pale' ? 'absent' : 'pale';
   }
 
@@ -177,6 +177,7 @@ function createEmphasis(
     const isBundled = bundles.size > 0 && !role && [from, to].some((one) => lagging.includes(one));
     if (isBundled) return 'absent';
 
+    if (role === 'lateRefusal') return 'pale';
     if (wanted === 'evidence') return asEvidence;
     // No heading names an old leader's accept in a catch-up, so its label has to stay.
     if (role === 'refusal')
@@ -207,6 +208,9 @@ function createEmphasis(
       : wanted;
   };
 }
+
+const isOnlyCopy = ({ trace }: ColumnSource, { from, sentEventIndex }: TracedMessage): boolean =>
+  isClerk(from) && listSentBetween(trace, sentEventIndex, sentEventIndex).length === 1;
 
 function listOldRetries(
   { trace }: ColumnSource,
@@ -239,6 +243,14 @@ function isStub(
   return !isNeeded && !isOnlySign && !isCut && isSentToAbsentServer(source, traced);
 }
 
+/** A leader sends no reply to a replica whose slot it has given to another value, so nothing else shows the loss. */
+function isLateProposal({ message, to, endEventIndex }: TracedMessage, { subject }: Band): boolean {
+  if (message.kind !== 'propose' || subject.kind !== 'attempt') return false;
+  const { server, slot, value, startedAt } = subject.attempt;
+  const isRival = to === server && message.slot === slot && message.value !== value;
+  return isRival && (endEventIndex ?? 0) > startedAt;
+}
+
 function relabel(
   source: ColumnSource,
   arrow: TimelineArrow,
@@ -268,6 +280,8 @@ function relabel(
     arrow.category === 'heartbeat' && closedArrows.length > 0 && arrow.focus !== 'pointed';
   if (isCrowding) return { ...arrow, lines: arrow.lines.slice(0, 2) };
   if (band.subject.kind === 'catchUp') return arrow;
+  if (arrow.status === 'delivered' && isLateProposal(traced, band))
+    return { ...arrow, lines: [...arrow.lines, [{ text: 'too late', tone: 'fault' }]] };
   // Under the band's title, a message of another slot would seem to belong to the band's.
   const [own, last] = getMessageSlots(traced.message) ?? [];
   if (own === undefined || own === slot || own !== last) return arrow;

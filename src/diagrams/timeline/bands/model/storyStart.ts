@@ -90,9 +90,13 @@ function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
   const slot = latest?.slot ?? null;
   if (slot !== null && servers.every(({ lastDecided }) => lastDecided < slot)) return false;
   const previous = getRequestedAt(trace, before);
+  const lacksRound = previous > 0 && (latest?.startedAt ?? 0) < previous;
+  const sent = listSentBetween(trace, previous, before, MAX_MESSAGES_PER_REQUEST);
+  const isProposalInFlight = (one: TracedMessage): boolean =>
+    one.message.kind === 'propose' && getMessageFateAt(one, before) === 'underWay';
+  if (lacksRound && sent.some(isProposalInFlight)) return false;
   if (listActionsBetween(trace, previous, before).length === 0) return true;
-  const isPreviousStuck = previous > 0 && (latest?.startedAt ?? 0) < previous;
-  if (isPreviousStuck) return false;
+  if (lacksRound) return false;
   // It takes another request to show that a new leader works, or that a retry was applied only once.
   const followsTakeover = latest?.slot === null && latest.startedAt > previous;
   function causesDuplicate(one: TracedMessage): boolean {
@@ -100,7 +104,6 @@ function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
     const isHeldRequest = one.message.kind === 'request' && fate === 'underWay';
     return isHeldRequest || (one.message.kind === 'reply' && fate === 'dropped');
   }
-  const sent = listSentBetween(trace, previous, before, MAX_MESSAGES_PER_REQUEST);
   return !followsTakeover && !sent.some(causesDuplicate);
 }
 

@@ -464,7 +464,8 @@ test.each(['multi', 'pmmc'])(
       );
       footers.add(getFooter(accept));
       wasRejected ||= accept.marks.some(
-        ({ kind, lane }) => kind === 'rejected' && lane === uninformed,
+        ({ kind, lane, label }) =>
+          kind === 'rejected' && lane === uninformed && label[0].text === 'rejects: not promised',
       );
     }
     expect(wasRejected).toBe(true);

@@ -5,6 +5,7 @@ import type { AcceptorResponse, BallotPhase } from '../../../../narration/facts/
 import { formatValueLabel } from '../../../../narration/facts/valueBadges';
 import { compareBallots, formatBallot } from '../../../../paxos/ballot';
 import { NO_OP } from '../../../../paxos/value';
+import { getProtocol } from '../../../../protocols/registry';
 import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
 import { isUnscripted } from '../../../../run/history/slides';
 import type { DecisionEvent } from '../../../../run/history/slotTrace';
@@ -497,7 +498,13 @@ function getLook(
       const cause = laterRejections.includes(response) ? response.higherBallot : null;
       return {
         kind: 'rejected',
-        label: [{ text: cause ? `rejects after ${formatBallot(cause)}` : 'rejects' }],
+        label: [
+          {
+            text: cause
+              ? `rejects after ${formatBallot(cause)}`
+              : describeRejection(context, phase, response),
+          },
+        ],
         briefLabel: [{ text: cause ? 'late' : 'no' }],
         reply: isPale ? 'late' : reply,
       };
@@ -514,6 +521,17 @@ function getLook(
       return isInFlight && isUnscripted(context.scenario) ? { kind: 'pending' } : null;
     }
   }
+}
+
+/** A leader's acceptors vote only in the ballot that they have promised, so they reject even a higher one. */
+function describeRejection(
+  { snapshot, terms }: Context,
+  { kind, ballot }: BallotPhase,
+  { higherBallot: promised = null }: AcceptorResponse,
+): string {
+  const needsPromise = kind === 'accept' && getProtocol(snapshot.protocol).hasLeader;
+  const lacksPromise = needsPromise && compareBallots(promised, ballot.ballot) < 0;
+  return lacksPromise ? `rejects: not ${terms.promised}` : 'rejects';
 }
 
 /** What a request leaves in the column of its phase when it takes effect in a later one. */
