@@ -64,7 +64,7 @@ const renderTimeline = (rows?: SharedRows): ReactElement => (
 );
 
 const renderLog = (rows?: SharedRows): ReactElement => (
-  <ThrottledRender pace="joint">
+  <ThrottledRender pace="log">
     <LogPanel rows={rows} />
   </ThrottledRender>
 );

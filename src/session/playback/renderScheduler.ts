@@ -5,13 +5,15 @@ import { getApparentSpeed } from './pace';
 
 /**
  * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.
- * The log and the machines show the same facts, so they have the pace 'joint': a diagram's, in one shared turn.
+ * The log and the machines show the same facts, so they have a diagram's pace in one shared turn.
+ * Only while the slider is dragged in leaps do the machines wait for the caption, whose slot they show.
  */
-export type RenderPace = 'close' | 'joint' | 'legible';
+export type RenderPace = 'close' | 'log' | 'machines' | 'legible';
 
 const FRAMES_BETWEEN_RENDERS: Readonly<Record<RenderPace, number>> = {
   close: 4,
-  joint: 4,
+  log: 4,
+  machines: 4,
   legible: 18,
 };
 
@@ -104,7 +106,7 @@ interface Subscriber extends SessionToRender {
   shown: SessionState | null;
 }
 
-const isJoint = ({ pace }: Subscriber): boolean => pace === 'joint';
+const isJoint = ({ pace }: Subscriber): boolean => pace === 'log' || pace === 'machines';
 
 export function createRenderScheduler(
   session: SessionToRender,
@@ -168,10 +170,15 @@ export function createRenderScheduler(
     const state = session.store.getState();
     const stale = [...subscribers].filter(({ isInView, shown }) => isInView && shown !== state);
     const due = stale.filter(({ due }) => due <= frameCount).sort((a, b) => a.due - b.due);
+    if (isDragged) {
+      const isTextDue = due.some(({ pace }) => pace === 'legible');
+      const isText = ({ pace }: Subscriber): boolean =>
+        pace === 'legible' || (pace === 'machines' && isFastForwarding);
+      stale.filter((one) => isTextDue || !isText(one)).forEach(draw);
+      return;
+    }
     const close = isPlaying() ? [] : due.filter(({ pace }) => pace !== 'legible');
-    const dragged = stale.filter((one) => one.pace !== 'legible' || due.includes(one));
-    const next = close.length > 0 ? close : due.slice(0, 1);
-    const turn = isDragged ? dragged : next;
+    const turn = close.length > 0 ? close : due.slice(0, 1);
     const partners = turn.some(isJoint) ? stale.filter(isJoint) : [];
     new Set([...turn, ...partners]).forEach(draw);
   }
