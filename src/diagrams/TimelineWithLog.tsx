@@ -36,12 +36,14 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
       ? { ...size, em: probeSize.width / PROBE_WIDTH_EM }
       : UNMEASURED;
   const { lanes, serverCount, log, room, onDivide } = props;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: equal lanes and measures keep the scale, and so the timeline's layout
+  const latest = layoutSharedRows({ width, height }, em, lanes, serverCount, log, room);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new scale would make the timeline lay itself out again, although no lane has moved
+  const scale = useMemo(() => latest.scale, [JSON.stringify([lanes, latest.scale.range()])]);
+  const { fontSize, pictureWidth, logShare } = latest;
   const rows = useMemo(
-    () => layoutSharedRows({ width, height }, em, lanes, serverCount, log, room),
-    [width, height, em, serverCount, JSON.stringify([lanes, log, room])],
+    () => ({ scale, fontSize, pictureWidth, logShare }),
+    [scale, fontSize, pictureWidth, logShare],
   );
-  const { logShare } = rows;
   const logWidth = Math.round(logShare * width);
   useLayoutEffect(() => {
     onDivide?.({ logWidth });

@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from 'react';
+import { memo, type ReactElement, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
 import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
@@ -33,11 +33,11 @@ function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
         onDivide={setLogWidth}
         renderTimeline={(rows) => (
           <>
-            {renderTimeline(rows)}
+            <PacedTimeline rows={rows} />
             {overlay}
           </>
         )}
-        renderLog={renderLog}
+        renderLog={(rows) => <PacedLog rows={rows} />}
       />
     </div>
   );
@@ -50,21 +50,30 @@ export function BareTimelineAndLog({
 }: PictureProps & { readonly isStacked: boolean }): ReactElement {
   return (
     <BarePanelsContext value={true}>
-      {isStacked ? renderTimeline() : <TimelineAndLogPanel overlay={overlay} />}
+      {isStacked ? <PacedTimeline /> : <TimelineAndLogPanel overlay={overlay} />}
       {isStacked && overlay}
-      {isStacked && renderLog()}
+      {isStacked && <PacedLog />}
     </BarePanelsContext>
   );
 }
 
-const renderTimeline = (rows?: SharedRows): ReactElement => (
-  <ThrottledRender pace="close">
-    <TimelinePanel rows={rows} />
-  </ThrottledRender>
+interface DiagramProps {
+  readonly rows?: SharedRows;
+}
+
+/** The log's measures change at most steps, which must not render a diagram out of its turn. */
+const PacedTimeline = memo(
+  ({ rows }: DiagramProps): ReactElement => (
+    <ThrottledRender pace="close">
+      <TimelinePanel rows={rows} />
+    </ThrottledRender>
+  ),
 );
 
-const renderLog = (rows?: SharedRows): ReactElement => (
-  <ThrottledRender pace="log">
-    <LogPanel rows={rows} />
-  </ThrottledRender>
+const PacedLog = memo(
+  ({ rows }: DiagramProps): ReactElement => (
+    <ThrottledRender pace="log">
+      <LogPanel rows={rows} />
+    </ThrottledRender>
+  ),
 );

@@ -88,7 +88,7 @@ describe('throttled parts of the page', () => {
   });
 
   test.each([0.05, 0.2, 1])(
-    'that are joint show the same event in every frame at speed %d',
+    'that are the log and the machines show the same event in every frame at speed %d',
     (speed) => {
       const { session, playback, frames } = watched();
       const [log, machines] = ['log', 'machines'].map((pace) =>

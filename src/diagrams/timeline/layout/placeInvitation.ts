@@ -47,6 +47,7 @@ export function placeInvitation(
   const { arrows, lanes } = layout;
   const taken = [
     ...labels.map(({ box }) => box),
+    ...layout.phases.map(({ heading }) => heading),
     ...tokens.map((one) => getTokenBox(one, one.rest)),
   ];
   function isFree(box: Box, own: PlacedArrow): boolean {

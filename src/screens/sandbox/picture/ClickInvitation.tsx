@@ -7,6 +7,7 @@ import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useHasDetails, useSession } from '../../../page/hooks/useSession';
 import { type Invitation, InvitationContext } from '../../../panels/timeline/invitationContext';
+import { isExperiment } from '../../../run/history/slides';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import './clickInvitation.css';
 
@@ -35,11 +36,13 @@ export function ClickInvitation({ children }: { readonly children: ReactNode }):
   const [hasClicked, setHasClicked] = useState(hasClickedBefore);
   // A new run has its cards instead.
   const isNewRun = useIsNewRun();
-  // A run with faults in it, such as an experiment, has a point of its own to make.
-  const hasFaults = useSession(({ trace }) => trace.actions.length > 0);
+  // An experiment, or a run with faults in it, has a point of its own to make.
+  const hasOwnPoint = useSession(
+    ({ scenario, trace }) => isExperiment(scenario) || trace.actions.length > 0,
+  );
   // With Details open, a click on an arrow that has arrived selects it instead.
   const hasDetails = useHasDetails();
-  const isShown = !isNewRun && !hasFaults && !hasDetails;
+  const isShown = !isNewRun && !hasOwnPoint && !hasDetails;
   const isEmbedded = useEmbeddedIn() !== null;
   const invitation = useMemo(
     (): Invitation => ({
