@@ -51,8 +51,9 @@ export interface TimelineModel {
   readonly clientRequests?: readonly {
     readonly lane: TimelineLane;
     readonly label: Label;
-    /** The event at which it was sent. */
-    readonly step: number;
+    /** The events at which it was sent and answered. */
+    readonly sentStep: number;
+    readonly answerStep: number | null;
     readonly status: Label;
   }[];
   /** Missing if a picture of columns has none yet. */

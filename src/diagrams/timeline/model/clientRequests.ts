@@ -1,8 +1,12 @@
 import { getValueBadge } from '../../../narration/facts/valueBadges';
 import { encodeOperation } from '../../../paxos/kv/operation';
+import { listSentBetween } from '../../../run/history/traceQueries';
 import { formatAddress } from '../../../sim/address';
 import type { Label, TimelineModel } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
+
+/** Bounds the search for the answer to a request of long ago. */
+const MAX_MESSAGES = 2000;
 
 /** Adds what each client has last asked for, and whether it has its answer. */
 export function withClientRequests(
@@ -18,8 +22,12 @@ export function withClientRequests(
     const sent = trace.requests.findLast(
       (request) => request.eventIndex <= eventIndex && request.call?.clerk === address,
     );
+    const sentStep = sent?.eventIndex ?? 0;
+    const answer = listSentBetween(trace, sentStep, eventIndex, MAX_MESSAGES).find(
+      ({ to, endedAt }) => to === address && endedAt !== null && endedAt === call.returnedAt,
+    );
     const lane = { id: address, name: formatAddress(address), isClient: true };
-    return { lane, label, step: sent?.eventIndex ?? 0, status };
+    return { lane, label, sentStep, answerStep: answer?.endEventIndex ?? null, status };
   });
   return { ...model, clientRequests };
 }

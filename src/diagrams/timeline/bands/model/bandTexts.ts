@@ -170,6 +170,6 @@ export function describeBlock(source: ColumnSource, bands: readonly Band[]): Tim
     isPresent(one) ? [] : i + 1,
   );
   const without = absent.length > 0 ? [`without ${absent.map(formatAddress).join(', ')}`] : [];
-  const titles = [[{ text: `${terms.position}s ${slots}` }], [{ text: slots }]];
+  const titles = [[{ text: `${terms.position}s` }, { text: slots }], [{ text: slots }]];
   return { ...block, titles, result: toRows([terms.decided, ...without], 'strong') };
 }

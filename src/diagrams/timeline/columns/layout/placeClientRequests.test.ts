@@ -17,10 +17,12 @@ test.each(PROTOCOL_NAMES)(
       const model = withClientRequests(buildPicture(run.source(), 'instances'), run.source());
       const layout = layOut(model, run.state(), PICTURE);
       const [own, previous] = layout.columns.columns.toReversed();
-      const [request] = placeClientRequests(layout)[0].texts;
+      const [request, answer] = placeClientRequests(layout)[0].texts;
       expect(own.column.name).toContain(`a=${value}`);
       expect(request.x).toBeGreaterThanOrEqual(previous?.x ?? 0);
       expect(request.x).toBeLessThan(own.x);
+      expect(answer.x).toBeGreaterThan(own.x);
+      expect(answer.x - own.x).toBeLessThan(10);
     }
   },
 );

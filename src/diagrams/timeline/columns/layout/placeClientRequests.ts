@@ -29,11 +29,15 @@ export function placeClientRequests(layout: TimelineLayout): readonly PlacedRequ
   if (spareHeight < TEXT_GAP) return [];
 
   const lowestTop = Math.max(0, spareHeight - HEADING_GAP);
-  return requests.map(({ lane, label, step, status }, index) => {
-    // The status is that of the present, which is at the right.
-    const statusX = width - getLabelWidth(status);
+  return requests.map(({ lane, label, sentStep, answerStep, status }, index) => {
     const labelWidth = getLabelWidth(label);
-    const x = clamp(findEndOfEarlierColumns(columns, step), 0, statusX - 2 * TEXT_GAP - labelWidth);
+    const statusWidth = getLabelWidth(status);
+    const lastX = width - statusWidth;
+    const leastDistance = labelWidth + 2 * TEXT_GAP;
+    const x = clamp(findEndOfEarlierColumns(columns, sentStep), 0, lastX - leastDistance);
+    // A client that waits does so in the present, which is at the right.
+    const answerX = answerStep === null ? lastX : findEndOfEarlierColumns(columns, answerStep);
+    const statusX = clamp(answerX, x + leastDistance, lastX);
     return {
       lane,
       y: Math.min(lanes.yOf(lane.id), lowestTop + (index + 0.5) * ROW_HEIGHT),
@@ -44,6 +48,7 @@ export function placeClientRequests(layout: TimelineLayout): readonly PlacedRequ
       lines: [
         { x1: 0, x2: Math.max(0, x - TEXT_GAP) },
         { x1: x + labelWidth + TEXT_GAP, x2: statusX - TEXT_GAP },
+        { x1: Math.min(width, statusX + statusWidth + TEXT_GAP), x2: width },
       ],
     };
   });
