@@ -96,7 +96,7 @@ interface FieldsForm {
   readonly minColumns: number;
 }
 
-/** A panel gives up its store's further keys, then its less important fields, and then its slots. */
+/** A panel gives up its store's spare width and further keys, then its less important fields, and then its slots. */
 function listFieldsForms(
   all: readonly LogField[],
   mayOmit: boolean,
@@ -112,13 +112,16 @@ function listFieldsForms(
   // Further keys come before the older forgotten entries, but not before those that are kept.
   const beforeKeys = clamp(keptCount, MIN_COLUMNS + 1, AMPLE_COLUMNS - 1);
   const forms = [take(all.length, Infinity, beforeKeys)];
-  forms.push({ fields: all.map(narrowEmptyStore), minColumns: beforeKeys });
   for (let count = all.length; count > ESSENTIAL_FIELDS; count--)
     forms.push(take(count, USUAL_KEYS, MIN_COLUMNS + 1));
   for (let keys = USUAL_KEYS; keys > 0; keys--)
     forms.push(take(ESSENTIAL_FIELDS, keys, MIN_COLUMNS));
   for (let count = ESSENTIAL_FIELDS; count >= 0; count--) forms.push(take(count, 1, 1));
-  return forms;
+  const withNarrowStore = forms.map((form) => ({
+    ...form,
+    fields: form.fields.map(narrowEmptyStore),
+  }));
+  return [...forms.slice(0, 1), ...withNarrowStore];
 }
 
 type Columns = Pick<LogLayout, 'slotsWidth' | 'visibleColumns' | 'cellWidth' | 'fields'>;
@@ -157,10 +160,11 @@ function fitColumns(
   const leavesRoom = ({ fields, minColumns }: FieldsForm): boolean =>
     count(getRoom(fields) - narrowColumn) >= clamp(model.columnCount, 1, minColumns);
   const fitting = (forms.find(leavesRoom) ?? (forms.at(-1) as FieldsForm)).fields;
-  // What is too little for another cell or a fold goes to the store.
+  // What is too little for another cell goes to the store, unless a fold or a forgotten column can use it.
   const remainder = (getRoom(fitting) - SPARE_WIDTH - gap) % (least + gap);
   const needsFold = keptCount > count(getRoom(fitting) - SPARE_WIDTH - gap);
-  const leftover = needsFold ? 0 : clamp(remainder - STORE_GUTTER, 0, STORE_STRETCH);
+  const hasNarrowColumns = needsFold || keptCount < model.columnCount;
+  const leftover = hasNarrowColumns ? 0 : clamp(remainder - STORE_GUTTER, 0, STORE_STRETCH);
   const fields = fitting.map((one) =>
     one.role === 'store' ? { ...one, width: one.width + leftover } : one,
   );

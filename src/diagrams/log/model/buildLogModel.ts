@@ -109,11 +109,7 @@ export function getLogShape(
     membersHeading: hasMembers ? 'acceptors' : undefined,
     fields: getFieldReaders(source),
     valueWidth:
-      Math.max(
-        getWidestValue(scenario),
-        getWidestRecentValue(source),
-        getChipWidth(formatValueLabel(NO_OP)),
-      ) +
+      Math.max(getWidestValue(scenario), getWidestRecentValue(source), MIN_VALUE_WIDTH) +
       (source.showsRequestIds ? getTextWidth(' C1.1') : 0) +
       // Compared votes may differ only in their ballots.
       (source.slots ? getTextWidth(' 1.S1') : 0),
@@ -214,6 +210,9 @@ function getWidestRecentValue({ snapshot, stores }: LogSource): number {
     max(values, (value) => getChipWidth(formatValueLabel(value))) ?? 0,
   );
 }
+
+/** Any slot may come to hold a no-op. */
+export const MIN_VALUE_WIDTH = getChipWidth(formatValueLabel(NO_OP));
 
 const valueWidths = new WeakMap<Scenario, number>();
 

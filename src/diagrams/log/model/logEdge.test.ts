@@ -188,3 +188,24 @@ test('an empty store narrows beside Ballots, and keeps its column', () => {
   );
   expect(narrow.width).toBeLessThan(usual.width);
 });
+
+test.each(PROTOCOL_NAMES)(
+  '%s: a routine log hides no slot until it has half the picture',
+  { tags: ['slow'] },
+  (protocol) => {
+    const run = openRun({ protocol, peers: 3 });
+    for (const count of range(1, 7)) {
+      if (count === 4)
+        run.act({ type: 'crash', node: protocol === 'basic' ? 3 : 1, storage: 'kept' });
+      put(run, 1);
+      const model = buildLogModel(getSource(run));
+      const layout = layoutSharedLog(model, { width: measure(run).at(-1), density: 'compact' }, 5);
+      const tracks = foldLog(
+        { ...model, narrowCount: model.forgottenCount },
+        listKeptColumns(model, []),
+        layout,
+      );
+      expect(tracks.slice(0, count).map(({ last }) => last)).toEqual(range(count));
+    }
+  },
+);

@@ -26,7 +26,7 @@ import {
 } from '../layout/sizes';
 import { createStoreField, getKeyWidth, limitKeys, narrowEmptyStore } from '../layout/storeField';
 import type { LogField, LogGridModel, LogShape } from '../types';
-import { getLogShape } from './buildLogModel';
+import { getLogShape, MIN_VALUE_WIDTH } from './buildLogModel';
 import { chooseNote, describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
 import { describeKeptEntries, describeLowestMin, introduceMin } from './minNote';
@@ -95,7 +95,8 @@ export function measureRunningLog(
   const shape = getSteadyShape(getLogShape(source), used);
   // Min moves during a round, when the edge must stay, so this is Min as the latest request found it.
   const { min: requestMin } = getStanding(run, getRequestedAt(trace, eventIndex));
-  const forgotten = clamp(requestMin - source.labels.first, 0, used - COLUMNS.first);
+  // That is the highest Min, and other servers may keep one slot more.
+  const forgotten = clamp(requestMin - 1 - source.labels.first, 0, used - COLUMNS.first);
   const kept = Math.max(COLUMNS.first, used - forgotten);
   const forgottenWidth = forgotten * (getForgottenWidth(shape) + GAP.compact);
 
@@ -139,7 +140,7 @@ function getRoutineTimelineWidth({ scenario }: LogSource, used: number): number 
 /** Values come and go in a log that has filled its columns, so its room is measured for short ones. */
 function getSteadyShape(shape: LogShape, usedCount: number): LogShape {
   if (usedCount > COLUMNS.needed)
-    return { ...shape, valueWidth: 0, fields: shape.fields.map(withUsualValues) };
+    return { ...shape, valueWidth: MIN_VALUE_WIDTH, fields: shape.fields.map(withUsualValues) };
   return { ...shape, fields: shape.fields.map((field) => limitKeys(field, USUAL_KEYS)) };
 }
 
