@@ -36,8 +36,8 @@ export function placeClientRequests(layout: TimelineLayout): readonly PlacedRequ
     const leastDistance = labelWidth + 2 * TEXT_GAP;
     const x = clamp(findEndOfEarlierColumns(columns, sentStep), 0, lastX - leastDistance);
     // A client that waits does so in the present, which is at the right.
-    const answerX = answerStep === null ? lastX : findEndOfEarlierColumns(columns, answerStep);
-    const statusX = clamp(answerX, x + leastDistance, lastX);
+    const statusEnd = answerStep === null ? width : findEndOfEarlierColumns(columns, answerStep);
+    const statusX = clamp(statusEnd - statusWidth, x + leastDistance, lastX);
     return {
       lane,
       y: Math.min(lanes.yOf(lane.id), lowestTop + (index + 0.5) * ROW_HEIGHT),
