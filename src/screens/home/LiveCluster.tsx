@@ -61,6 +61,7 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
               <Pause size={16} aria-hidden="true" />
             )}
           </button>
+          <p className="sidebar-title">Watch a run</p>
           <ChapterBar onChoose={playChapter} />
         </div>
         <div className="live-sheet sheet">
