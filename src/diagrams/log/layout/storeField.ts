@@ -5,7 +5,7 @@ import type { LogField, LogSubcolumn } from '../types';
 /** The column that counts further keys, in em. */
 export const MORE_KEYS_WIDTH = 2.2;
 /** These hold the word "empty", with and without a box around it. */
-export const MIN_STORE_WIDTH = 3.8;
+export const MIN_STORE_WIDTH = 4;
 const BARE_STORE_WIDTH = 3;
 const MIN_KEY_WIDTH = 2.1;
 const KEY_PADDING = 1;

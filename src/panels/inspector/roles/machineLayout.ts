@@ -45,8 +45,8 @@ export interface MachineLayout extends Size {
 
 export const PILL_HEIGHT = 2;
 /** From one disc's centre to the next, which leaves room for a ring. */
-export const DISC_PITCH = 1.95;
-const DISC_GAP = 0.1;
+export const DISC_PITCH = 2.05;
+const DISC_GAP = 0.05;
 const NAME_PADDING = 1.15;
 
 /** The narrowest pill that has the state's whole name. */

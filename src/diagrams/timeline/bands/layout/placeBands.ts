@@ -1,7 +1,7 @@
 /* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
 
 import { sort } from 'd3-array';
-import type { Box } from '../../../../lib/geometry';
+import { type Box, clamp } from '../../../../lib/geometry';
 import type { StepScale } from '../../labels/labelCandidates';
 import { getLabelRequests, type LabelRequest } from '../../labels/labelRequests';
 import {
@@ -104,6 +104,11 @@ function placeBand(
     mayStack && title.length > 1 ? [[title], [title.slice(0, 1), title.slice(1)]] : [[title]],
   );
   const title = titles.find((rows) => rows.every(fits)) ?? [band.titles.at(-1) ?? []];
+  const titleY = clamp(
+    (lanes.ys[0] ?? 0) - TWO_ROW_HEADER + TEXT_MARGIN,
+    TEXT_MARGIN,
+    2 * TEXT_MARGIN,
+  );
   const resultY = getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
   const joined = joinRows(band.result);
   const result = fits(joined) ? [joined] : band.result;
@@ -115,7 +120,7 @@ function placeBand(
     band,
     isOpen,
     ground: { x: x1, y: 0, width: x2 - x1, height },
-    title: center(title, TEXT_MARGIN),
+    title: center(title, titleY),
     result:
       band.result.length > 0 ? center(result, resultY - (result.length - 1) * LINE_HEIGHT) : null,
   };
