@@ -166,3 +166,22 @@ test.each(PROTOCOLS)(
     expect(slots.filter(([band, row]) => band !== row).join(' ')).toBe('');
   },
 );
+
+test.each([3, 5, 9])(
+  'Min is seen to wait during %i Puts, and to move on after the catch-up',
+  (count) => {
+    const run = openRun({ protocol: 'basic' });
+    put(run, 'x');
+    playAfter(run, { type: 'crash', node: 3, storage: 'kept' });
+    for (let i = 0; i < count; i++) put(run, String(i));
+    expect(readLabels(run)).not.toContain('Min moves');
+    playAfter(run, { type: 'restart', node: 3 });
+    const afterCatchUp = readLabels(run);
+    expect(afterCatchUp).toContain('Min waits for S3');
+    put(run, 'y');
+    // A server that runs rounds of its own to catch up tells its Done in them.
+    expect(afterCatchUp + readLabels(run)).toMatch(
+      new RegExp(`Min moves to (${count}|${count + 1})`),
+    );
+  },
+);

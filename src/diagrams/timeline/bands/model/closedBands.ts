@@ -21,6 +21,7 @@ import { findAttemptResult } from './bandResult';
 import { describeBand, describeBlock } from './bandTexts';
 import type { Band } from './divideIntoBands';
 import { getMoment } from './laneMarks';
+import { noteWaitingMin } from './minNotes';
 
 /** More than the widest window has room for. */
 const MAX_CLOSED_BANDS = 7;
@@ -74,7 +75,11 @@ export function buildClosedBands(
     )
     .map((members) =>
       members.length > 1
-        ? { ...describeBlock(source, members), arrows: [], notes: [] }
+        ? {
+            ...describeBlock(source, members),
+            arrows: [],
+            notes: noteWaitingMin(source, members.at(-1) as Band),
+          }
         : closeBand(source, members[0] as Band, wanted),
     );
   // A message that the user has held in one band and released in another is drawn by the later one.

@@ -37,6 +37,7 @@ import type { TimelineArrow, TimelineModel } from '../../types';
 import { isMessageOf } from './activities';
 import { type BandMessages, isSentToAbsentServer, selectBandMessages } from './bandMessages';
 import { type Band, listBandCatchUps, listRepeats } from './divideIntoBands';
+import { noteLeapingMin } from './minNotes';
 
 /** What would be drawn without bands. Its emphasis follows the caption. */
 export type CaptionedOptions = TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis'>>;
@@ -113,7 +114,9 @@ export function buildOpenBand(
   return {
     ...model,
     arrows,
-    notes: [...model.notes, ...ignored].sort((a, b) => a.at.step - b.at.step),
+    notes: [...model.notes, ...ignored, ...noteLeapingMin(seen, band)].sort(
+      (a, b) => a.at.step - b.at.step,
+    ),
     phases:
       subject.kind === 'catchUp'
         ? []
