@@ -170,8 +170,13 @@ function placeBoundaries(
     if (!endsStep || step.some(isPointedAt)) continue;
 
     if (layout.hasRowLabels) {
-      const isAtTop = step[0] === rows[0] && head.add('boundary', text, rightFirst, step[0]);
-      if (!isAtTop) addBelow();
+      const addAtTop = (getPlaces: (width: number) => number[]): boolean =>
+        step[0] === rows[0] && head.add('boundary', text, getPlaces, step[0]);
+      // On the left of its line, the label would seem to name the forgotten columns.
+      const isOnRight =
+        addAtTop(() => [x]) ||
+        (!isBarEndingThere && (lines[i] as Line).add('boundary', text, () => [x], row));
+      if (!isOnRight && !addAtTop(leftFirst)) addBelow();
     } else if (!namedInHead.has(column)) {
       namedInHead.add(column);
       const isFirstStep = step[0] === rows[0];
