@@ -45,7 +45,7 @@ export interface MachineLayout extends Size {
 
 export const PILL_HEIGHT = 2;
 /** From one disc's centre to the next, which leaves room for a ring. */
-export const DISC_PITCH = 2.05;
+export const DISC_PITCH = 2;
 const DISC_GAP = 0.05;
 const NAME_PADDING = 1.15;
 
