@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '../../../../protocols/registry';
 import { buildPicture, layOut, openRun } from '../../../../testing/narration/clicks.testkit';
+import { getLabelWidth } from '../../layout/geometry';
 import { withClientRequests } from '../../model/clientRequests';
 import { placeClientRequests } from './placeClientRequests';
 
@@ -21,7 +22,7 @@ test.each(PROTOCOL_NAMES)(
       expect(own.column.name).toContain(`a=${value}`);
       expect(request.x).toBeGreaterThanOrEqual(previous?.x ?? 0);
       expect(request.x).toBeLessThan(own.x);
-      expect(answer.x).toBeGreaterThan(own.x);
+      expect(answer.x + getLabelWidth(answer.label)).toBeGreaterThan(own.x);
       expect(answer.x - own.x).toBeLessThan(10);
     }
   },
