@@ -5,7 +5,7 @@ import type { LogField, LogSubcolumn } from '../types';
 /** The column that counts further keys, in em. */
 export const MORE_KEYS_WIDTH = 2.2;
 /** These hold the word "empty", with and without a box around it. */
-export const MIN_STORE_WIDTH = 4;
+const MIN_STORE_WIDTH = 4;
 const BARE_STORE_WIDTH = 3;
 const MIN_KEY_WIDTH = 2.1;
 const KEY_PADDING = 1;
@@ -48,8 +48,12 @@ export function limitKeys(field: LogField, count: number): LogField {
   return limited.width < field.width ? { ...field, ...limited } : field;
 }
 
+const isEmptyStore = ({ role, subcolumns }: LogField): boolean =>
+  role === 'store' && subcolumns?.length === 0;
+
 /** A store in which no request has named a key can do without its box. Other fields stay as they are. */
-export function narrowEmptyStore(field: LogField): LogField {
-  const isEmptyStore = field.role === 'store' && field.subcolumns?.length === 0;
-  return isEmptyStore ? { ...field, width: BARE_STORE_WIDTH } : field;
-}
+export const narrowEmptyStore = (field: LogField): LogField =>
+  isEmptyStore(field) ? { ...field, width: BARE_STORE_WIDTH } : field;
+
+export const isNarrowedStore = (field: LogField): boolean =>
+  isEmptyStore(field) && field.width < MIN_STORE_WIDTH;

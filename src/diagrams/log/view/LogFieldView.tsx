@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { memoByValue } from '../../../ui/memoByValue';
 import { getReasonProps } from '../../../ui/reasonProps';
-import { MIN_STORE_WIDTH, MORE_KEYS_WIDTH } from '../layout/storeField';
+import { isNarrowedStore, MORE_KEYS_WIDTH } from '../layout/storeField';
 import type { LogField, LogFieldEntry, LogFieldValue } from '../types';
 import type { GridCellProps } from './useGridFocus';
 
@@ -60,7 +60,7 @@ export const LogFieldView = memoByValue(function LogFieldView(props: LogFieldVie
       data-quiet={(isLabel && !label) || undefined}
       data-reserved={field.isReserved || undefined}
       data-subcolumns={isTable || undefined}
-      data-bare={(field.role === 'store' && field.width < MIN_STORE_WIDTH) || undefined}
+      data-bare={isNarrowedStore(field) || undefined}
       data-wrong={value?.problem ? true : undefined}
       data-lit={value?.highlight}
       {...gridProps}
