@@ -1,4 +1,5 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react';
+import { isForgottenByAll } from '../../narration/facts/slotFacts';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { listForgetters } from '../../session/views/roleDiscs';
 import type { StripRole } from '../../session/views/stripRoles';
@@ -142,5 +143,12 @@ export function StripSlot({ subject }: DiscOptions): ReactNode {
   const snapshot = useSubjectSnapshot(subject);
   const isForgotten = listForgetters(snapshot, subject.seq).length > 0;
   const namesSlot = !hasLeader && (isForgotten || snapshot.facts.instances.size > 1);
-  return namesSlot && <span className="machine-strip-slot">{`${position} ${subject.seq}`}</span>;
+  return (
+    namesSlot && (
+      <span
+        className="machine-strip-slot"
+        data-forgotten={isForgottenByAll(snapshot, subject.seq)}
+      >{`${position} ${subject.seq}`}</span>
+    )
+  );
 }
