@@ -102,13 +102,25 @@ test('an arrow is described by its label, in the cluster and the timeline', asyn
   await expect(arrows('Timeline').first()).toHaveAccessibleDescription(/^prepare 1\.S\d/);
 });
 
-test('Help starts with the four diagrams, and lists papers and talks', async ({ page }) => {
+test('Help starts with every picture, and lists papers and talks', async ({ page }) => {
   await page.goto('./#view=practice');
   await new Paxoscope(page).button('Help').click();
   const help = page.getByRole('dialog', { name: 'Help' });
-  for (const diagram of ['.cluster-diagram', '.timeline', '.log', '.votes'])
-    await expect(help.locator(`figure ${diagram}`)).toBeInViewport({ ratio: 0.99 });
-  await expect(help.locator('.timeline')).toContainText(/prepare.*accepted|accepted.*prepare/);
+  await expect(help.locator('figcaption b')).toHaveText([
+    'Messages.',
+    'Log.',
+    'Ballots.',
+    'Instances.',
+    'Cluster.',
+    'Votes.',
+  ]);
+  const firstFour = help.locator('figure :is(.timeline, .log)');
+  await expect(firstFour).toHaveCount(4);
+  for (const diagram of await firstFour.all())
+    await expect(diagram).toBeInViewport({ ratio: 0.99 });
+  for (const diagram of ['.cluster-diagram', '.votes'])
+    await expect(help.locator(`figure ${diagram}`)).toBeVisible();
+  await expect(firstFour.first()).toContainText(/prepare.*accepted|accepted.*prepare/);
   for (const text of ['forgotten', 'Min 1', 'Done 1', 'Done 0', 'Store'])
     await expect(help.locator('.log')).toContainText(text);
   await help.getByText('Papers and talks').click();

@@ -383,10 +383,10 @@ test.describe('on a phone', () => {
     await expect(sandbox.narration).toContainText('a=p was chosen in instance 6');
 
     // The label of this number lies where the log names its Min.
-    await sandbox.button('5 earlier instances').tap();
-    await page.getByRole('columnheader', { name: /^Instance 4\b/ }).tap();
+    await sandbox.button('4 earlier instances').tap();
+    await page.getByRole('columnheader', { name: /^Instance 3\b/ }).tap();
     await expect(sandbox.button('Newest')).toBeVisible();
     await page.getByText('go there').tap();
-    await expect(sandbox.narration).toContainText('was chosen in instance 4');
+    await expect(sandbox.narration).toContainText('was chosen in instance 3');
   });
 });
