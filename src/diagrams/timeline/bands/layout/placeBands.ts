@@ -167,6 +167,7 @@ export function placeClosedLabels(
 
 /** A note, or a label beyond an end of its arrow, can move along the lane, and so stay in its band. */
 function endBefore(edge: number, request: LabelRequest): LabelRequest {
+  const margin = request.note ? TEXT_MARGIN / 2 : BAND_GAP;
   return {
     ...request,
     getCandidates: (xOf) =>
@@ -174,7 +175,7 @@ function endBefore(edge: number, request: LabelRequest): LabelRequest {
         .getCandidates(xOf)
         .map((box) =>
           box.isAtEnd || request.note
-            ? { ...box, x: Math.min(box.x, edge - box.width - BAND_GAP) }
+            ? { ...box, x: Math.min(box.x, edge - box.width - margin) }
             : box,
         ),
   };
