@@ -18,7 +18,7 @@ export interface PictureFit {
 export const MIN_JOINED_WIDTH = { alone: 960, withPanel: 1236 };
 /** A window that is too low for two diagrams joins them down to this width. */
 const MIN_LOW_JOINED_WIDTH = 600;
-const MIN_STACKED_HEIGHT = 366;
+const MIN_STACKED_HEIGHT = 372;
 
 /** The log's head and footer, and the whole strip. */
 const FIXED_HEIGHT = 215;
