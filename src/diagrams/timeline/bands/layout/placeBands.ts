@@ -191,15 +191,17 @@ export const getBoxLeftOf = (x: number, { bottom }: LaneLayout): Box => ({
 /** The band on its way from where it was drawn before. */
 export function moveBand(placed: PlacedBand, x1: number, x2: number): PlacedBand {
   const { ground, title, result } = placed;
-  const shift = (x1 + x2) / 2 - (ground.x + ground.width / 2);
-  const move = (text: PlacedText): PlacedText => ({
+  const middleShift = (x1 + x2) / 2 - (ground.x + ground.width / 2);
+  // An open band's title may stand at its left edge, and must not reach into the band before it.
+  const titleShift = placed.isOpen ? x1 - ground.x : middleShift;
+  const move = (text: PlacedText, shift: number): PlacedText => ({
     ...text,
     box: { ...text.box, x: text.box.x + shift },
   });
   return {
     ...placed,
     ground: { ...ground, x: x1, width: x2 - x1 },
-    title: move(title),
-    result: result && move(result),
+    title: move(title, titleShift),
+    result: result && move(result, middleShift),
   };
 }
