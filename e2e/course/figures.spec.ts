@@ -9,7 +9,7 @@ const DRAWN = {
   'course/14-neighbours': {
     'Two-phase commit has a veto': ['coordinator', 'commit?', 'yes', 'no', 'aborts'],
     'A yes is binding': ['yes', 'voted yes,', 'data locked'],
-    'Two-phase commit blocks': ['crashed', '(dropped)', 'blocked', 'data locked'],
+    'Two-phase commit blocks': ['crashed', '× dropped', 'blocked', 'data locked'],
     'A Raft log beside a Paxos log': ['gap', 'term 1', 'term 2', 'Y', 'Z'],
     'An election in Raft': ['last term 1', 'term is 2', '★', 'W', 'Y'],
     'A snapshot replaces the log': ['crashed', 'k=a', 'k=c', 'snapshot', 'store k: c'],

@@ -46,6 +46,7 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
   const scenario = useSession((state) => state.scenario);
   const preferences = useSession((state) => state.preferences);
   const current = useSession((state) => state.snapshot);
+  const isQuestionOpen = useSession(({ lesson }) => Boolean(lesson.question));
   const step = useSlideStep();
   const getReason = useClusterReasons(seq);
   const traced = step.trace.messages;
@@ -82,6 +83,8 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
         messages,
         timedOut,
         quorums,
+        isQuestionOpen,
+        citations: [{ ids: [...(slideHighlight?.messages ?? [])] }],
         getMessageName: (message) => getPresentationMessageName(snapshot, message),
       });
     const isReceived = (id: number) => traced[id - 1]?.fate === 'received';
@@ -102,6 +105,7 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
     seq,
     preferences,
     isBesideLog,
+    isQuestionOpen,
     options,
     step,
     phase,

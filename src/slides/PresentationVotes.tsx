@@ -38,7 +38,7 @@ export function PresentationVotes({ options, seq }: SlideDisplay): ReactNode {
     return { ...built, note: notes.filter(Boolean).join(' · ') };
   }, [snapshot, trace, eventIndex, seq, scenario, words, options, position]);
   return (
-    <section className="slide-card" aria-label="Votes">
+    <section className="slide-card slide-votes" aria-label="Votes">
       <VotesDiagram model={model} fitRows={ROWS} />
     </section>
   );

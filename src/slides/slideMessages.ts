@@ -1,6 +1,10 @@
 import { groups, sort } from 'd3-array';
 import { getMessageCategory } from '../cluster/messages';
-import { type DrawnMessage, getPendingMessages } from '../diagrams/cluster/model/messageModels';
+import {
+  type DrawnMessage,
+  getPendingMessages,
+  toEndedMessage,
+} from '../diagrams/cluster/model/messageModels';
 import type { RunTrace, TracedMessage } from '../run/history/runTrace';
 import { isHeartbeat } from '../run/snapshot/messageTitles';
 import type { Snapshot } from '../scenario/run';
@@ -94,11 +98,6 @@ const isReply = (reply: TracedMessage, { from, endEventIndex }: TracedMessage): 
 
 const hasEnded = ({ endEventIndex }: TracedMessage, eventIndex: number): boolean =>
   endEventIndex !== null && endEventIndex <= eventIndex;
-
-const toEndedMessage = (message: TracedMessage): DrawnMessage => ({
-  ...message,
-  state: message.fate === 'received' ? 'delivered' : 'dropped',
-});
 
 const isHidden = (options: SlideOptions, one: DrawnMessage | TracedMessage): boolean =>
   (!options.showsHeartbeats && isHeartbeat(one.message)) ||

@@ -18,6 +18,10 @@ export type TextLine = readonly TextPart[];
 
 export interface CardRow {
   readonly parts: TextLine;
+  /** What it says instead where its parts do not fit on one line. */
+  readonly shortParts?: TextLine;
+  /** It stands at the card's foot, since it is about the server and not its state. */
+  readonly isFoot?: boolean;
   /** A card that is too small for all rows keeps those with the highest priority. */
   readonly priority: number;
   readonly tone?:
@@ -27,7 +31,8 @@ export interface CardRow {
     | 'phase-2'
     | 'ended'
     | 'overwritten'
-    | 'hint';
+    | 'forgotten'
+    | 'intent';
   /** Rows with the same name share a box, such as a scout's. The first of them is its title. */
   readonly box?: string;
 }
@@ -39,6 +44,10 @@ export interface ServerModel {
   readonly status: 'up' | 'crashed' | 'paused';
   /** Shown beside the name: "crashed", "leads", or the server's roles. */
   readonly tags: readonly string[];
+  /** What its proposer does with which value, such as "adopts a=x". */
+  readonly intent?: TextLine | undefined;
+  /** It is no acceptor in the cards' slot, so it counts for neither side of a partition. */
+  readonly hasNoVote?: boolean;
   readonly isLeader: boolean;
   /** It proposes or leads, so its disc has a ring. */
   readonly isActive?: boolean;
@@ -49,13 +58,17 @@ export interface ServerModel {
   /** Set if this server takes part in what the banner reports. */
   readonly violation: PropertyKind | null;
   readonly rows: readonly CardRow[];
-  /** What it says where it has only one line. */
-  readonly summary?: Pick<CardRow, 'parts' | 'tone'> | undefined;
+  /** What it says as a disc, which may have room for only one of them. */
+  readonly discRows?: readonly CardRow[];
 }
 
 export interface ClientModel {
   readonly id: number;
   readonly name: string;
+  /** The operation that it waits for. */
+  readonly request?: TextPart | undefined;
+  /** The server that it waits for, if it has asked only one. */
+  readonly server?: number | undefined;
   /** Keeps its place, but is not drawn. */
   readonly isHidden?: boolean;
   readonly hasTimedOut?: boolean;
@@ -83,7 +96,9 @@ export interface MessageModel {
   readonly state: 'in-flight' | 'held' | 'dropped' | 'delivered';
   /** It has ended and is only context, so it is pale and takes what room is left. */
   readonly isFaint?: boolean;
-  /** Background traffic, drawn as a thin arrow with an icon instead of a label. */
+  /** The caption rests on it, so it is the strongest, and has a pill whatever that costs. */
+  readonly isCited?: boolean;
+  /** Background traffic, drawn as a thin arrow without a pill. */
   readonly isMinor: boolean;
   readonly lines: readonly TextLine[];
   /** Messages of one group, such as a broadcast, share one label. */
@@ -99,6 +114,8 @@ export interface QuorumModel {
 
 export interface ChosenModel {
   readonly label: TextLine;
+  /** What a title adds where it has room, such as "and nobody knows". */
+  readonly remark?: string | undefined;
   /** The voters beside which the label stands. */
   readonly servers: readonly number[];
 }
@@ -111,6 +128,8 @@ export interface ClusterModel {
   readonly messages: readonly MessageModel[];
   /** The instance or slot that the cards show, such as "slot 2"; null if there is only one. */
   readonly slotLabel: string | null;
+  /** The server that the sandbox's caption is about. */
+  readonly subject?: number | null | undefined;
   /** The lines to reserve below each card's heading. Constant in a run, so that nothing moves. */
   readonly cardLines: number;
   /** Constant in a run. Without groups, the servers stand in a ring. */

@@ -57,7 +57,7 @@ export function DiagramKey(): ReactElement {
         <Timeline model={instances} density="compact" name="Example" />
       </Labelled>
       <Labelled names={['Cluster']}>
-        <ClusterDiagram model={cluster} density="compact" prefersDiscs />
+        <ClusterDiagram model={cluster} density="compact" />
       </Labelled>
       <Labelled names={['Votes']}>
         <VotesDiagram model={votes} />

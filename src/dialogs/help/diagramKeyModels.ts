@@ -50,6 +50,8 @@ export function getKeyCluster({ promised, accepted }: Terms): ClusterModel {
       showsSlot: false,
       violation: null,
       rows: id === CRASHED ? [] : rows,
+      discRows:
+        id === CRASHED ? [{ parts: [{ text: 'crashed' }], tone: 'violation', priority: 1 }] : rows,
     }),
   );
   return {
@@ -62,6 +64,7 @@ export function getKeyCluster({ promised, accepted }: Terms): ClusterModel {
         to: 0,
         accessibleName: 'accepted',
         category: 'accepted',
+        votedStyleIndex: VALUE.styleIndex,
         state: 'in-flight',
         isMinor: false,
         lines: [[{ text: 'accepted' }, ballot]],

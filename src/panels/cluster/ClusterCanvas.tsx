@@ -3,7 +3,7 @@ import { ClusterDiagram } from '../../diagrams/cluster/view/ClusterDiagram';
 import { useClusterReasons } from '../../page/clicks/useClusterReasons';
 import { ContextMenuButton } from '../../page/components/ContextMenuButton';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
 import { findAction, getButtonProps } from './clusterButtons';
@@ -12,16 +12,17 @@ import { useClusterModel, useMessageMotion } from './useClusterModel';
 import { useMessageFocusRecovery } from './useMessageFocusRecovery';
 
 /** The sandbox's cluster diagram. A click drops a message, or crashes or restarts a server. */
-export function ClusterCanvas({ prefersDiscs }: { readonly prefersDiscs: boolean }) {
+export function ClusterCanvas({ isBrief }: { readonly isBrief: boolean }) {
   const session = usePageSession();
-  const isBrief = !useHasDetails() || prefersDiscs;
-  const model = useClusterModel(isBrief);
+  const { model, slot } = useClusterModel(isBrief);
   const motion = useMessageMotion();
   const { hover, selection } = useHighlights();
-  const getReason = useClusterReasons(useSession((state) => state.getCurrentSlot()));
+  const getReason = useClusterReasons(slot);
   const drag = useCardDrag();
   const snapshot = useSession((state) => state.snapshot);
-  const ids = model.messages.filter(({ state }) => state !== 'dropped').map(({ id }) => id);
+  const ids = model.messages
+    .filter(({ state }) => state === 'in-flight' || state === 'held')
+    .map(({ id }) => id);
   const container = useMessageFocusRecovery(ids);
 
   // A hovered message that arrives disappears without a pointer event.
@@ -41,7 +42,6 @@ export function ClusterCanvas({ prefersDiscs }: { readonly prefersDiscs: boolean
       <ClusterDiagram
         model={model}
         density="compact"
-        prefersDiscs={prefersDiscs}
         highlight={{
           hovered: hovered?.kind === 'message' ? hovered.id : undefined,
           servers: new Set([...hover.servers, ...selection.servers]),

@@ -1,130 +1,75 @@
+import { interpolateNumber } from 'd3-interpolate';
 import { useMemo } from 'react';
-import { getSlotFacts } from '../../check/recordFacts';
-import { buildClusterModel } from '../../diagrams/cluster/model/clusterModel';
-import {
-  type DrawnMessage,
-  getDroppedMessages,
-  getPendingMessages,
-} from '../../diagrams/cluster/model/messageModels';
+import { useShallow } from 'zustand/react/shallow';
+import { buildSandboxCluster, getClusterSource } from '../../diagrams/cluster/model/sandboxCluster';
 import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types';
-import { explainRun } from '../../narration/facts/explainRun';
 import { useRenderClock, useSession, useSessionPart } from '../../page/hooks/useSession';
-import { decodeOperation } from '../../paxos/kv';
-import { renderPhrase } from '../../paxos/phrase';
-import { isCrashed } from '../../run/history/visibleChanges';
-import { getLogProgress } from '../../run/snapshot/logMarkers';
-import { getMessageAccessibleName, isHeartbeat } from '../../run/snapshot/messageTitles';
-import { getServerRoles } from '../../run/snapshot/serverRoles';
+import { useTransitionFrame } from '../../page/hooks/useTransition';
 import type { Snapshot } from '../../scenario/run';
-import type { SessionState } from '../../session/state/state';
+import { getCurrentPhase, getPhaseProgress } from '../../session/lesson/slideTransition';
+import type { Micros } from '../../sim/time';
+import { findEnvelope } from '../../sim/world';
 import { createProgressAtTime } from './messageProgress';
 
-/** @param isBrief whether messages that no longer matter recede, as in the sandbox without Details */
-export function useClusterModel(isBrief = false): ClusterModel {
+/**
+ * During a transition, it holds back what has not happened yet, so that a card changes as a message lands.
+ * @param isBrief whether messages that no longer matter recede, as in the sandbox without Details
+ */
+export function useClusterModel(isBrief: boolean): { model: ClusterModel; slot: number } {
   const records = useSessionPart('record');
-  const scenario = useSession((state) => state.scenario);
-  const snapshot = useSession((state) => state.snapshot);
-  const eventIndex = useSession((state) => state.eventIndex);
-  const trace = useSession((state) => state.trace);
-  const slot = useSession((state) => state.getCurrentSlot());
-  const preferences = useSession((state) => state.preferences);
-  const isSelected = useSession(
-    ({ selection }) => selection !== null && selection.kind !== 'server',
+  const source = useSession(useShallow((state) => getClusterSource(state, records, isBrief)));
+  const { phase, snapshot } = useTransitionFrame();
+  const eventIndex = phase?.kind === 'arriving' ? phase.from : (phase?.to ?? source.eventIndex);
+  const model = useMemo(
+    () => buildSandboxCluster({ ...source, snapshot, eventIndex }),
+    [source, snapshot, eventIndex],
   );
-  const isStill = useSession(({ playing }) => isBrief && !playing);
-  const isAftermath = useSession((state) => isBrief && hasScriptEndedInViolation(state));
-  const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);
-  return useMemo(() => {
-    const { heartbeats, words } = preferences;
-    const { eventAt } = records;
-    const observer = preferences.observer && (isSelected || !isEarlierRequest(snapshot, slot));
-    const isMinor = ({ message }: DrawnMessage) => heartbeats !== 'full' && isHeartbeat(message);
-    const pending = getPendingMessages(snapshot);
-    const major = [...pending, ...getDroppedMessages(trace.messages, eventAt, eventIndex)]
-      .filter((message) => !isMinor(message))
-      // A dropped message keeps its place, so that the others do not move.
-      .sort((a, b) => a.id - b.id);
-    const isAtRest =
-      isStill && major.length === 0 && eventAt(eventIndex)?.type !== 'fire' && isCaughtUp(snapshot);
-    const messages =
-      heartbeats === 'hidden' || isAtRest ? major : [...major, ...pending.filter(isMinor)];
-    const strong = isScripted
-      ? null
-      : explainRun({ trace, records, eventIndex, snapshot }).messages;
-    const isPale = (one: DrawnMessage): boolean =>
-      isAftermath ||
-      (strong?.has(one.id) === false && one.state === 'in-flight' && !isHeartbeat(one.message));
-    return buildClusterModel({
-      scenario,
-      snapshot,
-      slot,
-      preferences: { words, observer },
-      messages: messages.map((one) => (isPale(one) ? { ...one, isFaint: true } : one)),
-      getMessageName: (message) => renderPhrase(getMessageAccessibleName(message), words),
-      isMinor: (message) =>
-        isAftermath || isMinor(message) || (isBrief && isCrashed(snapshot.world, message.to)),
-    });
-  }, [
-    scenario,
-    snapshot,
-    eventIndex,
-    records,
-    trace,
-    isScripted,
-    slot,
-    preferences,
-    isSelected,
-    isBrief,
-    isStill,
-    isAftermath,
-  ]);
+  return { model, slot: source.slot };
 }
 
-/** The messages that such a script leaves undelivered played no part, unless its last slide points at one. */
-const hasScriptEndedInViolation = ({ snapshot, lesson }: SessionState): boolean =>
-  snapshot.violations.length > 0 &&
-  lesson.isAtSlideStart &&
-  lesson.slide === lesson.slides - 1 &&
-  !lesson.point?.some((target) => 'message' in target);
+/** A run stops just as messages are sent, so a dot starts far enough out to show which way it goes. */
+const toPosition = interpolateNumber(0.16, 1);
 
-/** Whether all running replicas have applied the same slots, so that no heartbeat brings a decision. */
-function isCaughtUp(snapshot: Snapshot): boolean {
-  const running = snapshot.world.nodes.filter(
-    ({ address, status }) =>
-      status === 'up' && getServerRoles(snapshot, address).includes('replica'),
-  );
-  return new Set(running.map(({ address }) => getLogProgress(snapshot, address).applied)).size <= 1;
-}
-
-/** Whether the slot holds an answered request while another waits. Announcing it would make that one look chosen. */
-function isEarlierRequest({ facts, world }: Snapshot, slot: number): boolean {
-  const waiting = world.clerks.flatMap(({ state }) => state?.context.operation ?? []);
-  return (
-    waiting.length > 0 &&
-    getSlotFacts(facts, slot).chosen.every(({ value }) => {
-      const chosen = decodeOperation(value);
-      return chosen && !waiting.some(({ clerk, id }) => clerk === chosen.clerk && id === chosen.id);
-    })
-  );
-}
-
-/** A dot on each arrow follows the playback clock. */
+/** A dot on each arrow follows the transition if there is one, or else the playback clock. */
 export function useMessageMotion(): MessageMotion {
-  const { eventAt } = useSessionPart('record');
+  const { eventAt, snapshotAt } = useSessionPart('record');
+  const { transition } = useSessionPart('lessonPlayer');
   const clock = useRenderClock();
-  const world = useSession(({ snapshot }) => snapshot.world);
+  const { phase, snapshot } = useTransitionFrame();
   const eventIndex = useSession((state) => state.eventIndex);
-  return useMemo(() => {
-    const progress = new Map(
-      [...world.wires, ...world.held].map((envelope) => [
-        envelope.id,
-        createProgressAtTime(envelope, world, eventIndex, eventAt),
-      ]),
-    );
+  const messages = useSession((state) => state.trace.messages);
+  return useMemo((): MessageMotion => {
+    function findPosition(
+      id: number,
+      { world }: Snapshot,
+      at: number,
+      now: Micros = world.now,
+    ): number | null {
+      const envelope = findEnvelope(world, id);
+      return envelope ? toPosition(createProgressAtTime(envelope, world, at, eventAt)(now)) : null;
+    }
+    if (!phase)
+      return {
+        moves: 'dot',
+        getProgress: (id, rest) => findPosition(id, snapshot, eventIndex, clock.now()) ?? rest,
+        subscribe: (onFrame) => clock.subscribe(onFrame),
+      };
+
+    const before = snapshotAt(phase.from) ?? snapshot;
+    const after = snapshotAt(phase.to) ?? snapshot;
     return {
       moves: 'dot',
-      getProgress: (id, rest) => progress.get(id)?.(clock.now()) ?? rest,
-      subscribe: (onFrame) => clock.subscribe(onFrame),
+      getProgress(id, rest) {
+        const now = transition.getState();
+        // Until the next render, the dots stay where this phase left them.
+        const t = getCurrentPhase(now) === phase ? getPhaseProgress(now) : 1;
+        const start = findPosition(id, before, phase.from);
+        const arrives = messages[id - 1]?.fate === 'received';
+        const end = findPosition(id, after, phase.to) ?? (arrives ? 1 : rest);
+        const hasMoved = phase.kind === 'leaving' && start !== null;
+        return hasMoved ? end : interpolateNumber(start ?? 0, end)(t);
+      },
+      subscribe: transition.subscribe,
     };
-  }, [world, eventIndex, eventAt, clock]);
+  }, [phase, snapshot, eventIndex, messages, eventAt, snapshotAt, clock, transition]);
 }

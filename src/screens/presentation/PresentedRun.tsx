@@ -43,7 +43,7 @@ export function RunBody({ ui, isTall }: RunBodyProps): ReactElement {
       style={{ '--servers': serverCount } as CSSProperties}
     >
       {showsCluster ? (
-        <ClusterPanel hasNetworkMenu={false} />
+        <ClusterPanel hasNetworkMenu={false} isMainPicture />
       ) : (
         <BareTimelineAndLog isStacked={isTall} />
       )}

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { polygonContains, polygonHull } from 'd3-polygon';
 import type { Point, Size } from '../../../lib/geometry';
 import { clamp } from '../../../lib/geometry';
@@ -5,7 +6,12 @@ import { clamp } from '../../../lib/geometry';
 // All lengths in the cluster diagram are in em.
 
 /** `x` and `y` are the centre. */
-export type CenteredBox = Point & Size;
+export interface CenteredBox extends Point, Size {
+  /** It holds a disc, at whose edge arrows end. */
+  readonly isRound?: boolean;
+}
+
+export type Path = readonly Point[];
 
 export const distance = (a: Point, b: Point): number =>
   Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
@@ -13,6 +19,11 @@ export const distance = (a: Point, b: Point): number =>
 export const interpolate = (a: Point, b: Point, t: number): Point => ({
   x: a.x + (b.x - a.x) * t,
   y: a.y + (b.y - a.y) * t,
+});
+
+export const movePoint = ({ x, y }: Point, direction: Point, length: number): Point => ({
+  x: x + direction.x * length,
+  y: y + direction.y * length,
 });
 
 /** The unit vector from `a` to `b`. */
@@ -35,22 +46,64 @@ export const containsPoint = (box: CenteredBox, { x, y }: Point, margin = 0): bo
   Math.abs(box.x - x) < box.width / 2 + margin && Math.abs(box.y - y) < box.height / 2 + margin;
 
 /** The box of this size nearest to `center` that lies within the bounds. */
-export const fitBox = (center: Point, { width, height }: Size, bounds: Size): CenteredBox => ({
-  x: clamp(center.x, width / 2, bounds.width - width / 2),
-  y: clamp(center.y, height / 2, bounds.height - height / 2),
+export const fitBox = (
+  center: Point,
+  { width, height }: Size,
+  bounds: Size,
+  margin = 0,
+): CenteredBox => ({
+  x: clamp(center.x, width / 2 + margin, bounds.width - width / 2 - margin),
+  y: clamp(center.y, height / 2 + margin, bounds.height - height / 2 - margin),
   width,
   height,
 });
 
-/** Where the line from a box's centre towards a point leaves the box, plus a margin. */
-export function getEdgePoint(box: CenteredBox, towards: Point, margin = 0): Point {
-  const t = Math.min(
-    (box.width / 2 + margin) / Math.max(1e-6, Math.abs(towards.x - box.x)),
-    (box.height / 2 + margin) / Math.max(1e-6, Math.abs(towards.y - box.y)),
-    1,
+/** Where the line from `start`, which is inside a box, towards a point leaves the box, plus a margin. */
+export function getEdgePoint(
+  box: CenteredBox,
+  towards: Point,
+  margin = 0,
+  start: Point = box,
+): Point {
+  const direction = getDirection(start, towards);
+  if (box.isRound) {
+    const along = (start.x - box.x) * direction.x + (start.y - box.y) * direction.y;
+    const squared = (box.width / 2 + margin) ** 2 - distance(start, box) ** 2 + along ** 2;
+    return movePoint(start, direction, Math.sqrt(squared) - along);
+  }
+  const getReach = (axis: 'x' | 'y', length: number): number =>
+    (length / 2 + margin - Math.sign(direction[axis]) * (start[axis] - box[axis])) /
+    Math.abs(direction[axis]);
+  const reach = Math.min(
+    getReach('x', box.width),
+    getReach('y', box.height),
+    distance(start, towards),
   );
-  return interpolate(box, towards, t);
+  return movePoint(start, direction, reach);
 }
+
+/** Its sign says on which side of the line from `a` to `b` the point lies, and its size how far. */
+const getSide = (a: Point, b: Point, { x, y }: Point): number =>
+  (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x);
+
+/** Where the straight line between a path's ends crosses another path. */
+export function findCrossing(path: Path, other: Path): Point | null {
+  const start = path[0] as Point;
+  const end = path.at(-1) as Point;
+  for (let i = 1; i < other.length; i++) {
+    const a = other[i - 1] as Point;
+    const b = other[i] as Point;
+    const startSide = getSide(a, b, start);
+    const endSide = getSide(a, b, end);
+    const passesBetween = getSide(start, end, a) * getSide(start, end, b) <= 0;
+    if (passesBetween && startSide * endSide < 0)
+      return interpolate(start, end, startSide / (startSide - endSide));
+  }
+  return null;
+}
+
+export const getPathLength = (path: Path): number =>
+  path.reduce((length, point, i) => length + distance(path[i - 1] ?? point, point), 0);
 
 export function pathCrossesBox(path: readonly Point[], box: CenteredBox): boolean {
   for (let i = 1; i < path.length; i++) {
@@ -78,14 +131,26 @@ export function getPointOnPath(path: readonly Point[], t: number): Point {
   return interpolate(path[i] as Point, path[i + 1] as Point, position - i);
 }
 
+/** The part of a path up to fraction `t` of its segments. */
+export const getPathUpTo = (path: Path, t: number): Path => [
+  ...path.slice(0, Math.floor(t * (path.length - 1)) + 1),
+  getPointOnPath(path, t),
+];
+
 export const toSvgPath = (path: readonly Point[]): string =>
   `M${path.map(({ x, y }) => `${x.toFixed(2)} ${y.toFixed(2)}`).join('L')}`;
 
+const BOX_CORNERS = [-0.5, 0.5].flatMap((x) => [-0.5, 0.5].map((y) => ({ x, y })));
+const DISC_CORNERS = range(0, 2 * Math.PI, Math.PI / 16).map((angle) => ({
+  x: Math.cos(angle) / 2,
+  y: Math.sin(angle) / 2,
+}));
+
 /** The corners of the boxes' convex hull, in order. */
 export function getConvexHull(boxes: readonly CenteredBox[]): readonly Point[] {
-  const corners = boxes.flatMap(({ x, y, width, height }) =>
-    [-0.5, 0.5].flatMap((across) =>
-      [-0.5, 0.5].map((down) => toPair({ x: x + across * width, y: y + down * height })),
+  const corners = boxes.flatMap(({ x, y, width, height, isRound }) =>
+    (isRound ? DISC_CORNERS : BOX_CORNERS).map((corner) =>
+      toPair({ x: x + corner.x * width, y: y + corner.y * height }),
     ),
   );
   const counterclockwise = polygonHull(corners) ?? [];

@@ -1,76 +1,155 @@
-import type { Point, Size } from '../../../lib/geometry';
-import { clamp } from '../../../lib/geometry';
-import { type CenteredBox, distance, getDirection, getEdgePoint } from './geometry';
+/* The ways that an arrow can take between two nodes: parallel straight lines, and curves for when those are taken. */
 
-/** A straight line from the edge of one node to the edge of another. */
-export type Lane = readonly [Point, Point];
+import { range } from 'd3-array';
+import { clamp, type Point, type Size } from '../../../lib/geometry';
+import {
+  type CenteredBox,
+  containsPoint,
+  getDirection,
+  getEdgePoint,
+  interpolate,
+  movePoint,
+  type Path,
+} from './geometry';
+import { CLIENT } from './nodeLayout';
 
-/** A shorter line between two cards is mostly hidden by a label. */
-const SHORT_LINK = 13;
-const ARROW_GAP = 0.15;
-const CORNER_MARGIN = 0.6;
-/** Keeps the arrows of a link's two directions apart. */
-const LANE_OFFSET = 0.3;
+type Segment = readonly [Point, Point];
 
-const getCenterLine = (from: CenteredBox, to: CenteredBox, gap = 0): Lane => [
-  getEdgePoint(from, to),
-  getEdgePoint(to, from, gap),
-];
-
-/**
- * Where two cards stand diagonally and close, a longer line from the side of one to the top or bottom
- * of the other, on the outside of the ring.
- */
-function getOuterLine(from: CenteredBox, to: CenteredBox, bounds: Size, gap = 0): Lane | null {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const isDiagonal =
-    Math.abs(dx) > Math.max(from.width, to.width) / 2 + 3 &&
-    Math.abs(dy) > Math.max(from.height, to.height) / 2 + 3;
-  if (!isDiagonal || from.width !== to.width || distance(...getCenterLine(from, to)) > SHORT_LINK)
-    return null;
-  const side = (box: CenteredBox, sign: number, margin: number): Point => ({
-    x: box.x + sign * Math.sign(dx) * (box.width / 2 + margin),
-    y: box.y + (sign * Math.sign(dy) * box.height) / 8,
-  });
-  const end = (box: CenteredBox, sign: number, margin: number): Point => ({
-    x: box.x,
-    y: box.y + sign * Math.sign(dy) * (box.height / 2 + margin),
-  });
-  const getOffCenter = (box: Point) => Math.abs(box.x - bounds.width / 2);
-  return getOffCenter(from) < getOffCenter(to)
-    ? [side(from, 1, 0), end(to, -1, gap)]
-    : [end(from, 1, 0), side(to, -1, gap)];
+export interface Lane {
+  readonly path: Path;
+  /** How much worse it is than the preferred lane. Costs are comparable to a detour of that many em. */
+  readonly cost: number;
 }
 
-/** Between two cards that are partly above each other: a vertical line near the middle of the diagram. */
-export function getVerticalLane(from: CenteredBox, to: CenteredBox, bounds: Size): Lane | null {
+/** Between a node and an arrow's ends. It clears the outline of an emphasized card. */
+const ARROW_GAP = 0.3;
+const CORNER_MARGIN = 0.6;
+/** Where straight lanes run, from one side of their nodes at -1 to the other at 1. */
+const SIDES = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
+const SIDE_COST = 4;
+const BENDS = [2, 3.5, 5, 6.5, 8, 10, 12, 15].flatMap((bend) => [bend, -bend]);
+const CURVE_COST = 10;
+const SEGMENTS = 20;
+const LOOP_LENGTHS = [3, 4.5, 6.5];
+const LOOP_DIRECTIONS = 12;
+const LOOP_RADIUS = 1;
+
+/** Where a line from a client aims at a card: straight across or down if it can, and else at `anchor`. */
+function alignAnchor(anchor: Point, card: CenteredBox, other: CenteredBox, start: Point): Point {
+  if (card.isRound || other.height > CLIENT.height) return anchor;
+  const aligned = [
+    { x: card.x, y: start.y },
+    { x: start.x, y: card.y },
+  ];
+  return aligned.find((point) => containsPoint(card, point, -ARROW_GAP)) ?? anchor;
+}
+
+function join(from: CenteredBox, to: CenteredBox, [a, b]: Segment, gap: number): Segment {
+  const start = alignAnchor(a, from, to, b);
+  const end = alignAnchor(b, to, from, a);
+  return [getEdgePoint(from, end, gap, start), getEdgePoint(to, start, gap, end)];
+}
+
+/** The line that stands for the link between two nodes. */
+export const getLinkLine = (a: CenteredBox, b: CenteredBox): Segment => join(a, b, [a, b], 0);
+
+/** The unit vector across a link that points away from the diagram's middle. Both directions have the same. */
+function getOutwards(a: Point, b: Point, bounds: Size): Point {
+  const { x: dx, y: dy } = getDirection(a, b);
+  const middle = interpolate(a, b, 0.5);
+  const offCenter = -dy * (middle.x - bounds.width / 2) + dx * (middle.y - bounds.height / 2);
+  const sign = Math.sign(Math.abs(offCenter) > 0.01 ? offCenter : -dx - dy / 10);
+  return { x: -dy * sign, y: dx * sign };
+}
+
+/** @param side from -1 at the nodes' inner side to 1 at their outer side */
+export function getStraightLane(
+  from: CenteredBox,
+  to: CenteredBox,
+  side: number,
+  bounds: Size,
+): Path {
+  const outwards = getOutwards(from, to, bounds);
+  function getAnchor(box: CenteredBox): Point {
+    if (box.isRound) return movePoint(box, outwards, (side * box.width) / 2);
+    const corner = { x: Math.sign(outwards.x) * box.width, y: Math.sign(outwards.y) * box.height };
+    return movePoint(box, corner, side / 2);
+  }
+  return join(from, to, [getAnchor(from), getAnchor(to)], ARROW_GAP);
+}
+
+/** All lanes, the cheapest first. Most searches end after a few, so they are made on demand. */
+export function* listLanes(
+  from: CenteredBox,
+  to: CenteredBox,
+  preferredSide: number,
+  bounds: Size,
+): Generator<Lane> {
+  if (from === to) return yield* listLoops(from);
+  const getCost = (side: number): number => SIDE_COST * Math.abs(side - preferredSide);
+  const sides = [...new Set([preferredSide, ...SIDES])].sort((a, b) => getCost(a) - getCost(b));
+  for (const side of sides)
+    yield { path: getStraightLane(from, to, side, bounds), cost: getCost(side) };
+
+  const vertical = getVerticalLane(from, to, bounds);
+  if (vertical) yield { path: vertical, cost: 1.5 * SIDE_COST };
+
+  const middle = interpolate(...getLinkLine(from, to), 0.5);
+  const outwards = getOutwards(from, to, bounds);
+  for (const bend of BENDS) {
+    const apex = movePoint(middle, outwards, bend);
+    if (containsPoint(from, apex, 1) || containsPoint(to, apex, 1)) continue;
+    yield { path: getCurve(from, to, apex), cost: CURVE_COST + Math.abs(bend) };
+  }
+}
+
+/** In a narrow ring, the way across leads between two other cards, near the middle of the diagram. */
+function getVerticalLane(from: CenteredBox, to: CenteredBox, bounds: Size): Path | null {
   const reach = from.width / 2 - CORNER_MARGIN;
-  const [min, max] = [Math.max(from.x, to.x) - reach, Math.min(from.x, to.x) + reach];
-  if (from.width !== to.width || min > max) return null;
+  const min = Math.max(from.x, to.x) - reach;
+  const max = Math.min(from.x, to.x) + reach;
+  if (from.isRound || from.width !== to.width || min > max) return null;
   const x = clamp(bounds.width / 2, min, max);
   const sign = Math.sign(to.y - from.y);
   return [
-    { x, y: from.y + (sign * from.height) / 2 },
+    { x, y: from.y + sign * (from.height / 2 + ARROW_GAP) },
     { x, y: to.y - sign * (to.height / 2 + ARROW_GAP) },
   ];
 }
 
-/** The line that stands for the link between two nodes. */
-export const getLinkLine = (a: CenteredBox, b: CenteredBox, bounds: Size): Lane =>
-  getOuterLine(a, b, bounds) ?? getCenterLine(a, b);
+/** A quadratic curve through the apex. */
+function getCurve(from: CenteredBox, to: CenteredBox, apex: Point): Path {
+  const start = getEdgePoint(from, apex, ARROW_GAP);
+  const end = getEdgePoint(to, apex, ARROW_GAP);
+  const control = interpolate(interpolate(start, end, 0.5), apex, 2);
+  return range(SEGMENTS + 1).map((i) => {
+    const t = i / SEGMENTS;
+    return interpolate(interpolate(start, control, t), interpolate(control, end, t), t);
+  });
+}
 
-/** The lines that an arrow may take, best first. */
-export function getLanes(from: CenteredBox, to: CenteredBox, bounds: Size): readonly Lane[] {
-  const outer = getOuterLine(from, to, bounds, ARROW_GAP);
-  const direction = getDirection(from, to);
-  const offset = { x: -direction.y * LANE_OFFSET, y: direction.x * LANE_OFFSET };
-  /** Where the lane leaves a box, going forwards (1) or backwards (-1). */
-  const getExit = (box: CenteredBox, sign: number, gap: number): Point => {
-    const reach = (axis: 'x' | 'y', length: number) =>
-      (length / 2 + gap - sign * Math.sign(direction[axis]) * offset[axis]) /
-      Math.abs(direction[axis]);
-    const t = sign * Math.min(reach('x', box.width), reach('y', box.height));
-    return { x: box.x + offset.x + t * direction.x, y: box.y + offset.y + t * direction.y };
-  };
-  return [...(outer ? [outer] : []), [getExit(from, 1, 0), getExit(to, -1, ARROW_GAP)]];
+function* listLoops(node: CenteredBox): Generator<Lane> {
+  for (const [cost, length] of LOOP_LENGTHS.entries())
+    for (const i of range(LOOP_DIRECTIONS)) {
+      const angle = (2 * Math.PI * i) / LOOP_DIRECTIONS;
+      yield { path: getLoop(node, { x: Math.cos(angle), y: Math.sin(angle) }, length), cost };
+    }
+}
+
+/** Half an ellipse that leaves the node and comes back. */
+function getLoop(node: CenteredBox, direction: Point, length: number): Path {
+  function getEnd(side: number): Point {
+    const anchor = movePoint(node, { x: -direction.y, y: direction.x }, side * LOOP_RADIUS);
+    return getEdgePoint(node, movePoint(anchor, direction, 2 * node.width), ARROW_GAP, anchor);
+  }
+  const start = getEnd(1);
+  const middle = interpolate(start, getEnd(-1), 0.5);
+  return range(SEGMENTS + 1).map((i) => {
+    const angle = (Math.PI * i) / SEGMENTS;
+    return movePoint(
+      interpolate(middle, start, Math.cos(angle)),
+      direction,
+      length * Math.sin(angle),
+    );
+  });
 }

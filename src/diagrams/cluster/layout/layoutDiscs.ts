@@ -1,81 +1,104 @@
 /*
- * A ring of discs, for a cluster that stands beside its log. Each server has one line of text, on
- * the side that faces away from the ring:
+ * A ring of discs, for a cluster whose cards do not fit. Each server has one line of text, on the
+ * side that faces away from the ring. In a narrow picture, that is above or below its disc.
  *
- *        needs 1 more
- *            (S1)
+ *                  ●○○ has 1 vote
+ *                       (S1)
  *
- *      (S2)        (S3)
- *    promised    crashed
+ *   promised 1.S1 (S2)        (S3) crashed
  */
 
 import type { Size } from '../../../lib/geometry';
-import { type CenteredBox, centeredBoxesOverlap, fitBox } from './geometry';
-import { placeInCorners, placeOnRing } from './layoutNodes';
+import { type CenteredBox, centeredBoxesOverlap, distance, fitBox, growBox } from './geometry';
 import {
   CLIENT,
   CLIENT_ROW_HEIGHT,
+  type LineBox,
+  MARGIN,
   MIN_ZOOM,
   type NodeCounts,
   type NodeLayout,
   placeClientsInRow,
+  placeInCorners,
+  placeOnRing,
 } from './nodeLayout';
 import { LINE_HEIGHT } from './textLayout';
 
-const DISC = { width: 3, height: 3, lines: 0 };
-/** Above and below the ring, a line holds "accepted 1.S1 a=x", and at its sides "promised 1.S1". */
-const LINE_WIDTH = { end: 10.2, side: 7.2 };
-/** Between a disc and its line, where a proposer's ring is drawn. */
-const LINE_GAP = 0.4;
-/** A line at the ring's side moves outwards, off the arrows to its neighbours. */
+/** They include the ring around a disc. The larger ones need a link that can show a dot on its way. */
+const DIAMETERS = [5.2, 4.6, 4, 3.5];
+const SMALLEST_DIAMETER = 3;
+const LINK_LENGTH = { comfortable: 5, least: 1.6 };
+/** A full line holds "accepted 1.S1 a=x", and a short one "promised 1.S1". */
+const LINE_WIDTH = { full: 10.2, short: 7.2 };
+const LINE_GAP = 0.45;
+/** In a narrow picture, a line at the ring's side moves outwards, off the arrows to its neighbours. */
 const SIDE_SHIFT = 2.7;
-const MARGIN = 0.2;
-const CLIENT_MARGIN = 0.85;
+const EDGE_GAP = 0.4;
 /** How much wider than high the ring may be, and the reverse. */
-const MAX_STRETCH = { width: 1.5, height: 1.15 };
-/** The shortest link that can show an arrow. */
-const MIN_LINK_LENGTH = 1;
+const MAX_STRETCH = { width: 1.5, height: 1.1 };
+/** From this width on, the lines stand beside their discs. */
+const WIDE_PICTURE = 41;
 
-/** Shrinks the text only if the discs and lines would otherwise touch. */
-export function layoutDiscs(size: Size, counts: NodeCounts): NodeLayout {
-  for (let zoom = 1; ; zoom *= 0.93) {
-    const layout = arrange(size, counts, zoom);
-    if (hasRoom(layout) || zoom < MIN_ZOOM) return layout;
+/** Shrinks the discs, and then the text, only as far as the links need. */
+export function layoutDiscs(size: Size, counts: NodeCounts, maxZoom = 1): NodeLayout {
+  for (const diameter of DIAMETERS) {
+    const layout = arrange(size, counts, diameter, maxZoom);
+    const isInProportion = 5.5 * diameter < layout.bounds.height;
+    if (isInProportion && hasRoom(layout, LINK_LENGTH.comfortable)) return layout;
+  }
+  for (let zoom = maxZoom; ; zoom *= 0.95) {
+    const layout = arrange(size, counts, SMALLEST_DIAMETER, zoom);
+    if (hasRoom(layout, LINK_LENGTH.least) || zoom < MIN_ZOOM) return layout;
   }
 }
 
-function hasRoom({ servers, clients, lines = [] }: NodeLayout): boolean {
-  const areApart = (boxes: readonly CenteredBox[], gap: number): boolean =>
-    boxes.every((a, i) => boxes.slice(i + 1).every((b) => !centeredBoxesOverlap(a, b, gap)));
-  return areApart(servers, MIN_LINK_LENGTH) && areApart([...servers, ...lines, ...clients], 0);
+function hasRoom({ servers, clients, lines = [] }: NodeLayout, linkLength: number): boolean {
+  const boxes = [...servers, ...lines, ...clients];
+  return (
+    servers.every((a, i) =>
+      servers.slice(i + 1).every((b) => distance(a, b) >= a.width + linkLength),
+    ) && boxes.every((a, i) => boxes.slice(i + 1).every((b) => !centeredBoxesOverlap(a, b)))
+  );
 }
 
-function arrange(size: Size, counts: NodeCounts, zoom: number): NodeLayout {
+function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number): NodeLayout {
   const bounds = { width: size.width / zoom, height: size.height / zoom };
+  const isWide = bounds.width >= WIDE_PICTURE;
   const usesCorners = counts.clients <= 2;
-  const area = { ...bounds, height: bounds.height - (usesCorners ? 0 : CLIENT_ROW_HEIGHT) };
+  const lineRoom = LINE_HEIGHT + LINE_GAP + EDGE_GAP;
   // Up to three servers have none at the ring's sides.
-  const sideRoom = counts.servers > 3 ? LINE_WIDTH.side / 2 + SIDE_SHIFT : LINE_WIDTH.end / 2;
-  const maxWidth = area.width - 2 * sideRoom + DISC.width;
-  const maxHeight = area.height - 2 * (MARGIN + LINE_HEIGHT + LINE_GAP);
-  const width = Math.min(maxWidth, MAX_STRETCH.width * maxHeight);
-  const height = Math.min(maxHeight, MAX_STRETCH.height * maxWidth);
-  const ring = { x: area.width / 2, y: area.height / 2, width, height };
-  const servers = placeOnRing(counts.servers, ring, DISC);
+  const overhang = counts.servers > 3 ? LINE_WIDTH.short / 2 + SIDE_SHIFT : LINE_WIDTH.full / 2;
+  const sideRoom = EDGE_GAP + (isWide ? LINE_WIDTH.full + LINE_GAP : overhang - diameter / 2);
+  const hasLineBelow = !isWide || counts.servers % 2 === 0;
+  const roomBelow = (hasLineBelow ? lineRoom : MARGIN) + (usesCorners ? 0 : CLIENT_ROW_HEIGHT);
+  const maxWidth = bounds.width - 2 * sideRoom;
+  const maxHeight = bounds.height - lineRoom - roomBelow;
+  const ring = {
+    x: bounds.width / 2,
+    y: lineRoom + maxHeight / 2,
+    width: Math.min(maxWidth, MAX_STRETCH.width * maxHeight),
+    height: Math.min(maxHeight, MAX_STRETCH.height * maxWidth),
+  };
+  const disc = { width: diameter, height: diameter, lines: 0, padding: 0, isRound: true };
+  const servers = placeOnRing(counts.servers, ring, disc);
 
-  function placeLine({ x, y }: CenteredBox): CenteredBox {
-    const down = y < ring.y - 0.01 ? -1 : 1;
+  function placeLine({ x, y }: CenteredBox): LineBox {
     const outwards = Math.sign(Math.round(x - ring.x));
-    const isAtEnd = Math.abs(y - ring.y) > (height - DISC.height) / 2 - 0.01;
+    if (isWide && outwards !== 0) {
+      const offset = outwards * ((diameter + LINE_WIDTH.full) / 2 + LINE_GAP);
+      return { x: x + offset, y, width: LINE_WIDTH.full, height: LINE_HEIGHT, side: outwards };
+    }
+    const down = y < ring.y - 0.01 ? -1 : 1;
+    const isAtEnd = Math.abs(y - ring.y) > (ring.height - diameter) / 2 - 0.01;
     const isAtSide = !isAtEnd && counts.servers > 3;
-    const size = { width: isAtSide ? LINE_WIDTH.side : LINE_WIDTH.end, height: LINE_HEIGHT };
+    const size = { width: isAtSide ? LINE_WIDTH.short : LINE_WIDTH.full, height: LINE_HEIGHT };
     // Two lines at the same end of the ring meet in the middle.
-    const overlap = Math.max(0, size.width / 2 + MARGIN - Math.abs(x - ring.x));
+    const overlap = Math.max(0, (size.width + EDGE_GAP) / 2 - Math.abs(x - ring.x));
     const centre = {
       x: x + outwards * (isAtSide ? SIDE_SHIFT : overlap),
-      y: y + down * ((DISC.height + LINE_HEIGHT) / 2 + LINE_GAP),
+      y: y + down * ((diameter + LINE_HEIGHT) / 2 + LINE_GAP),
     };
-    return fitBox(centre, size, bounds);
+    return { ...fitBox(centre, size, bounds), side: 0 };
   }
 
   return {
@@ -85,7 +108,14 @@ function arrange(size: Size, counts: NodeCounts, zoom: number): NodeLayout {
     servers,
     lines: servers.map(placeLine),
     clients: usesCorners
-      ? placeInCorners(counts.clients, { ...ring, width: area.width - 2 * CLIENT_MARGIN })
-      : placeClientsInRow(counts.clients, bounds.width, bounds.height - CLIENT.height / 2 - MARGIN),
+      ? placeInCorners(
+          counts.clients,
+          growBox({ x: ring.x, y: bounds.height / 2, ...bounds }, -MARGIN),
+        )
+      : placeClientsInRow(
+          counts.clients,
+          bounds.width,
+          bounds.height - CLIENT.height / 2 - EDGE_GAP,
+        ),
   };
 }

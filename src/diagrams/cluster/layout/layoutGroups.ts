@@ -14,7 +14,7 @@ import {
   type NodeLayout,
   placeClientsInRow,
 } from './nodeLayout';
-import { type CardShape, createCardShape, getCardLines } from './textLayout';
+import { type CardShape, createCardShape, getCardLines, PADDINGS } from './textLayout';
 
 const PADDING = 0.6;
 const TITLE_HEIGHT = 1.9;
@@ -118,9 +118,18 @@ function arrangeColumns(
     const height = bounds.height - (i === 0 && clients > 0 ? CLIENT_ROW_HEIGHT : PADDING);
     const room = height - TITLE_HEIGHT - PADDING;
     const lines = Math.min(cardLines, getCardLines(share(room, members.length)));
-    const card = createCardShape(width - 2 * PADDING, lines);
+    const createCard = (padding: number): CardShape =>
+      createCardShape(width - 2 * PADDING, lines, padding);
+    const card =
+      PADDINGS.map(createCard).find((one) => one.height + PADDING <= share(room, members.length)) ??
+      createCard(0);
     const ys = spreadCards(members.length, card.height, TITLE_HEIGHT + room / 2, room);
-    const titleBox = { x, y: TITLE_HEIGHT / 2, ...getTitleSize(title) };
+    const titleSize = getTitleSize(title);
+    const titleBox = {
+      x: x + (titleSize.width - card.width) / 2,
+      y: TITLE_HEIGHT / 2 + 0.1,
+      ...titleSize,
+    };
     return {
       box: { x, y: height / 2, width, height, title, titleBox },
       cards: ys.map((y) => ({ x, y, ...card })),

@@ -2,35 +2,32 @@ import type { Size } from '../../../lib/geometry';
 import { clamp } from '../../../lib/geometry';
 import type { Density } from '../types';
 import { type CenteredBox, centeredBoxesOverlap } from './geometry';
+import { layoutDiscs } from './layoutDiscs';
 import { layoutGroups } from './layoutGroups';
 import {
-  type CardBox,
   CLIENT,
   CLIENT_ROW_HEIGHT,
-  type ClientBox,
+  MARGIN,
   MAX_ZOOM,
+  MIN_LINK_LENGTH,
   MIN_ZOOM,
   type NodeCounts,
   type NodeLayout,
   placeClientsInRow,
+  placeInCorners,
+  placeOnRing,
 } from './nodeLayout';
-import { type CardShape, createCardShape, WIDE_CARD_WIDTH } from './textLayout';
+import { type CardShape, createCardShape, PADDINGS, WIDE_CARD_WIDTH } from './textLayout';
 
-/** Leaves room for outlines. */
-const MARGIN = 0.85;
-/** The shortest link that can show an arrow. */
-const MIN_LINK_LENGTH = 1.6;
 const MIN_CARD_GAP = 0.5;
 /** Text grows only while the links stay this long. */
 const COMFORTABLE_LINK_LENGTH = 3;
-/** The share of the area that cards may cover. The sandbox needs more of it for messages. */
-const MAX_COVERAGE: Readonly<Record<Density, number>> = { presentation: 0.41, compact: 0.3 };
-/** Three servers have only three links, which need less room. */
-const MAX_COVERAGE_OF_THREE = 0.37;
+/** The share of a slide's area that cards may cover. */
+const MAX_COVERAGE = 0.41;
 /** In a large area, the diagram grows until the cards cover this share. */
 const ZOOMED_COVERAGE = 0.27;
 /** It also keeps this width beside two cards, for the label of a message between them. */
-const LABEL_ROOM: Readonly<Record<Density, number>> = { presentation: 13.5, compact: 10 };
+const LABEL_ROOM = 13.5;
 const CARD_WIDTH = 13.4;
 /** For a card with a single row. */
 const SHORT_CARD_WIDTH = 11.6;
@@ -38,36 +35,94 @@ const MIN_WIDE_ZOOM = 1.1;
 /** The text of a slide grows at least this much if it fits, and no larger than the caption. */
 const SLIDE_ZOOM = { min: 1.112, max: 1.5 };
 const MAX_ASPECT_RATIO = 3.4;
+/** Cards get padding while this much stays between them. Most messages among more than three cross the middle. */
+const PADDED_LINK_LENGTH = { few: 4.4, many: 1.4 };
+/** What the margin around the ring gains with full padding. */
+const PADDED_MARGIN = 0.6;
+/** In the sandbox, text grows once the picture is larger than this. */
+const SANDBOX_SIZE = { width: 50, height: 26 };
+/** The many messages among more than three servers need most of the sandbox's picture. */
+const MAX_SANDBOX_COVERAGE = 0.21;
+/** Between two cards of the sandbox that stand side by side, for a short pill. */
+const MIN_SANDBOX_GAP = 7;
+/** It matches clusterDiagram.css. The title does not grow with the diagram, like that of the log beside it. */
+const TITLE_HEIGHT = 2.3;
 
-export const layoutNodes = (size: Size, counts: NodeCounts, density: Density): NodeLayout =>
-  counts.groups?.length
-    ? layoutGroups(size, counts.groups, counts.clients)
-    : layoutRing(size, counts, density);
+export function layoutNodes(size: Size, counts: NodeCounts, density: Density): NodeLayout {
+  if (counts.hasTitle) {
+    const below = { ...size, height: Math.max(1, size.height - TITLE_HEIGHT) };
+    return addTitle(layoutNodes(below, { ...counts, hasTitle: false }, density));
+  }
+  if (counts.groups?.length) return layoutGroups(size, counts.groups, counts.clients);
+  if (density === 'compact') return layoutSandboxRing(size, counts);
+  return addPadding(size, counts, layoutSlideRing(size, counts));
+}
+
+function addTitle({ zoom, bounds, servers, lines, clients, groups }: NodeLayout): NodeLayout {
+  const height = TITLE_HEIGHT / zoom;
+  const lower = <Box extends CenteredBox>(box: Box): Box => ({ ...box, y: box.y + height });
+  return {
+    zoom,
+    bounds: { ...bounds, height: bounds.height + height },
+    title: { x: bounds.width / 2, y: height / 2, width: bounds.width, height },
+    servers: servers.map(lower),
+    clients: clients.map(lower),
+    groups: groups.map((group) => ({ ...lower(group), titleBox: lower(group.titleBox) })),
+    ...(lines && { lines: lines.map(lower) }),
+  };
+}
+
+/** Padding takes only the room that is left once the rows and the size of the text are settled. */
+function addPadding(size: Size, counts: NodeCounts, tight: NodeLayout): NodeLayout {
+  const { width, lines } = tight.servers[0] as CardShape;
+  const linkLength = PADDED_LINK_LENGTH[counts.servers <= 3 ? 'few' : 'many'];
+  const padded = PADDINGS.map((padding) =>
+    arrange(size, counts, createCardShape(width, lines, padding), tight.zoom),
+  );
+  return (
+    padded.find((one) => hasRoom(one) && hasRoom({ ...one, clients: [] }, linkLength)) ?? tight
+  );
+}
+
+/** Whole cards where they fit without shrinking the text, and otherwise discs. */
+function layoutSandboxRing(size: Size, counts: NodeCounts): NodeLayout {
+  const growth = Math.min(size.width / SANDBOX_SIZE.width, size.height / SANDBOX_SIZE.height);
+  const zoom = clamp(growth, 1, MAX_ZOOM);
+  const width = size.width / zoom;
+  const height = size.height / zoom;
+  const fitsWideCards = width >= 2 * (WIDE_CARD_WIDTH + MARGIN) + LABEL_ROOM;
+  const card = createCardShape(fitsWideCards ? WIDE_CARD_WIDTH : CARD_WIDTH, counts.cardLines);
+  const layout = arrange(size, counts, card, zoom);
+  const coverage = (counts.servers * card.width * card.height) / (width * height);
+  const leavesRoom =
+    counts.servers <= 3
+      ? width >= 2 * (card.width + MARGIN) + MIN_SANDBOX_GAP && hasRoom(layout)
+      : coverage <= MAX_SANDBOX_COVERAGE && hasRoom(layout, COMFORTABLE_LINK_LENGTH);
+  return leavesRoom ? addPadding(size, counts, layout) : layoutDiscs(size, counts, zoom);
+}
 
 /** Uses the most detailed card that leaves room for messages. Shrinks the text only as a last resort. */
-function layoutRing(size: Size, counts: NodeCounts, density: Density): NodeLayout {
+function layoutSlideRing(size: Size, counts: NodeCounts): NodeLayout {
   const { servers, cardLines } = counts;
   const full = createCardShape(CARD_WIDTH, cardLines);
   const wide = createCardShape(cardLines > 1 ? WIDE_CARD_WIDTH : SHORT_CARD_WIDTH, cardLines);
   const smallest = createCardShape(7.6, 1);
   const coverage = (card: Size) =>
     (servers * card.width * card.height) / (size.width * size.height);
-  const maxCoverage = Math.max(MAX_COVERAGE[density], servers <= 3 ? MAX_COVERAGE_OF_THREE : 0);
   const roomy = coverage(wide) * MIN_WIDE_ZOOM ** 2 <= ZOOMED_COVERAGE ? wide : full;
-  const isSlide = density === 'presentation';
-  const { min, max } = isSlide ? SLIDE_ZOOM : { min: 0, max: MAX_ZOOM };
+  const { min, max } = SLIDE_ZOOM;
   const maxZoom = clamp(Math.sqrt(ZOOMED_COVERAGE / coverage(roomy)), min, max);
   // Most messages among five servers cross the middle, so neighbours can stand close.
-  const [linkLength, abreast] = isSlide && servers === 5 ? [1, 3] : [COMFORTABLE_LINK_LENGTH, 2];
+  const [linkLength, abreast] = servers === 5 ? [1, 3] : [COMFORTABLE_LINK_LENGTH, 2];
   for (let zoom = maxZoom; zoom > 1.05; zoom *= 0.95) {
     const layout = arrange(size, counts, roomy, zoom);
-    const fitsLabel = layout.bounds.width >= abreast * roomy.width + LABEL_ROOM[density];
+    const fitsLabel = layout.bounds.width >= abreast * roomy.width + LABEL_ROOM;
     if (fitsLabel && hasRoom(layout, linkLength)) return layout;
   }
   const cards = [
     full,
     createCardShape(CARD_WIDTH, 3),
-    ...(isSlide ? [createCardShape(11.4, 3)] : []),
+    createCardShape(11.4, 3),
     // Tall cards suit a phone, but more than three leave no room between them.
     ...(servers <= 3 ? [createCardShape(9, cardLines + 2)] : []),
     createCardShape(CARD_WIDTH, 2),
@@ -75,19 +130,15 @@ function layoutRing(size: Size, counts: NodeCounts, density: Density): NodeLayou
     createCardShape(CARD_WIDTH, 1),
     createCardShape(9, 2),
     createCardShape(9, 1),
-  ].filter((card) => coverage(card) <= maxCoverage);
+  ].filter((card) => coverage(card) <= MAX_COVERAGE);
   const layouts = cards.map((card) => arrange(size, counts, card, 1));
-  // In the sandbox, the many messages of a larger cluster matter more than a wide card.
-  const gaps = density === 'compact' && servers > 3 ? [COMFORTABLE_LINK_LENGTH] : [];
-  for (const gap of [...gaps, MIN_LINK_LENGTH]) {
-    const layout = layouts.find((one) => hasRoom(one, gap));
-    if (layout) return layout;
-  }
+  const fitting = layouts.find((one) => hasRoom(one));
+  if (fitting) return fitting;
   // Text on a slide must stay readable, even if that leaves only bent arrows.
   const tight = [8.3, smallest.width].map((width) =>
     arrange(size, counts, createCardShape(width, 1), 1),
   );
-  const readable = isSlide && tight.find((one) => hasRoom(one, MIN_CARD_GAP));
+  const readable = tight.find((one) => hasRoom(one, MIN_CARD_GAP));
   if (readable) return readable;
   for (let scale = 1; ; scale *= 0.93) {
     const layout = arrange(size, counts, smallest, scale);
@@ -105,12 +156,13 @@ function hasRoom({ servers, clients, bounds }: NodeLayout, gap = MIN_LINK_LENGTH
 
 function arrange(size: Size, counts: NodeCounts, card: CardShape, zoom: number): NodeLayout {
   const bounds = { width: size.width / zoom, height: size.height / zoom };
-  const width = Math.min(bounds.width - 2 * MARGIN, bounds.height * MAX_ASPECT_RATIO);
+  const margin = MARGIN + card.padding * PADDED_MARGIN;
+  const width = Math.min(bounds.width - 2 * margin, bounds.height * MAX_ASPECT_RATIO);
   // A ring of up to five servers leaves the top corners free for two clients.
   const usesCorners = counts.clients <= 2 && counts.servers <= 5;
   const rowHeight = usesCorners || counts.clients === 0 ? 0 : CLIENT_ROW_HEIGHT;
-  const height = bounds.height - 2 * MARGIN - rowHeight;
-  const ring = { x: bounds.width / 2, y: MARGIN + height / 2, width, height };
+  const height = bounds.height - 2 * margin - rowHeight;
+  const ring = { x: bounds.width / 2, y: margin + height / 2, width, height };
   return {
     zoom,
     bounds,
@@ -118,41 +170,6 @@ function arrange(size: Size, counts: NodeCounts, card: CardShape, zoom: number):
     servers: placeOnRing(counts.servers, ring, card),
     clients: usesCorners
       ? placeInCorners(counts.clients, ring)
-      : placeClientsInRow(counts.clients, bounds.width, bounds.height - CLIENT.height / 2 - 0.2),
+      : placeClientsInRow(counts.clients, bounds.width, bounds.height - CLIENT.height / 2 - 0.4),
   };
-}
-
-/** A ring stretched to touch all four sides of the area. The first server is at the top, but two stand side by side. */
-export function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
-  const { width, height } = card;
-  const start = count === 2 ? Math.PI : -Math.PI / 2;
-  const angles = Array.from({ length: count }, (_, i) => start - (i * 2 * Math.PI) / count);
-  const xs = normalize(angles.map(Math.cos));
-  // Where three cards do not fit side by side, five servers form three evenly spaced rows.
-  const hasRows = count === 5 && area.width < 3 * width + 2 * MIN_LINK_LENGTH;
-  const ys = normalize(angles.map(Math.sin)).map((y) => (hasRows ? Math.round(y) : y));
-  const reach = Math.max(0, area.width - width) / 2;
-  // In a narrow area, servers that face each other across the middle move apart.
-  const minOffset = Math.min(reach, (width + 2 * MIN_LINK_LENGTH) / 2);
-  return xs.map((x, i) => ({
-    x: area.x + (Math.abs(x) < 0.01 ? 0 : Math.sign(x) * Math.max(minOffset, Math.abs(x) * reach)),
-    y: area.y + ((ys[i] as number) * Math.max(0, area.height - height)) / 2,
-    ...card,
-  }));
-}
-
-/** Maps values to the range -1 to 1, or all to 0 if they are equal. */
-function normalize(values: readonly number[]): readonly number[] {
-  const [min, max] = [Math.min(...values), Math.max(...values)];
-  return values.map((value) => (max - min < 0.01 ? 0 : (2 * (value - min)) / (max - min) - 1));
-}
-
-export function placeInCorners(count: number, ring: CenteredBox): readonly ClientBox[] {
-  return Array.from({ length: count }, (_, i) => ({
-    ...CLIENT,
-    x: ring.x + (i - 0.5) * (ring.width - CLIENT.width),
-    y: MARGIN + CLIENT.height / 2,
-    first: i,
-    last: i,
-  }));
 }

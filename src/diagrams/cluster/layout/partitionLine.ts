@@ -1,38 +1,152 @@
+/* One line that stands for all the cut links of a partition. */
+
+import { max, min, pairs, range } from 'd3-array';
 import type { Point } from '../../../lib/geometry';
 import type { ClusterModel } from '../types';
-import { type CenteredBox, interpolate, pathCrossesBox } from './geometry';
+import {
+  type CenteredBox,
+  getConvexHull,
+  interpolate,
+  isInHull,
+  type Path,
+  pathCrossesBox,
+} from './geometry';
+import type { NodeLayout } from './nodeLayout';
 
-/** How far the line reaches past the ring of servers, as a fraction of its length. */
-const OVERHANG = 0.2;
+export interface Partition {
+  readonly line: Path;
+  /** The polygon on which the smaller side stands. */
+  readonly ground: Path;
+  /** Indexes into the model's servers, the smaller side first. */
+  readonly sides: Sides<number>;
+}
 
-/**
- * One line that can stand for all cut links. Null unless they split the ring into two sides of at
- * least two neighbouring servers each, and the line crosses no card. In a narrow ring it has a step.
- * @param boxes the servers' cards, in the order of the model
- */
-export function getPartitionLine(
-  { servers, cuts }: Pick<ClusterModel, 'servers' | 'cuts'>,
-  boxes: readonly CenteredBox[],
-): readonly Point[] | null {
-  const first = servers[0]?.id;
-  const far = new Set(cuts.filter(({ from }) => from === first).map(({ to }) => to));
-  const nearCount = servers.length - far.size;
+type Sides<T> = readonly [readonly T[], readonly T[]];
+
+/** The points whose projection on the normal is at most the limit. */
+interface HalfPlane {
+  readonly normal: Point;
+  readonly limit: number;
+}
+
+const DIRECTIONS = 72;
+const MIN_GAP = 0.4;
+/** A level or upright line is calmer, and is worth this much of the gap between the sides. */
+const STRAIGHT_BONUS = 4;
+/** Leaves a client's pill room to say what it waits for. */
+const CLIENT_ROOM = 12.5;
+
+/** Null unless the cuts split the servers in two, and a line can pass between them. */
+export function getPartition(
+  model: Pick<ClusterModel, 'servers' | 'cuts'>,
+  layout: NodeLayout,
+): Partition | null {
+  const sides = findSides(model);
+  if (!sides) return null;
+  const ground = findStraightGround(sides, layout) ?? findSteppedGround(sides, layout);
+  return ground && { ground, sides, line: getInnerEdge(ground, layout) };
+}
+
+function findSides({
+  servers,
+  cuts: allCuts,
+}: Pick<ClusterModel, 'servers' | 'cuts'>): Sides<number> | null {
+  const ids = servers.map(({ id }) => id);
+  const cuts = allCuts.filter(({ from, to }) => ids.includes(from) && ids.includes(to));
+  const farIds = new Set(cuts.filter(({ from }) => from === ids[0]).map(({ to }) => to));
+  const far = ids.flatMap((id, i) => (farIds.has(id) ? i : []));
+  const near = ids.flatMap((id, i) => (farIds.has(id) ? [] : i));
   const isSplit =
-    cuts.length === 2 * far.size * nearCount &&
-    cuts.every(({ from, to }) => far.has(from) !== far.has(to));
-  if (!isSplit || Math.min(far.size, nearCount) < 2) return null;
+    far.length > 0 &&
+    cuts.length === 2 * far.length * near.length &&
+    cuts.every(({ from, to }) => farIds.has(from) !== farIds.has(to));
+  if (!isSplit) return null;
+  return far.length < near.length ? [far, near] : [near, far];
+}
 
-  const sides = servers.map(({ id }) => far.has(id));
-  const [a, b, ...more] = boxes.flatMap((box, i) => {
-    const next = (i + 1) % boxes.length;
-    return sides[i] === sides[next] ? [] : [interpolate(box, boxes[next] as CenteredBox, 0.5)];
+const project = ({ x, y }: Point, normal: Point): number => x * normal.x + y * normal.y;
+
+function findStraightGround([smaller, larger]: Sides<number>, layout: NodeLayout): Path | null {
+  const { bounds, servers, lines = [], clients } = layout;
+  const getCorners = (side: readonly number[]): Path =>
+    getConvexHull([servers, lines].flatMap((boxes) => side.flatMap((i) => boxes[i] ?? [])));
+  const inside = getCorners(smaller);
+  const halfPlane = findHalfPlane(inside, getCorners(larger));
+  if (!halfPlane) return null;
+  const picture = getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
+  const ground = clip(picture, halfPlane);
+
+  // The client in the right corner stands by the last server, and must not seem cut off from it.
+  const limit = bounds.width - CLIENT_ROOM;
+  const hasStrayClient =
+    larger.includes(servers.length - 1) &&
+    clients.some((box) => box.x > limit && isInHull(ground, box));
+  const canTurn = inside.every(({ x }) => x < limit - MIN_GAP);
+  return hasStrayClient && canTurn ? clip(ground, { normal: { x: 1, y: 0 }, limit }) : ground;
+}
+
+function findHalfPlane(inside: Path, outside: Path): HalfPlane | null {
+  let best: HalfPlane | null = null;
+  let bestScore = 0;
+  for (const i of range(DIRECTIONS)) {
+    const angle = (2 * Math.PI * i) / DIRECTIONS;
+    const normal = { x: Math.cos(angle), y: Math.sin(angle) };
+    const start = max(inside, (point) => project(point, normal)) as number;
+    const end = min(outside, (point) => project(point, normal)) as number;
+    const isStraight = i % (DIRECTIONS / 4) === 0;
+    const score = end - start + (isStraight ? STRAIGHT_BONUS : 0);
+    if (end - start < MIN_GAP || score <= bestScore) continue;
+    best = { normal, limit: (start + end) / 2 };
+    bestScore = score;
+  }
+  return best;
+}
+
+function clip(polygon: Path, { normal, limit }: HalfPlane): Path {
+  return polygon.flatMap((end, i) => {
+    const start = polygon.at(i - 1) as Point;
+    const before = project(start, normal) - limit;
+    const after = project(end, normal) - limit;
+    const crossing = before * after < 0 ? [interpolate(start, end, before / (before - after))] : [];
+    return after <= 0 ? [...crossing, end] : crossing;
   });
-  if (!a || !b || more.length > 0) return null;
-  const straight = [interpolate(a, b, -OVERHANG), interpolate(a, b, 1 + OVERHANG)];
-  const { x: middle, width } = boxes[0] as CenteredBox;
-  const toEdge = ({ x, y }: Point) => ({ x: middle + Math.sign(x - middle) * 1.3 * width, y });
-  const stepped = [toEdge(a), { ...a, x: middle }, { ...b, x: middle }, toEdge(b)];
+}
+
+/** In a narrow ring, the line has a step in the middle. */
+function findSteppedGround(
+  [smaller]: Sides<number>,
+  { bounds, servers, lines = [] }: NodeLayout,
+): Path | null {
+  const gaps = servers.flatMap((box, i) => {
+    const next = (i + 1) % servers.length;
+    const isSameSide = smaller.includes(i) === smaller.includes(next);
+    return isSameSide ? [] : interpolate(box, servers[next] as CenteredBox, 0.5);
+  });
+  const [left, right, ...more] = gaps.sort((a, b) => a.x - b.x);
+  if (!left || !right || more.length > 0) return null;
+  const { width, height } = bounds;
+  const line = [
+    { x: 0, y: left.y },
+    { x: width / 2, y: left.y },
+    { x: width / 2, y: right.y },
+    { x: width, y: right.y },
+  ];
+  if ([...servers, ...lines].some((box) => pathCrossesBox(line, box))) return null;
+  const holdsSmallerSide = (ground: Path): boolean =>
+    servers.every((box, i) => isInHull(ground, box) === smaller.includes(i));
   return (
-    [straight, stepped].find((line) => !boxes.some((box) => pathCrossesBox(line, box))) ?? null
+    [0, height].map((y) => [...line, { x: width, y }, { x: 0, y }]).find(holdsSmallerSide) ?? null
   );
+}
+
+/** The part of a ground's outline that is not the picture's edge. */
+function getInnerEdge(ground: Path, { bounds }: NodeLayout): Path {
+  function isInner([a, b]: readonly [Point, Point]): boolean {
+    const { x, y } = interpolate(a, b, 0.5);
+    return Math.min(x, y, bounds.width - x, bounds.height - y) > 0.001;
+  }
+  const edges = pairs([...ground, ground[0] as Point]);
+  const firstOuter = edges.findIndex((edge) => !isInner(edge));
+  const inner = [...edges.slice(firstOuter), ...edges.slice(0, firstOuter)].filter(isInner);
+  return [...new Set(inner.flat())];
 }

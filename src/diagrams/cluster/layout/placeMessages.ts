@@ -1,143 +1,82 @@
-import type { Point, Size } from '../../../lib/geometry';
-import type { MessageModel } from '../types';
-import { type CenteredBox, distance, getEdgePoint } from './geometry';
-import { getLinkLine, type Lane } from './lanes';
-import {
-  getDirectRoute,
-  getLabelledLane,
-  getRouteBelowLabel,
-  getRouteBesideLabel,
-  getStraightRoute,
-  isRouteClear,
-  type Obstacles,
-  type Route,
-  routeArrow,
-} from './routeArrow';
-import { getLabelSize } from './textLayout';
+/* Decides which messages get a pill, and gives the others a place to click. */
 
-export interface PlacedMessage extends Route {
-  readonly message: MessageModel;
-  /** The lines that have room. The others show on hover or focus. */
-  readonly visibleLines: number;
-  /** Another message of its group has the label. */
-  readonly isRepeat: boolean;
-  /** The sender's and the receiver's boxes. */
-  readonly ends: readonly CenteredBox[];
-}
+import { groups, least } from 'd3-array';
+import type { Size } from '../../../lib/geometry';
+import { findPill, type Pill, POSITIONS } from './findPill';
+import { type CenteredBox, centeredBoxesOverlap, getPointOnPath } from './geometry';
+import type { Arrow, Drawing } from './routeArrows';
 
-/** What is drawn so far. Placed messages are added to it. */
-export interface Drawing extends Obstacles {
-  readonly labels: CenteredBox[];
-  readonly paths: (readonly Point[])[];
-}
+export interface PlacedMessage
+  extends Readonly<Arrow>,
+    Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'isInline'> {}
 
-/** The place to click for a message without a label. */
-export const HANDLE: Size = { width: 2, height: 2 };
-/** Once this many messages have found no room for a label, the diagram is full. */
-const MAX_FAILED_LABELS = 6;
-/** Among more messages than this, a bent arrow is hard to follow, and a tall label hides others. */
-const CROWD = 10;
-const MAX_DETOUR_IN_CROWD = 4;
-const MAX_HIDDEN_SHARE = 0.55;
-const MAX_FAINT_DETOUR = 5;
+/** The place to click for a message without a pill. */
+const HANDLE: Size = { width: 1.8, height: 1.8 };
+/** More pills than these leave the sandbox's picture without a focus. */
+const MAX_SANDBOX_PILLS = 4;
+const MAX_SLIDE_PILLS = 16;
 const MAX_MESSAGES_ALL_LABELLED = 4;
+/** What a pill may cost. A needed one may be shortened or bend its arrow, and a repeat must fit as it is. */
+const MAX_COST = { needed: 190, context: 26, optional: 14, repeat: 7 } as const;
+/** A pill leaves the first message of its group only for a place that is this much better. */
+const MIN_GAIN = 2;
 
-/** A straight arrow. Its label moves off it rather than hide most of it, unless that blocks one of the other `links`. */
-function getSlideRoute(
-  from: CenteredBox,
-  to: CenteredBox,
-  size: Size,
-  drawing: Obstacles,
-  outlines: Obstacles['paths'],
-  links: Obstacles['paths'],
-): Route | null {
-  const lane =
-    getLabelledLane(from, to, size, { ...drawing, paths: [...drawing.paths, ...outlines] }) ??
-    getLabelledLane(from, to, size, drawing);
-  if (!lane)
-    return (
-      getRouteBelowLabel(from, to, size, drawing) ?? getRouteBesideLabel(from, to, size, drawing)
-    );
-  const [start, end] = lane.path as Lane;
-  const hidden = distance(getEdgePoint(lane.label, start), getEdgePoint(lane.label, end));
-  return (
-    (hidden > MAX_HIDDEN_SHARE * distance(start, end) &&
-      getRouteBesideLabel(from, to, size, { ...drawing, paths: [...drawing.paths, ...links] })) ||
-    lane
-  );
-}
-
-/**
- * Labels the first message of each group, in order, then draws the others as straight arrows. A
- * slide with few messages labels those too, where there is room. A faint message that was
- * delivered is left out if there is no room for it.
- * @param outlines labels keep off these where they can
- */
-export function placeMessages(
-  messages: readonly MessageModel[],
-  boxes: ReadonlyMap<number, CenteredBox>,
+/** Gives one message of each group a pill. A slide with few messages labels the others too, where there is room. */
+export function placePills(
+  arrows: readonly Arrow[],
   drawing: Drawing,
   isSlide: boolean,
-  outlines: Obstacles['paths'],
-): PlacedMessage[] {
-  const isCrowded = !isSlide && messages.filter(({ isMinor }) => !isMinor).length > CROWD;
-  const getMaxDetour = ({ isFaint }: MessageModel) =>
-    isCrowded ? MAX_DETOUR_IN_CROWD : isFaint ? MAX_FAINT_DETOUR : Number.POSITIVE_INFINITY;
-  const drawn = messages.flatMap((message) => {
-    const [from, to] = [boxes.get(message.from), boxes.get(message.to)];
-    return from && to ? [{ message, from, to }] : [];
-  });
-
-  const labelled = new Map<MessageModel, PlacedMessage>();
-  const labelledGroups = new Set<string | undefined>();
-  const isRepeat = ({ group }: MessageModel) => group !== undefined && labelledGroups.has(group);
-  let failedLabels = 0;
-  for (const { message, from, to } of drawn) {
-    if (message.isMinor || isRepeat(message) || failedLabels === MAX_FAILED_LABELS) continue;
-    const links = (isSlide ? drawn : [])
-      .filter((other) => other.message !== message)
-      .map((other) => getLinkLine(other.from, other.to, drawing.bounds));
-    for (const visibleLines of new Set([isCrowded ? 1 : message.lines.length, 1])) {
-      const size = getLabelSize(message.lines.slice(0, visibleLines));
-      const route =
-        (isSlide
-          ? getSlideRoute(from, to, size, drawing, outlines, links)
-          : getLabelledLane(from, to, size, drawing)) ??
-        routeArrow(from, to, size, drawing, getMaxDetour(message));
-      if (!route || (message.isFaint && !isRouteClear(route, [from, to], drawing))) continue;
-      // Behind another card, the message would seem to be that server's. A shorter label may fit.
-      const cards = { ...drawing, labels: [], paths: [] };
-      if (isSlide && visibleLines > 1 && !isRouteClear(route, [from, to], cards)) continue;
-      labelled.set(message, { ...route, message, visibleLines, isRepeat: false, ends: [from, to] });
-      labelledGroups.add(message.group);
-      drawing.labels.push(route.label);
-      drawing.paths.push(route.path);
-      break;
+): ReadonlyMap<Arrow, Pill> {
+  const pills = new Map<Arrow, Pill>();
+  function labelOneOf(members: readonly Arrow[], maxCost: number): void {
+    let best: { arrow: Arrow; pill: Pill } | undefined;
+    for (const arrow of members) {
+      const pill = findPill(arrow, drawing, best ? best.pill.cost - MIN_GAIN : maxCost);
+      if (pill) best = { arrow, pill };
     }
-    if (!labelled.has(message)) failedLabels++;
+    if (!best) return;
+    best.arrow.path = best.pill.path;
+    drawing.labels.push(best.pill.label);
+    pills.set(best.arrow, best.pill);
   }
 
-  return drawn.flatMap(({ message, from, to }) => {
-    const placed = labelled.get(message);
-    if (placed) return placed;
-    const lane =
-      isSlide && drawn.length <= MAX_MESSAGES_ALL_LABELLED
-        ? getLabelledLane(from, to, getLabelSize(message.lines), drawing)
-        : null;
-    const free = message.isMinor
-      ? null
-      : (lane ??
-        getStraightRoute(from, to, HANDLE, drawing, isCrowded) ??
-        routeArrow(from, to, HANDLE, drawing, getMaxDetour(message)));
-    const isLegible = free && isRepeat(message) && isRouteClear(free, [from, to], drawing);
-    if (message.isFaint && message.state === 'delivered' && !isLegible) return [];
-    const route =
-      free ?? getDirectRoute(from, to, HANDLE, 0.3 + (message.id % 5) / 10, drawing.bounds);
-    if (free) {
-      drawing.labels.push(route.label);
-      drawing.paths.push(route.path);
+  const grouped = groups(arrows, ({ message }) => message.group ?? message.id);
+  for (const [i, [, members]] of grouped.entries()) {
+    const cited = members.filter(({ message }) => message.isCited);
+    const isContext = members.every(({ message }) => message.isFaint);
+    if (cited.length > 0) labelOneOf(cited, MAX_COST.needed);
+    else if (isSlide && i < MAX_SLIDE_PILLS)
+      labelOneOf(members, isContext ? MAX_COST.context : MAX_COST.needed);
+    else if (i < MAX_SANDBOX_PILLS)
+      labelOneOf(members, i === 0 ? MAX_COST.context : MAX_COST.optional);
+  }
+  if (isSlide && arrows.length <= MAX_MESSAGES_ALL_LABELLED)
+    for (const arrow of arrows)
+      if (!pills.has(arrow) && !arrow.isBlocked) labelOneOf([arrow], MAX_COST.repeat);
+  return pills;
+}
+
+/** A faint message that was delivered says nothing without a pill in its group, so it is left out. */
+export function placeMessages(pills: ReadonlyMap<Arrow, Pill>, drawing: Drawing): PlacedMessage[] {
+  const labelledGroups = new Set([...pills.keys()].flatMap(({ message }) => message.group ?? []));
+  const covers = [...drawing.nodes, ...drawing.labels];
+  const handles: CenteredBox[] = [];
+  return drawing.arrows.flatMap((arrow) => {
+    const pill = pills.get(arrow);
+    if (pill) return { ...arrow, ...pill };
+    const { isFaint, state, group = '' } = arrow.message;
+    if (isFaint && state === 'delivered' && !labelledGroups.has(group)) return [];
+
+    const getHandle = (t: number): CenteredBox => ({ ...getPointOnPath(arrow.path, t), ...HANDLE });
+    function getCrowding(t: number): number {
+      const handle = getHandle(t);
+      const touches = (box: CenteredBox): boolean => centeredBoxesOverlap(handle, box);
+      return (covers.some(touches) ? 2 : 0) + (handles.some(touches) ? 1 : 0);
     }
-    const visibleLines = free && lane ? message.lines.length : 0;
-    return { ...route, message, visibleLines, isRepeat: isRepeat(message), ends: [from, to] };
+    const rest =
+      POSITIONS.find((t) => getCrowding(t) === 0) ?? (least(POSITIONS, getCrowding) as number);
+    const label = getHandle(rest);
+    handles.push(label);
+    return { ...arrow, label, rest, visibleLines: 0, isInline: false };
   });
 }

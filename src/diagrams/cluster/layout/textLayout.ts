@@ -17,9 +17,14 @@ const DOT_WIDTH = 0.68;
 /** Has room to say what a tally counts, be it promises or votes. */
 export const WIDE_CARD_WIDTH = 15;
 /** The server's name, and an icon beside it. */
-const NAME_WIDTH = 1.75;
-const ICON_WIDTH = 1.1;
+const NAME_WIDTH = 1.4;
+export const ICON_WIDTH = 1.1;
 const TIMEOUT = 'timeout';
+/** The last line of a message that is not on its way. */
+export const FATE_LINES = {
+  dropped: [{ text: '× dropped', kind: 'strong' }],
+  held: [{ text: '(held)', kind: 'strong' }],
+} as const;
 
 function getPartWidth({ text, kind }: TextPart): number {
   if (kind === 'dots') return text.length * DOT_WIDTH;
@@ -27,12 +32,17 @@ function getPartWidth({ text, kind }: TextPart): number {
   return getTextWidth(text) * (kind === 'strong' ? 1 : 0.96);
 }
 
-const getLineWidth = (line: TextLine): number =>
+export const getLineWidth = (line: TextLine): number =>
   line.reduce((sum, part) => sum + getPartWidth(part) + PART_GAP, -PART_GAP);
 
 export const getLabelSize = (lines: readonly TextLine[]): Size => ({
-  width: Math.max(...lines.map(getLineWidth)) + 1.2,
+  width: Math.max(...lines.map(getLineWidth)) + 1.4,
   height: lines.length * LINE_HEIGHT + 0.5,
+});
+
+export const getNoteSize = (lines: readonly TextLine[]): Size => ({
+  width: Math.max(...lines.map(getLineWidth)) + 0.8,
+  height: lines.length * LINE_HEIGHT + 0.2,
 });
 
 /** Breaks a line between its parts, wherever it gets wider than `available`. */
@@ -49,12 +59,19 @@ export function wrapLine(line: TextLine, available: number): readonly TextLine[]
 export interface CardShape extends Size {
   /** The lines below the heading. */
   readonly lines: number;
+  /** From 0 for the tightest card to 1 for the most spacious. */
+  readonly padding: number;
 }
 
-export const createCardShape = (width: number, lines: number): CardShape => ({
+export const PADDINGS = [1, 0.75, 0.5, 0.25];
+/** What full padding adds to the head and to each line. */
+const LINE_PADDING = 0.35;
+
+export const createCardShape = (width: number, lines: number, padding = 0): CardShape => ({
   width,
   lines,
-  height: (lines + 1) * LINE_HEIGHT + 1.05,
+  padding,
+  height: (lines + 1) * (LINE_HEIGHT + padding * LINE_PADDING) + 1.05,
 });
 
 /** The lines, to the nearest half below, that a card of this height has under its heading. */
@@ -64,7 +81,10 @@ export const getCardLines = (height: number): number =>
 export interface CardContent {
   readonly tags: readonly string[];
   readonly slotLabel: string | null;
+  readonly intent: TextLine | null;
   readonly hasCrown: boolean;
+  /** The server's icon takes only room that nothing else needs. */
+  readonly hasIcon: boolean;
   /** Stands beside the timer's icon if there is room. */
   readonly timerLabel: string | null;
   /** Stands in the heading if there is no line for it. */
@@ -97,7 +117,8 @@ export function fitCardContent(
   card: CardShape,
 ): CardContent {
   const available = card.width - CARD_PADDING;
-  const hasCrown = server.isLeader && card.width > 10;
+  const isWide = card.width > 10;
+  const hasCrown = server.isLeader && isWide;
   const getHeadingWidths = (texts: readonly string[]) => [
     NAME_WIDTH,
     ...[hasCrown, server.hasTimedOut].filter(Boolean).map(() => ICON_WIDTH),
@@ -117,12 +138,13 @@ export function fitCardContent(
     const title = row.box && server.rows.find(({ box }) => box === row.box);
     if (title && title !== row && !kept.get(title)?.box) continue;
     const width = available - (title ? BOX_PADDING : 0);
-    const required = row.parts.filter(({ isOptional }) => !isOptional);
+    const parts = getLineWidth(row.parts) > width ? (row.shortParts ?? row.parts) : row.parts;
+    const required = getRequired(parts);
     const lines = countRowLines(required, width);
     const cost = lines + (title === row ? BOX_LINES : 0);
     if (cost <= linesLeft) {
-      const fullest = listFullForms(row.parts).find((one) => countRowLines(one, width) === lines);
-      kept.set(row, { ...row, parts: fullest ?? required });
+      const fullest = countRowLines(parts, width) === lines ? parts : required;
+      kept.set(row, { ...row, parts: fullest });
       linesLeft -= cost;
     } else if (isTally(row) && countRowLines(required.slice(1), width) <= linesLeft) {
       // On a narrow card, the words fit on a line without their dots.
@@ -142,34 +164,42 @@ export function fitCardContent(
   const rows = server.rows.flatMap((row) => kept.get(row) ?? []);
   const omitted = [...kept.keys()].some(isTally) ? undefined : server.rows.find(isTally);
   const heading = getHeadingWidths(slot === null ? tags : [...tags, slot]);
-  const fitsHeading = (...widths: number[]) =>
-    countLines([...heading, ...widths], available, PART_GAP) ===
-    countLines(heading, available, PART_GAP);
-  const parts = [2, 1]
-    .map((count) => omitted?.parts.filter(({ isOptional }) => !isOptional).slice(0, count) ?? [])
-    .find((one) => fitsHeading(getLineWidth(one)));
+  /** Adds something to the heading, if that takes no further line. */
+  function addToHeading(width: number): boolean {
+    const fits =
+      countLines([...heading, width], available, PART_GAP) ===
+      countLines(heading, available, PART_GAP);
+    if (fits) heading.push(width);
+    return fits;
+  }
+  const addFirstOf = (forms: readonly TextLine[]): TextLine | null =>
+    forms.find((one) => addToHeading(getLineWidth(one))) ?? null;
+
+  let intent = server.intent ? addFirstOf([server.intent, getRequired(server.intent)]) : null;
+  // On a narrow card with a line to spare, the heading wraps.
+  if (!intent && server.intent && linesLeft >= 1)
+    intent = fitRow({ parts: server.intent, priority: 0 }, available).parts;
+  const parts =
+    omitted && addFirstOf([omitted.shortParts ?? omitted.parts, omitted.parts.slice(0, 1)]);
   const tally = omitted && parts ? { ...omitted, parts } : null;
-  const timerLabel = !tally && fitsHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
-  return { tags, slotLabel: slot, hasCrown, timerLabel, tally, rows };
+  const timerLabel = server.hasTimedOut && addToHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
+  const hasIcon = !hasCrown && isWide && addToHeading(ICON_WIDTH);
+  return { tags, slotLabel: slot, intent, hasCrown, hasIcon, timerLabel, tally, rows };
 }
 
-/** The whole line, and then the line without each of its optional parts. */
-function listFullForms(parts: TextLine): readonly TextLine[] {
-  const optional = parts.filter(({ isOptional }) => isOptional);
-  return [parts, ...optional.map((omitted) => parts.filter((part) => part !== omitted))];
-}
+const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);
 
-/** The fullest form of a disc's line that fits, if the server has anything to say. */
-export function fitDiscLine({ summary }: ServerModel, width: number): ServerModel['summary'] {
-  if (!summary) return undefined;
-  const required = summary.parts.filter(({ isOptional }) => !isOptional);
+/** The fullest form of a row that fits on one line. */
+export function fitRow(row: CardRow, width: number): CardRow {
+  const required = getRequired(row.shortParts ?? row.parts);
   const forms = [
-    ...listFullForms(summary.parts),
+    row.parts,
     required,
-    ...(isTally(summary) ? [required.slice(1)] : getShortForms(required)),
+    ...(isTally(row) ? [required.slice(1)] : []),
+    ...getShortForms(required),
   ];
   const parts = forms.find((one) => getLineWidth(one) <= width) ?? (forms.at(-1) as TextLine);
-  return { ...summary, parts };
+  return { ...row, parts };
 }
 
 export const toPlainText = (lines: readonly TextLine[]): string =>

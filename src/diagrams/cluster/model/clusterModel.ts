@@ -3,19 +3,20 @@ import { getSlotFacts } from '../../../check/recordFacts';
 import { getAcceptorsAt } from '../../../cluster/members';
 import { getMessageCategory } from '../../../cluster/messages';
 import { describeMessage, getPresenter, withMessageAsRead } from '../../../cluster/presenters';
+import type { Citation } from '../../../narration/facts/evidence';
 import { getValueBadge } from '../../../narration/facts/valueBadges';
 import { getMessageLabel } from '../../../narration/sentences/messageLabel';
 import {
   nameConflictingValues,
   summarizeViolation,
 } from '../../../narration/sentences/violationSummaries';
-import { isSameBallot } from '../../../paxos/ballot';
+import { formatBallot, isSameBallot } from '../../../paxos/ballot';
+import { encodeOperation, getTargetServers } from '../../../paxos/kv';
 import { renderPhrase } from '../../../paxos/phrase';
 import { capitalize } from '../../../paxos/protocolLabels';
-import { majoritySize } from '../../../paxos/quorum';
-import type { Value } from '../../../paxos/value';
-import type { MessageCategory, ServerView } from '../../../paxos/viewModels';
+import type { MessageCategory } from '../../../paxos/viewModels';
 import type { BallotVotes } from '../../../protocol-api/historyVariables';
+import type { ClusterWorld } from '../../../protocol-api/world';
 import { getProtocol } from '../../../protocols/registry';
 import { isOwnRun } from '../../../run/history/slides';
 import { sharesBallotAcrossSlots } from '../../../run/snapshot/messageTitles';
@@ -24,17 +25,23 @@ import { getServerView } from '../../../run/snapshot/serverView';
 import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
-import { type SlideOptions, showsChosen } from '../../../session/lesson/slideOptions';
-import type { Preferences } from '../../../session/state/preferences';
+import type { SlideOptions } from '../../../session/lesson/slideOptions';
 import { type Address, formatAddress } from '../../../sim/address';
 import { getLaneState } from '../../timeline/model/laneState';
-import { BOX_LINES, toPlainText } from '../layout/textLayout';
-import type { ClusterModel, MessageModel, QuorumModel, TextLine, TextPart } from '../types';
+import { BOX_LINES, FATE_LINES, toPlainText } from '../layout/textLayout';
+import type { ClientModel, ClusterModel, MessageModel, TextLine, TextPart } from '../types';
 import type { DrawnMessage } from './messageModels';
+import { getQuorumMarks, type QuorumOptions } from './quorumMarks';
 import { getRoleGroups } from './roleGroups';
-import { getServerModel, getShownValue, strong, type TextContext } from './serverModels';
+import { getServerModel, strong, type TextContext } from './serverModels';
 
-const REPLIES: readonly MessageCategory[] = ['promise', 'accepted', 'ack', 'heartbeat-reply'];
+const REPLIES: readonly MessageCategory[] = [
+  'promise',
+  'accepted',
+  'reject',
+  'ack',
+  'heartbeat-reply',
+];
 
 const PART_KINDS = {
   name: 'strong',
@@ -47,16 +54,12 @@ const PART_KINDS = {
 /** A longer value gets its own line, so that the label fits between two cards. */
 const MAX_INLINE_VALUE_LENGTH = 10;
 
-export interface ClusterModelOptions {
+export interface ClusterModelOptions extends QuorumOptions {
   readonly scenario: Scenario;
-  readonly snapshot: Snapshot;
-  readonly slot: number;
-  /** Absent in the sandbox. */
-  readonly slide?: SlideOptions;
-  readonly preferences: Pick<Preferences, 'words' | 'observer'>;
   /** The most important first. */
   readonly messages: readonly DrawnMessage[];
-  readonly quorums?: readonly (readonly Address[])[];
+  /** The messages that the caption rests on. */
+  readonly citations?: readonly Citation[];
   /** The servers and clients whose timers have run out. */
   readonly timedOut?: ReadonlySet<Address>;
   getMessageName(message: DrawnMessage): string;
@@ -79,11 +82,11 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     omitsRivalry: isPresentation,
     hidesNeed: slide?.showsNotes === false,
     showsOnlyDecisions,
-    showsOwnValue: !namesSlot && !getProtocol(protocol).hasLeader,
+    facts: getSlotFacts(snapshot.facts, slot),
     terms,
     slot,
     acceptors: getAcceptorsAt(world, slot),
-    offersRestart: !isPresentation,
+    showsForgottenValue: !isPresentation,
     formatValue: (value) => ({ ...getValueBadge(scenario, value), kind: 'value' }),
   };
   const views = world.nodes.map(({ address }) => getServerView(snapshot, address, slot));
@@ -103,12 +106,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
       const isActive = !showsOnlyDecisions && getLaneState(snapshot, view.address) === 'active';
       return { ...getServerModel(view, marked, context, roles, votes), hasTimedOut, isActive };
     }),
-    clients: world.clerks.map(({ address }) => ({
-      id: address,
-      name: formatAddress(address),
-      isHidden: !isClientInvolved(address, options),
-      hasTimedOut: timedOut?.has(address) ?? false,
-    })),
+    clients: world.clerks.map((clerk) => getClientModel(clerk, options, context)),
     messages: separateDuplicates(
       options.messages.map((drawn) =>
         getMessageModel(withMessageAsRead(drawn, world), options, context),
@@ -131,50 +129,20 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
   };
 }
 
-/** The outlined quorums, the chosen values that none of them names, and the votes behind both. */
-function getQuorumMarks(
-  { snapshot, slot, slide, preferences, quorums: pointed = [] }: ClusterModelOptions,
-  views: readonly ServerView[],
-  context: TextContext,
-): Pick<ClusterModel, 'quorums' | 'chosen'> & { readonly votes: readonly BallotVotes[] } {
-  const { chosen, ballots } = getSlotFacts(snapshot.facts, slot);
-  const hidesChosen = slide !== undefined && !showsChosen(slide, slot);
-  // Of the majorities that chose one value, the first is kept.
-  const unnamed = new Map(
-    preferences.observer && !hidesChosen ? chosen.toReversed().map((one) => [one.value, one]) : [],
-  );
-  const votes: BallotVotes[] = [];
-  const quorums = pointed.map((servers): QuorumModel => {
-    const shared = ballots.filter((one) => servers.every((id) => one.acceptors.includes(id)));
-    const vote = shared.find(({ value }) => unnamed.has(value)) ?? shared.at(-1);
-    const names = servers.map(formatAddress).join(', ');
-    const kind = isMajority(servers, views) ? 'majority' : 'quorum';
-    const plain = { servers, label: [strong(`${kind}: ${names}`)] };
-    if (!vote || hidesChosen) return plain;
-    if (!votes.some(({ value }) => value === vote.value))
-      votes.push({ ...vote, acceptors: servers });
-    const { styleIndex } = context.formatValue(vote.value);
-    return kind === 'majority' && unnamed.delete(vote.value)
-      ? {
-          servers,
-          styleIndex,
-          label: [...getChosenLine(vote.value, context), strong(`by ${names}`)],
-        }
-      : { ...plain, styleIndex };
-  });
-  const place = context.namesSlot ? [{ text: `in ${context.terms.position} ${slot}` }] : [];
+function getClientModel(
+  { address, state }: ClusterWorld['clerks'][number],
+  options: ClusterModelOptions,
+  { formatValue }: TextContext,
+): ClientModel {
+  const operation = state?.context.operation;
+  const asked = operation ? getTargetServers(state.context) : [];
   return {
-    quorums,
-    chosen: [...unnamed.values()].map(({ value, acceptors }) => {
-      const holders = views
-        .filter((view) => acceptors.includes(view.address) && getShownValue(view) === value)
-        .map(({ address }) => address);
-      return {
-        label: [...getChosenLine(value, context), ...place],
-        servers: holders.length > 0 ? holders : acceptors,
-      };
-    }),
-    votes: [...votes, ...unnamed.values()],
+    id: address,
+    name: formatAddress(address),
+    request: operation ? formatValue(encodeOperation(operation)) : undefined,
+    server: asked.length === 1 ? asked[0] : undefined,
+    isHidden: !isClientInvolved(address, options),
+    hasTimedOut: options.timedOut?.has(address) ?? false,
   };
 }
 
@@ -195,7 +163,8 @@ function getMessageModel(
   const { id, from, to, state, isFaint = false } = drawn;
   const isPresentation = options.slide !== undefined;
   const category = getMessageCategory(drawn.message);
-  const lines = getLabelLines(drawn, options.slide, context);
+  const citation = options.citations?.find(({ ids }) => ids.includes(id));
+  const lines = getLabelLines(drawn, options.slide, context, citation);
   const vote = category === 'accepted' ? findVote(drawn, options.snapshot) : undefined;
   // A slide has room to show that each server answers for itself.
   const isSharedReply = !isPresentation && REPLIES.includes(category);
@@ -208,7 +177,8 @@ function getMessageModel(
     accessibleName: `${options.getMessageName(drawn)}${state === 'in-flight' ? '' : `, ${state}`}`,
     category,
     votedStyleIndex: vote && context.formatValue(vote.value).styleIndex,
-    isMinor: options.isMinor?.(drawn) ?? false,
+    isCited: citation !== undefined,
+    isMinor: !citation && (options.isMinor?.(drawn) ?? false),
     lines,
     group: `${toPlainText(lines)} ${isSharedReply ? `to ${to}` : `from ${from}`}`,
   };
@@ -240,6 +210,7 @@ function getLabelLines(
   { message, state }: DrawnMessage,
   slide: SlideOptions | undefined,
   context: TextContext,
+  citation: Citation | undefined,
 ): readonly TextLine[] {
   const { values, reports } = describeMessage(message);
   const namesSlot =
@@ -253,9 +224,9 @@ function getLabelLines(
       if (first !== last) return `${terms.position}s ${first}–${last}`;
       return namesSlot || first !== slot ? `${terms.position} ${first}` : null;
     },
-    isVerbose: slide !== undefined,
-    showsPiggyback: slide?.showsPiggyback ?? false,
-    showsRequestIds: slide?.showsRequestIds ?? true,
+    isVerbose: slide !== undefined || citation?.fact === 'noVote',
+    showsPiggyback: slide?.showsPiggyback ?? citation?.fact === 'done',
+    showsRequestIds: slide?.showsRequestIds ?? false,
   });
   const lines: TextPart[][] = [];
   for (const line of label) {
@@ -269,7 +240,10 @@ function getLabelLines(
     if (joins) previous?.push(first);
     if (!joins || rest.length > 0) lines.push(joins ? rest : parts);
   }
-  return state === 'held' || state === 'dropped' ? [...lines, [strong(`(${state})`)]] : lines;
+  // The reply to a heartbeat echoes the old leader's ballot, and not the one that deposes it.
+  if (citation?.fact === 'higherBallot' && message.kind === 'heartbeat-reply')
+    lines[1] = [{ text: terms.promised, kind: 'term' }, strong(formatBallot(message.promised))];
+  return state === 'held' || state === 'dropped' ? [...lines, FATE_LINES[state]] : lines;
 }
 
 /** Otherwise naming the slot tells nothing. Without a leader, clients are there to fill a log. */
@@ -280,15 +254,3 @@ function hasSeveralSlots({ outline }: SlideOptions, { protocol, world, facts }: 
     outline.slotCount > 1
   );
 }
-
-function isMajority(servers: readonly Address[], views: readonly ServerView[]): boolean {
-  const acceptors = views.filter(({ roles }) => roles.includes('acceptor'));
-  const members = acceptors.filter(({ address }) => servers.includes(address));
-  return members.length >= majoritySize(acceptors.length);
-}
-
-const getChosenLine = (value: Value, { terms, formatValue }: TextContext): TextLine => [
-  strong('★'),
-  formatValue(value),
-  strong(`is ${terms.chosen}`),
-];

@@ -20,6 +20,11 @@ export function getPendingMessages({ world }: Snapshot): readonly DrawnMessage[]
     .map((envelope) => ({ ...envelope, state: isHeld(world, envelope.id) ? 'held' : 'in-flight' }));
 }
 
+export const toEndedMessage = (message: TracedMessage): DrawnMessage => ({
+  ...message,
+  state: message.fate === 'received' ? 'delivered' : 'dropped',
+});
+
 /** The message that an event dropped, and those that it sent but that will never arrive. */
 export function getDroppedMessages(
   messages: readonly TracedMessage[],

@@ -1,4 +1,3 @@
-import { greatest } from 'd3-array';
 import type { ValueBadge } from '../../../narration/facts/valueBadges';
 import { getNamedServer } from '../../../narration/sentences/violationSummaries';
 import { type Ballot, formatBallot, isSameBallot } from '../../../paxos/ballot';
@@ -11,11 +10,12 @@ import type {
   ServerRole,
   ServerView,
 } from '../../../paxos/viewModels';
-import type { BallotVotes } from '../../../protocol-api/historyVariables';
+import type { BallotVotes, SlotFacts } from '../../../protocol-api/historyVariables';
 import type { Violation } from '../../../protocol-api/properties/property';
 import { formatStatus } from '../../../run/snapshot/statusLabel';
 import { type Address, formatAddress } from '../../../sim/address';
-import type { CardRow, ServerModel, TextPart } from '../types';
+import { findLastHeld } from '../../log/model/logColumns';
+import type { CardRow, ServerModel, TextLine, TextPart } from '../types';
 
 /** What is needed to put servers and messages into words. */
 export interface TextContext {
@@ -28,12 +28,11 @@ export interface TextContext {
   readonly omitsRivalry?: boolean;
   /** Whether a proposer's tally leaves out how many replies it still needs. */
   readonly hidesNeed?: boolean;
-  /** Whether a crashed server says how to restart it. */
-  readonly offersRestart?: boolean;
+  /** Whether a forgotten slot keeps the value that its server last held. Lessons ask what is gone. */
+  readonly showsForgottenValue?: boolean;
   /** Whether cards leave out promises and votes. */
   readonly showsOnlyDecisions?: boolean;
-  /** Whether a proposer in phase 1 names the value that it started with. */
-  readonly showsOwnValue?: boolean;
+  readonly facts: SlotFacts;
   /** How many servers vote in that slot. */
   readonly acceptors: readonly Address[];
   formatValue(value: Value): TextPart & ValueBadge;
@@ -63,6 +62,9 @@ const PRIORITY = {
   value: 7,
 } as const;
 
+/** On a disc, these rank above all that the server holds. */
+const DISC_PRIORITY = { intent: 8, tally: 9, fault: 10 } as const;
+
 /**
  * @param groupRoles the roles that the title of the server's group names; null in a ring
  * @param votes those on which a quorum or a chosen value in the diagram relies
@@ -87,6 +89,7 @@ export function getServerModel(
     earlier.length > 0 ? { ...row, priority: PRIORITY.remark } : row,
   );
   const processes = getProcessRows(view, context, isGrouped);
+  const intent = getIntent(view, context);
   return {
     id: address,
     name,
@@ -95,34 +98,35 @@ export function getServerModel(
     tags: [
       ...(status === 'up' ? [] : [formatStatus(status)]),
       ...(deaf ? ['deaf'] : []),
-      ...(context.showsOwnValue ? getOwnValueTags(view, context) : []),
       ...getRoleTags(view, groupRoles),
     ],
+    intent,
     isLeader,
+    hasNoVote: !context.acceptors.includes(address),
     showsSlot: view.roles.some((role) => role !== 'leader') && !groupRoles?.includes('leader'),
     violation: involved[0]?.kind ?? null,
-    rows:
-      status === 'crashed' && context.offersRestart
-        ? getRestartRows(state)
-        : [...state, ...processes, ...activity],
-    summary: summarize(view, state, [...processes, ...activity]),
+    rows: [...state, ...processes, ...activity.map((row) => ({ ...row, isFoot: true }))],
+    discRows: getDiscRows(view, intent, state, [...processes, ...activity]),
   };
 }
 
 /** A fault comes first, then what the server is waiting for, and then its state in the slot. */
-function summarize(
-  { status, deaf, leadership }: ServerView,
+function getDiscRows(
+  { status, deaf, round }: ServerView,
+  intent: TextLine | undefined,
   state: readonly CardRow[],
   activity: readonly CardRow[],
-): ServerModel['summary'] {
-  if (status !== 'up') return { parts: [{ text: status }], tone: 'violation' };
-  if (deaf) return { parts: [{ text: 'deaf' }], tone: 'violation' };
+): readonly CardRow[] {
+  const rows: CardRow[] = [];
+  const fault = status === 'up' ? deaf && 'deaf' : status;
+  if (fault)
+    rows.push({ parts: [{ text: fault }], tone: 'violation', priority: DISC_PRIORITY.fault });
+  if (intent) rows.push({ parts: intent, tone: 'intent', priority: DISC_PRIORITY.intent });
+  rows.push(...state.filter(({ parts, tone }) => !parts.includes(NONE) && tone !== 'overwritten'));
   const tally = activity.find(({ parts }) => parts[0]?.kind === 'dots');
-  if (tally) return tally;
-  if (leadership?.active && leadership.own)
-    return { parts: [term('leads with'), ballotPart(leadership.own)] };
-  const known = state.filter(({ parts }) => !parts.includes(NONE));
-  return greatest(known, ({ priority }) => priority);
+  if (tally) rows.push({ ...tally, priority: DISC_PRIORITY.tally });
+  else if (round?.phase === 'outvoted') rows.push(...activity);
+  return rows;
 }
 
 /** The value that a card shows. */
@@ -152,16 +156,18 @@ function getEarlierVoteRows(
     });
 }
 
-/** What a crashed server has on disk, without the rows that are empty, and how to bring it back. */
-const getRestartRows = (state: readonly CardRow[]): readonly CardRow[] => [
-  ...state.filter(({ parts }) => !parts.includes(NONE)),
-  { parts: [term('click to restart')], priority: PRIORITY.remark, tone: 'hint' },
-];
-
-const getOwnValueTags = ({ round }: ServerView, { formatValue }: TextContext): readonly string[] =>
-  round?.phase === 'preparing' && round.own !== null
-    ? [`wants ${formatValue(round.own).text}`]
-    : [];
+/** A proposer wants its own value until phase 2, in which it proposes that or adopts another. */
+function getIntent(
+  { round, status }: ServerView,
+  { facts, formatValue }: TextContext,
+): TextLine | undefined {
+  if (!round || round.own === null || status !== 'up') return undefined;
+  const own = formatValue(round.own);
+  const asked = facts.asked.findLast(({ ballot }) => isSameBallot(ballot, round.ballot));
+  if (round.phase !== 'accepting' || !asked) return [term('wants'), own];
+  if (asked.value === round.own) return [term('proposes'), own];
+  return [term('adopts'), formatValue(asked.value), { text: `not ${own.text}`, isOptional: true }];
+}
 
 /** The roles that the diagram does not show otherwise, or else what a leader is doing. */
 function getRoleTags(
@@ -186,9 +192,9 @@ function isInvolved({ address, slot, decided }: ServerView, violation: Violation
 }
 
 function getStateRows(
-  { gone, roles, promised, accepted, decided, proposed }: ServerView,
+  { address, gone, roles, promised, accepted, decided, proposed }: ServerView,
   isDecisionWrong: boolean,
-  { terms, showsOnlyDecisions, formatValue }: TextContext,
+  { terms, showsOnlyDecisions, showsForgottenValue, facts, formatValue }: TextContext,
 ): readonly CardRow[] {
   if (gone === 'lost') return [{ parts: [{ text: 'disk lost' }], priority: PRIORITY.value }];
   const isAcceptor = roles.includes('acceptor') && !showsOnlyDecisions;
@@ -199,8 +205,15 @@ function getStateRows(
       parts: [term(terms.promised), promised ? ballotPart(promised) : NONE],
       priority: promised ? PRIORITY.promised : PRIORITY.nothingPromised,
     });
-  if (gone) rows.push({ parts: [{ text: terms.forgotten }], priority: PRIORITY.value });
-  else if (decided !== null)
+  if (gone) {
+    const held = showsForgottenValue ? findLastHeld(facts, address) : null;
+    const value = held === null ? [] : [{ ...formatValue(held), isOptional: true }];
+    rows.push({
+      parts: [term(terms.forgotten), ...value],
+      priority: PRIORITY.value,
+      tone: 'forgotten',
+    });
+  } else if (decided !== null)
     rows.push({
       parts: [{ text: isDecisionWrong ? '⚠' : '✓' }, term(terms.decided), formatValue(decided)],
       priority: PRIORITY.value,
@@ -230,7 +243,7 @@ function getStateRows(
  */
 function getProcessRows(
   { scouts, commanders, activity, leadership, slot, hasCommanderEnded }: ServerView,
-  { terms, formatValue }: TextContext,
+  { terms, facts, formatValue }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const rows: CardRow[] = [];
@@ -250,7 +263,7 @@ function getProcessRows(
   ) => {
     const box = `${name} ${priority}`;
     const title: CardRow = {
-      ...tally,
+      tone: name === 'scout' ? 'phase-1' : 'phase-2',
       parts: [strong(name), ...details],
       priority,
       box,
@@ -271,7 +284,8 @@ function getProcessRows(
     { replies, majority, acceptors }: ConfigurationTally,
     phase: 1 | 2,
     needed = majority,
-  ): CardRow => getTallyRow({ phase, replies, needed }, acceptors);
+  ): CardRow =>
+    getTallyRow({ phase, replies, needed }, acceptors, { isChosen: facts.chosen.length > 0 });
 
   const scout = scouts.at(-1);
   if (scout?.ballot) {
@@ -313,29 +327,31 @@ interface TallyOptions {
   /** That of the value which is voted for, if it is known. */
   readonly styleIndex?: number | null | undefined;
   readonly hidesNeed?: boolean | undefined;
+  /** Beside a chosen value, needing more votes would seem a contradiction. */
+  readonly isChosen: boolean;
 }
 
-/** "●○○ has heard 1, needs 1 more vote", with a dot for each acceptor. */
+/** "●○○ needs 1 more vote", with a dot for each acceptor. */
 function getTallyRow(
   { phase, replies, needed }: ReplyTally,
   acceptors: readonly Address[],
-  { styleIndex, hidesNeed }: TallyOptions = {},
+  { styleIndex, hidesNeed, isChosen }: TallyOptions,
 ): CardRow {
-  const count = hidesNeed ? replies.length : needed - replies.length;
-  const noun = `${phase === 1 ? 'promise' : 'vote'}${count === 1 ? '' : 's'}`;
-  const dots = acceptors.map((one) => (replies.includes(one) ? '●' : '○'));
-  const need = [
-    // More acceptors may have agreed than the proposer knows of.
-    { ...term(`has heard ${replies.length},`), isOptional: true },
-    // "1 of 2" would be read as one of the two other servers.
-    term(`needs ${count} more`),
-  ];
+  const dots: TextPart = {
+    text: acceptors.map((one) => (replies.includes(one) ? '●' : '○')).join(''),
+    kind: 'dots',
+    ...(styleIndex !== undefined && { styleIndex }),
+  };
+  const nameReplies = (count: number): string =>
+    `${phase === 1 ? 'promise' : 'vote'}${count === 1 ? '' : 's'}`;
+  const heard = `${replies.length} ${nameReplies(replies.length)}`;
+  const missing = needed - replies.length;
+  // "1 of 2" would be read as one of the two other servers.
+  const progress = hidesNeed ? `has ${heard}` : `needs ${missing} more ${nameReplies(missing)}`;
+  const lagsBehind = phase === 2 && isChosen;
   return {
-    parts: [
-      { text: dots.join(''), kind: 'dots', ...(styleIndex !== undefined && { styleIndex }) },
-      ...(hidesNeed ? [term(`has ${count}`)] : need),
-      { ...term(noun), isOptional: true },
-    ],
+    parts: [dots, { text: lagsBehind ? `has heard ${heard}` : progress }],
+    shortParts: [dots, { text: `${lagsBehind ? 'heard' : 'has'} ${heard}` }],
     priority: PRIORITY.activity,
     tone: `phase-${phase}`,
   };
@@ -343,7 +359,7 @@ function getTallyRow(
 
 function getActivityRows(
   view: ServerView,
-  { omitsRivalry, hidesNeed, acceptors, formatValue }: TextContext,
+  { omitsRivalry, hidesNeed, acceptors, facts, formatValue }: TextContext,
   isGrouped: boolean,
 ): readonly CardRow[] {
   const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
@@ -357,7 +373,13 @@ function getActivityRows(
     const ownBallot = round?.ballot ?? leadership?.own ?? null;
     const hasOwnVote = accepted && isSameBallot(accepted.ballot, ownBallot);
     const styleIndex = hasOwnVote ? formatValue(accepted.value).styleIndex : undefined;
-    return [getTallyRow(activity, acceptors, { styleIndex, hidesNeed })];
+    return [
+      getTallyRow(activity, acceptors, {
+        styleIndex,
+        hidesNeed,
+        isChosen: facts.chosen.length > 0,
+      }),
+    ];
   }
   if (omitsRivalry && view.round && view.round.phase !== 'outvoted') return [];
   if (activity.length > 0)

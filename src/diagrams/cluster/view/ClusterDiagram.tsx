@@ -1,12 +1,8 @@
-import { TriangleAlert } from 'lucide-react';
 import { type ButtonHTMLAttributes, type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { clamp } from '../../../lib/geometry';
-import { VIOLATION_TITLES } from '../../../protocol-api/properties/property';
 import { useElementSize } from '../../../ui/useElementSize';
-import { toSvgPath } from '../layout/geometry';
-import { layoutDiscs } from '../layout/layoutDiscs';
 import { layoutNodes } from '../layout/layoutNodes';
-import { getVisibleClients, layoutScene } from '../layout/layoutScene';
+import { layoutScene } from '../layout/layoutScene';
 import type { PlacedMessage } from '../layout/placeMessages';
 import type {
   ClusterHighlight,
@@ -15,9 +11,13 @@ import type {
   Density,
   MessageMotion,
 } from '../types';
-import { getBoxStyle, getPointStyle, Line } from './Line';
-import { MessageArrow, MessageLabel, moveMessage } from './Message';
-import { ServerCard, TimerMark } from './ServerCard';
+import { ClientPill } from './ClientPill';
+import { ClusterTitle } from './ClusterTitle';
+import { Ground } from './Ground';
+import { getBoxStyle, getLook, getPointStyle, Line } from './Line';
+import { MessageArrow, MessageLabel } from './Message';
+import { createMover } from './moveMessage';
+import { ServerCard } from './ServerCard';
 import { ServerDisc } from './ServerDisc';
 import { usePointedReason } from './usePointedReason';
 import './clusterDiagram.css';
@@ -25,8 +25,6 @@ import './clusterDiagram.css';
 interface ClusterDiagramProps {
   readonly model: ClusterModel;
   readonly density: Density;
-  /** Draws each server as a disc with one line instead of a card. Groups of roles keep their cards. */
-  readonly prefersDiscs?: boolean;
   readonly highlight?: ClusterHighlight | null;
   readonly motion?: MessageMotion;
   /** If given, servers and messages are buttons with these props. */
@@ -42,9 +40,6 @@ const RULER_WIDTH = 10;
 /** Used while the diagram has no size, such as in a hidden tab. */
 const DEFAULT_SIZE = { width: 44, height: 28 };
 
-const getLook = (styleIndex: number | null | undefined) =>
-  styleIndex === null ? 'none' : styleIndex;
-
 /** Servers, clients and the messages between them. Fills its positioned parent. */
 export function ClusterDiagram(props: ClusterDiagramProps) {
   const { model, density, highlight, motion, getButtonProps, renderControls } = props;
@@ -53,84 +48,61 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const em = clamp(rulerSize.width / RULER_WIDTH, 1, 100);
   const [servers, clients] = [model.servers.length, model.clients.length];
   const { cardLines, groups } = model;
-  const hasDiscs = props.prefersDiscs === true && groups.length === 0;
+  const isSlide = density === 'presentation';
+  // On a slide, each card names its slot.
+  const hasTitle = !isSlide && model.slotLabel !== null;
   const layout = useMemo(() => {
     const measured = { width: size.width / em, height: size.height / em };
     const isMeasured = measured.width > 0 && measured.height > 0;
     const area = isMeasured ? measured : DEFAULT_SIZE;
-    const counts = { servers, clients, cardLines, groups };
-    return hasDiscs ? layoutDiscs(area, counts) : layoutNodes(area, counts, density);
-  }, [size, em, servers, clients, cardLines, groups, density, hasDiscs]);
-  const scene = useMemo(
-    () => layoutScene(model, layout, density === 'presentation'),
-    [model, layout, density],
-  );
+    return layoutNodes(area, { servers, clients, cardLines, groups, hasTitle }, density);
+  }, [size, em, servers, clients, cardLines, groups, density, hasTitle]);
+  const scene = useMemo(() => layoutScene(model, layout, isSlide), [model, layout, isSlide]);
 
   const pointed = usePointedReason(props.getReason);
 
   useLayoutEffect(() => {
-    if (!motion) return;
-    const moving = scene.messages.flatMap((placed) => {
-      const element = root.current?.querySelector(`[data-${motion.moves}="${placed.message.id}"]`);
-      return element ? [{ element, placed }] : [];
-    });
-    const draw = () => {
-      for (const { element, placed } of moving)
-        moveMessage(element, placed, motion.getProgress(placed.message.id, placed.rest));
-    };
+    const diagram = root.current;
+    if (!motion || !diagram) return;
+    const movers = scene.messages.map((placed) => createMover(diagram, placed, motion));
+    function draw(): void {
+      for (const move of movers) move();
+    }
     draw();
     return motion.subscribe(draw);
   }, [motion, scene, root]);
 
   function getMessageProps(placed: PlacedMessage) {
     const { id, state } = placed.message;
+    const hasEnded = state === 'dropped' || state === 'delivered';
     return {
       placed,
       isHighlighted: highlight?.messages.has(id) ?? false,
       hasDot: motion?.moves === 'dot',
       reason: pointed.getReason(`message:${id}`),
-      buttonProps: state === 'dropped' ? undefined : getButtonProps?.({ kind: 'message', id }),
+      buttonProps: hasEnded ? undefined : getButtonProps?.({ kind: 'message', id }),
     };
   }
 
   const { bounds, zoom } = layout;
+  const pointsAtServers = isSlide && model.servers.some(({ id }) => highlight?.servers.has(id));
   return (
     <div
       ref={root}
       className="cluster-diagram"
       data-density={density}
-      data-discs={hasDiscs || undefined}
+      data-grouped={groups.length > 0 || undefined}
       translate="no"
       {...pointed.handlers}
     >
       <span ref={ruler} className="cluster-ruler" />
+      {hasTitle && <ClusterTitle model={model} width={bounds.width * zoom} />}
       <div className="cluster-scene" style={{ fontSize: `${zoom.toFixed(3)}em` }}>
         {layout.groups.map((group) => (
           <div key={group.title} className="cluster-group" style={getBoxStyle(group)} />
         ))}
         <svg viewBox={`0 0 ${bounds.width} ${bounds.height}`} aria-hidden="true">
-          {/* The tints come last and are translucent, so that they show where quorums overlap. */}
-          {[['edge', 'fill'], ['tint']].flatMap((layers) =>
-            scene.quorums.flatMap(({ path, styleIndex }, i) =>
-              layers.map((layer) => (
-                <path
-                  key={layer + path}
-                  className="cluster-quorum"
-                  data-layer={layer}
-                  data-alternate={i % 2 === 1 || undefined}
-                  data-look={getLook(styleIndex)}
-                  d={path}
-                />
-              )),
-            ),
-          )}
-          {scene.partition && <path className="cluster-partition" d={toSvgPath(scene.partition)} />}
-          {scene.links.map(({ ends, path, isCut }) => (
-            <g key={ends.join()} className="cluster-link" data-menu={`link:${ends.join('-')}`}>
-              <path d={toSvgPath(path)} data-cut={isCut} />
-              {getButtonProps && <path d={toSvgPath(path)} className="cluster-link-target" />}
-            </g>
-          ))}
+          <Ground scene={scene} hasTargets={getButtonProps !== undefined} />
           {scene.messages.map((placed) => (
             <MessageArrow key={placed.message.id} {...getMessageProps(placed)} />
           ))}
@@ -145,11 +117,12 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             <Line parts={[{ text: title, kind: 'strong' }]} />
           </div>
         ))}
-        {scene.notes.map(({ kind, lines, box, styleIndex }) => (
+        {scene.notes.map(({ kind, lines, box, styleIndex, isCrossed }) => (
           <div
             key={`${box.x} ${box.y}`}
             className="cluster-note"
             data-kind={kind}
+            data-crossed={isCrossed || undefined}
             data-look={getLook(styleIndex)}
             style={getPointStyle(box)}
           >
@@ -163,21 +136,15 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
           const server = model.servers[i];
           if (!server) return null;
           const target = { kind: 'server', server: server.id } as const;
-          const lineBox = layout.lines?.[i];
+          const text = scene.discTexts[i];
           const serverProps = {
             server,
             isHighlighted: highlight?.servers.has(server.id) ?? false,
             buttonProps: getButtonProps?.(target),
             reason: pointed.getReason(`server:${server.id}`),
           };
-          return lineBox ? (
-            <ServerDisc
-              key={server.id}
-              {...serverProps}
-              box={box}
-              lineBox={lineBox}
-              isOnLeft={Math.round(box.x - bounds.width / 2) < 0}
-            >
+          return text ? (
+            <ServerDisc key={server.id} {...serverProps} box={box} text={text}>
               {renderControls?.(target)}
             </ServerDisc>
           ) : (
@@ -185,7 +152,9 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
               key={server.id}
               {...serverProps}
               slotLabel={model.slotLabel}
-              showsSlot={density === 'presentation'}
+              showsSlot={isSlide}
+              isSubject={server.id === model.subject}
+              isMuted={pointsAtServers && !serverProps.isHighlighted}
               groupTitle={groups.find(({ members }) => members.includes(i))?.title}
               box={box}
             >
@@ -193,11 +162,8 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             </ServerCard>
           );
         })}
-        {getVisibleClients(model, layout).map(({ first, last, ...box }) => (
-          <div key={first} className="cluster-client" style={getBoxStyle(box)}>
-            {[...new Set([first, last])].map((i) => model.clients[i]?.name).join('–')}
-            {model.clients.slice(first, last + 1).some((one) => one.hasTimedOut) && <TimerMark />}
-          </div>
+        {scene.clients.map((client) => (
+          <ClientPill key={client.members[0]?.id} {...client} />
         ))}
         {scene.messages.map((placed) => {
           const { id, state } = placed.message;
@@ -208,21 +174,6 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             </MessageLabel>
           );
         })}
-        {scene.violation && model.violation && (
-          <div
-            className="cluster-violation"
-            data-kind={model.violation.kind}
-            data-title-only={scene.violation.detail === null || undefined}
-            style={getBoxStyle(scene.violation.box)}
-          >
-            <div style={{ fontSize: `${scene.violation.scale}em` }}>
-              <b>
-                <TriangleAlert aria-hidden /> {VIOLATION_TITLES[model.violation.kind]}
-              </b>
-              {scene.violation.detail}
-            </div>
-          </div>
-        )}
       </div>
     </div>
   );

@@ -15,6 +15,15 @@ export const getBoxStyle = ({ x, y, width, height }: CenteredBox): CSSProperties
   height: toEm(height),
 });
 
+export const getLook = (styleIndex: number | null | undefined): number | 'none' | undefined =>
+  styleIndex === null ? 'none' : styleIndex;
+
+/** The look of the first value among these parts, if there is one. */
+export function getValueLook(parts: TextLine): ReturnType<typeof getLook> {
+  const value = parts.find(({ kind }) => kind === 'value');
+  return value && getLook(value.styleIndex ?? null);
+}
+
 interface LineProps {
   readonly parts: TextLine;
   readonly tone?: string | undefined;
@@ -23,19 +32,24 @@ interface LineProps {
 /** A line of words, ballots, values and dots. */
 export const Line = memoByValue(function Line({ parts, tone }: LineProps) {
   return (
-    <span className="cluster-line" data-tone={tone}>
+    <span
+      className="cluster-line"
+      data-tone={tone}
+      data-look={tone === 'decided' ? getValueLook(parts) : undefined}
+    >
       {parts.map(({ text, kind, styleIndex }, i) => {
         const key = `${i} ${kind}`;
         if (kind === 'strong') return <b key={key}>{text}</b>;
         if (kind === 'value')
           return <ValueChip key={key} text={text} styleIndex={styleIndex ?? null} />;
-        if (kind !== 'dots') return <span key={key}>{text}</span>;
+        if (kind !== 'dots')
+          return (
+            <span key={key} data-term={kind === 'term' || undefined}>
+              {text}
+            </span>
+          );
         return (
-          <span
-            key={key}
-            className="cluster-dots"
-            data-look={styleIndex === null ? 'none' : styleIndex}
-          >
+          <span key={key} className="cluster-dots" data-look={getLook(styleIndex)}>
             {[...text].map((dot, place) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity
               <i key={place} data-filled={dot === '●' || undefined} />

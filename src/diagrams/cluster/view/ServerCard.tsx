@@ -1,9 +1,10 @@
-import { Crown, Timer } from 'lucide-react';
-import type { ButtonHTMLAttributes, ReactNode } from 'react';
+import { Crown, Server, Timer } from 'lucide-react';
+import type { ButtonHTMLAttributes, CSSProperties, ReactNode } from 'react';
 import type { CardBox } from '../layout/nodeLayout';
 import { fitCardContent } from '../layout/textLayout';
 import type { CardRow, ServerModel } from '../types';
-import { getBoxStyle, Line } from './Line';
+import { getBoxStyle, getValueLook, Line } from './Line';
+import './serverCard.css';
 
 interface ServerCardProps {
   readonly server: ServerModel;
@@ -14,6 +15,10 @@ interface ServerCardProps {
   readonly groupTitle: string | undefined;
   readonly box: CardBox;
   readonly isHighlighted: boolean;
+  /** The sandbox's caption is about it. */
+  readonly isSubject: boolean;
+  /** The slide points at other servers, which alone keep their dark heads. */
+  readonly isMuted: boolean;
   /** Makes the card a button. */
   readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
   /** What pointing at it says. */
@@ -25,6 +30,22 @@ const renderRow = ({ parts, tone, priority }: CardRow) => (
   <Line key={priority} parts={parts} tone={tone} />
 );
 
+/** Rows that share a box are drawn with the first of them. */
+function renderRowOrBox(row: CardRow, _: number, rows: readonly CardRow[]): ReactNode {
+  if (!row.box) return renderRow(row);
+  const boxed = rows.filter(({ box }) => box === row.box);
+  if (boxed[0] !== row) return null;
+  return (
+    <span
+      key={row.box}
+      className="cluster-box"
+      data-look={getValueLook(boxed.flatMap(({ parts }) => parts))}
+    >
+      {boxed.map(renderRow)}
+    </span>
+  );
+}
+
 export const TimerMark = ({ label }: { readonly label?: string | null }): ReactNode => (
   <span className="cluster-timer" role="img" aria-label="timed out">
     <Timer aria-hidden />
@@ -34,18 +55,19 @@ export const TimerMark = ({ label }: { readonly label?: string | null }): ReactN
 
 export function ServerCard(props: ServerCardProps) {
   const { server, box, buttonProps } = props;
-  const { tags, slotLabel, hasCrown, timerLabel, tally, rows } = fitCardContent(
+  const { tags, slotLabel, intent, hasCrown, hasIcon, timerLabel, tally, rows } = fitCardContent(
     server,
     props.showsSlot && server.showsSlot ? props.slotLabel : null,
     box,
   );
+  const foot = rows.length > 1 ? rows.find(({ isFoot }) => isFoot) : undefined;
   const Element = buttonProps ? 'button' : 'div';
   return (
     <div
-      className="cluster-node"
+      className="cluster-node cluster-card"
       data-menu={`server:${server.id}`}
       data-reason={props.reason}
-      style={getBoxStyle(box)}
+      style={{ ...getBoxStyle(box), '--padding': box.padding } as CSSProperties}
     >
       <Element
         {...(buttonProps
@@ -55,39 +77,26 @@ export function ServerCard(props: ServerCardProps) {
         aria-label={server.accessibleName}
         data-status={server.status}
         data-violation={server.violation ?? undefined}
+        data-subject={props.isSubject || undefined}
+        data-muted={props.isMuted || undefined}
         data-light={props.isHighlighted ? 'lit' : undefined}
       >
-        <span className="cluster-line cluster-heading" data-has-slot={slotLabel ? true : undefined}>
-          <b className="cluster-name" data-active={server.isActive || undefined}>
-            {server.name}
-          </b>
-          {server.hasTimedOut && <TimerMark label={timerLabel} />}
+        <span className="cluster-line cluster-heading">
           {hasCrown && <Crown aria-hidden />}
+          {hasIcon && <Server aria-hidden />}
+          <b className="cluster-name">{server.name}</b>
+          {server.hasTimedOut && <TimerMark label={timerLabel} />}
           {tags.map((tag) => (
-            <span key={tag} className="cluster-tag">
-              {tag}
-            </span>
+            <span key={tag}>{tag}</span>
           ))}
-          {slotLabel && <span className="cluster-slot">{slotLabel}</span>}
+          {intent && <Line parts={intent} tone="intent" />}
+          {slotLabel && <span>{slotLabel}</span>}
           {tally && <Line parts={tally.parts} tone={tally.tone} />}
         </span>
-        {rows.map((row) => {
-          if (!row.box) return renderRow(row);
-          const boxed = rows.filter(({ box }) => box === row.box);
-          const value = boxed.flatMap(({ parts }) => parts).find(({ kind }) => kind === 'value');
-          return (
-            boxed[0] === row && (
-              <span
-                key={row.box}
-                className="cluster-box"
-                data-tone={row.tone}
-                data-look={value && (value.styleIndex ?? 'none')}
-              >
-                {boxed.map(renderRow)}
-              </span>
-            )
-          );
-        })}
+        <span className="cluster-rows">
+          {rows.filter((row) => row !== foot).map(renderRowOrBox)}
+        </span>
+        {foot && <span className="cluster-foot">{renderRow(foot)}</span>}
       </Element>
       {props.children}
     </div>

@@ -1,16 +1,15 @@
-import type { ButtonHTMLAttributes, ReactElement, ReactNode } from 'react';
+import { Crown } from 'lucide-react';
+import type { ButtonHTMLAttributes, CSSProperties, ReactElement, ReactNode } from 'react';
 import type { CenteredBox } from '../layout/geometry';
-import { fitDiscLine } from '../layout/textLayout';
+import type { DiscText } from '../layout/placeTexts';
 import type { ServerModel } from '../types';
-import { getBoxStyle, Line } from './Line';
+import { getBoxStyle, getValueLook, Line } from './Line';
 import './serverDisc.css';
 
 interface ServerDiscProps {
   readonly server: ServerModel;
   readonly box: CenteredBox;
-  readonly lineBox: CenteredBox;
-  /** It stands in the left half of the ring. */
-  readonly isOnLeft: boolean;
+  readonly text: DiscText;
   readonly isHighlighted: boolean;
   readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
   /** What pointing at it says. */
@@ -18,22 +17,25 @@ interface ServerDiscProps {
   readonly children: ReactNode;
 }
 
-/** A server as its disc with one line. The log beside the cluster shows the rest of its state. */
+/** In a larger disc than this, the name grows. */
+const PLAIN_DIAMETER = 3.4;
+
+/** A server as a large disc with a little text. The log beside the cluster shows the rest of its state. */
 export function ServerDisc(props: ServerDiscProps): ReactElement {
-  const { server, box, lineBox } = props;
-  const line = fitDiscLine(server, lineBox.width);
-  const lineInDisc = {
-    ...lineBox,
-    x: lineBox.x - box.x + box.width / 2,
-    y: lineBox.y - box.y + box.height / 2,
+  const { server, box, text } = props;
+  const textInDisc = {
+    ...text.box,
+    x: text.box.x - box.x + box.width / 2,
+    y: text.box.y - box.y + box.height / 2,
   };
+  const held = server.rows.filter((row) => !row.box && (!row.tone || row.tone === 'decided'));
+  const nameScale = Math.max(1, box.width / PLAIN_DIAMETER);
   return (
     <div
       className="cluster-node cluster-disc"
       data-menu={`server:${server.id}`}
-      data-left={props.isOnLeft || undefined}
       data-reason={props.reason}
-      style={getBoxStyle(box)}
+      style={{ ...getBoxStyle(box), '--name-scale': nameScale } as CSSProperties}
     >
       <button
         type="button"
@@ -42,16 +44,24 @@ export function ServerDisc(props: ServerDiscProps): ReactElement {
         aria-label={server.accessibleName}
         data-status={server.status}
         data-violation={server.violation ?? undefined}
+        data-look={getValueLook(held.flatMap(({ parts }) => parts))}
+        data-decided={held.some(({ tone }) => tone === 'decided') || undefined}
+        data-active={server.isActive || undefined}
         data-light={props.isHighlighted ? 'lit' : undefined}
       >
-        <b className="cluster-disc-name" data-active={server.isActive || undefined}>
-          {server.name}
+        <b className="cluster-disc-name">
+          {server.isLeader && <Crown aria-hidden />}
+          <span>{server.name}</span>
         </b>
-        {line && (
-          <span className="cluster-disc-line" style={getBoxStyle(lineInDisc)}>
-            <Line parts={line.parts} tone={line.tone} />
-          </span>
-        )}
+        <span
+          className="cluster-disc-text"
+          data-side={text.box.side}
+          style={getBoxStyle(textInDisc)}
+        >
+          {text.rows.map(({ parts, tone, priority }) => (
+            <Line key={priority} parts={parts} tone={tone} />
+          ))}
+        </span>
       </button>
       {props.children}
     </div>

@@ -85,7 +85,7 @@ function hasNamesake({ snapshot: { facts } }: LogSource, slot: number): boolean 
 }
 
 /** A server keeps nothing of a forgotten slot, so its last decision or vote comes from the history variables. */
-function findLastHeld({ learned, ballots }: SlotFacts, server: Address): Value | null {
+export function findLastHeld({ learned, ballots }: SlotFacts, server: Address): Value | null {
   const decision = learned.findLast((one) => one.server === server);
   const votes = ballots.filter(({ acceptors }) => acceptors.includes(server));
   return (decision ?? greatest(votes, (a, b) => compareBallots(a.ballot, b.ballot)))?.value ?? null;

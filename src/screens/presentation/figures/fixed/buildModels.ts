@@ -1,3 +1,4 @@
+import { FATE_LINES } from '../../../../diagrams/cluster/layout/textLayout';
 import type {
   CardRow,
   ClusterModel,
@@ -26,7 +27,9 @@ const toText = (words: Words): string =>
   words.map((word) => (typeof word === 'string' ? word : word.text)).join(' ');
 
 const toLine = (words: Words): TextLine =>
-  words.map((word) => (typeof word === 'string' ? { text: word } : { ...word, kind: 'value' }));
+  words.map((word) =>
+    typeof word === 'string' ? { text: word, kind: 'term' } : { ...word, kind: 'value' },
+  );
 
 export interface FixedMessage {
   readonly from: number;
@@ -81,7 +84,7 @@ export function buildCluster(
       accessibleName: describeMessage(message, clients.find((one) => one.id === from)?.name),
       state: isDropped ? 'dropped' : 'in-flight',
       isMinor: false,
-      lines: [words, ...(isDropped ? [['(dropped)']] : [])].map(toLine),
+      lines: [toLine(words), ...(isDropped ? [FATE_LINES.dropped] : [])],
     };
   };
   return {

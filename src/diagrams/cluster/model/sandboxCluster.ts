@@ -1,0 +1,209 @@
+/* The cluster of a run that the user steers. It follows the caption's evidence, as the timeline does. */
+
+import { groups } from 'd3-array';
+import { getSlotFacts } from '../../../check/recordFacts';
+import { getMessageCategory, isMessageAboutSlot } from '../../../cluster/messages';
+import { explainRun } from '../../../narration/facts/explainRun';
+import { decodeOperation } from '../../../paxos/kv';
+import { renderPhrase } from '../../../paxos/phrase';
+import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
+import { countSent } from '../../../run/history/traceQueries';
+import { isCrashed } from '../../../run/history/visibleChanges';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
+import { getMessageAccessibleName, isHeartbeat } from '../../../run/snapshot/messageTitles';
+import { getServerRoles } from '../../../run/snapshot/serverRoles';
+import type { Snapshot } from '../../../scenario/run';
+import type { CurrentBranchReader } from '../../../session/state/currentBranchReader';
+import type { SessionState } from '../../../session/state/state';
+import { resolveCaption } from '../../../session/views/caption';
+import type { CaptionEvidence } from '../../../session/views/captionEvidence';
+import type { ClusterModel } from '../types';
+import { buildClusterModel } from './clusterModel';
+import {
+  type DrawnMessage,
+  getDroppedMessages,
+  getPendingMessages,
+  toEndedMessage,
+} from './messageModels';
+
+/** All that the picture takes from the session. Its fields keep their identity while they do not change. */
+export interface ClusterSource
+  extends Pick<SessionState, 'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences'> {
+  readonly records: CurrentBranchReader;
+  readonly evidence: CaptionEvidence;
+  readonly slot: number;
+  /** The user's selection, and not the caption, has chosen the slot. */
+  readonly isSelected: boolean;
+  /** Messages that no longer matter recede, as in the sandbox without Details. */
+  readonly isBrief: boolean;
+  readonly isStill: boolean;
+  readonly isAftermath: boolean;
+  readonly isScripted: boolean;
+}
+
+export function getClusterSource(
+  state: SessionState,
+  records: CurrentBranchReader,
+  isBrief: boolean,
+): ClusterSource {
+  const { scenario, snapshot, eventIndex, trace, preferences, selection, lesson } = state;
+  const { evidence } = resolveCaption(state, records);
+  const isSelected = selection !== null && selection.kind !== 'server';
+  return {
+    scenario,
+    snapshot,
+    eventIndex,
+    trace,
+    preferences,
+    records,
+    evidence,
+    // Unlike the machines, cards can still show a slot that all servers have forgotten.
+    slot: (isSelected ? null : evidence.slot) ?? state.getCurrentSlot(),
+    isSelected,
+    isBrief,
+    isStill: isBrief && !state.playing,
+    isAftermath: isBrief && hasScriptEndedInViolation(state),
+    isScripted: lesson.slides > 0 && lesson.leftAtSlide === null,
+  };
+}
+
+export function buildSandboxCluster(source: ClusterSource): ClusterModel {
+  const { scenario, snapshot, slot, evidence, isSelected, isBrief, isAftermath } = source;
+  const { words, observer } = source.preferences;
+  const isTopic = isSelected || evidence.slot === slot || !isEarlierRequest(snapshot, slot);
+  const choice = getSlotFacts(snapshot.facts, slot).chosen.at(-1);
+  const showsMajority = observer && evidence.kind === 'chosen' && evidence.slot === slot;
+  const model = buildClusterModel({
+    scenario,
+    snapshot,
+    slot,
+    preferences: { words, observer: observer && isTopic },
+    messages: selectMessages(source),
+    citations: evidence.citations,
+    quorums: showsMajority && choice ? [choice.acceptors] : [],
+    getMessageName: (message) => renderPhrase(getMessageAccessibleName(message), words),
+    isMinor: (one) =>
+      isAftermath || isBackground(one, source) || (isBrief && isCrashed(snapshot.world, one.to)),
+  });
+  return { ...model, subject: evidence.server };
+}
+
+/** Heartbeats and the acknowledgements of decisions. */
+function isBackground({ message }: DrawnMessage, { preferences, isBrief }: ClusterSource): boolean {
+  if (isHeartbeat(message)) return preferences.heartbeats !== 'full';
+  return isBrief && getMessageCategory(message) === 'ack';
+}
+
+function selectMessages(source: ClusterSource): readonly DrawnMessage[] {
+  const { snapshot, trace, records, eventIndex, evidence, preferences } = source;
+  const { heartbeats } = preferences;
+  const cited = new Set(evidence.citations.flatMap(({ ids }) => ids));
+  const isIdleTraffic = ({ id, message }: DrawnMessage): boolean =>
+    heartbeats !== 'full' && isHeartbeat(message) && !cited.has(id);
+  const pending = getPendingMessages(snapshot);
+  const major = [
+    ...pending,
+    ...getDroppedMessages(trace.messages, records.eventAt, eventIndex),
+  ].filter((one) => !isIdleTraffic(one));
+  const isAtRest =
+    source.isStill &&
+    major.length === 0 &&
+    records.eventAt(eventIndex)?.type !== 'fire' &&
+    isCaughtUp(snapshot);
+  const idle = heartbeats === 'hidden' || isAtRest ? [] : pending.filter(isIdleTraffic);
+  const ended = listEndedCitations(source).filter(({ id }) => !major.some((one) => one.id === id));
+
+  const current = [...major, ...ended, ...idle];
+  const losses = listOpenLosses(source).filter(({ id }) => !current.some((one) => one.id === id));
+
+  const strong = source.isScripted ? null : explainRun(source).messages;
+  const isStraggler = ({ id, state, message }: DrawnMessage): boolean =>
+    strong?.has(id) === false && state === 'in-flight' && !isHeartbeat(message);
+  // A message that ends keeps its place in the order, so that the others do not move.
+  return [...current, ...losses]
+    .sort((a, b) => a.id - b.id)
+    .map((one) => ({
+      ...one,
+      isFaint:
+        !cited.has(one.id) && (source.isAftermath || isStraggler(one) || losses.includes(one)),
+    }));
+}
+
+/** How far back a lost message is looked for, so that the work does not grow with the run. */
+const MAX_RECENT_MESSAGES = 60;
+
+/**
+ * The lost messages that explain why a running server does not know the slot's value. Each is the
+ * last that its link has carried about that slot.
+ */
+function listOpenLosses({
+  trace,
+  eventIndex,
+  snapshot,
+  slot,
+}: ClusterSource): readonly DrawnMessage[] {
+  const { learned } = getSlotFacts(snapshot.facts, slot);
+  const count = countSent(trace.messages, eventIndex);
+  const recent = trace.messages
+    .slice(Math.max(0, count - MAX_RECENT_MESSAGES), count)
+    .filter(({ message }) => !isHeartbeat(message) && isMessageAboutSlot(message, slot));
+  function isOpenLoss(one: TracedMessage): boolean {
+    const fate = getMessageFateAt(one, eventIndex);
+    const isStillCut =
+      fate === 'cut' &&
+      snapshot.world.cuts.some(({ from, to }) => from === one.from && to === one.to);
+    const isMissed =
+      !isCrashed(snapshot.world, one.to) && !learned.some(({ server }) => server === one.to);
+    return isMissed && (fate === 'dropped' || fate === 'lost' || isStillCut);
+  }
+  return groups(recent, ({ from, to }) => [from, to].sort().join())
+    .flatMap(([, all]) => all.slice(-1))
+    .filter(isOpenLoss)
+    .map(toEndedMessage);
+}
+
+/** A cited message stays after it has landed. Of those that one citation has on one link, the last stands for all. */
+function listEndedCitations({
+  evidence,
+  trace,
+  eventIndex,
+}: ClusterSource): readonly DrawnMessage[] {
+  const shown = evidence.citations.flatMap(({ ids }) => {
+    const ended = ids
+      .flatMap((id) => trace.messages[id - 1] ?? [])
+      .filter(
+        (one) =>
+          one.sentEventIndex <= eventIndex && getMessageFateAt(one, eventIndex) !== 'underWay',
+      );
+    return groups(ended, ({ from, to }) => `${from} ${to}`).flatMap(([, all]) => all.slice(-1));
+  });
+  return [...new Set(shown)].map(toEndedMessage);
+}
+
+/** The messages that such a script leaves undelivered played no part, unless its last slide points at one. */
+const hasScriptEndedInViolation = ({ snapshot, lesson }: SessionState): boolean =>
+  snapshot.violations.length > 0 &&
+  lesson.isAtSlideStart &&
+  lesson.slide === lesson.slides - 1 &&
+  !lesson.point?.some((target) => 'message' in target);
+
+/** Whether all running replicas have applied the same slots, so that no heartbeat brings a decision. */
+function isCaughtUp(snapshot: Snapshot): boolean {
+  const running = snapshot.world.nodes.filter(
+    ({ address, status }) =>
+      status === 'up' && getServerRoles(snapshot, address).includes('replica'),
+  );
+  return new Set(running.map(({ address }) => getLogProgress(snapshot, address).applied)).size <= 1;
+}
+
+/** Whether the slot holds an answered request while another waits. Announcing it would make that one look chosen. */
+function isEarlierRequest({ facts, world }: Snapshot, slot: number): boolean {
+  const waiting = world.clerks.flatMap(({ state }) => state?.context.operation ?? []);
+  return (
+    waiting.length > 0 &&
+    getSlotFacts(facts, slot).chosen.every(({ value }) => {
+      const chosen = decodeOperation(value);
+      return chosen && !waiting.some(({ clerk, id }) => clerk === chosen.clerk && id === chosen.id);
+    })
+  );
+}
