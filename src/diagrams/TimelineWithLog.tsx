@@ -1,10 +1,4 @@
-import {
-  type CSSProperties,
-  type ReactElement,
-  type ReactNode,
-  useLayoutEffect,
-  useMemo,
-} from 'react';
+import { type CSSProperties, type ReactElement, type ReactNode, useMemo } from 'react';
 import { useElementSize } from '../ui/useElementSize';
 import type { LogMeasures } from './log/layout/sizes';
 import { getMinRowsHeight, layoutSharedRows, type SharedRows, type TimelineRoom } from './rowScale';
@@ -17,8 +11,6 @@ interface TimelineWithLogProps {
   readonly log: LogMeasures;
   /** If the timeline needs more than a slide's. */
   readonly room?: TimelineRoom;
-  /** Reports the width in px, and 0 when the picture is removed. */
-  onDivide?(division: { readonly logWidth: number }): void;
   renderTimeline(rows: SharedRows): ReactNode;
   renderLog(rows: SharedRows): ReactNode;
 }
@@ -35,26 +27,28 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     size.height > 0 && probeSize.width > 0
       ? { ...size, em: probeSize.width / PROBE_WIDTH_EM }
       : UNMEASURED;
-  const { lanes, serverCount, log, room, onDivide } = props;
+  const { lanes, serverCount, log, room } = props;
   const latest = layoutSharedRows({ width, height }, em, lanes, serverCount, log, room);
+  const laneYs = lanes.map(latest.scale.yOf);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new scale would make the timeline lay itself out again, although no lane has moved
-  const scale = useMemo(() => latest.scale, [JSON.stringify([lanes, latest.scale.range()])]);
+  const scale = useMemo(
+    () => latest.scale,
+    [JSON.stringify([lanes, laneYs, latest.scale.gap, latest.scale.bottom])],
+  );
   const { fontSize, pictureWidth, logShare } = latest;
   const rows = useMemo(
     () => ({ scale, fontSize, pictureWidth, logShare }),
     [scale, fontSize, pictureWidth, logShare],
   );
-  const logWidth = Math.round(logShare * width);
-  useLayoutEffect(() => {
-    onDivide?.({ logWidth });
-    return () => onDivide?.({ logWidth: 0 });
-  }, [logWidth, onDivide]);
   const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
-  const laneGap = rows.scale.step() * rows.fontSize;
+  // What a new run offers lies between the last client's lane and the next.
+  const [upperY = 0, lowerY = upperY + scale.gap] = laneYs.slice(
+    Math.max(0, lanes.length - serverCount - 1),
+  );
   const measures = {
     '--min-rows-height': `${minHeight.toFixed(2)}em`,
-    '--first-lane': `${Math.round(rows.scale.range()[0] * rows.fontSize + laneGap / 2)}px`,
-    '--lane-gap': `${Math.round(laneGap)}px`,
+    '--first-lane': `${Math.round(upperY * fontSize)}px`,
+    '--lane-gap': `${Math.round((lowerY - upperY) * fontSize)}px`,
   };
   return (
     <div className="timeline-with-log" style={measures as CSSProperties}>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { layoutSharedRows } from './rowScale';
+import { layoutSharedRows, SANDBOX_ROOM } from './rowScale';
 
 const SLIDE = { width: 1140, height: 400 };
 const LOG = { minWidth: 22, width: 26, headHeight: 3, footerHeight: 1.5 };
@@ -11,11 +11,18 @@ test.each([
 ])('the lanes %j leave room for the log’s head and footer', (lanes, servers) => {
   const { scale, fontSize } = layoutSharedRows(SLIDE, 18, lanes, servers, LOG);
   expect(fontSize).toBeGreaterThanOrEqual(18);
-  expect(scale(1)).toBeGreaterThanOrEqual(LOG.headHeight - 1e-9);
-  expect(scale(lanes[0]) + scale.bandwidth() / 2).toBeGreaterThan(1.5);
-  expect(scale(servers) + scale.bandwidth()).toBeCloseTo(
+  expect(scale.yOf(1) - Math.min(scale.gap / 2, 2.25)).toBeGreaterThanOrEqual(LOG.headHeight);
+  expect(scale.yOf(lanes[0])).toBeGreaterThan(1.5);
+  expect(scale.yOf(servers) + scale.gap / 2).toBeCloseTo(
     SLIDE.height / fontSize - LOG.footerHeight,
+    0,
   );
+});
+
+test('a second and a third client take only a line each', () => {
+  const { scale } = layoutSharedRows(SLIDE, 14, [101, 102, 103, 1, 2, 3], 3, LOG, SANDBOX_ROOM);
+  expect(scale.yOf(103) - scale.yOf(101)).toBeCloseTo(3.5);
+  expect(scale.yOf(1) - scale.yOf(103)).toBeGreaterThan(4);
 });
 
 test('a wide log leaves the lanes 300 px', () => {

@@ -1,17 +1,26 @@
-import { type ScaleBand, scaleBand } from 'd3-scale';
+import { range } from 'd3-array';
 import type { Size } from '../lib/geometry';
-import { getMinHeight, LABELLED_ROW, type LogMeasures } from './log/layout/sizes';
-import { LANE_MARGIN } from './timeline/layout/geometry';
+import {
+  getMinHeight,
+  getPanelsWidth,
+  LABELLED_ROW,
+  type LogMeasures,
+  TWO_LINE_ROW,
+} from './log/layout/sizes';
+import { getPanelPadding } from './panelSizes';
+import {
+  AXIS_HEIGHT,
+  getClientsHeight,
+  LANE_MARGIN,
+  type LaneScale,
+} from './timeline/layout/geometry';
 
 /** Where each server's row is when the timeline's lanes run into the log. Both diagrams are given the same one. */
 export interface SharedRows {
   /** The size of all text in px, which is the em of `scale`. */
   readonly fontSize: number;
-  /**
-   * From a server's or client's id to the top of its band, in em from the top of either diagram. The bands are
-   * adjacent. A lane runs through the middle of its band, where the row's cells are centred.
-   */
-  readonly scale: ScaleBand<number>;
+  /** In em from the top of either diagram. A row's cells are centred on its lane. */
+  readonly scale: LaneScale;
   /** The width of both diagrams together, in em. */
   readonly pictureWidth: number;
   readonly logShare: number;
@@ -21,35 +30,68 @@ export interface SharedRows {
 const MIN_TIMELINE_WIDTH = 17.5;
 
 /** A timeline of this width has room for a few closed bands beside a round. */
-const STORY_WIDTH = 48;
+const STORY_WIDTH = 47.5;
 const SLIDE_TIMELINE_WIDTH = 37;
+
+/** One way to use the room above the servers, in em. */
+interface Header {
+  /** For a band's title and the phases' brackets. */
+  readonly aboveLanes: number;
+  /** For the log's title and Min's sum. */
+  readonly aboveGrid: number;
+  /** Rows of this height can spare that room. */
+  readonly rowHeight: number;
+}
+
+const BARE_HEADER: Header = { aboveLanes: LANE_MARGIN, aboveGrid: 0.15, rowHeight: 0 };
+/** From the highest to the lowest. */
+const HEADERS: readonly Header[] = [
+  { aboveLanes: 6, aboveGrid: 6.9, rowHeight: 6.4 },
+  { aboveLanes: 4.8, aboveGrid: 5.9, rowHeight: 5.2 },
+  { aboveLanes: 4, aboveGrid: 4.6, rowHeight: 4.2 },
+  { aboveLanes: 3.7, aboveGrid: 3.1, rowHeight: 4 },
+  { aboveLanes: 2.3, aboveGrid: 1.7, rowHeight: 3 },
+];
 
 /** What the timeline would like to have, in em. */
 export interface TimelineRoom {
   /** Its text is enlarged only if it keeps this width, so that larger text folds no columns. */
   readonly enlargingWidth: number;
-  /** The room above the first lane. */
-  readonly headingMargin: number;
+  /** The first of these that the rows can spare is used. */
+  readonly headers: readonly Header[];
+  /** From the last client's lane to the first server's, unless the rows are lower. */
+  readonly requestHeight: number;
+  /** From the last lane to the end of the panels, and from there to the end of the picture. */
+  readonly tallyHeight: number;
+  readonly keyHeight: number;
   /** Fixes the log's share of the width. */
   readonly logShare?: number;
 }
 
 const SLIDE_ROOM: TimelineRoom = {
   enlargingWidth: SLIDE_TIMELINE_WIDTH,
-  headingMargin: LANE_MARGIN,
+  headers: [],
+  requestHeight: Infinity,
+  tallyHeight: 0,
+  keyHeight: AXIS_HEIGHT,
 };
 /** The sandbox's text already grows with the window, and further width goes to the log's slots. */
-export const SANDBOX_ROOM: TimelineRoom = { enlargingWidth: Infinity, headingMargin: 3.6 };
+export const SANDBOX_ROOM: TimelineRoom = {
+  enlargingWidth: Infinity,
+  headers: HEADERS,
+  requestHeight: 4.4,
+  tallyHeight: 3.1,
+  keyHeight: 1.6,
+};
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
-const SPARE_ROW_HEIGHT = 3.8;
-/** Above more lanes than this, a band's title shares one row with the headings unless the rows are high. */
-const MAX_ROOMY_LANES = 5;
-const ONE_ROW_MARGIN = 2.6;
-const MAX_ROW_HEIGHT = 7.5;
+const ROW_HEIGHT_STEP = 0.025;
+/** A row's numbers stand at most this far above its lane. */
+const MAX_HEAD_DISTANCE = 2.25;
+/** Above a server's lane, there is also a row of labels. */
+const LABEL_ROOM = 1.5;
+const MAX_ROW_HEIGHT = 7.8;
 const TEXT_SCALES = [1.25, 1.12];
-/** Keeps a note below the last lane off the axis. */
-const MIN_FOOTER_HEIGHT = 1.1;
 
 /** A lower row has no room for a chip in its cell, or for a label between two lanes. It is 24 px on a phone. */
 const MIN_ROW_HEIGHT = 1.75;
@@ -73,10 +115,52 @@ export const getMinRowsHeight = (
   Math.max(
     log.headHeight + serverCount * MIN_ROW_HEIGHT,
     LANE_MARGIN + (laneCount - 0.5) * MIN_ROW_HEIGHT,
-  ) + Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
+  ) + log.footerHeight;
+
+/** Gives the servers the highest rows that fit under a header. */
+function fitRows(
+  height: number,
+  lanes: readonly number[],
+  serverCount: number,
+  log: LogMeasures,
+  room: TimelineRoom,
+  header: Header,
+): LaneScale {
+  const clientCount = lanes.length - serverCount;
+  const bottom = height - room.keyHeight;
+  function getTop(gap: number): number {
+    const labelRoom = header === BARE_HEADER ? 0 : LABEL_ROOM;
+    const belowClients = clientCount > 0 ? Math.min(gap, room.requestHeight) : labelRoom;
+    return Math.max(
+      header.aboveLanes + getClientsHeight(clientCount, gap) + belowClients,
+      header.aboveGrid + log.headHeight + Math.min(gap / 2, MAX_HEAD_DISTANCE),
+    );
+  }
+  function getSpareHeight(gap: number): number {
+    const foot = Math.max(room.tallyHeight, gap / 2 + log.footerHeight - AXIS_HEIGHT);
+    return bottom - getTop(gap) - (serverCount - 1) * gap - foot;
+  }
+  const gap =
+    range(MAX_ROW_HEIGHT, 1, -ROW_HEIGHT_STEP).find((one) => getSpareHeight(one) >= 0) ?? 1;
+  const firstServerY = getTop(gap) + Math.max(0, getSpareHeight(gap)) / 2;
+  const firstClientY = Math.max(
+    header.aboveLanes,
+    firstServerY - MAX_ROW_HEIGHT - getClientsHeight(clientCount, gap),
+  );
+  const getY = (index: number): number =>
+    index < clientCount
+      ? firstClientY + getClientsHeight(index + 1, gap)
+      : firstServerY + (index - clientCount) * gap;
+  const ys = new Map(lanes.map((lane, index) => [lane, getY(index)]));
+  return { gap, bottom, yOf: (lane) => ys.get(lane) ?? 0 };
+}
+
+/** How many of the log's forms of a row fit this height. With fewer, a cell or a bar loses a word. */
+const countRowForms = ({ gap }: LaneScale): number =>
+  [LABELLED_ROW, TWO_LINE_ROW].filter((form) => getMinHeight(form) <= gap).length;
 
 /**
- * Divides a box between the timeline and the log, and gives every lane a band of the same height.
+ * Divides a box between the timeline and the log, and gives every server a row of the same height.
  * The clients' lanes share their height with the log's headings.
  * @param box in px, like `minFontSize`
  */
@@ -86,34 +170,29 @@ export function layoutSharedRows(
   lanes: readonly number[],
   serverCount: number,
   log: LogMeasures,
-  { enlargingWidth, headingMargin, logShare }: TimelineRoom = SLIDE_ROOM,
+  room: TimelineRoom = SLIDE_ROOM,
 ): SharedRows {
-  const getBottom = (fontSize: number): number =>
-    box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
-  const getRowHeight = (fontSize: number, topMargin = LANE_MARGIN): number =>
-    Math.min(
-      (getBottom(fontSize) - log.headHeight) / serverCount,
-      (getBottom(fontSize) - topMargin) / (lanes.length - 0.5),
-    );
+  const { enlargingWidth, headers, logShare } = room;
+  const fitUnder = (header: Header, fontSize: number): LaneScale =>
+    fitRows(box.height / fontSize, lanes, serverCount, log, room, header);
   const fontSize =
     TEXT_SCALES.map((scale) => scale * minFontSize).find(
       (size) =>
-        box.width / size >= log.width + enlargingWidth && getRowHeight(size) >= GOOD_ROW_HEIGHT,
+        box.width / size >= log.width + enlargingWidth &&
+        fitUnder(headers[0] ?? BARE_HEADER, size).gap >= GOOD_ROW_HEIGHT,
     ) ?? minFontSize;
 
-  const isCrowded =
-    lanes.length > MAX_ROOMY_LANES && getRowHeight(fontSize, headingMargin) < GOOD_ROW_HEIGHT;
-  const topMargin = isCrowded ? Math.min(headingMargin, ONE_ROW_MARGIN) : headingMargin;
-  // High rows can spare the room that keeps a band's title and headings clear of the client's lane.
-  const belowHeadings = Math.max(getRowHeight(fontSize, topMargin), SPARE_ROW_HEIGHT);
-  const fitting = Math.max(1, Math.min(getRowHeight(fontSize), belowHeadings));
-  const rowHeight = Math.min(fitting, MAX_ROW_HEIGHT);
-  const bottom = getBottom(fontSize) - ((fitting - rowHeight) * serverCount) / 2;
-  const scale = scaleBand(lanes, [bottom - lanes.length * rowHeight, bottom]);
+  const highestRows = fitUnder(BARE_HEADER, fontSize);
+  function canSpare(header: Header): boolean {
+    const rows = fitUnder(header, fontSize);
+    return rows.gap >= header.rowHeight && countRowForms(rows) === countRowForms(highestRows);
+  }
+  const scale = fitUnder(headers.find(canSpare) ?? BARE_HEADER, fontSize);
 
   const width = box.width / fontSize;
   const { minWidth, compactWidth = minWidth, timelineWidth = SLIDE_TIMELINE_WIDTH } = log;
-  const added = rowHeight < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
+  const forLowRows = scale.gap < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
+  const added = forLowRows + getPanelsWidth(getPanelPadding(width), log.storeGap);
   const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
   const wanted = Math.max(least, Math.min(log.width + added, width - timelineWidth, width / 2));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));

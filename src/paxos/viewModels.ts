@@ -191,6 +191,8 @@ export interface GarbageCollectionView {
   readonly heardProgress: readonly ServerProgress[];
   /** The servers that, as far as this one knows, hold up garbage collection. */
   readonly blockers: readonly Address[];
+  /** How many of them must be done with a slot before it is forgotten. By default all must. */
+  readonly neededCount?: number;
 }
 
 export interface ServerProgress {

@@ -168,7 +168,7 @@ function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
       log={timeline.model.hasOnlyColumns ? withRoomForColumns(measures) : measures}
       renderTimeline={(rows) => <PresentationTimeline {...timeline} rows={rows} />}
       // Mounted anew once the card is measured, the log knows its width before it is painted.
-      renderLog={(rows) => <PresentationLog key={rows.scale.step()} log={log} rows={rows} />}
+      renderLog={(rows) => <PresentationLog key={rows.scale.gap} log={log} rows={rows} />}
     />
   );
 }

@@ -20,7 +20,7 @@ export interface LogGridModel {
   readonly forgottenCount?: number;
   /** The lowest column that is a hole on a running server. */
   readonly firstHole?: number | undefined;
-  /** Names the grey ground, where forgotten cells show their last value instead of that word. */
+  /** Names the hatched cells, where forgotten cells show their last value instead of that word. */
   readonly forgottenTerm?: string | undefined;
   /** The room in em for a cell's value, and for what a row says below its name. */
   readonly valueWidth: number;
@@ -29,11 +29,37 @@ export interface LogGridModel {
   readonly hasBareNames?: boolean | undefined;
   /** What the line before each row's first kept slot is called, such as "Min". Absent if the run never has that line. */
   readonly boundaryName?: string | undefined;
+  /** What the bars mean, until there is a sum to show in its place. */
+  readonly progressKey?: { readonly name: string; readonly meaning: string } | undefined;
+  readonly minSum?: MinSum | undefined;
   readonly notes: readonly LogNote[];
   /** The lines reserved for the notes, so that rows stay put when they change. */
   readonly footerLines: number;
   /** A narrow box keeps another line. */
   readonly hasLongNotes?: boolean | undefined;
+}
+
+/** How one server's Min follows from what it knows of each server's Done. */
+export interface MinSum {
+  readonly server: string;
+  /** "Done" and "Min", or their names with a leader. */
+  readonly progressName: string;
+  readonly minName: string;
+  readonly terms: readonly MinTerm[];
+  /** Which of the terms counts, such as "lowest". */
+  readonly rule: string;
+  readonly min: number;
+  /** For example, "so it forgets 0–2". */
+  readonly consequence: string;
+}
+
+export interface MinTerm {
+  readonly server: string;
+  /** One below the first slot if nothing is known of that server. */
+  readonly done: number;
+  readonly isDecisive: boolean;
+  /** A fault keeps it from rising. */
+  readonly isStuck: boolean;
 }
 
 export type LogShape = Pick<
@@ -194,6 +220,8 @@ export interface LogCell {
   /** The encoded operation, whose key gives way before its value. */
   readonly operation?: string | undefined;
   readonly isHole?: boolean;
+  /** It is forgotten here, but another running server still holds its value. */
+  readonly isHeldElsewhere?: boolean;
   /** A slide neither changes its column nor points at it. */
   readonly isFaded?: boolean;
   /** On a slide that points at no cell, it has just become as certain as another in its column. */

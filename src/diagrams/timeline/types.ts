@@ -65,22 +65,26 @@ export interface TimelineModel {
   readonly openSlot?: number | null;
   readonly stubs?: readonly TimelineStub[];
 
-  /** The phases of a round that has one proposer. They get headings if there is room for all. */
+  /** The phases of a round that has one proposer. They are drawn if there is room for all their tallies. */
   readonly phases?: readonly TimelinePhase[] | undefined;
+  /** The brackets of the plan's phases are there from the start, so that they do not flash with each request. */
+  readonly showsComingPhases?: boolean;
 }
 
 /** One broadcast of a ballot, with its resends and replies. */
 export interface TimelinePhase {
   /** Stays the same while the phase goes on. */
   readonly key: string;
+  readonly kind: 'prepare' | 'accept';
   readonly firstStep: number;
   readonly broadcastIds: readonly number[];
   /** The broadcast's ids too. */
   readonly messageIds: readonly number[];
+  /** The broadcast's label, which stands at its sender. */
   readonly heading: Label;
   /** Explains the ballot's name. */
   readonly reason: string;
-  /** Without what the proposer wants, and then also without its ballot. */
+  /** Without what the proposer wants, and then also without its value. */
   readonly plainHeading: Label;
   readonly briefHeading: Label;
   readonly tally: Tally;

@@ -15,7 +15,7 @@ import { getPace } from '../../diagrams/pace';
 import type { SharedRows } from '../../diagrams/rowScale';
 import { getLogCellKey, type Highlight } from '../../narration/facts/highlight';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
-import { Panel, PanelMenu } from '../../page/components/Panel';
+import { BarePanelsContext, Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
@@ -24,11 +24,12 @@ import { getHighestSlot } from '../../run/snapshot/logCells';
 import { isSameTarget, type SelectionTarget } from '../../run/snapshot/selectionTarget';
 import { getApparentSpeed } from '../../session/playback/pace';
 import { listNamedSlots } from '../../session/views/namedSlots';
+import { getEdgePosition } from './edgePosition';
 import { LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
 import { findLogOffer, LOG_OFFER_LABELS } from './logOffers';
-import { TitlesAboveContext } from './titlesContext';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
+import { useMinSubject } from './useMinSubject';
 import './logPanel.css';
 
 interface LogPanelProps {
@@ -77,13 +78,15 @@ export function useLogMeasures(): LogMeasures {
   const choice = useLogFields();
   const labels = useProtocolTerms();
   const fields = choice.fields.filter((id) => isEssentialField(id, choice));
+  const { record } = usePageSession();
   return useSession(
     useShallow((state) => {
-      const { snapshot, scenario, preferences } = state;
+      const run = { ...state, ...getEdgePosition(state, record) };
+      const { snapshot, scenario, preferences } = run;
       const options = getOptions({ ...choice, fields });
       const measures = measureRunningLog(
         { snapshot, scenario, labels, showsChosen: preferences.observer, ...options },
-        state,
+        run,
       );
       if (!choice.isDetailed) return measures;
       // Scripts look for the latest slots' cells, and that timeline has no columns or tallies to lose.
@@ -108,6 +111,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   );
   // A log that was scrolled to find a slot follows the run again once that slot is opened.
   const openedColumn = useSession(({ lookBack: { round } }) => round && round.slot - labels.first);
+  const minSubject = useMinSubject();
+  const isBare = useContext(BarePanelsContext);
   const model = useMemo(
     () =>
       buildLogModel({
@@ -117,13 +122,24 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
         highlights,
         showsChosen,
         isHalted,
+        ...minSubject,
         ...getOptions({ fields, toggled, isDetailed }),
       }),
-    [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed, isHalted],
+    [
+      snapshot,
+      scenario,
+      labels,
+      fields,
+      toggled,
+      highlights,
+      showsChosen,
+      isDetailed,
+      isHalted,
+      minSubject,
+    ],
   );
   const namedSlots = useSession(useShallow((state) => listNamedSlots(state, session.record)));
   const bandSlots = useSession(useShallow(listBandSlots));
-  const hasTitleAbove = useContext(TitlesAboveContext) && rows !== undefined;
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
     // A selected slot is revealed only once, so that Newest can leave it.
@@ -167,8 +183,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     <LogGrid
       model={model}
       density="compact"
-      showsTitle={!isDetailed}
-      hasTitleAbove={hasTitleAbove}
+      wantsPanels={isBare}
       rows={rows}
       renderCellOverlay={renderClickLabel}
       renderNumberOverlay={(slot) => renderClickLabel(null, slot)}

@@ -5,10 +5,9 @@ import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
 import { getFocusedLanes } from '../../diagrams/timeline/model/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSession } from '../../page/hooks/useSession';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
-import { useLogWidth } from './useLogWidth';
 import './timelineAndLogPanel.css';
 
 interface PictureProps {
@@ -21,8 +20,6 @@ function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
   // Columns have no clients' lanes, but keep their room, so that the servers stay where they are.
   const lanes = useSession(useShallow(getFocusedLanes));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
-
-  const [, setLogWidth] = useLogWidth(useSessionPart('store'));
   return (
     <div className="timeline-and-log">
       <TimelineWithLog
@@ -30,7 +27,6 @@ function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
         serverCount={serverCount}
         log={useLogMeasures()}
         room={SANDBOX_ROOM}
-        onDivide={setLogWidth}
         renderTimeline={(rows) => (
           <>
             <PacedTimeline rows={rows} />
@@ -50,7 +46,14 @@ export function BareTimelineAndLog({
 }: PictureProps & { readonly isStacked: boolean }): ReactElement {
   return (
     <BarePanelsContext value={true}>
-      {isStacked ? <PacedTimeline /> : <TimelineAndLogPanel overlay={overlay} />}
+      {isStacked ? (
+        <PacedTimeline />
+      ) : (
+        // Ahead of its diagrams, the edge would make them draw the old event at the new width.
+        <ThrottledRender pace="log">
+          <TimelineAndLogPanel overlay={overlay} />
+        </ThrottledRender>
+      )}
       {isStacked && overlay}
       {isStacked && <PacedLog />}
     </BarePanelsContext>

@@ -1,13 +1,18 @@
 import type { Address } from '../../sim/address';
 import type { PmmcConfiguration } from './configuration';
 
+/** This is f + 1, unless there are fewer replicas. */
+export function countNeededReplicas(replicas: number, acceptors: number): number {
+  const faults = Math.floor((acceptors - 1) / 2);
+  return Math.min(faults + 1, replicas);
+}
+
 /**
  * The last slot performed by f + 1 replicas (PMMC 4.2). One of them survives any f crashes and can
  * pass the decision on.
  */
 export function getGcBound(progress: readonly number[], acceptors: number): number {
-  const faults = Math.floor((acceptors - 1) / 2);
-  const needed = Math.min(faults + 1, progress.length);
+  const needed = countNeededReplicas(progress.length, acceptors);
   const sorted = [...progress].sort((a, b) => b - a);
   return (sorted[needed - 1] ?? 1) - 1;
 }

@@ -69,12 +69,6 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
           <p className="live-caption" aria-live={isPaused ? 'polite' : 'off'}>
             <RunCaption text={sentence} />
           </p>
-          <p className="live-titles" aria-hidden="true">
-            <b>Timeline</b>
-            <span>
-              <b>Log</b> by instance
-            </span>
-          </p>
           <LivePicture run={run} />
           <LiveMachines run={run} />
         </div>

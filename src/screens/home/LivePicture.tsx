@@ -21,6 +21,7 @@ import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { useMinSubject } from '../../panels/log/useMinSubject';
 import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
 import { resolveCaption } from '../../session/views/caption';
@@ -152,9 +153,10 @@ function LiveLog({ rows }: RowsProps): ReactElement {
   const currentSlot = useSession((state) => state.getCurrentSlot());
   const isPlaying = useSession((state) => state.playing);
   const labels = useProtocolTerms();
+  const minSubject = useMinSubject();
   const model = useMemo(
-    () => buildLogModel({ snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS }),
-    [snapshot, scenario, labels],
+    () => buildLogModel({ snapshot, scenario, labels, ...minSubject, ...RUNNING_LOG_OPTIONS }),
+    [snapshot, scenario, labels, minSubject],
   );
   return (
     <section aria-label="Log">
@@ -165,7 +167,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         keptColumns={listKeptColumns(model, [currentSlot - labels.first])}
         pace={isPlaying ? 'watched' : 'still'}
         folds
-        hasTitleAbove={rows !== undefined}
+        wantsPanels
       />
     </section>
   );

@@ -9,7 +9,6 @@ import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { usePageSession } from '../../page/hooks/useSession';
 import { showPlainSandbox } from '../../page/layout';
-import { TitlesAboveContext } from '../../panels/log/titlesContext';
 import { ActiveBugsBanner } from '../../panels/safety/bugs/ActiveBugsBanner';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -98,15 +97,13 @@ export function Sandbox(): ReactElement {
               <LessonEditor menu={!isEmbedded && <MoreMenu />} />
             ) : showsOnePicture ? (
               size.width > 0 && (
-                <TitlesAboveContext value={!arrangement.isTight}>
-                  <SandboxPicture
-                    size={size}
-                    hasSidebar={arrangement.name === 'sidebar'}
-                    onSideChartChange={setHasSideChart}
-                    panel={details && <details.DetailsPanel />}
-                    drawer={details && <details.Drawer />}
-                  />
-                </TitlesAboveContext>
+                <SandboxPicture
+                  size={size}
+                  hasSidebar={arrangement.name === 'sidebar'}
+                  onSideChartChange={setHasSideChart}
+                  panel={details && <details.DetailsPanel />}
+                  drawer={details && <details.Drawer />}
+                />
               )
             ) : (
               details && <details.PanelGrid />

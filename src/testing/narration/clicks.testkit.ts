@@ -16,8 +16,8 @@ import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { openTestSandbox } from '../session/sandbox.testkit';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
-/** The joined timeline and log on a low laptop without the sidebar. `citations.testkit.ts` has narrower pictures. */
-const PICTURE = { width: 1232, height: 263, em: 14 };
+/** The joined timeline and log on a low laptop beside the sidebar. */
+const PICTURE = { width: 1012, height: 263, em: 14 };
 
 export function layOut(model, source, picture = PICTURE) {
   const { snapshot, scenario } = source;

@@ -7,9 +7,16 @@ import { SPACE } from './sizes';
 /** With its padding. */
 export const getChipWidth = (text: string): number => getTextWidth(text) + 0.75;
 
+/** An entry that needs two lines breaks after its first "=". */
+export function splitAfterKey(text: string): readonly string[] {
+  const end = text.indexOf('=') + 1;
+  return end > 0 ? [text.slice(0, end), text.slice(end)] : [text];
+}
+
 export interface CellPart {
   readonly role: 'value' | 'detail' | 'status' | 'replaced';
   readonly text: string;
+  readonly breaksAfterKey?: boolean;
 }
 
 /** The lines of a cell, each with its parts. */
@@ -73,10 +80,18 @@ export function fitCell(cell: LogCell, room: CellRoom): CellText {
   const lines = forms.find(fits) ?? (forms.at(-1) as CellText);
 
   // A value wraps into a spare line.
-  const valueRoom = (lines.length < room.cellLines ? 2 : 1) * room.cellWidth - CELL_PADDING;
+  const hasSpareLine = lines.length < room.cellLines;
+  const replaceValue = (other: CellPart): CellText =>
+    lines.map((line) => line.map((part) => (part === value ? other : part)));
+  const breaksAfterKey =
+    hasSpareLine &&
+    !fitsWidth([value]) &&
+    splitAfterKey(value.text).every((text) => fitsWidth([{ ...value, text }]));
+  if (breaksAfterKey) return replaceValue({ ...value, breaksAfterKey });
+  const valueRoom = (hasSpareLine ? 2 : 1) * room.cellWidth - CELL_PADDING;
   if (!cell.operation || getPartWidth(value) <= valueRoom) return lines;
   const short = toPart('value', fitEntryLabel(cell.operation, valueRoom - ELLIPSIS_MARGIN));
-  return lines.map((line) => line.map((part) => (part === value ? short : part)));
+  return replaceValue(short);
 }
 
 /** Every way to word the cell, the fullest first. */

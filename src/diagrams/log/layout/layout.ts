@@ -80,9 +80,7 @@ const MIN_COLUMNS = 2;
 const ESSENTIAL_FIELDS = 2;
 /** How much wider than it needs a slide's cell may get. */
 const CELL_STRETCH = 1.2;
-const STORE_STRETCH = 3;
-/** Spare room first sets the store apart from the slots. */
-const STORE_GUTTER = 0.8;
+const STORE_STRETCH = 1.5;
 const MAX_NAME_WIDTH = 15;
 /** Names are larger than other text. */
 const NAME_SIZE = 1.15;
@@ -159,12 +157,16 @@ function fitColumns(
   const narrowColumn = gap + (keptCount > MIN_COLUMNS ? FOLD_WIDTH : SPARE_WIDTH);
   const leavesRoom = ({ fields, minColumns }: FieldsForm): boolean =>
     count(getRoom(fields) - narrowColumn) >= clamp(model.columnCount, 1, minColumns);
-  const fitting = (forms.find(leavesRoom) ?? (forms.at(-1) as FieldsForm)).fields;
+  const countCells = ({ fields }: FieldsForm): number => count(getRoom(fields) - narrowColumn);
+  const sufficient = forms.find(leavesRoom) ?? (forms.at(-1) as FieldsForm);
+  // A key is not hidden for the sake of a wider empty column.
+  const fullest = forms.find((one) => countCells(one) >= Math.max(1, countCells(sufficient)));
+  const fitting = (fullest ?? sufficient).fields;
   // What is too little for another cell goes to the store, unless a fold or a forgotten column can use it.
   const remainder = (getRoom(fitting) - SPARE_WIDTH - gap) % (least + gap);
   const needsFold = keptCount > count(getRoom(fitting) - SPARE_WIDTH - gap);
   const hasNarrowColumns = needsFold || keptCount < model.columnCount;
-  const leftover = hasNarrowColumns ? 0 : clamp(remainder - STORE_GUTTER, 0, STORE_STRETCH);
+  const leftover = hasNarrowColumns ? 0 : clamp(remainder, 0, STORE_STRETCH);
   const fields = fitting.map((one) =>
     one.role === 'store' ? { ...one, width: one.width + leftover } : one,
   );
@@ -212,7 +214,7 @@ export function layoutSharedLog(
     hasFieldsBelow: false,
     headHeight: getHeadHeight(model),
     rowHeight,
-    footerHeight: model.footerLines * LINE,
+    footerHeight: LINE,
     overflows: false,
   };
 }

@@ -1,7 +1,6 @@
 /* Places the labels that belong to positions in the log, above its numbers and under its rows, so that none overlaps another. */
 
 import { sort, sum } from 'd3-array';
-import { clamp } from '../../../lib/geometry';
 import { getTextWidth } from '../../textWidth';
 import type { LogColumn, LogGridModel, LogRow, LogValue } from '../types';
 import { getChipWidth } from './fitCell';
@@ -29,7 +28,7 @@ export interface LogLabels {
   readonly head: readonly PlacedLabel[];
   /** Those under each row. */
   readonly rows: readonly (readonly PlacedLabel[])[];
-  /** No label says what the grey ground means, so its cells have to. */
+  /** No label says what the hatching means, so the cells have to. */
   readonly lacksForgottenTerm: boolean;
 }
 
@@ -38,6 +37,8 @@ export interface LabelSource {
   readonly layout: LogLayout;
   readonly tracks: readonly ShownTrack[];
   readonly scale: SlotScale;
+  /** Where the log's own panel ends, if the store has another. */
+  readonly labelsEnd?: number | undefined;
   /** Where the log says what its numbers are. */
   readonly termPlace: 'title' | 'names' | 'first column' | 'above';
 }
@@ -58,8 +59,8 @@ export function getValuesToName({ chosen, cells }: LogColumn): readonly LogValue
   return isEvident && !highlight ? [] : values;
 }
 
-/** The column at which a row's grey ground ends. It lies behind the Min line, and only under forgotten cells. */
-export function findGroundEnd({ model, tracks, scale }: LabelSource, row: number): number {
+/** The column at which a row's forgotten cells end. They lie behind the Min line. */
+function findForgottenEnd({ model, tracks, scale }: LabelSource, row: number): number {
   const firstHeld = tracks.find(({ column }) => column.cells[row]?.kind !== 'forgotten');
   return Math.min(firstHeld?.first ?? scale.end, model.rows[row]?.boundary?.column ?? 0);
 }
@@ -73,6 +74,7 @@ function createLine(from: number, to: number) {
     labels.every((one) => left + width <= one.left + 0.01 || left >= one.left + one.width - 0.01);
   return {
     labels,
+    to,
     /** Takes the first free place, and returns whether there was one. */
     add(
       kind: PlacedLabel['kind'],
@@ -102,7 +104,7 @@ export function placeLabels(source: LabelSource): LogLabels {
     hasSecondHeadRow(model) ? from + layout.slotsWidth : 0,
   );
   const rows = model.rows.map(() =>
-    createLine(from, layout.hasRowLabels ? layout.gridWidth : from),
+    createLine(from, layout.hasRowLabels ? (source.labelsEnd ?? layout.gridWidth) : from),
   );
   const getMiddle = ({ first }: Track): number => scale.getEdge(first + 0.5);
   const slots = tracks.filter(({ isFold }) => !isFold);
@@ -230,23 +232,26 @@ function placeProgress({ model, layout, scale }: LabelSource, row: LogRow, line:
   const text = `${model.fields[index]?.heading} ${progressCount > 0 ? number : 'none'}`;
   const end = scale.getEdge(progressCount) - layout.gap / 2;
   const start = scale.getEdge(scale.start) + layout.gap / 2;
+  // A label moves left along its bar to make room for the reason that follows it.
+  const reasonWidth = holdUp ? getTextWidth(holdUp) + PADDING['hold-up'] : 0;
   if (progressCount > 0 || layout.namesEveryState)
     line.add('progress', text, (width) => [
-      clamp(end - width, start, Infinity),
+      Math.max(start, Math.min(end, line.to - reasonWidth) - width),
       line.getEnd() + layout.gap,
       (line.labels[0]?.left ?? 0) - width,
     ]);
-  if (holdUp) line.add('hold-up', holdUp, () => [line.getEnd() + layout.gap]);
+  if (holdUp)
+    line.add('hold-up', holdUp, () => [line.getEnd()], undefined, layout.gridWidth - line.to);
 }
 
-/** The word stands on the grey ground: above the first row, or else under a row that has some. Returns whether it found room. */
+/** The word stands at the forgotten cells: above the first row, or else under a row that has some. Returns whether it found room. */
 function placeForgottenTerm(source: LabelSource, head: Line, lines: readonly Line[]): boolean {
   const { model, scale } = source;
   const { forgottenTerm } = model;
   if (!forgottenTerm) return false;
   const from = scale.getEdge(scale.start);
   for (const [row, line] of [[0, head] as const, ...lines.entries()]) {
-    const to = scale.getEdge(findGroundEnd(source, row));
+    const to = scale.getEdge(findForgottenEnd(source, row));
     const edges = [to, ...line.labels.map(({ left }) => left)].filter((edge) => edge <= to);
     const getPlaces = (width: number): number[] =>
       edges

@@ -2,6 +2,7 @@
 
 import { sum } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
+import { PANEL_GAP } from '../../panelSizes';
 import type { LogDensity, LogField, LogShape } from '../types';
 
 /** Between columns. A slide needs room there for the ring around what it points at. */
@@ -97,6 +98,18 @@ export function getCellWidths(
 export const getFieldsWidth = (fields: readonly LogField[], gap: number): number =>
   fields.length === 0 ? 0 : gap + sum(fields, ({ width }) => width + gap);
 
+/** The width that the panels add to a grid. */
+export function getPanelsWidth(padding: number, storeGap: number | undefined): number {
+  const hasStorePanel = padding > 0 && storeGap !== undefined;
+  return 2 * padding + (hasStorePanel ? 2 * padding + PANEL_GAP - storeGap : 0);
+}
+
+/** The room that a grid has for setting its store apart, even without panels. Undefined if it has no store. */
+export const getStoreGap = (
+  { fields }: Pick<LogShape, 'fields'>,
+  gap: number,
+): number | undefined => (fields.some(({ role }) => role === 'store') ? 2 * gap : undefined);
+
 export const hasSecondHeadRow = ({ chosenHeading, fields }: LogShape): boolean =>
   chosenHeading !== null ||
   fields.some((field) => field.role || field.subheading || field.subcolumns);
@@ -114,6 +127,7 @@ export interface LogMeasures {
   readonly timelineWidth?: number;
   /** What it needs in addition if its rows are too low for labels. */
   readonly lowRowsWidth?: number;
+  readonly storeGap?: number | undefined;
   /** Above the first server's band, and below the last one's. */
   readonly headHeight: number;
   readonly footerHeight: number;
@@ -135,13 +149,13 @@ export function measureLog(
   const cells = columnCount * (getCellWidths(model, TWO_LINE_ROW, density).wanted + gap) - gap;
   const spare = isSlide ? 0 : gap + SPARE_WIDTH + SLACK;
   const minWidth = cells + spare + measureFields(LABELLED_ROW);
-  // The notes are set closer than their lines, which makes up for the rest of the overhang.
-  const labelRoom = hasRowLabels(model) ? LABEL_OVERHANG - 0.25 : 0;
+  const labelRoom = hasRowLabels(model) ? LABEL_OVERHANG : 0;
   return {
     minWidth,
     width: minWidth + (isSlide ? columnCount * CELL_COMFORT : 0),
     lowRowsWidth: measureFields(TWO_LINE_ROW) - measureFields(LABELLED_ROW),
+    storeGap: getStoreGap(model, gap),
     headHeight: getHeadHeight(model),
-    footerHeight: model.footerLines * LINE + labelRoom,
+    footerHeight: LINE + labelRoom,
   };
 }

@@ -2,6 +2,7 @@ import { max, min, range } from 'd3-array';
 import { getSlotFacts } from '../../../check/recordFacts';
 import { getPresenter } from '../../../cluster/presenters';
 import { getFirstRetainedSlot, getSlotStatus, isHole } from '../../../cluster/serverQueries';
+import { findHeldSlots } from '../../../narration/facts/minFacts';
 import { formatValueLabel, getProposedLabels } from '../../../narration/facts/valueBadges';
 import { encodeOperation, NO_OP } from '../../../paxos/kv';
 import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
@@ -18,13 +19,14 @@ import type { Scenario } from '../../../scenario/format';
 import { formatAddress, parseAddress } from '../../../sim/address';
 import { findServer } from '../../../sim/world';
 import { getTextWidth } from '../../textWidth';
-import { getChipWidth } from '../layout/fitCell';
+import { getChipWidth, splitAfterKey } from '../layout/fitCell';
 import type { LogColumn, LogGridModel, LogNote, LogRow, LogShape } from '../types';
 import { buildLogColumn } from './logColumns';
 import { type FieldReader, getFieldReaders, getProgressMarker } from './logFields';
 import { getLogRow } from './logRow';
 import type { LogSource } from './logSource';
-import { describeHoldUp, explainOwnMin, findExplainedStanding } from './minNote';
+import { describeHoldUp, explainOwnMin, findExplainedStanding, isBesideThePoint } from './minNote';
+import { findMinSum } from './minSum';
 
 /** The log grid's model for one snapshot. Its cost does not depend on the length of the log. */
 export function buildLogModel(source: LogSource): LogGridModel {
@@ -45,9 +47,15 @@ export function buildLogModel(source: LogSource): LogGridModel {
       progress.firstKept > labels.first,
   );
   const isIdle = source.explainsMin === 'at rest' && columnCount <= 1 && !hasProgress;
-  const rowSource = isIdle
-    ? { ...source, showsGarbageCollection: false, reservedFields: source.fields }
-    : source;
+  const hasMinMoved = rows.some(({ progress }) => progress.firstKept > labels.first);
+  const isMinWaiting = standing !== null && findHeldSlots(snapshot, standing) !== null;
+  const isAboutMin = hasMinMoved || isMinWaiting || source.isCaptionOnMin === true;
+  const hidesLine = source.explainsMin === 'at rest' && !isAboutMin;
+  const rowSource = {
+    ...source,
+    ...(hidesLine && { showsGarbageCollection: false }),
+    ...(isIdle && { reservedFields: source.fields }),
+  };
   const gridRows = rows.map((row) => buildRow(rowSource, shape.fields, row, standing));
   function getColumn(index: number): LogColumn {
     const slot = slots?.[index] ?? labels.first + index;
@@ -72,12 +80,23 @@ export function buildLogModel(source: LogSource): LogGridModel {
     forgottenTerm: source.hidesForgotten ? undefined : labels.forgotten,
     firstHole: min(rows, (row) => findFirstHole(source, row)),
     hasBareNames: source.hasBareNames,
+    progressKey: explainProgress(source, gridRows),
+    minSum: isAboutMin && !isBesideThePoint(source) ? findMinSum(source, rows) : undefined,
     notes,
     ...source.footer,
   };
   const context = { ...source, rows, standing, model };
   for (const write of source.notes) notes.push(...write(context));
   return model;
+}
+
+function explainProgress(source: LogSource, rows: readonly LogRow[]): LogGridModel['progressKey'] {
+  const { of, label } = getProgressMarker(source);
+  const hasBar = rows.some(({ progressCount = 0 }) => progressCount > 0);
+  if (of !== 'done' || !hasBar || !source.sumServers) return undefined;
+  // Without a store, the user calls Done, and nothing is applied.
+  const hasStore = source.snapshot.world.clerks.length > 0;
+  return { name: label, meaning: `${hasStore ? source.labels.applied : 'finished'} up to here` };
 }
 
 /** Without a store nothing is applied, so the search for a hole needs a bound. */
@@ -195,6 +214,8 @@ export function formatLogRoles(roles: LogRowView['roles']): string {
 const RECENT_SLOTS = 10;
 /** A value that is wider than this, in em, takes two lines rather than widen every cell. */
 const MAX_ONE_LINE_VALUE = 6.6;
+/** Holds a key or a value of ten letters. */
+const MAX_WORD_WIDTH = 8.2;
 
 /** The user's own values. A request counts before it has a slot, so that cells keep their width during its round. */
 function getWidestRecentValue({ snapshot, stores }: LogSource): number {
@@ -205,10 +226,14 @@ function getWidestRecentValue({ snapshot, stores }: LogSource): number {
     ...slots.flatMap((slot) => getSlotFacts(snapshot.facts, slot).proposed),
     ...snapshot.facts.calls.slice(-1).map(encodeOperation),
   ];
-  return Math.min(
-    MAX_ONE_LINE_VALUE,
-    max(values, (value) => getChipWidth(formatValueLabel(value))) ?? 0,
-  );
+  return max(values, (value) => measureValue(formatValueLabel(value))) ?? 0;
+}
+
+function measureValue(text: string): number {
+  const whole = getChipWidth(text);
+  if (whole <= MAX_ONE_LINE_VALUE) return whole;
+  const widestLine = Math.max(...splitAfterKey(text).map(getChipWidth));
+  return widestLine <= MAX_WORD_WIDTH ? widestLine : MAX_ONE_LINE_VALUE;
 }
 
 /** Any slot may come to hold a no-op. */

@@ -32,6 +32,10 @@ export function buildLogColumn(
     ...source,
     showsRequestIds: source.showsRequestIds ?? hasNamesake(source, slot),
   };
+  const cells = rows.map((row) => buildCell(cellSource, row, slot, membership));
+  const held = cells.filter(({ kind }, i) => kind !== 'forgotten' && rows[i]?.status === 'up');
+  const isHeldElsewhere = ({ kind, value }: LogCell): boolean =>
+    kind === 'forgotten' && value !== null && held.some((one) => one.value?.text === value.text);
   return {
     slot,
     accessibleName: `${labels.Position} ${slot}${change ? `, ${change.description}` : ''}`,
@@ -41,7 +45,7 @@ export function buildLogColumn(
     isSelected: highlights.isSelected?.(null, slot),
     highlight: highlights.column?.(slot),
     ...(source.showsChosen && { chosen: buildChosen(source, slot) }),
-    cells: rows.map((row) => buildCell(cellSource, row, slot, membership)),
+    cells: cells.map((cell) => (isHeldElsewhere(cell) ? { ...cell, isHeldElsewhere: true } : cell)),
   };
 }
 

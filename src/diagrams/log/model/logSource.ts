@@ -33,6 +33,9 @@ export interface LogSource {
   readonly reservesBoundary?: boolean;
   /** When a note says why Min is what it is. A hold-up is explained in each case. */
   readonly explainsMin?: 'always' | 'at rest' | 'when waiting' | undefined;
+  /** The sum is that of the first of these servers that has one. */
+  readonly sumServers?: readonly Address[];
+  readonly isCaptionOnMin?: boolean;
   /** The user has halted the run, so a note on the steps of the Min line can be read even during a request. */
   readonly isHalted?: boolean;
   /** Lessons leave forgotten cells blank, since their questions turn on what is gone. */

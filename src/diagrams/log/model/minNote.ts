@@ -4,12 +4,13 @@ import {
   findLowerMin,
   findMinReason,
 } from '../../../narration/facts/minFacts';
+import { formatServers } from '../../../paxos/ruleText';
 import type { LogRowView } from '../../../paxos/viewModels';
 import { getProtocol } from '../../../protocols/registry';
 import { isExperiment } from '../../../run/history/slides';
 import { hasBusyClient } from '../../../run/history/visibleChanges';
 import { getHighestSlot, getLogCell } from '../../../run/snapshot/logCells';
-import { getLogProgress } from '../../../run/snapshot/logMarkers';
+import { getHighestMin, getLogProgress } from '../../../run/snapshot/logMarkers';
 import { findMinStanding, type MinStanding } from '../../../run/snapshot/minStanding';
 import type { Address } from '../../../sim/address';
 import type { LogNote } from '../types';
@@ -38,7 +39,7 @@ export function findExplainedStanding(source: LogSource): MinStanding | null {
 }
 
 /** An experiment speaks of Min only if its script points there, or once the user sends further requests. */
-function isBesideThePoint({ scenario, snapshot }: LogSource): boolean {
+export function isBesideThePoint({ scenario, snapshot }: LogSource): boolean {
   if (!isExperiment(scenario)) return false;
   const pointsAtMin = scenario.script
     .flatMap((step) => (step.verb === 'say' ? (step.arg.point ?? []) : []))
@@ -85,14 +86,19 @@ export function describeLowestMin(source: NoteContext): readonly LogNote[] {
   return fact ? [{ kind: 'gc', text: formatFactSentence(source, fact) }] : [];
 }
 
-/** The rule, for as long as only the first slot is forgotten. */
-export function introduceMin({ snapshot, labels, standing }: NoteContext): readonly LogNote[] {
-  if (standing?.min !== labels.first + 1) return [];
-  const { position, forgotten, applied } = labels;
-  const text = {
-    proposer: 'Min is the lowest Done heard, plus 1.',
-    leader: `A ${position} is ${forgotten} once all have ${applied} it.`,
-    replica: `A ${position} is ${forgotten} once f + 1 replicas have ${applied} it.`,
-  }[getProtocol(snapshot.protocol).commandRole];
+/** An experiment that shows no sum still has to say why an entry is gone. */
+export function explainForgetting(source: NoteContext): readonly LogNote[] {
+  const { snapshot, labels, rows } = source;
+  const min = getHighestMin(snapshot);
+  const needsAll = rows.every(({ neededCount }) => neededCount === undefined);
+  const hasBug = (snapshot.world.broken ?? []).length > 0;
+  if (min === labels.first || !needsAll || hasBug || !isBesideThePoint(source)) return [];
+  const servers = rows
+    .filter(({ progress }) => progress.firstKept === min)
+    .map(({ server }) => server);
+  const slot = `${labels.position} ${min - 1}`;
+  const reason = `all have ${labels.applied} it`;
+  const verb = servers.length > 1 ? 'have' : 'has';
+  const text = `${formatServers(servers)} ${verb} ${labels.forgotten} ${slot}, since ${reason}.`;
   return [{ kind: 'gc', text }];
 }

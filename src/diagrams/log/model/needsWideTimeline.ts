@@ -41,13 +41,17 @@ export function needsWideTimeline(run: Position, keepsSending: boolean): boolean
     election !== undefined &&
     (election.startedAt < (latest?.eventIndex ?? 0) ||
       isRecovering(run, divideIntoBands(run).bands));
-  const hasCatchUp = listLagsBetween(trace, since, eventIndex).some(
+  // After a catch-up, the next request frees the backlog, and the log needs the width to show that.
+  const requestedAt = (isStream ? requests.at(-clientCount) : latest)?.eventIndex ?? 0;
+  const hasCatchUp = listLagsBetween(trace, requestedAt, eventIndex).some(
     ({ learned }) => listBetween(learned, since, eventIndex, 1).length > 0,
   );
   if (hasTakeover || hasCatchUp) return true;
   if (isStream) return false;
 
-  const rounds = attempts.filter(({ slot }) => slot !== null);
+  const isOfPastCatchUp = ({ isRedundant, startedAt }: Attempt): boolean =>
+    isRedundant && startedAt < requestedAt;
+  const rounds = attempts.filter((one) => one.slot !== null && !isOfPastCatchUp(one));
   const countDistinct = (getKey: (round: Attempt) => unknown): number =>
     new Set(rounds.map(getKey)).size;
   const sharesRequest =

@@ -29,7 +29,7 @@ import type { LogField, LogGridModel, LogShape } from '../types';
 import { getLogShape, MIN_VALUE_WIDTH } from './buildLogModel';
 import { chooseNote, describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
-import { describeKeptEntries, describeLowestMin, introduceMin } from './minNote';
+import { describeKeptEntries, describeLowestMin, explainForgetting } from './minNote';
 import { needsWideTimeline } from './needsWideTimeline';
 
 export const RUNNING_LOG_OPTIONS = {
@@ -42,7 +42,7 @@ export const RUNNING_LOG_OPTIONS = {
       describeHoles,
       describeKeptEntries,
       describeLowestMin,
-      introduceMin,
+      explainForgetting,
       describeKeptDecisions,
     ),
   ],

@@ -31,7 +31,7 @@ import {
   mindsHoles,
 } from './logNotes';
 import type { LogSource, NoteContext, NoteWriter } from './logSource';
-import { describeKeptEntries, describeLowestMin, introduceMin } from './minNote';
+import { describeKeptEntries, describeLowestMin, explainForgetting } from './minNote';
 
 /** The sandbox also says what the user can do, and why nothing happens. */
 export const SANDBOX_NOTES: readonly NoteWriter[] = [
@@ -45,7 +45,7 @@ export const SANDBOX_NOTES: readonly NoteWriter[] = [
     describeKeptEntries,
     describeLowestMin,
     getQueueNotes,
-    introduceMin,
+    explainForgetting,
     describeKeptDecisions,
     getEmptyStoreNotes,
     getUnappliedNotes,

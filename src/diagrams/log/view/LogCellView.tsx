@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { memoByValue } from '../../../ui/memoByValue';
 import { getReasonProps } from '../../../ui/reasonProps';
-import { type CellPart, type CellRoom, fitCell } from '../layout/fitCell';
+import { type CellPart, type CellRoom, fitCell, splitAfterKey } from '../layout/fitCell';
 import type { LogCell } from '../types';
 import type { GridCellProps } from './useGridFocus';
 
@@ -24,9 +24,20 @@ const PART_CLASSES = {
   replaced: 'log-replaced',
 };
 
-const renderPart = ({ role, text }: CellPart): ReactNode => (
+function renderWithBreak(text: string): ReactNode {
+  const [key, value] = splitAfterKey(text);
+  return (
+    <>
+      {key}
+      <wbr />
+      {value}
+    </>
+  );
+}
+
+const renderPart = ({ role, text, breaksAfterKey }: CellPart): ReactNode => (
   <span key={role} className={PART_CLASSES[role]}>
-    {text}
+    {breaksAfterKey ? renderWithBreak(text) : text}
     {role === 'replaced' && <i />}
   </span>
 );
@@ -68,6 +79,7 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       data-spare-line={lines.length < props.cellLines || undefined}
       data-status-below={hasStatusBelow || undefined}
       data-hole={cell.isHole || undefined}
+      data-held-elsewhere={cell.isHeldElsewhere || undefined}
       data-majority={cell.majority}
       data-boundary={props.isBoundary || undefined}
       data-faded={cell.isFaded || undefined}

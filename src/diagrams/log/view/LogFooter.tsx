@@ -1,28 +1,21 @@
 import type { ReactNode } from 'react';
 import { ValueChip } from '../../../ui/ValueChip';
-import { fitNotes } from '../layout/fitNotes';
-import type { RowContext } from './LogRows';
+import type { FittedNotes } from '../layout/fitNotes';
+import type { LogNote } from '../types';
 
-interface LogFooterProps {
-  readonly context: RowContext;
-  /** The footer cannot grow, so the notes without room are there only for screen readers. */
-  readonly isClipped: boolean;
-  /** The button Newest stands at its end. */
-  readonly hasButton: boolean;
+interface LogFooterProps extends FittedNotes {
+  readonly notes: readonly LogNote[];
+  /** Keeps its end free for a button, in em. */
+  readonly buttonRoom?: number;
 }
 
-/** In em. */
-const BUTTON_ROOM = 6;
-
-/** The notes under the log. */
-export function LogFooter({ context, isClipped, hasButton }: LogFooterProps): ReactNode {
-  const { notes, footerLines } = context.model;
-  const width = context.layout.footerWidth - (hasButton ? BUTTON_ROOM : 0);
-  const texts = fitNotes(notes, width, isClipped || hasButton ? footerLines : Infinity);
+/** The notes under the log. Those without room are there only for screen readers. */
+export function LogFooter({ notes, texts, reach, buttonRoom }: LogFooterProps): ReactNode {
   return (
     <div
       className="log-footer"
-      style={hasButton ? { paddingRight: `${BUTTON_ROOM}em` } : undefined}
+      data-reach={reach}
+      style={buttonRoom ? { paddingRight: `${buttonRoom}em` } : undefined}
     >
       {notes.map(({ kind, value, text, isEmphasized }, i) => (
         <p

@@ -1,12 +1,5 @@
 import { sort } from 'd3-array';
-import {
-  type CSSProperties,
-  type FocusEvent,
-  type KeyboardEvent,
-  type MouseEvent,
-  memo,
-  type ReactNode,
-} from 'react';
+import { type FocusEvent, type KeyboardEvent, type MouseEvent, memo, type ReactNode } from 'react';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
 import { isTouch } from '../../../ui/isTouch';
 import { useElementSize } from '../../../ui/useElementSize';
@@ -16,7 +9,15 @@ import type { Pace } from '../../pace';
 import type { SharedRows } from '../../rowScale';
 import { getTextWidth } from '../../textWidth';
 import { useDiagramSize } from '../../useDiagramSize';
-import { type LogLayout, layoutLogGrid, layoutSharedLog } from '../layout/layout';
+import { fitMinSum, withSumNote } from '../layout/fitMinSum';
+import { fitNotes, fitNotesOnLine } from '../layout/fitNotes';
+import { type LogLayout, layoutLogGrid } from '../layout/layout';
+import {
+  type LogPanels,
+  layoutPanelsAlone,
+  layoutPanelsBesideLanes,
+  NOTE_LINES_IN_PANEL,
+} from '../layout/layoutPanels';
 import { type LabelSource, placeLabels } from '../layout/placeLabels';
 import { hasSecondHeadRow } from '../layout/sizes';
 import { createSlotScale } from '../layout/slotScale';
@@ -25,7 +26,9 @@ import { EarlierButton } from './EarlierButton';
 import type { FieldPlace } from './LogFieldView';
 import { LogFooter } from './LogFooter';
 import { renderHead } from './LogHead';
+import { LogGrounds, LogHeader } from './LogPanelsView';
 import { type LogOverlays, type PlacedField, type RowContext, renderServerRow } from './LogRows';
+import { getLogStyle, getSheetStyle } from './logStyles';
 import { useApplyingMotion } from './useApplyingMotion';
 import { type ColumnWindowOptions, useColumnWindow } from './useColumnWindow';
 import { type GetCellProps, getStaticCellProps, useGridFocus } from './useGridFocus';
@@ -34,6 +37,7 @@ import './logGrid.css';
 import './logCells.css';
 import './logMarks.css';
 import './logFields.css';
+import './logPanels.css';
 
 interface LogGridProps extends LogOverlays, ColumnWindowOptions {
   readonly model: LogGridModel;
@@ -42,10 +46,8 @@ interface LogGridProps extends LogOverlays, ColumnWindowOptions {
   readonly rows?: SharedRows | undefined;
   /** Takes the height that it needs, instead of filling its parent. */
   readonly hasAutoHeight?: boolean;
-  /** Beside a timeline, says what this is in the room that the clients' lanes leave above it. */
-  readonly showsTitle?: boolean;
-  /** The screen has that title in a row above the picture. */
-  readonly hasTitleAbove?: boolean;
+  /** It stands on panels even without a timeline beside it, if it has the height. */
+  readonly wantsPanels?: boolean;
   readonly maxColumns?: number;
   /** While a run is watched, what has to move slides. While it is fast, nothing is animated. */
   readonly pace?: Pace;
@@ -62,35 +64,42 @@ export interface LogGridActions {
 
 /** The width of `.log-probe` in em. */
 const PROBE_WIDTH = 10;
-/** The room that `.log-title` needs, in em. */
-const TITLE_HEIGHT = 1.9;
+/** What the button Newest takes of the notes' width, in em. */
+const BUTTON_ROOM = 6;
 
 /** Each server's state in each slot, with its markers and store. Renders only visible columns. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { model, density, hasAutoHeight, maxColumns, actions, rows, hasTitleAbove = false } = props;
+  const { model, density, hasAutoHeight, maxColumns, actions, rows } = props;
   const [box, size] = useDiagramSize('log', rows);
   const [probe, { width: probeWidth }] = useElementSize<HTMLElement>();
   const em = probeWidth / PROBE_WIDTH || 1;
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
-  const room = rows
-    ? layoutSharedLog(
+  function layoutPanels(): LogPanels | undefined {
+    if (rows)
+      return layoutPanelsBesideLanes(
         model,
         { width: size.width / rows.fontSize, density, maxColumns },
-        rows.scale.step(),
-      )
-    : layoutLogGrid(model, {
-        width: size.width / em,
-        height: hasAutoHeight ? Number.POSITIVE_INFINITY : size.height / em,
-        density,
-        maxColumns,
-        isPhone,
-      });
+        rows,
+      );
+    if (!props.wantsPanels || isPhone) return undefined;
+    return layoutPanelsAlone(model, { width: size.width / em, height: size.height / em });
+  }
+  const panels = layoutPanels();
+  const room =
+    panels?.grid ??
+    layoutLogGrid(model, {
+      width: size.width / em,
+      height: hasAutoHeight ? Number.POSITIVE_INFINITY : size.height / em,
+      density,
+      maxColumns,
+      isPhone,
+    });
 
   const view = useColumnWindow(model, room, props, model.isOpenEnded && actions !== undefined);
   const layout = { ...room, cellWidth: view.cellWidth };
   const tracks = view.tracks.map((track) => ({ ...track, column: model.getColumn(track.last) }));
-  const isBesideLanes = rows !== undefined && density === 'compact';
-  const scale = createSlotScale(layout, tracks, isBesideLanes);
+  const hasFixedWidth = panels !== undefined && density === 'compact';
+  const scale = createSlotScale(layout, tracks, hasFixedWidth);
   const slotCount = Math.max(view.total, tracks.length > 0 ? scale.end : 0);
   const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
   const focus = useGridFocus(
@@ -111,14 +120,14 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const slides = props.pace === 'watched' && props.folds === true;
   useSlidingLog(focus.grid, { tracks, scale, layout }, slides);
 
-  const top = rows && (rows.scale(model.rows[0]?.id ?? 0) ?? 0) - layout.headHeight;
-  const hasTitle = props.showsTitle === true && top !== undefined && top >= TITLE_HEIGHT;
+  const hasTitle = panels?.titleTop !== undefined;
   const source = {
     model,
     layout,
     tracks,
     scale,
-    termPlace: getTermPlace(model, layout, hasTitle || hasTitleAbove),
+    labelsEnd: panels && panels.storeMargin > 0 ? panels.logWidth - panels.padding : undefined,
+    termPlace: getTermPlace(model, layout, hasTitle),
   };
   const getCellProps = actions ? focus.getCellProps : getStaticCellProps;
   const context: RowContext = {
@@ -136,6 +145,37 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const offersNewest = view.isScrolledAway && (actions !== undefined || props.folds === true);
   // Without cells that take focus, the keyboard needs another way to scroll.
   const isScrollStop = !actions && (layout.overflows || density === 'compact');
+  const earlierButton = actions && scale.start > 0 && (
+    <EarlierButton source={source} isInTitle={hasTitle} onShow={view.show} />
+  );
+  const sumForm = model.minSum && panels && fitMinSum(model.minSum, panels);
+  const notes = model.minSum && !sumForm ? withSumNote(model.notes, model.minSum) : model.notes;
+  function renderFooter(): ReactNode {
+    if (rows) {
+      const neededCount = density === 'presentation' ? notes.length : 1;
+      return (
+        <LogFooter
+          notes={notes}
+          {...fitNotesOnLine(notes, layout.gridWidth, rows.pictureWidth, neededCount)}
+        />
+      );
+    }
+    if (panels)
+      return (
+        <LogFooter
+          notes={notes}
+          texts={fitNotes(notes, panels.logWidth - 2 * panels.padding, NOTE_LINES_IN_PANEL)}
+        />
+      );
+    const buttonRoom = offersNewest ? BUTTON_ROOM : 0;
+    const lineCount = offersNewest || model.minSum ? model.footerLines : Infinity;
+    return (
+      <LogFooter
+        {...{ notes, buttonRoom }}
+        texts={fitNotes(notes, layout.footerWidth - buttonRoom, lineCount)}
+      />
+    );
+  }
   return (
     <div
       ref={box}
@@ -149,14 +189,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-moving={slides || undefined}
       data-shared={rows ? true : undefined}
       data-row-cards={layout.hasFieldsBelow || undefined}
-      style={rows && { fontSize: rows.fontSize }}
+      data-panels={panels ? true : undefined}
+      data-titled={hasTitle || undefined}
+      style={panels && getLogStyle(panels, rows?.fontSize)}
     >
       <i className="log-probe" ref={probe} />
-      {hasTitle && !hasTitleAbove && (
-        <span className="log-title" aria-hidden="true">
-          <b>Log</b> {`by ${model.slotTerm}`}
-        </span>
-      )}
+      {panels && panels.padding > 0 && <LogGrounds panels={panels} />}
+      {panels && hasTitle && <LogHeader {...{ model, panels, sumForm, earlierButton }} />}
       <div
         ref={view.scroller}
         className="log-scroller"
@@ -164,14 +203,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         {...(isScrollStop && { role: 'group', 'aria-label': 'Scrollable log', tabIndex: 0 })}
         onScroll={density === 'compact' ? view.onScroll : undefined}
       >
-        <div className="log-sheet" style={getSheetStyle(source, top)}>
-          {actions && scale.start > 0 && (
-            <EarlierButton
-              source={source}
-              titleRoom={hasTitle ? top : undefined}
-              onShow={view.show}
-            />
-          )}
+        <div className="log-sheet" style={getSheetStyle(source, panels)}>
+          {!hasTitle && earlierButton}
           <div
             ref={focus.grid}
             className="log-grid"
@@ -187,10 +220,11 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
             {model.rows.map((row, i) => renderServerRow(context, row, i))}
           </div>
           {renderFolds(source, view.show)}
-          <LogFooter context={context} isClipped={isBesideLanes} hasButton={offersNewest} />
+          {!panels && renderFooter()}
         </div>
         {density === 'compact' && <i style={{ flex: `0 0 ${view.scrollRange}px` }} />}
       </div>
+      {panels && renderFooter()}
       {offersNewest && (
         <button type="button" className="button log-newest" onClick={view.follow}>
           Newest
@@ -266,31 +300,6 @@ function placeFields(
           : getCellProps(row, firstColumn + i, role),
     };
   });
-}
-
-/** @param top of the head, if the rows are shared */
-function getSheetStyle({ model, layout, tracks, scale }: LabelSource, top?: number): CSSProperties {
-  const toEm = (length: number): string => `${length.toFixed(3)}em`;
-  const fields = layout.hasFieldsBelow ? [] : layout.fields;
-  const columns = [
-    ...(layout.nameWidth > 0 ? [scale.toCss(layout.nameWidth)] : []),
-    ...tracks.map(({ width }) => scale.toCss(width)),
-    ...(fields.length > 0 ? ['1fr'] : []),
-    ...fields.map(({ width }) => scale.toCss(width)),
-  ];
-  return {
-    fontSize: toEm(layout.scale),
-    padding: toEm(layout.padding),
-    marginTop: top === undefined ? undefined : toEm(top),
-    '--log-columns': columns.join(' '),
-    '--log-column-gap': scale.toCss(layout.gap),
-    '--log-gap': toEm(layout.gap),
-    '--log-row-count': model.rows.length,
-    '--log-grid-width': toEm(layout.gridWidth),
-    '--log-row-height': toEm(layout.rowHeight),
-    '--log-cell-height': toEm(layout.cellHeight),
-    '--log-footer-height': toEm(layout.footerHeight),
-  } as CSSProperties;
 }
 
 function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGridFocus>) {

@@ -39,7 +39,7 @@ function renderHeadings(context: RowContext): ReactNode {
           {model.slotTerm}
         </span>
       </div>
-      {tracks.map(({ first, isFold, column }, i) =>
+      {tracks.map(({ first, isFold, width, column }, i) =>
         isFold ? (
           <i key={columnKeys[i]} />
         ) : (
@@ -48,6 +48,9 @@ function renderHeadings(context: RowContext): ReactNode {
             className="log-column"
             title={column.isChange ? column.accessibleName : undefined}
             data-seq={column.slot}
+            data-spare={
+              (first >= model.columnCount && width < context.layout.cellWidth) || undefined
+            }
             data-focus={column.isFocused || undefined}
             data-change={column.isChange || undefined}
             data-lit={column.highlight}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { getReasonProps } from '../../../ui/reasonProps';
-import { findGroundEnd, type PlacedLabel } from '../layout/placeLabels';
+import type { PlacedLabel } from '../layout/placeLabels';
 import type { RowContext } from './LogRows';
 
 export function renderLabels(
@@ -25,26 +25,19 @@ export function renderLabels(
   ));
 }
 
-/** The grey ground behind what a server has forgotten, and its part of the Min line. The head continues the first row's. */
+/** A server's part of the Min line. The head continues the first row's. */
 export function renderBoundary(context: RowContext, row: number): ReactNode {
   const { model, scale } = context;
-  const groundEnd = findGroundEnd(context, row);
   const column = model.rows[row]?.boundary?.column ?? -1;
   const isInView = column >= scale.start && column <= scale.end;
+  if (!isInView) return null;
   return (
-    <>
-      {groundEnd > scale.start && (
-        <i className="log-ground" style={scale.getSpan(scale.start, groundEnd - 1)} />
-      )}
-      {isInView && (
-        <i
-          className="log-boundary"
-          style={{ left: scale.toCss(scale.getEdge(column)) }}
-          {...getReasonProps(model.rows[row]?.boundary?.reason)}
-          aria-hidden="true"
-        />
-      )}
-    </>
+    <i
+      className="log-boundary"
+      style={{ left: scale.toCss(scale.getEdge(column)) }}
+      {...getReasonProps(model.rows[row]?.boundary?.reason)}
+      aria-hidden="true"
+    />
   );
 }
 

@@ -3,7 +3,7 @@ import { useSlidingColumns } from '../../useSlidingColumns';
 import type { LabelSource } from '../layout/placeLabels';
 
 /** These are placed from the log's left edge. Within the log, logMarks.css moves them. */
-const MARKS = '.log-bar, .log-ground, .log-boundary, .log-boundary-step, .log-label';
+const MARKS = '.log-bar, .log-boundary, .log-boundary-step, .log-label';
 
 /** Slides the log's slots as it scrolls on or widens. It widens to the left, so places are measured from its right edge. */
 export function useSlidingLog(

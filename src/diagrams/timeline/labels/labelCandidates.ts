@@ -25,6 +25,7 @@ export type Candidates = (xOf: StepScale) => readonly LabelBox[];
 const MIN_GAP_FOR_SIDE_NOTES = 2.4;
 const MIN_GAP_FOR_WRAPPING = 4;
 const NOTE_OFFSET = 0.3;
+const CRASH_OFFSET = 0.6;
 const WAIT_OFFSET = 0.36;
 /** Between an arrow and its label, and between a label and a lane. */
 const ARROW_OFFSET = 0.2;
@@ -104,7 +105,8 @@ export function getNoteCandidates(
   lanes: LaneLayout,
 ): Candidates {
   const { width, height } = getSize(rows);
-  const sides = getSides(lane, height, NOTE_OFFSET, lanes);
+  const clearsDisc = kinds.includes('crash') && lanes.gap >= MIN_GAP_FOR_WRAPPING;
+  const sides = getSides(lane, height, clearsDisc ? CRASH_OFFSET : NOTE_OFFSET, lanes);
   // Right of the reply that follows it, "applied" would read as the later of the two.
   const aside = kinds.includes('progress') ? [-0.8 - width, 0.8] : [0.8, -0.8 - width];
   const shifts = span ? [0.1, 1.5, 3] : [-width / 2, -0.5, 0.5 - width, ...aside];
@@ -198,12 +200,16 @@ export function getArrowCandidates(
       );
     };
   const [top, bottom] = [lanes.yOf(arrow.from), lanes.yOf(arrow.to)].sort((a, b) => a - b);
-  const gaps = pairs(lanes.ys.filter((y) => y >= (top ?? 0) && y <= (bottom ?? 0)));
+  const crossed = pairs(lanes.ys.filter((y) => y >= (top ?? 0) && y <= (bottom ?? 0)));
+  // Between two clients' lanes, a label has only one row.
+  const roomy = crossed.filter(([a, b]) => b - a >= height);
+  const gaps = roomy.length > 0 ? roomy : crossed;
   if (y2 < y1) gaps.reverse();
-  const slack = Math.max(0, (lanes.gap - height) / 2 - LANE_OFFSET);
+  const getSlack = (gap: number): number => Math.max(0, (gap - height) / 2 - LANE_OFFSET);
+  const slack = getSlack(lanes.gap);
   const shifts = slack > 1 ? [0, -0.5, 0.5, -1, 1] : slack > 0.2 ? [0, -1, 1] : [0];
   const tops = shifts.flatMap((shift) =>
-    gaps.map(([a, b]) => (a + b - height) / 2 + shift * slack),
+    gaps.map(([a, b]) => (a + b - height) / 2 + shift * getSlack(b - a)),
   );
   const getShare = (y: number) => Math.max(0, Math.min(1, (y - y1) / (y2 - y1)));
   const places = tops.map((y) => {

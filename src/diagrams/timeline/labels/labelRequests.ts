@@ -205,13 +205,7 @@ function getMarkerRequest(
   };
 }
 
-/** The label of a note, with only the star in place of the line that says what is chosen. */
-export function getBareStarRequest(note: TimelineNote, lanes: LaneLayout): LabelRequest {
-  const lines = note.lines.flatMap((line) => (line[0]?.text.startsWith('★') ? STAR : [line]));
-  return getNoteRequest(note, lines, lanes);
-}
-
-function getNoteRequest(
+export function getNoteRequest(
   note: TimelineNote,
   lines: readonly Label[],
   lanes: LaneLayout,

@@ -157,15 +157,22 @@ function sumCosts(
 }
 
 /** Labels side by side need a gap, or they would read as one. */
-export function overlapsAny({ x, y, width, height }: Box, labels: readonly PlacedLabel[]): boolean {
-  const widened = { x: x - 0.4, y, width: width + 0.8, height };
+export const widen = ({ x, y, width, height }: Box): Box => ({
+  x: x - 0.4,
+  y,
+  width: width + 0.8,
+  height,
+});
+
+export function overlapsAny(own: Box, labels: readonly PlacedLabel[]): boolean {
+  const widened = widen(own);
   for (const { box } of labels) if (boxesOverlap(widened, box)) return true;
   return false;
 }
 
 /** Such a label needs no background, which would show as a patch on a band's tint. */
 export function liesOnNothing(
-  { box }: PlacedLabel,
+  box: Box,
   { arrows, lanes }: { readonly arrows: readonly PlacedArrow[]; readonly lanes: LaneLayout },
 ): boolean {
   const isOnLane = lanes.ys.some((y) => box.y < y && y < box.y + box.height);

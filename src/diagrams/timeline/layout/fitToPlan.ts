@@ -88,7 +88,7 @@ export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, w
 }
 
 function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
-  const key = [room.width, room.zoom, room.isBesideBands, lanes.gap, lanes.bottom].join();
+  const key = [room.width, room.zoom, room.isBesideBands, lanes.ys, lanes.bottom].join();
   const known = FITS.get(plan) ?? new Map<string, Fit>();
   const fit = known.get(key) ?? fitToLabels(plan, lanes, room);
   known.set(key, fit);

@@ -1,5 +1,6 @@
-import { type ScaleBand, scaleBand } from 'd3-scale';
+import type { ScaleBand } from 'd3-scale';
 import { type Box, clamp, type Point, type Size } from '../../../lib/geometry';
+import { PANEL_GAP } from '../../panelSizes';
 import { getTextWidth } from '../../textWidth';
 import type { Label, LabelPart, TimelineArrow, TimelineLane } from '../types';
 
@@ -16,7 +17,9 @@ export const LINE_HEIGHT = 1.32;
 export const LABEL_PADDING = 0.15;
 export const PART_GAP = 0.3;
 const BADGE_PADDING = 0.4;
-const AXIS_HEIGHT = 1.25;
+export const AXIS_HEIGHT = 1.25;
+/** Clients' lanes are this close together, which holds one line of text. */
+const CLIENT_GAP = 1.75;
 const MAX_LANE_GAP = 10;
 /** Room for a note above the first lane and below the last. */
 export const LANE_MARGIN = 1.75;
@@ -29,14 +32,19 @@ export const getPartWidth = ({ text, kind }: LabelPart): number =>
 export const getLabelWidth = (label: Label): number =>
   label.reduce((sum, part) => sum + getPartWidth(part) + PART_GAP, 2 * LABEL_PADDING - PART_GAP);
 
-export interface LaneLayout {
-  /** The distance between two lanes. */
+export interface LaneScale {
+  /** The distance between two servers' lanes. */
   readonly gap: number;
-  /** From top to bottom. */
-  readonly ys: readonly number[];
-  /** Where the axis begins. */
+  /** Where the panels end, and the axis begins. */
   readonly bottom: number;
   yOf(lane: number): number;
+}
+
+export interface LaneLayout extends LaneScale {
+  /** From top to bottom. */
+  readonly ys: readonly number[];
+  /** The middle of the axis's text. */
+  readonly axisY: number;
 }
 
 /** The size at which the smallest text suits the diagram, and the height that each lane adds. */
@@ -54,10 +62,8 @@ function getTextScale({ width, height }: Size, laneCount: number, max: number): 
 const NAME_SCALE = 1.15;
 /** A picture of this width can spare the room for larger discs. A slide's large text makes them large enough. */
 const WIDE_PLOT = 60;
-const NAME_MARGIN = { narrow: 0.8, wide: 1 };
+const NAME_MARGIN = { narrow: 0.8, wide: 1.1 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
-/** Keeps the last arrow clear of the edge, or of the log. */
-const END_MARGIN = 0.5;
 
 /**
  * The size of the text in px, and the widths of the names and of the plot beside them.
@@ -80,40 +86,53 @@ export function measurePlot(
   return {
     fontSize,
     nameWidth,
-    plotWidth: Math.max(4, box.width / fontSize - nameWidth - END_MARGIN),
+    plotWidth: Math.max(4, box.width / fontSize - nameWidth - PANEL_GAP),
   };
 }
+
+/** From the first client's lane to the last one's. */
+export const getClientsHeight = (clientCount: number, gap: number): number =>
+  Math.max(0, clientCount - 1) * Math.min(CLIENT_GAP, gap);
 
 /** Lanes that fill the height, for a timeline that shares them with no other diagram. */
 export function createLaneScale(
   lanes: readonly TimelineLane[],
   fullHeight: number,
   topInset = 0,
-): ScaleBand<number> {
-  const height = fullHeight - AXIS_HEIGHT - topInset;
-  const gaps = Math.max(1, lanes.length - 1);
-  const margin = Math.min(LANE_MARGIN, Math.max(MIN_BOTTOM_MARGIN, height / lanes.length / 2));
-  const gap = Math.max(0.5, Math.min(MAX_LANE_GAP, (height - LANE_MARGIN - margin) / gaps));
-  const middle = topInset + (height + LANE_MARGIN - margin) / 2;
-  const half = (gap * lanes.length) / 2;
-  return scaleBand(
-    lanes.map(({ id }) => id),
-    [middle - half, middle + half],
-  );
+  bottomInset = 0,
+): LaneScale {
+  const bottom = fullHeight - AXIS_HEIGHT;
+  const height = bottom - topInset - bottomInset;
+  const margin = clamp(height / lanes.length / 2, MIN_BOTTOM_MARGIN, LANE_MARGIN);
+  const room = height - LANE_MARGIN - margin;
+  const evenGap = room / Math.max(1, lanes.length - 1);
+  const clientCount = lanes.findIndex(({ isClient }) => !isClient);
+  const lastClient = Math.max(0, clientCount - 1);
+  const gapCount = lanes.length - 1 - lastClient;
+  const serversRoom = room - getClientsHeight(clientCount, evenGap);
+  const gap = clamp(serversRoom / Math.max(1, gapCount), 0.5, MAX_LANE_GAP);
+  const top = topInset + LANE_MARGIN + (serversRoom - gapCount * gap) / 2;
+  const getY = (index: number): number =>
+    top +
+    getClientsHeight(Math.min(index + 1, clientCount), evenGap) +
+    Math.max(0, index - lastClient) * gap;
+  const ys = new Map(lanes.map(({ id }, index) => [id, getY(index)]));
+  return { gap, bottom, yOf: (lane) => ys.get(lane) ?? 0 };
 }
+
+/** Puts a lane through the middle of each band. */
+export const toLaneScale = (bands: ScaleBand<number>, height: number): LaneScale => ({
+  gap: bands.step(),
+  bottom: height - AXIS_HEIGHT,
+  yOf: (lane) => (bands(lane) ?? 0) + bands.bandwidth() / 2,
+});
 
 export function layoutLanes(
   lanes: readonly TimelineLane[],
   height: number,
-  scale: ScaleBand<number> = createLaneScale(lanes, height),
+  scale: LaneScale = createLaneScale(lanes, height),
 ): LaneLayout {
-  const yOf = (lane: number): number => (scale(lane) ?? 0) + scale.bandwidth() / 2;
-  return {
-    gap: scale.step(),
-    ys: lanes.map(({ id }) => yOf(id)),
-    bottom: height - AXIS_HEIGHT,
-    yOf,
-  };
+  return { ...scale, ys: lanes.map(({ id }) => scale.yOf(id)), axisY: height - AXIS_HEIGHT / 2 };
 }
 
 /** A dropped message stops just short of its receiver, so that the receiver is still evident. */

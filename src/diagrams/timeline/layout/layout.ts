@@ -8,7 +8,7 @@
  */
 
 import { bisectLeft, sort } from 'd3-array';
-import { type ScaleBand, type ScaleLinear, scaleLinear } from 'd3-scale';
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { getTextWidth } from '../../textWidth';
 import { fitStory, type StoryFit } from '../bands/layout/fitStory';
 import { openCitedBandIfNarrow } from '../bands/layout/packClosedBands';
@@ -31,13 +31,21 @@ import {
   type PlacedLabel,
   placeArrow,
   placeLabels,
+  widen,
 } from '../labels/placement';
 import type { TimelineModel } from '../types';
 import { fitToPlan } from './fitToPlan';
-import { createLaneScale, type LaneLayout, layoutLanes } from './geometry';
-import { moveHeadingsToProposer } from './headingsAtProposer';
+import {
+  createLaneScale,
+  type LaneLayout,
+  type LaneScale,
+  layoutLanes,
+  toLaneScale,
+} from './geometry';
 import { moveCrosses } from './moveCrosses';
+import { getBracketBox, type PlacedBracket } from './placeBrackets';
 import { omitRepeatedLabels, type PlacedPhase } from './placePhases';
+import { getStarBox, placeStars } from './placeStars';
 import { placeStub } from './placeStubs';
 import { cutBefore, getAllMoments, getMoments } from './window';
 
@@ -54,7 +62,7 @@ export interface LayoutOptions {
   /** How far a few events may be spread to fill the width. */
   readonly maxStretch: number;
   /** Puts the lanes where another diagram has its rows. */
-  readonly laneScale?: ScaleBand<number> | undefined;
+  readonly laneScale?: LaneScale | undefined;
   /** A switch leads to the other pictures, so columns fill the width and use a round's rows. */
   readonly isSwitchable?: boolean;
   /** The room left of the plot, where the lanes have their names. */
@@ -72,6 +80,7 @@ export interface TimelineLayout {
   readonly ticks: readonly Tick[];
   /** Empty if the round has no headings. */
   readonly phases: readonly PlacedPhase[];
+  readonly brackets: readonly PlacedBracket[];
   /** The width of the plot. */
   readonly width: number;
   readonly columns: ColumnsLayout | null;
@@ -97,6 +106,8 @@ interface Tick {
 /** With more steps than this, labels of messages would be unreadable. */
 const MAX_LABELLED_STEPS = 250;
 const DOT_ROOM = 0.5;
+/** What a band adds for its brackets and tallies, as long as its lanes keep the gap. */
+const ROUND_ROOM = { above: 2.3, below: 1.7, minGap: 4.2 };
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const worded = abbreviateIfCrowded(openCitedBandIfNarrow(given, options.width), options.width);
@@ -109,9 +120,11 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const { model, xOf } = fit;
   const drawnXOf = options.spacing === 'even' ? moveCrosses(fit, lanes, options.width) : xOf;
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
-  const { bands, phases } = placeBands(storyFit, lanes);
+  const { bands, phases, brackets } = placeBands(storyFit, lanes);
   const texts = [
-    ...phases.flatMap(({ heading, tally }) => [heading, tally]),
+    ...phases.flatMap(({ heading, tally }) => [widen(heading), tally]),
+    ...brackets.map(getBracketBox),
+    ...placeStars({ model, phases, lanes, xOf }).map(getStarBox),
     ...bands.flatMap(({ title, result }) => (result ? [title.box, result.box] : title.box)),
   ];
   const area = {
@@ -123,10 +136,12 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     avoidsNeighbours: true,
     hasFocus: model.focusStep !== undefined,
   };
-  const { requests, reserved } = omitRepeatedLabels(fit, phases, lanes);
-  // A label between the phases' headings would be read as one of them.
-  const headingRows = phases.map(({ heading }) => ({ ...heading, x: left, width: options.width }));
-  const outsideBand = bands.length > 0 ? [...headingRows, getBoxLeftOf(left, lanes)] : [];
+  const { requests, reserved } = omitRepeatedLabels(
+    fit,
+    phases.map(({ phase }) => phase),
+    lanes,
+  );
+  const outsideBand = bands.length > 0 ? [getBoxLeftOf(left, lanes)] : [];
   const stubs = (bands.length > 0 && model.stubs) || [];
   const openArea = {
     ...area,
@@ -139,15 +154,6 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     labels: openLabels,
   });
   const labels = [...closedLabels, ...openLabels];
-  const fixedTexts = [
-    ...labels.map(({ box }) => box),
-    ...phases.map(({ tally }) => tally),
-    ...bands.map(({ title }) => title.box),
-  ];
-  const shownPhases =
-    bands.length > 0
-      ? moveHeadingsToProposer(phases, fit, { lanes, texts: fixedTexts, width: storyFit.right })
-      : phases;
   const firstStep = bands[0]?.band.firstStep ?? model.firstStep;
   const edges = bands.map(({ band }) => band.firstStep - 1);
   const steps = sort(
@@ -159,7 +165,8 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     arrows,
     labels,
     ticks: options.spacing === 'time' ? getTimeTicks(model, options) : getStepTicks(model, xOf),
-    phases: shownPhases,
+    phases,
+    brackets,
     width: options.width,
     columns,
     bands,
@@ -173,10 +180,9 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     },
     placeExtraLabels(ids) {
       const all = [...labels];
-      const blocked = [...texts, ...shownPhases.map(({ heading }) => heading)];
       for (const arrow of model.arrows.filter(({ id }) => ids.includes(id))) {
         const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
-        const position = findPosition(request, drawnXOf, { ...area, blocked, labels: all });
+        const position = findPosition(request, drawnXOf, { ...area, labels: all });
         if (position) all.push(position);
       }
       return all.slice(labels.length);
@@ -198,17 +204,23 @@ function abbreviateIfCrowded(model: TimelineModel, width: number): TimelineModel
 function createOwnLaneScale(
   { columns, lanes, hasOnlyColumns, story }: TimelineModel,
   { width, height }: LayoutOptions,
-): ScaleBand<number> {
+): LaneScale {
   if (hasOnlyColumns)
-    return createColumnLaneScale(
-      lanes.map(({ id }) => id),
+    return toLaneScale(
+      createColumnLaneScale(
+        lanes.map(({ id }) => id),
+        height,
+        columns,
+        width < THREE_ROW_PLOT,
+      ),
       height,
-      columns,
-      width < THREE_ROW_PLOT,
     );
   // A band's title may stand above a client's lane, but a server needs that room for its notes.
   const needsTitleRow = story !== undefined && !lanes.some(({ isClient }) => isClient);
-  return createLaneScale(lanes, height, needsTitleRow ? TITLE_ROW : 0);
+  const topInset = needsTitleRow ? TITLE_ROW : 0;
+  const framed = createLaneScale(lanes, height, topInset + ROUND_ROOM.above, ROUND_ROOM.below);
+  const isFramed = story !== undefined && framed.gap >= ROUND_ROOM.minGap;
+  return isFramed ? framed : createLaneScale(lanes, height, topInset);
 }
 
 function placeColumns(

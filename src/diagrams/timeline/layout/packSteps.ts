@@ -63,6 +63,7 @@ const WIDENING_SHARE = 0.5;
  * shorter than one that takes less time.
  * @param maxWidth what is already wider than this is not widened further
  * @param mustFit what is wider than this will be discarded, so it may be left unfinished
+ * @param arrowWidths the least widths of some arrows, by their ids
  */
 export function packTimeline(
   model: TimelineModel,
@@ -70,9 +71,10 @@ export function packTimeline(
   lanes: LaneLayout,
   maxWidth: number,
   mustFit: number,
+  arrowWidths: ReadonlyMap<number, number> = new Map(),
 ): Packing {
   const gaps = new Map<number, number>();
-  const contents = getStepContents(model, requests);
+  const contents = getStepContents(model, requests, arrowWidths);
   // With measured waits, the last pass decides the width.
   const limit = model.waits?.some(({ ms, isPast }) => ms && !isPast) ? Infinity : mustFit;
   let [packing, best] = [packSteps(contents, lanes, { gaps, limit }), new Map(gaps)];
@@ -118,7 +120,7 @@ function getMinWaitWidths(
 /** What has to be placed at one step. */
 interface StepContent {
   readonly step: number;
-  readonly ending: TimelineArrow[];
+  readonly ending: { readonly arrow: TimelineArrow; readonly minWidth: number }[];
   readonly due: LabelRequest[];
   /** The labels for which the step makes room. */
   readonly measured: LabelRequest[];
@@ -129,7 +131,11 @@ interface StepContent {
   readonly minLead: number;
 }
 
-function getStepContents(model: TimelineModel, requests: readonly LabelRequest[]): StepContent[] {
+function getStepContents(
+  model: TimelineModel,
+  requests: readonly LabelRequest[],
+  arrowWidths: ReadonlyMap<number, number>,
+): StepContent[] {
   const byStep = new Map<number, StepContent>();
   const strongSteps = new Set([
     ...requests.map(({ step }) => step),
@@ -155,7 +161,9 @@ function getStepContents(model: TimelineModel, requests: readonly LabelRequest[]
   for (const arrow of model.arrows) {
     byStep.get(arrow.sent.step)?.touched.push(arrow.from);
     byStep.get(arrow.end.step)?.touched.push(arrow.to);
-    byStep.get(arrow.end.step)?.ending.push(arrow);
+    const strongWidth = arrowWidths.get(arrow.id) ?? MIN_ARROW_WIDTH.unlabelled;
+    const minWidth = arrow.focus === 'past' ? MIN_ARROW_WIDTH.past : strongWidth;
+    byStep.get(arrow.end.step)?.ending.push({ arrow, minWidth });
   }
   for (const request of requests) {
     const content = request.isOptional ? undefined : byStep.get(request.step);
@@ -248,18 +256,15 @@ function packSteps(
     const { x, labels, arrows: placedArrows } = last;
     let leftmost = x + gapShare * MIN_STEP_GAP;
     for (const lane of touched) leftmost = Math.max(leftmost, laneEnds.get(lane) ?? 0);
-    for (const { sent, focus } of ending)
-      leftmost = Math.max(
-        leftmost,
-        xOf(sent.step) + MIN_ARROW_WIDTH[focus === 'past' ? focus : 'unlabelled'],
-      );
+    for (const { arrow, minWidth } of ending)
+      leftmost = Math.max(leftmost, xOf(arrow.sent.step) + minWidth);
     for (const request of measured) leftmost = Math.max(leftmost, getMinX(request, xOf, minWidths));
     leftmost += gap + minLead;
 
     /** @param needsClean gives up as soon as the result cannot be clean */
     const tryAt = (shift: number, needsClean: boolean) => {
       xs.set(step, leftmost + shift);
-      const added = ending.map((arrow) => placeArrow(arrow, xOf, lanes));
+      const added = ending.map(({ arrow }) => placeArrow(arrow, xOf, lanes));
       const obstacles = {
         labels: labels.slice(),
         arrows: placedArrows.concat(added),

@@ -12,9 +12,17 @@ const LOOP_SEGMENTS = 16;
 export const getCrossPoints = (x: number, y: number, r: number): string =>
   [x - r, y - r, x + r, y + r, x, y, x + r, y - r, x - r, y + r].join(' ');
 
-/** The line of an arrow and its tip: a head, or a cross if the message was dropped. */
-export function getArrowPoints(placed: PlacedArrow, lanes: LaneLayout, px: ToPixels) {
-  const { x1, y1, x2, y2, arrow } = placed;
+/** The line of an arrow and its tip: a head, or a cross if the message was dropped. It ends `shortfall` before its receiver. */
+export function getArrowPoints(
+  placed: PlacedArrow,
+  lanes: LaneLayout,
+  px: ToPixels,
+  shortfall = 0,
+) {
+  const { x1, y1, arrow } = placed;
+  const share = 1 - shortfall / (Math.hypot(placed.x2 - x1, placed.y2 - y1) || 1);
+  const x2 = x1 + share * (placed.x2 - x1);
+  const y2 = y1 + share * (placed.y2 - y1);
   const point = (x: number, y: number) => `${px(x)} ${px(y)}`;
   const isLoop = y1 === y2;
   const angle = isLoop ? Math.PI / 3 : Math.atan2(y2 - y1, x2 - x1);

@@ -1,70 +1,101 @@
 /*
- * Gives each phase of a round a heading above the lanes and a tally below them. They stand in fixed
- * rows, as in columns, and take no width from the arrows:
+ * Gives each phase of a round a bracket above the lanes, a heading at its proposer and a tally
+ * below the lanes. They take no width from the arrows:
  *
+ *        ┌── Phase 1 ─────┐┌── Phase 2 ─────┐
  *        prepare 1.S1      accept 1.S1 a=x
  *   S1   \        /        \
  *   S2    \______/          \
  *        ●●○ majority      ●○○ needs 1 more
  */
 
-import { max, min } from 'd3-array';
+import { max } from 'd3-array';
 import { type Box, clamp } from '../../../lib/geometry';
 import type { Fit } from '../labels/fitToLabels';
-import { getBareStarRequest, type LabelRequest } from '../labels/labelRequests';
-import { getParts, type TimelineNote, type TimelinePhase } from '../types';
+import { getNoteRequest, type LabelRequest } from '../labels/labelRequests';
+import {
+  getParts,
+  type Label,
+  type TimelineArrow,
+  type TimelineNote,
+  type TimelinePhase,
+} from '../types';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
+import { getBracketBox, getPhaseName, type PlacedBracket, placeBrackets } from './placeBrackets';
+import { type PlacedHeading, placeHeadings } from './placeHeadings';
 import { DOT_SPACING, describeBriefShortfall, describeShortfall } from './tally';
 
-export interface PlacedPhase {
+export interface PhaseExtent extends Extent {
   readonly phase: TimelinePhase;
-  readonly x1: number;
-  readonly x2: number;
-  readonly headingForm: HeadingForm;
+  readonly sender: number;
+}
+
+export interface PlacedPhase extends PhaseExtent, PlacedHeading {
+  /** Precedes the tally in a picture that is too low for brackets. */
+  readonly tallyName: Label;
   readonly hasBriefTally: boolean;
-  readonly heading: Box;
   /** Has room for the longest result, so that the dots stay in place as they fill. */
   readonly tally: Box;
 }
 
-interface Extent {
+export interface PlacedRound {
+  readonly phases: readonly PlacedPhase[];
+  readonly brackets: readonly PlacedBracket[];
+}
+
+export interface Extent {
   readonly x1: number;
   readonly x2: number;
 }
 
 export const TALLY_GAP = 0.15;
-/** Two headings that stood closer together would be read as one. */
+/** Two tallies that stood closer together would be read as one. */
 const GAP = 0.8;
 /** The least room between the last lane and the tallies, which are otherwise read as its labels. */
 const MIN_TALLY_DISTANCE = 1.6;
-const GOOD_TALLY_DISTANCE = 2.3;
+const MAX_BOTTOM_PADDING = 0.9;
 /** A heading moves down from the top edge as far as it stays this far above the first lane. */
 const MAX_HEADING_TOP = 0.45;
 const HEADING_CLEARANCE = 0.6;
 
-/** From the widest to the narrowest. */
-const HEADING_FORMS = ['heading', 'plainHeading', 'briefHeading'] as const;
-type HeadingForm = (typeof HEADING_FORMS)[number];
+interface TallyForm {
+  readonly isNamed: boolean;
+  readonly isBrief: boolean;
+}
 
-function getTallyWidth({ tally, result, briefResult }: TimelinePhase, isBrief: boolean): number {
+/** A result's words matter more than the phase's name. */
+const TALLY_FORMS: readonly TallyForm[] = [
+  { isNamed: true, isBrief: false },
+  { isNamed: false, isBrief: false },
+  { isNamed: false, isBrief: true },
+];
+
+export const getTallyNameWidth = (name: Label): number =>
+  name.length > 0 ? getLabelWidth(name) + TALLY_GAP : 0;
+
+function getTallyWidth(phase: TimelinePhase, { isNamed, isBrief }: TallyForm): number {
+  const { tally, result, briefResult } = phase;
+  const nameWidth = isNamed ? getTallyNameWidth(getPhaseName(phase)) : 0;
   const results = isBrief
     ? [briefResult, describeBriefShortfall(tally.majority)]
     : [result, describeShortfall(tally.majority)];
-  return tally.size * DOT_SPACING + TALLY_GAP + Math.max(...results.map(getLabelWidth));
+  return nameWidth + tally.size * DOT_SPACING + TALLY_GAP + Math.max(...results.map(getLabelWidth));
 }
 
 /** A phase lasts from its broadcast until its last reply, or until the next phase begins. */
-function getExtents(phases: readonly TimelinePhase[], fit: ArrowsFit): readonly Extent[] | null {
-  const arrows = fit.plannedArrows ?? fit.model.arrows;
-  const extents: Extent[] = [];
-  for (const { broadcastIds, messageIds } of phases) {
-    const own = arrows.filter(({ id }) => messageIds.includes(id));
-    const broadcast = own.filter(({ id }) => broadcastIds.includes(id));
-    const x1 = min(broadcast, ({ sent }) => fit.xOf(sent.step));
-    if (x1 === undefined) return null;
-    extents.push({ x1, x2: max(own, ({ end }) => fit.xOf(end.step)) ?? x1 });
-  }
-  return extents.map(({ x1, x2 }, i) => ({ x1, x2: Math.min(x2, extents[i + 1]?.x1 ?? x2) }));
+function getExtents(
+  phases: readonly TimelinePhase[],
+  arrows: readonly TimelineArrow[],
+  xOf: Fit['xOf'],
+): readonly PhaseExtent[] {
+  const extents = phases.flatMap((phase) => {
+    const own = arrows.filter(({ id }) => phase.messageIds.includes(id));
+    const broadcast = own.find(({ id }) => phase.broadcastIds.includes(id));
+    if (!broadcast) return [];
+    const x2 = max(own, ({ end }) => xOf(end.step)) as number;
+    return { phase, sender: broadcast.from, x1: xOf(broadcast.sent.step), x2 };
+  });
+  return extents.map((one, i) => ({ ...one, x2: Math.min(one.x2, extents[i + 1]?.x1 ?? one.x2) }));
 }
 
 /** Centres each text on its phase, and moves neighbours apart. Null if one would leave its phase. */
@@ -86,8 +117,8 @@ function placeRow(
     const width = widths[i] as number;
     const { x1, x2 } = extents[i] as Extent;
     const left = Math.min(lefts[i] as number, latest - width);
-    const middle = left + width / 2;
-    if (left < room.x1 || middle < x1 || middle > x2) return null;
+    const isUnderPhase = left + (3 * width) / 4 >= x1 && left + width / 4 <= x2;
+    if (left < room.x1 || !isUnderPhase) return null;
     lefts[i] = left;
     latest = left - GAP;
   }
@@ -116,10 +147,10 @@ export function getPhaseRows(
   lanes: LaneLayout,
 ): { readonly headingY: number; readonly tallyY: number } | null {
   const lastLane = lanes.ys.at(-1) ?? 0;
-  const tallyY = Math.min(
-    lanes.bottom - 0.1,
-    lastLane + Math.max(GOOD_TALLY_DISTANCE, lanes.gap / 2),
-  );
+  const spareBelow = lanes.bottom - lastLane - MIN_TALLY_DISTANCE - LINE_HEIGHT;
+  const insidePanel = lanes.bottom - LINE_HEIGHT - Math.min(0.6 * spareBelow, MAX_BOTTOM_PADDING);
+  // In a low picture, the tallies take the line of the key.
+  const tallyY = spareBelow >= 0 ? insidePanel : lanes.bottom - 0.1;
   if (tallyY - lastLane < MIN_TALLY_DISTANCE) return null;
   const spareHeight = (lanes.ys[0] ?? 0) - LINE_HEIGHT - HEADING_CLEARANCE;
   return { headingY: clamp(spareHeight, 0, MAX_HEADING_TOP), tallyY };
@@ -127,83 +158,91 @@ export function getPhaseRows(
 
 type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 
+const NO_PHASES: PlacedRound = { phases: [], brackets: [] };
+
 /**
- * The phases that have begun, or none if the round has no room for all its headings. A round with
- * a plan is judged by that, so its headings neither come and go nor move while it plays.
- * @param headingRow where the headings may begin, beside or below a band's title
+ * The phases that have begun, or none if the round has no room for all its tallies. A round with
+ * a plan is judged by that, so nothing comes and goes or moves while it plays.
+ * @param title of the round's band
  */
 export function placePhases(
-  fit: ArrowsFit,
+  { model, plannedArrows, xOf }: ArrowsFit,
   lanes: LaneLayout,
   room: Extent,
-  headingRow?: { readonly x1: number; readonly y: number; readonly isBelowTitle: boolean },
-): readonly PlacedPhase[] {
-  const { model, plannedArrows } = fit;
-  const planned = (plannedArrows ? model.plan : model)?.phases ?? [];
-  const extents = getExtents(planned, fit);
+  title?: Box,
+): PlacedRound {
+  const round = plannedArrows && model.plan ? { ...model.plan, arrows: plannedArrows } : model;
+  const extents = getExtents(round.phases ?? [], round.arrows, xOf);
   const rows = getPhaseRows(lanes);
-  if (!extents || !rows) return [];
+  if (extents.length === 0 || !rows) return NO_PHASES;
 
-  // A title above the headings says what the proposer wants.
-  const headings = placeBoxes(
-    HEADING_FORMS.slice(headingRow?.isBelowTitle ? 1 : 0),
-    (form) => planned.map((phase) => getLabelWidth(phase[form])),
-    extents,
-    { ...room, x1: headingRow?.x1 ?? room.x1 },
-    headingRow?.y ?? rows.headingY,
-  );
+  const top = title ? title.y + title.height : 0;
+  const brackets = placeBrackets(round, extents, { lanes, xOf, room, top });
   const tallies = placeBoxes(
-    ['full', 'brief'],
-    (form) => planned.map((phase) => getTallyWidth(phase, form === 'brief')),
+    TALLY_FORMS.filter(({ isNamed }) => !isNamed || brackets.length === 0),
+    (form) => extents.map(({ phase }) => getTallyWidth(phase, form)),
     extents,
     room,
     rows.tallyY,
   );
-  if (!headings || !tallies) return [];
-  return planned.flatMap(({ key }, i) => {
-    const phase = model.phases?.find((one) => one.key === key);
+  if (!tallies) return NO_PHASES;
+  const texts = [...(title ? [title] : []), ...brackets.map(getBracketBox), ...tallies.boxes];
+  const headings = placeHeadings(round, extents, { lanes, xOf, room, texts });
+  const phases = extents.flatMap((extent, i) => {
+    const phase = model.phases?.find(({ key }) => key === extent.phase.key);
     if (!phase) return [];
     return {
+      ...extent,
+      ...(headings[i] as PlacedHeading),
       phase,
-      ...(extents[i] as Extent),
-      headingForm: headings.form,
-      hasBriefTally: tallies.form === 'brief',
-      heading: headings.boxes[i] as Box,
+      tallyName: tallies.form.isNamed ? getPhaseName(phase) : [],
+      hasBriefTally: tallies.form.isBrief,
       tally: tallies.boxes[i] as Box,
     };
   });
+  const isShown = ({ firstStep }: PlacedBracket): boolean =>
+    model.showsComingPhases === true || firstStep <= model.currentStep;
+  return { phases, brackets: brackets.filter(isShown) };
 }
 
+/** The phase in which this note's vote has completed a majority. */
+export const findChoosingPhase = (
+  note: TimelineNote,
+  phases: readonly TimelinePhase[],
+): TimelinePhase | undefined =>
+  note.kinds.includes('chosen')
+    ? phases.find(({ tally }) => tally.value && tally.steps[tally.majority - 1] === note.at.step)
+    : undefined;
+
 /** A heading replaces the label of its broadcast, unless that says more or the user has stepped to it. */
-function isReplacedByHeading(request: LabelRequest, phases: readonly PlacedPhase[]): boolean {
+function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePhase[]): boolean {
   const { kind, arrow, note, rows } = request;
-  // In one row with "waiting", the headings would read as further notes on the client.
+  // The phases show what the client is waiting for.
   if (note?.span?.kind === 'calling') return phases.length > 0;
   if (kind !== 'arrow' || !arrow) return false;
   if (arrow.focus === 'pointed' && !arrow.isCited) return false;
   const saysMore = getParts(rows).some((part) => part.kind === 'data' || part.kind === 'term');
   const valueCount = getParts(rows).filter((part) => part.kind === 'value').length;
-  const isBroadcast = phases.some(({ phase }) => phase.broadcastIds.includes(arrow.id));
+  const isBroadcast = phases.some(({ broadcastIds }) => broadcastIds.includes(arrow.id));
   return isBroadcast && !saysMore && valueCount <= 1;
 }
 
-/** The labels without what the phases say. Where a tally says "chosen", the lane keeps only its star. */
+/** The labels without what the phases say. Where a tally says "chosen", the lane has only a disc with a star. */
 export function omitRepeatedLabels(
   fit: Pick<Fit, 'requests' | 'reserved'>,
-  phases: readonly PlacedPhase[],
+  phases: readonly TimelinePhase[],
   lanes: LaneLayout,
 ): Pick<Fit, 'requests' | 'reserved'> {
-  const choosingSteps = phases.flatMap(({ phase: { tally } }) =>
-    tally.value ? tally.steps[tally.majority - 1] : [],
-  );
   const repeatsTally = (note: TimelineNote | undefined): note is TimelineNote =>
-    note?.kinds.includes('chosen') === true && choosingSteps.includes(note.at.step);
+    note !== undefined && findChoosingPhase(note, phases) !== undefined;
+  function omitStar(note: TimelineNote): readonly LabelRequest[] {
+    const lines = note.lines.filter((line) => !line[0]?.text.startsWith('★'));
+    return lines.length > 0 ? [getNoteRequest(note, lines, lanes)] : [];
+  }
   return {
     requests: fit.requests
       .filter((request) => !isReplacedByHeading(request, phases))
-      .map((request) =>
-        repeatsTally(request.note) ? getBareStarRequest(request.note, lanes) : request,
-      ),
+      .flatMap((request) => (repeatsTally(request.note) ? omitStar(request.note) : request)),
     reserved: fit.reserved.filter(
       ({ request }) => !isReplacedByHeading(request, phases) && !repeatsTally(request.note),
     ),

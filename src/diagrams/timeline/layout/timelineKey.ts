@@ -19,6 +19,7 @@ export function formatTimelineKey(layout: TimelineLayout): string {
 function listSigns({ model, arrows, labels, phases, bands }: TimelineLayout): string[] {
   const parts = [
     ...phases.flatMap(({ phase, headingForm }) => phase[headingForm]),
+    ...phases.flatMap(({ phase }) => phase.result),
     ...labels.flatMap(({ request }) => request.rows.flat()),
     ...bands.flatMap(({ result }) => result?.rows.flat() ?? []),
   ];
@@ -29,6 +30,6 @@ function listSigns({ model, arrows, labels, phases, bands }: TimelineLayout): st
   if (words.some((text) => text.includes('★'))) signs.push('★ chosen');
   const hasDrop = arrows.some(({ arrow }) => arrow.status === 'dropped');
   if (hasDrop || model.stubs?.length) signs.push('✕ lost');
-  if (phases.length > 0) signs.push('● agreed');
+  if (phases.length > 0) signs.push('● said yes');
   return signs;
 }

@@ -75,13 +75,14 @@ function describePhase(
   const purpose: Label = isForNoOp ? [{ text: 'wants', kind: 'term' }, getChip(source, NO_OP)] : [];
   return {
     key: `${kind} ${ballotName}`,
+    kind,
     firstStep: startedAt,
     broadcastIds,
     messageIds: [...own, ...rejections].map(({ id }) => id),
     heading: [name, { text: ballotName }, ...value, ...purpose],
     reason: explainBallotName(ballot.ballot),
     plainHeading: [name, { text: ballotName }, ...value],
-    briefHeading: [name, ...value],
+    briefHeading: [name, { text: ballotName }],
     tally,
     ...describeResult(source, phase, tally),
   };

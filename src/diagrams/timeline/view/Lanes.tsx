@@ -1,3 +1,4 @@
+import { USUAL_KEY_WIDTH } from '../../panelSizes';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from '../layout/layout';
 import { getCrossPoints } from '../layout/paths';
@@ -23,7 +24,9 @@ const CUT_WIDTH = 1.9;
 const WAIT_HEIGHT = 0.45;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
-const STUB_CROSS = 0.17;
+const STUB_CROSS = 0.22;
+/** The sign on the buttons that crash a server, in em around its middle. */
+const POWER_SIGN = 'M0 -.34V0M-.19 -.2A.29 .29 0 1 0 .19 -.2';
 
 const isDown = (kind: TimelineSpan['kind']): boolean => kind === 'crashed' || kind === 'paused';
 
@@ -40,7 +43,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   const waits = model.waits?.filter(
     ({ from, to, isPast }) => !isPast || xOf(to.step) - xOf(from.step) >= MIN_PAST_WAIT_WIDTH,
   );
-  const axisY = px(lanes.bottom + 0.6 + BASELINE);
+  const axisY = px(lanes.axisY + BASELINE);
   const hasTicks = ticks.length > 0;
   const isAxisCovered =
     bands.some(({ ground }) => ground.height > lanes.bottom + 0.1) ||
@@ -184,8 +187,8 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
               {...getWaiting(at.step)}
               transform={`translate(${x} ${y})`}
             >
-              <circle r={px(0.46)} />
-              <rect x={px(-0.26)} y={px(-0.07)} width={px(0.52)} height={px(0.14)} />
+              <circle r={px(0.6)} />
+              <path d={POWER_SIGN} transform={`scale(${fontSize})`} />
             </g>
           );
         return isCrash ? (
@@ -208,7 +211,10 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
           />
         );
       })}
-      <g className="timeline-axis">
+      <g
+        className="timeline-axis"
+        data-long={hasTicks || nameWidth + getTextWidth(caption) > USUAL_KEY_WIDTH || undefined}
+      >
         {ticks
           .filter(({ x, text }) => x + getTextWidth(text) < axisEnd)
           .map(({ x, text }, i) => (

@@ -3,8 +3,10 @@ import { STAR_REASON } from '../../../ui/reasonProps';
 import { useElementSize } from '../../../ui/useElementSize';
 import { useRecycledKeys } from '../../../ui/useRecycledKeys';
 import { getPace } from '../../pace';
+import { PANEL_RADIUS } from '../../panelSizes';
 import type { SharedRows } from '../../rowScale';
 import { useDiagramSize } from '../../useDiagramSize';
+import { getPanelHeight } from '../bands/layout/placeBands';
 import { BandView } from '../bands/view/BandView';
 import { holdBackColumns } from '../columns/layout/holdBackColumns';
 import { ClientRequests } from '../columns/view/ClientRequests';
@@ -16,6 +18,7 @@ import { measurePlot } from '../layout/geometry';
 import { layoutTimeline, type Spacing, type TimelineLayout } from '../layout/layout';
 import { getShownStep, getTravelState, type Hop, type TimelineMotion } from '../layout/motion';
 import { getArrowPoints } from '../layout/paths';
+import { placeStars, STAR_RADIUS } from '../layout/placeStars';
 import { type Tokens as PlacedTokens, placeTokens } from '../layout/placeTokens';
 import {
   getArrowLook,
@@ -28,7 +31,7 @@ import { ArrowView } from './ArrowView';
 import { ClosingRound } from './ClosingRound';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
-import { PhaseView } from './PhaseView';
+import { RoundMarks } from './RoundMarks';
 import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
 import { useKeptFocus } from './useKeptFocus';
@@ -163,6 +166,8 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   );
   const tokensRef = useRef<TokensHandle>(null);
   const px = createToPixels(fontSize);
+  const stars = placeStars(layout);
+  const hasPlainPanel = layout.bands.length === 0 && !layout.columns;
 
   const arrowKeys = useRecycledKeys(
     layout.arrows.map(({ arrow }) => arrow.id),
@@ -257,13 +262,16 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               {...{ placed, shownStep, fontSize, getTargetProps }}
             />
           ))}
-          {layout.phases.map((placed) => (
-            <PhaseView
-              key={placed.phase.key}
-              isInBand={layout.bands.length > 0}
-              {...{ placed, shownStep, fontSize }}
+          {hasPlainPanel && (
+            <rect
+              className="timeline-ground"
+              width={px(plotWidth)}
+              height={px(
+                layout.phases.length > 0 ? getPanelHeight(layout.lanes) : layout.lanes.bottom,
+              )}
+              rx={px(PANEL_RADIUS)}
             />
-          ))}
+          )}
           <Lanes
             layout={layout}
             width={plotWidth}
@@ -294,6 +302,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               // A message that a transition has yet to deliver is drawn as it was in flight.
               const arrow: TimelineArrow =
                 travel === 'travelling' ? { ...placed.arrow, status: 'pending' } : placed.arrow;
+              const endsAtStar = stars.some(
+                ({ step }) => step === arrow.end.step && step <= shownStep,
+              );
               const groupProps = {
                 'data-message': arrow.id,
                 'data-waiting': travel === 'unsent' || undefined,
@@ -308,7 +319,12 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               return (
                 <ArrowView
                   key={arrowKeys[i]}
-                  {...getArrowPoints({ ...placed, arrow }, layout.lanes, px)}
+                  {...getArrowPoints(
+                    { ...placed, arrow },
+                    layout.lanes,
+                    px,
+                    endsAtStar ? STAR_RADIUS : 0,
+                  )}
                   tooltip={getTooltip(arrow)}
                   isDropped={arrow.status === 'dropped'}
                   isClickable={isArrowClickable(arrow)}
@@ -316,6 +332,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 />
               );
             })}
+            <RoundMarks {...{ layout, stars, shownStep, fontSize }} />
             {labels.map((label, i) => {
               const { kind, tone, step, arrow, rows } = label.request;
               return (
@@ -327,9 +344,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                   data-waiting={isWaiting(label.request, hop) || undefined}
                   data-look={kind === 'arrow' && arrow ? getArrowLook(arrow) : undefined}
                   data-kind={kind}
-                  data-clear={
-                    (layout.bands.length > 0 && liesOnNothing(label, layout)) || undefined
-                  }
+                  data-clear={liesOnNothing(label.box, layout) || undefined}
                   data-reason={
                     label.request.note?.kinds.includes('chosen') ? STAR_REASON : undefined
                   }

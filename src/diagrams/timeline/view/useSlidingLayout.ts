@@ -10,6 +10,7 @@ import { moveBand, type PlacedBand } from '../bands/layout/placeBands';
 import type { LabelRequest } from '../labels/labelRequests';
 import type { TimelineLayout } from '../layout/layout';
 import type { Hop } from '../layout/motion';
+import { moveBracket } from '../layout/placeBrackets';
 import { movePhase } from '../layout/placePhases';
 import { getText, type TimelineModel } from '../types';
 
@@ -104,6 +105,7 @@ export function blendLayouts(
     arrows: to.arrows.map((placed) => ({ ...placed, x1: move(placed.x1), x2: move(placed.x2) })),
     bands: to.bands.map((placed, index) => slideBand(placed, index, to, move)),
     phases: to.phases.map((placed) => movePhase(placed, move)),
+    brackets: to.brackets.map((placed) => moveBracket(placed, move)),
     labels: to.labels.map((label) => {
       const { x, y, width } = label.box;
       const old = from.labels.find((other) => isSameLabel(other.request, label.request))?.box;

@@ -2,11 +2,12 @@ import { getAt } from '../../../lib/intMap';
 import { getLeaderLogMarkers } from '../../../paxos/leaderPresenter';
 import type { LogPresenter } from '../../../paxos/presenter';
 import { describeProgress, NO_PROGRESS_HEARD } from '../../../paxos/presenterHelpers';
+import { countNeededReplicas } from '../garbageCollection';
 import type { PmmcTypes } from './types';
 
 export const logPresenter: LogPresenter<PmmcTypes> = {
   getMarkers: getLeaderLogMarkers,
-  describeGarbageCollection({ state }, { improvements }) {
+  describeGarbageCollection({ state }, { improvements, roles }) {
     if (!state) return NO_PROGRESS_HEARD;
     const { replicas, progress, acceptor, leader } = state;
     const applied = progress.map((slotOut) => slotOut - 1);
@@ -14,7 +15,11 @@ export const logPresenter: LogPresenter<PmmcTypes> = {
     const view = describeProgress(replicas, applied, 1, cleared);
     // Replicas also report progress in order to catch up, but they never garbage-collect.
     const collects = improvements.includes('clearing') && (acceptor || leader);
-    return collects ? view : { ...view, blockers: [] };
+    const neededCount = countNeededReplicas(
+      replicas.length,
+      (roles.acceptors ?? state.servers).length,
+    );
+    return collects ? { ...view, neededCount } : { ...view, blockers: [] };
   },
   keepsEverything: ({ improvements }) => !improvements.includes('clearing'),
   getOwnProposal: ({ replica }, slot) =>

@@ -6,13 +6,11 @@ import { WayBackButton } from '../../../page/course/WayBackButton';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSessionPart } from '../../../page/hooks/useSession';
-import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import { getGridColumns } from '../../../page/layout';
 import { NetworkFaults } from '../../../panels/cluster/NetworkMenu';
 import { ExplainValueButton } from '../../../panels/log/LogTools';
 import { PictureSwitch } from '../../../panels/timeline/PictureSwitch';
 import { FollowButton } from '../../../panels/timeline/TimelineTools';
-import { useLogWidth } from '../../../panels/timeline/useLogWidth';
 import { useTimelineView } from '../../../panels/timeline/useTimelineView';
 import { FullPageLink } from '../../presentation/embed/FullPageLink';
 import type { Arrangement } from '../layout/arrangement';
@@ -21,9 +19,6 @@ import { DetailsToggle } from '../toolbar/DetailsToggle';
 import { SafetyStatus } from '../toolbar/SafetyStatus';
 import { useShowsOnePicture } from '../useShowsOnePicture';
 import './captionTools.css';
-
-/** In px. Above a narrower log, the verdict would push these words over the timeline. */
-const MIN_LOG_WIDTHS = { name: 135, title: 215 };
 
 /** The titles' row: the picture's switch, and the state of the run. On a tight sheet it stands beside the caption. */
 export function CaptionTools({ arrangement }: { readonly arrangement: Arrangement }): ReactElement {
@@ -34,8 +29,6 @@ export function CaptionTools({ arrangement }: { readonly arrangement: Arrangemen
   );
   const showsOnePicture = useShowsOnePicture();
   const isNewRun = useIsNewRun();
-  const [{ logWidth }] = useLogWidth(useSessionPart('store'));
-  const { position } = useProtocolTerms();
   const hasTitles = !arrangement.isTight;
   const view = useTimelineView();
   return (
@@ -57,12 +50,7 @@ export function CaptionTools({ arrangement }: { readonly arrangement: Arrangemen
         <GoThereButton />
         <BackToLatestButton />
         <BranchesPopover />
-        <div className="titles-end" style={hasTitles ? { flexBasis: logWidth } : undefined}>
-          {hasTitles && logWidth >= MIN_LOG_WIDTHS.name && (
-            <span aria-hidden="true">
-              <b>Log</b> {logWidth >= MIN_LOG_WIDTHS.title && `by ${position}`}
-            </span>
-          )}
+        <div className="titles-end">
           <SafetyStatus />
         </div>
       </div>

@@ -35,6 +35,9 @@ export interface StoryFit {
 const EDGE_STEP = 0.25;
 /** The room for a fault of the open band that came before its first arrow in view. */
 const MARK_WIDTH = 1.5;
+/** Keeps the last label off the edge of a band that has the width to spare. */
+const END_PADDING = 0.4;
+const MIN_PADDED_WIDTH = 27;
 
 export function fitStory(
   whole: TimelineModel,
@@ -69,7 +72,7 @@ export function fitStory(
   const start = left + (earlySteps.length > 0 ? MARK_WIDTH : 0);
   const fit = fitToPlan(whole, lanes, {
     ...options,
-    width: right - start,
+    width: right - start - (right - start > MIN_PADDED_WIDTH ? END_PADDING : 0),
     isBesideBands: closed.length > 0,
   });
   const { model } = fit;

@@ -1,7 +1,8 @@
 /* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
 
 import { sort } from 'd3-array';
-import { type Box, clamp } from '../../../../lib/geometry';
+import type { Box } from '../../../../lib/geometry';
+import { getTitleTop } from '../../../panelSizes';
 import type { StepScale } from '../../labels/labelCandidates';
 import { getLabelRequests, type LabelRequest } from '../../labels/labelRequests';
 import {
@@ -12,7 +13,7 @@ import {
   STRONG_ARROW_COST,
 } from '../../labels/placement';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../../layout/geometry';
-import { getPhaseRows, type PlacedPhase, placePhases } from '../../layout/placePhases';
+import { type Extent, getPhaseRows, type PlacedRound, placePhases } from '../../layout/placePhases';
 import type { Label, TimelineModel } from '../../types';
 import { joinRows, type TimelineBand } from '../types';
 import type { FittedBand, StoryFit } from './fitStory';
@@ -32,65 +33,49 @@ export interface PlacedBand {
   readonly result: PlacedText | null;
 }
 
-interface Extent {
-  readonly x1: number;
-  readonly x2: number;
-}
-
 const TEXT_MARGIN = 0.2;
 export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
-/** With so much room above the first lane, the phases' headings get a row of their own under the title. */
-const TWO_ROW_HEADER = 2 * LINE_HEIGHT + 3 * TEXT_MARGIN;
-
-const MAX_HEADING_Y = 1.8;
-
-const hasTwoRowHeader = ({ ys }: LaneLayout): boolean => (ys[0] ?? 0) >= TWO_ROW_HEADER;
+const MIN_TITLE_INDENT = 0.45;
 
 export function placeBands(
   { fit, closed, left, right }: StoryFit,
   lanes: LaneLayout,
-): { readonly bands: readonly PlacedBand[]; readonly phases: readonly PlacedPhase[] } {
-  const { story, plan } = fit.model;
-  const extent = { x1: left, x2: right };
-  if (!story) return { bands: [], phases: placePhases(fit, lanes, extent) };
+): PlacedRound & { readonly bands: readonly PlacedBand[] } {
+  const { story } = fit.model;
   const room = { x1: left + TEXT_MARGIN, x2: right - TEXT_MARGIN };
-  const open = placeBand(story.open, extent, lanes, true);
-  const hasTwoRows = hasTwoRowHeader(lanes);
-  // In one row with the headings, which name the value, the title is only the band's name.
-  const getName = ({ titles }: TimelineBand): Label => titles[0]?.slice(0, 1) ?? [];
-  const nameWidth = getLabelWidth(getName((plan?.story ?? story).open));
-  const headings = hasTwoRows
-    ? {
-        x1: room.x1,
-        y: Math.min(MAX_HEADING_Y, (lanes.ys[0] ?? 0) - LINE_HEIGHT - 2 * TEXT_MARGIN),
-      }
-    : { x1: room.x1 + nameWidth + TEXT_MARGIN, y: open.title.box.y };
-  const phases = placePhases(fit, lanes, room, { ...headings, isBelowTitle: hasTwoRows });
-  const name = {
-    rows: [getName(story.open)],
-    box: { ...open.title.box, x: room.x1, width: nameWidth },
-  };
-  // In the middle, the title would be read as the first row of the heading below it.
-  const title = { ...open.title, box: { ...open.title.box, x: room.x1 + TEXT_MARGIN } };
-  const withPhases = { ...open, title: hasTwoRows ? title : name, result: null };
+  if (!story) return { bands: [], ...placePhases(fit, lanes, room) };
+  const firstServer = fit.model.lanes.findIndex(({ isClient }) => !isClient);
+  const titleY = getTitleTop(lanes.ys[firstServer] ?? 0);
+  const open = placeBand(story.open, { x1: left, x2: right }, lanes, titleY, true);
+  const titleX = Math.min(open.title.box.x, left + Math.max(MIN_TITLE_INDENT, titleY));
+  const title = { ...open.title, box: { ...open.title.box, x: titleX } };
+  const round = placePhases(fit, lanes, room, title.box);
   // In the middle of the band, a second star would seem to mark another moment than the one on the lane.
   const isPlainChoice =
     story.open.kind === 'round' && !story.open.hasFailed && story.open.result.length === 1;
   const repeatsStar =
     isPlainChoice && fit.requests.some(({ note }) => note?.kinds.includes('chosen'));
-  const withoutPhases =
-    story.open.kind === 'catchUp'
-      ? open
-      : { ...open, title, result: repeatsStar ? null : open.result };
-  const bands = closed.map((one) => placeBand(one.band, one, lanes, false));
-  const all = [...bands, phases.length > 0 ? withPhases : withoutPhases];
-  return { bands: all.sort((a, b) => a.ground.x - b.ground.x), phases };
+  const result = round.phases.length > 0 || repeatsStar ? null : open.result;
+  const bands = closed.map((one) => placeBand(one.band, one, lanes, titleY, false));
+  return {
+    ...round,
+    bands: sort([...bands, { ...open, title, result }], ({ ground }) => ground.x),
+  };
 }
+
+/** The panels cover the key's line if the tallies and results have to stand there. */
+export function getPanelHeight(lanes: LaneLayout): number {
+  const isInside = getResultY(lanes) + LINE_HEIGHT <= lanes.bottom;
+  return isInside ? lanes.bottom : lanes.bottom + LINE_HEIGHT - 0.1;
+}
+
+const getResultY = (lanes: LaneLayout): number => getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
 
 function placeBand(
   band: TimelineBand,
   { x1, x2 }: Extent,
   lanes: LaneLayout,
+  titleY: number,
   isOpen: boolean,
 ): PlacedBand {
   const fits = (label: Label): boolean => getLabelWidth(label) <= x2 - x1 - 2 * TEXT_MARGIN;
@@ -98,28 +83,19 @@ function placeBand(
     const width = Math.max(...rows.map(getLabelWidth));
     return { rows, box: { x: (x1 + x2 - width) / 2, y, width, height: rows.length * LINE_HEIGHT } };
   }
-  // A closed band has no headings, so its value moves into their row before its name loses a word.
-  const mayStack = !isOpen && hasTwoRowHeader(lanes);
+  // A closed band has no brackets, so its value moves into their row before its name loses a word.
+  const mayStack = !isOpen && (lanes.ys[0] ?? 0) >= titleY + LINE_HEIGHT + TITLE_ROW;
   const titles = band.titles.flatMap((title) =>
     mayStack && title.length > 1 ? [[title], [title.slice(0, 1), title.slice(1)]] : [[title]],
   );
   const title = titles.find((rows) => rows.every(fits)) ?? [band.titles.at(-1) ?? []];
-  const titleY = clamp(
-    (lanes.ys[0] ?? 0) - TWO_ROW_HEADER + TEXT_MARGIN,
-    TEXT_MARGIN,
-    2 * TEXT_MARGIN,
-  );
-  const resultY = getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
+  const resultY = getResultY(lanes);
   const joined = joinRows(band.result);
   const result = fits(joined) ? [joined] : band.result;
-  const height = Math.min(
-    resultY + LINE_HEIGHT + 2 * TEXT_MARGIN,
-    lanes.bottom + LINE_HEIGHT - 0.1,
-  );
   return {
     band,
     isOpen,
-    ground: { x: x1, y: 0, width: x2 - x1, height },
+    ground: { x: x1, y: 0, width: x2 - x1, height: getPanelHeight(lanes) },
     title: center(title, titleY),
     result:
       band.result.length > 0 ? center(result, resultY - (result.length - 1) * LINE_HEIGHT) : null,

@@ -6,7 +6,7 @@ import { formatServers } from '../../../../paxos/ruleText';
 import type { Attempt } from '../../../../run/history/attemptTrace';
 import { listLackingSlots, listLagsBetween } from '../../../../run/history/lagTrace';
 import { isPresent } from '../../../../run/history/slotTrace';
-import { getStanding } from '../../../../run/history/traceQueries';
+import { getStanding, sliceBetween } from '../../../../run/history/traceQueries';
 import { type Address, formatAddress } from '../../../../sim/address';
 import { type ColumnSource, getChip } from '../../columns/model/columnParts';
 import { getText, type Label } from '../../types';
@@ -88,9 +88,27 @@ function describeAttempt(source: ColumnSource, band: Band, attempt: Attempt): Te
     const wanted: Label = [{ text: 'wants', tone: 'plain' }, getChip(source, ownValue)];
     const adopted: Label = [{ text: 'adopts', tone: 'plain' }, chip];
     titles.splice(0, 1, [name, ...wanted, ...adopted], [name, ...adopted]);
-  }
+  } else if (hasFailed) titles.unshift([name, { text: 'tried', tone: 'plain' }, chip]);
+  else if (hasEarlierAttempt(source, band, attempt))
+    titles.unshift([name, { text: 'again', tone: 'plain' }, chip]);
   return { kind: 'round', titles, result, value: chip, hasFailed };
 }
+
+/** Bounds the search in a long run. */
+const MAX_EARLIER_ATTEMPTS = 100;
+
+const hasEarlierAttempt = (
+  { trace }: ColumnSource,
+  { firstStep }: Band,
+  { slot }: Attempt,
+): boolean =>
+  sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    0,
+    firstStep - 1,
+    MAX_EARLIER_ATTEMPTS,
+  ).some((one) => one.slot === slot);
 
 /** The parts share a row where there is room. */
 function describeResult(

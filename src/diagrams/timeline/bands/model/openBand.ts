@@ -108,6 +108,8 @@ export function buildOpenBand(
   const arrows = model.arrows
     .filter((arrow) => !stubs.includes(arrow))
     .map((arrow) => relabel(seen, arrow, open, messages));
+  const isOfSubject = ({ isBundle, from }: TimelineArrow): boolean =>
+    !isBundle && (subject.kind !== 'attempt' || from === subject.attempt.server);
   const namesCauses = isUnscripted(source.scenario);
   const ignored =
     namesCauses && !options.filter.showsRoutine ? noteIgnoredRequest(seen, arrows) : [];
@@ -118,13 +120,7 @@ export function buildOpenBand(
       (a, b) => a.at.step - b.at.step,
     ),
     phases:
-      subject.kind === 'catchUp'
-        ? []
-        : getRoundPhases(
-            seen,
-            slot,
-            arrows.filter(({ isBundle }) => !isBundle),
-          ),
+      subject.kind === 'catchUp' ? [] : getRoundPhases(seen, slot, arrows.filter(isOfSubject)),
     stubs,
 
     namesPhases: true,

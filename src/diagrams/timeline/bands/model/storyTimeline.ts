@@ -120,6 +120,7 @@ export function buildStoryTimeline(
     notes: model.notes.filter(({ at }) => at.step !== electedAt),
     spans: [...ownSpans, ...nameHole(seen, band, spans)],
     phases: model.phases?.map((phase) => concludePhase(phase, open, countTries(band))),
+    showsComingPhases: isBusy,
     openSlot,
     story: {
       open,

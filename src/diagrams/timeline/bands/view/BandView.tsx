@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { PANEL_RADIUS } from '../../../panelSizes';
 import type { GetTargetProps } from '../../columns/view/Columns';
 import { getBandTarget } from '../../layout/findTarget';
 import { getLook } from '../../types';
@@ -15,7 +16,7 @@ interface BandViewProps {
 }
 
 /** In em. It keeps a dashed outline inside the picture. */
-const INSET = 0.05;
+const INSET = 0.03;
 
 /** A band's ground, with its title above the lanes and its result below them. */
 export function BandView({
@@ -38,7 +39,7 @@ export function BandView({
         y={px(INSET)}
         width={px(ground.width)}
         height={px(ground.height - 2 * INSET)}
-        rx={px(0.7)}
+        rx={px(PANEL_RADIUS)}
       />
       {name && (
         <g

@@ -1,0 +1,103 @@
+import type { ReactElement, ReactNode } from 'react';
+import { getTextWidth } from '../../textWidth';
+import {
+  fitConsequence,
+  formatDone,
+  getSumRoom,
+  type SumForm,
+  toSumNote,
+} from '../layout/fitMinSum';
+import type { LogPanels } from '../layout/layoutPanels';
+import { LINE } from '../layout/sizes';
+import type { LogGridModel, MinSum } from '../types';
+
+interface LogHeaderProps {
+  readonly model: LogGridModel;
+  readonly panels: LogPanels;
+  readonly sumForm: SumForm | undefined;
+  /** It joins the title. */
+  readonly earlierButton: ReactNode;
+}
+
+/** In em. */
+const BUTTON_WIDTH = 6;
+
+export function LogGrounds({ panels }: { readonly panels: LogPanels }): ReactElement {
+  const { height, logWidth, storeMargin } = panels;
+  return (
+    <div className="log-grounds" style={{ height: `${height}em` }}>
+      <i style={{ flex: `0 0 ${logWidth}em` }} />
+      {storeMargin > 0 && <i />}
+    </div>
+  );
+}
+
+/** The log's title, and below it what Done means or how Min follows from it. */
+export function LogHeader({ model, panels, sumForm, earlierButton }: LogHeaderProps): ReactElement {
+  const { slotTerm, hasWordHeadings, minSum, progressKey } = model;
+  const { titleTop, padding, logWidth } = panels;
+  const width = logWidth - 2 * padding;
+  const titleRoom = width - (earlierButton ? BUTTON_WIDTH : 0);
+  const namesSlots = !hasWordHeadings && getTextWidth(`Log by ${slotTerm}`) <= titleRoom;
+  const keyLines = Math.ceil(getTextWidth(`${progressKey?.name} ${progressKey?.meaning}`) / width);
+  const showsKey = !sumForm && keyLines * LINE <= getSumRoom(panels);
+  return (
+    <div
+      className="log-header"
+      style={{ top: `${titleTop}em`, left: `${padding}em`, width: `${width}em` }}
+    >
+      <div className="log-title">
+        <span aria-hidden="true">
+          <b>Log</b> {namesSlots && `by ${slotTerm}`}
+        </span>
+        {earlierButton}
+      </div>
+      {minSum && sumForm && <MinSumView sum={minSum} form={sumForm} panels={panels} />}
+      {progressKey && showsKey && (
+        <p className="log-key">
+          <b>{progressKey.name}</b>
+          {`: ${progressKey.meaning}`}
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface MinSumViewProps {
+  readonly sum: MinSum;
+  readonly form: SumForm;
+  readonly panels: LogPanels;
+}
+
+function MinSumView({ sum, form, panels }: MinSumViewProps): ReactElement {
+  return (
+    <div
+      className="log-sum"
+      role="img"
+      aria-label={toSumNote(sum).text}
+      data-boxed={form.isBoxed || undefined}
+      data-lines={form.lineCount}
+    >
+      <p className="log-sum-terms">
+        <span>{form.lead}</span>
+        {sum.terms.map((term) => (
+          <span
+            key={term.server}
+            className="log-sum-term"
+            data-decisive={term.isDecisive || undefined}
+            data-stuck={term.isStuck || undefined}
+          >
+            {form.namesServers && `${term.server} `}
+            <b>{formatDone(term)}</b>
+          </span>
+        ))}
+      </p>
+      <p>
+        <b>{sum.minName}</b>
+        {` ${form.formula} `}
+        <b>{sum.min}</b>
+        {fitConsequence(sum, form, panels)}
+      </p>
+    </div>
+  );
+}
