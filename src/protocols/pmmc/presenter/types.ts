@@ -7,5 +7,5 @@ export interface PmmcTypes {
   readonly call: unknown;
   readonly state: PmmcServer;
   readonly data: PmmcRecords;
-  readonly settings: Pick<PmmcSettings, 'improvements'>;
+  readonly settings: Pick<PmmcSettings, 'improvements' | 'roles'>;
 }
