@@ -19,6 +19,7 @@ import { createThumbnailSession } from '../screens/presentation/lecture/thumbnai
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '../session/state/preferences';
 import { getPresentationMessageName } from '../session/views/presentationViews';
+import { findClusterFaults, layOutCluster } from '../testing/diagrams/clusterFaults.testkit';
 import { sampleCases } from '../testing/lib/scale.testkit';
 import { LESSON_IDS, loadBundled } from '../testing/scenario/catalogue.testkit';
 import { getTimedOutNodes, selectMovingMessages, selectSlideMessages } from './slideMessages';
@@ -45,6 +46,7 @@ function showSlide(
     preferences,
     messages: shown,
     quorums: highlight?.quorums ?? [],
+    citations: [{ ids: [...(highlight?.messages ?? [])] }],
     timedOut: getTimedOutNodes(step, options),
     getMessageName: (message) => getPresentationMessageName(snapshot, message),
   });
@@ -67,7 +69,7 @@ function showSlide(
 test('a promise shows the ballot that it reports, and a tally says how many are needed', () => {
   const { label, card, model } = showSlide('introduction', 6);
   expect(label(2, 3)).toBe('promise 1.S3; accepted 1.S1 apple');
-  expect(card(3)).toContain('○○● has heard 1, needs 1 more promise');
+  expect(card(3)).toContain('○○● needs 1 more promise');
   expect(card(1)).toBe('promised 1.S1; accepted 1.S1 apple; state on disk');
   expect(model.slotLabel).toBeNull();
   expect(showSlide('multi/hole-slides', 5).label(2, 3)).toBe(
@@ -78,7 +80,7 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
 test('a server that has voted for a rival shows no tally of its own older ballot', () => {
   const { card } = showSlide('course/02-two-phases', 3);
   expect(card(1)).toBe('promised 1.S2; accepted 1.S2 banana');
-  expect(card(2)).toContain('○●○ has heard 1, needs 1 more vote');
+  expect(card(2)).toContain('○●○ has heard 1 vote');
 });
 
 test('the dots of votes have their value’s colour, and those of promises have none', () => {
@@ -102,8 +104,8 @@ test('a tally shows the threshold in force, not the correct one', () => {
     if (!decoded.ok) throw new Error(decoded.reason);
     return showSlide(decoded.scenario, 1).card(1);
   };
-  expect(getTally([])).toContain('●○○○○ has heard 1, needs 2 more promises');
-  expect(getTally(['small-quorum'])).toContain('●○○○○ has heard 1, needs 1 more promise');
+  expect(getTally([])).toContain('●○○○○ needs 2 more promises');
+  expect(getTally(['small-quorum'])).toContain('●○○○○ needs 1 more promise');
 });
 
 test('a vote has the colour of its value, and only a server at work has a ring', () => {
@@ -162,7 +164,7 @@ test('a majority that has not voted is not said to have chosen', () => {
   const labels = showSlide('course/02-two-phases-majority', 2).model.quorums.map(({ label }) =>
     toPlainText([label]),
   );
-  expect(labels.sort()).toEqual(['majority: S1, S2, S3', '★ banana is chosen by S3, S4, S5']);
+  expect(labels.sort()).toEqual(['3 of 5 promised', '★ banana is chosen 3 of 5 accepted it']);
 });
 
 test('of two majorities, only the shared server is emphasized', () => {
@@ -294,9 +296,9 @@ test('cards name their instance, so that a decided value never seems to change',
 test('a PMMC leader holds its scout and commander, each with a tally, until they end', () => {
   const cards = [2, 3, 5, 6].map((slide) => showSlide('course/13-roles', slide).card(2));
   expect(cards).toEqual([
-    'scout, all slots; ballot 0.S2; ●○○ has heard 1, needs 1 more promise',
+    'scout, all slots; ballot 0.S2; ●○○ needs 1 more promise',
     'scout: ended',
-    'scout: ended; commander, slot 1; proposes 0.S2 X; ●○○ has heard 1, needs 1 more vote',
+    'scout: ended; commander, slot 1; proposes 0.S2 X; ●○○ has heard 1 vote',
     'scout: ended; commander, slot 1: ended',
   ]);
   expect(showSlide('course/13-roles', 3).card(1)).toBe('proposed X');
@@ -327,7 +329,7 @@ test('a slide draws a client only if it sends a request in the run', () => {
 test('the introduction ends safely, with two majorities that overlap', () => {
   const { model } = showSlide('introduction', 8);
   expect(toPlainText(model.quorums.map(({ label }) => label))).toBe(
-    '★ apple is chosen by S1, S2; majority: S2, S3',
+    '★ apple is chosen 2 of 3 accepted it; 2 of 3 accepted',
   );
   expect(model.chosen).toEqual([]);
 });
@@ -359,45 +361,49 @@ test('a crowded slide leaves out the messages that it is not about, and counts t
   expect(omittedCount).toBe(9);
 });
 
-test('every highlighted message of a lesson has its label, or shares that of its broadcast', () => {
-  const collapsed: string[] = [];
+/** In em: alone and beside the log at 1280×720, and on a phone. */
+const SIZES = [
+  { width: 65, height: 24 },
+  { width: 42, height: 28 },
+  { width: 26, height: 28 },
+];
+
+test('on every slide nothing is covered, and a highlighted message has its whole pill or that of its broadcast', () => {
+  const faults: string[] = [];
   for (const id of sampleCases(LESSON_IDS)) {
     const scenario = loadBundled(id);
     for (const i of getSlides(scenario).keys()) {
       if (!resolveSlideOptions(scenario, { slide: i }).diagrams.includes('cluster')) continue;
       const { model, highlight } = showSlide(scenario, i + 1);
-      const { servers, clients, cardLines, groups } = model;
-      const counts = { servers: servers.length, clients: clients.length, cardLines, groups };
-      // Beside the log, on a 1280 x 720 screen.
-      const scene = layoutScene(
-        model,
-        layoutNodes({ width: 42, height: 28 }, counts, 'presentation'),
-        true,
-      );
+      const drawn = SIZES.map((size) => layOutCluster(model, size, true));
+      for (const [nth, one] of drawn.entries())
+        for (const fault of findClusterFaults(one))
+          faults.push(`${id} ${i + 1}, ${SIZES[nth].width} em: ${fault}`);
+      const { scene } = drawn[1];
       const labelled = new Set(
         scene.messages
-          .filter(({ message, visibleLines }) => visibleLines === message.lines.length)
+          .filter(({ lines, visibleLines }) => visibleLines === lines.length)
           .map(({ message }) => message.group),
       );
       for (const { message } of scene.messages)
         if (!labelled.has(message.group) && highlight?.messages.has(message.id))
-          collapsed.push(`${id} ${i + 1}: ${message.accessibleName}`);
+          faults.push(`${id} ${i + 1}: ${message.accessibleName} is shortened`);
     }
   }
-  expect(collapsed).toEqual([]);
+  expect(faults).toEqual([]);
 });
 
 test('the opening shows only decisions, and a proposer in phase 1 names its own value', () => {
   const opening = showSlide('course/01-one-seat', 2);
   expect([opening.card(1), opening.card(2)]).toEqual(['✓ decided Ann', 'decided –']);
   expect(opening.model.servers.map(({ violation }) => violation)).toEqual([null, null, null]);
-  const getTags = (slide: number) =>
-    showSlide('course/01-why-consensus-paxos', slide).model.servers[2]?.tags;
-  expect([getTags(9), getTags(10)]).toEqual([['wants Bob'], []]);
+  const getIntent = (slide: number) =>
+    toPlainText([showSlide('course/01-why-consensus-paxos', slide).model.servers[2].intent]);
+  expect([getIntent(9), getIntent(10)]).toEqual(['wants Bob', 'adopts Ann not Bob']);
 });
 
 test.each([
-  ['course/02-two-phases-partition', 1, 'needs 1 more'],
+  ['course/02-two-phases-partition', 1, 'has 2 promises'],
   ['course/14-neighbours-blocking', 1, 'decided commit'],
 ])('on a projector, slide 1 of %s has room at S%i for “%s”', (lesson, server, text) => {
   const { model } = showSlide(lesson, 1);
@@ -418,7 +424,7 @@ test('the prepares that a partition stops end at its line, and one of them is la
   const { messages, partition } = layoutScene(model, nodes, true);
   const dropped = messages.filter(({ message }) => message.state === 'dropped');
   const endsAtLine = ({ path }) =>
-    pathCrossesBox(partition, { ...path.at(-1), width: 2, height: 2 });
+    pathCrossesBox(partition.line, { ...path.at(-1), width: 2, height: 2 });
   expect(dropped.map(endsAtLine)).toEqual([true, true, true]);
   expect(dropped.some(({ visibleLines }) => visibleLines > 0)).toBe(true);
 });

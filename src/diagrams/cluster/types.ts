@@ -10,6 +10,8 @@ export interface TextPart {
   readonly kind?: 'term' | 'strong' | 'value' | 'dots';
   /** The badge style of a value; null for the no-op. */
   readonly styleIndex?: number | null;
+  /** In a note, it never continues the line before. */
+  readonly startsLine?: boolean;
   /** Shown only on a wide card. */
   readonly isOptional?: boolean;
 }

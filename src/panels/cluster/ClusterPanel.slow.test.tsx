@@ -4,7 +4,7 @@ import { renderWithSession, stepTimes } from '../../testing/page/renderPage.test
 import { submitClerkCall } from '../key-value/clerkCalls';
 import { ClusterPanel } from './ClusterPanel';
 
-test('a click drops a message, which stays visible as dropped until the next event', async () => {
+test('a click drops a message, which stays visible as dropped, and pale after the next event', async () => {
   const script = [{ start: { peer: 'S1', seq: 0, value: 'x' } }];
   const { session, page, act } = await renderWithSession(<ClusterPanel />, {}, script);
   const find = (name: string) => page.querySelector<HTMLElement>(`[aria-label="${name}"]`);
@@ -14,7 +14,7 @@ test('a click drops a message, which stays visible as dropped until the next eve
   expect(find(prepare)).toBeNull();
   expect(find(`${prepare}, dropped`)?.textContent).toContain('dropped');
   await act(() => find('S1, up')?.click());
-  expect(find(`${prepare}, dropped`)).toBeNull();
+  expect(find(`${prepare}, dropped`)?.dataset.faint).toBe('true');
   expect(find('S1, crashed')?.textContent).toContain('1.S1');
 });
 

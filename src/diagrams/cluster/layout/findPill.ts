@@ -1,12 +1,13 @@
 /* The search for the place of one message's pill. Costs are those of lanes.ts. */
 
 import type { Point, Size } from '../../../lib/geometry';
-import type { MessageModel } from '../types';
+import type { MessageModel, TextLine } from '../types';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
   containsPoint,
   distance,
+  findCrossing,
   fitBox,
   getDirection,
   getPathLength,
@@ -23,25 +24,21 @@ import {
   getObstacleCost,
   listArrowLanes,
 } from './routeArrows';
-import { getLabelSize } from './textLayout';
+import { getLabelSize, wrapLine } from './textLayout';
 
 interface PillForm {
   /** The lines that have room. The others show on hover or focus. */
   readonly visibleLines: number;
-  /** Its lines stand side by side. */
-  readonly isInline: boolean;
+  /** The message's lines, joined or wrapped. */
+  readonly lines: readonly TextLine[];
   readonly size: Size;
   readonly cost: number;
 }
 
-interface PillPlace {
+export interface Pill extends PillForm {
   readonly label: CenteredBox;
   /** The pill's position along the path, from 0 to 1. */
   readonly rest: number;
-  readonly cost: number;
-}
-
-export interface Pill extends PillForm, PillPlace {
   /** The lane that its arrow has to take. */
   readonly path: Path;
 }
@@ -63,35 +60,46 @@ const GAP = 0.25;
 /** Leaves room for the dot between an arrow and a pill beside it. */
 const BESIDE_GAP = 0.45;
 const MAX_INLINE_WIDTH = 17;
+const WRAP_WIDTHS = [7, 4];
 /** An arrow should show this much of itself beside its pill. */
 const VISIBLE_LENGTH = 6;
 const COST = {
   offCenter: 6,
   stacked: 1.5,
-  shortened: 45,
+  shortened: 52,
   shortenedContext: 1,
+  wrapped: 9,
+  nameOnly: 58,
   detached: 7,
+  displaced: 2,
   overArrow: 9,
-  overFaintArrow: 4,
   overEdge: 0.5,
   hiddenLength: 0.45,
 } as const;
 
 function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[] {
-  const whole = { visibleLines: lines.length, isInline: false, size: getLabelSize(lines), cost: 0 };
-  if (lines.length === 1) return [whole];
-  const short = {
-    ...whole,
-    visibleLines: 1,
-    size: getLabelSize(lines.slice(0, 1)),
-    cost: isFaint && state === 'delivered' ? COST.shortenedContext : COST.shortened,
-  };
-  const inline = { ...whole, isInline: true, size: getLabelSize([lines.flat()]) };
+  function createForm(all: readonly TextLine[], cost: number, visibleLines = all.length): PillForm {
+    return { lines: all, visibleLines, cost, size: getLabelSize(all.slice(0, visibleLines)) };
+  }
   // Only a message's fate joins its name. What it reports would read as part of that name.
   const hasOnlyFate = lines.length === 2 && (state === 'dropped' || state === 'held');
-  return hasOnlyFate && inline.size.width <= MAX_INLINE_WIDTH
-    ? [inline, { ...whole, cost: COST.stacked }, short]
-    : [whole, short];
+  const inline = createForm([lines.flat()], 0);
+  const forms =
+    hasOnlyFate && inline.size.width <= MAX_INLINE_WIDTH
+      ? [inline, createForm(lines, COST.stacked)]
+      : [createForm(lines, 0)];
+
+  const isContext = isFaint && state === 'delivered';
+  if (lines.length > 1)
+    forms.push(createForm(lines, isContext ? COST.shortenedContext : COST.shortened, 1));
+  let wrapped = lines;
+  for (const [i, width] of WRAP_WIDTHS.entries()) {
+    const narrower = lines.flatMap((line) => wrapLine(line, width));
+    if (narrower.length > wrapped.length) forms.push(createForm(narrower, (i + 1) * COST.wrapped));
+    wrapped = narrower;
+  }
+  forms.push(createForm(wrapped, isContext ? COST.wrapped : COST.nameOnly, 1));
+  return forms.sort((a, b) => a.cost - b.cost);
 }
 
 /** The cheapest pill that covers no node, text or arrowhead. Null if each costs `maxCost` or more. */
@@ -102,44 +110,50 @@ export function findPill(arrow: Arrow, drawing: Drawing, maxCost: number): Pill 
 
   function getCoverCost(label: CenteredBox): number {
     let cost = drawing.edges.some((edge) => pathCrossesBox(edge, label)) ? COST.overEdge : 0;
+    // Beyond a partition's line, a message would seem to have got through.
+    const isBeyond = (edge: Path): boolean =>
+      pathCrossesBox(edge, label) || findCrossing([arrow.ends[0], label], edge) !== null;
+    if (arrow.isBlocked && drawing.edges.some(isBeyond)) cost += COST.overArrow;
     const surroundings = growBox(label, GAP);
-    let arrowCost = 0;
-    for (const { message, path } of others) {
-      if (message.isMinor || !pathCrossesBox(path, surroundings)) continue;
-      // In a crowd every place covers some arrows, and each further one matters little.
-      arrowCost = Math.max(arrowCost, message.isFaint ? COST.overFaintArrow : COST.overArrow);
-      cost += COST.overEdge;
-    }
-    return cost + arrowCost;
+    const crossed = others.filter(
+      ({ message, path }) => !message.isMinor && pathCrossesBox(path, surroundings),
+    ).length;
+    // In a crowd every place covers some arrows, and each further one matters little.
+    return crossed === 0 ? cost : cost + COST.overArrow + crossed * COST.overEdge;
   }
 
   let best: Pill | null = null;
   let limit = maxCost;
-  for (const form of listForms(arrow.message))
-    for (const { path, cost: detour } of listArrowLanes(arrow, drawing)) {
-      if (form.cost + detour >= limit) break;
-      const laneCost = form.cost + detour + getObstacleCost(arrow, path, drawing);
-      if (laneCost >= limit) continue;
-      const head = getHeadBox({ path, isBlocked: arrow.isBlocked });
-      for (const place of listPlaces(path, form.size, drawing.bounds)) {
-        if (laneCost + place.cost >= limit) continue;
-        const isCovered = (box: CenteredBox): boolean => centeredBoxesOverlap(place.label, box);
-        const hidesEnd = isCovered(head) || containsPoint(place.label, path[0] as Point, GAP);
-        if (hidesEnd || taken.some(isCovered)) continue;
-        const cost = laneCost + place.cost + getCoverCost(place.label);
-        if (cost >= limit) continue;
-        best = { ...form, ...place, path, cost };
+  const forms = listForms(arrow.message);
+  for (const { path, cost: detour } of listArrowLanes(arrow, drawing)) {
+    if (detour >= limit) break;
+    const laneCost = detour + getObstacleCost(arrow, path, drawing);
+    const head = getHeadBox({ path, isBlocked: arrow.isBlocked });
+    for (const form of forms) {
+      const baseCost = laneCost + form.cost;
+      if (baseCost >= limit) break;
+      visitPlaces(path, form.size, (center, rest, placeCost) => {
+        if (baseCost + placeCost >= limit) return;
+        const label = fitBox(center, form.size, drawing.bounds, GAP);
+        for (const box of taken) if (centeredBoxesOverlap(label, box)) return;
+        if (centeredBoxesOverlap(label, head) || containsPoint(label, path[0] as Point, GAP))
+          return;
+        const cost =
+          baseCost + placeCost + COST.displaced * distance(center, label) + getCoverCost(label);
+        if (cost >= limit) return;
+        best = { ...form, label, rest, path, cost };
         limit = cost;
-      }
+      });
     }
+  }
   return best;
 }
 
-function* listPlaces(path: Path, size: Size, bounds: Size): Generator<PillPlace> {
-  function place(center: Point, rest: number, cost: number): PillPlace {
-    const label = fitBox(center, size, bounds, GAP);
-    return { label, rest, cost: cost + 2 * distance(center, label) };
-  }
+function visitPlaces(
+  path: Path,
+  size: Size,
+  visit: (center: Point, rest: number, cost: number) => void,
+): void {
   const length = getPathLength(path);
   for (const rest of POSITIONS) {
     const point = getPointOnPath(path, rest);
@@ -153,7 +167,7 @@ function* listPlaces(path: Path, size: Size, bounds: Size): Generator<PillPlace>
       const center = isBeside
         ? movePoint(point, { x: -dy, y: dx }, share * (reach + BESIDE_GAP))
         : { x: point.x + (share * size.width) / 2, y: point.y };
-      yield place(
+      visit(
         center,
         rest,
         cost + COST.offCenter * Math.abs(rest - 0.5) + (isBeside ? 0 : hidingCost),
@@ -166,6 +180,6 @@ function* listPlaces(path: Path, size: Size, bounds: Size): Generator<PillPlace>
       x: middle.x + x * (size.width / 2 - 1),
       y: middle.y + y * (size.height / 2 + gap),
     };
-    yield place(center, 0.5, COST.detached + 2 * gap);
+    visit(center, 0.5, COST.detached + 2 * gap);
   }
 }

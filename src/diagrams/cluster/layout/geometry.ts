@@ -36,10 +36,15 @@ export const centeredBoxesOverlap = (a: CenteredBox, b: CenteredBox, gap = 0): b
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + gap &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + gap;
 
-export const growBox = (box: CenteredBox, margin: number): CenteredBox => ({
-  ...box,
-  width: box.width + 2 * margin,
-  height: box.height + 2 * margin,
+export const growBox = (
+  { x, y, width, height, isRound = false }: CenteredBox,
+  margin: number,
+): CenteredBox => ({
+  x,
+  y,
+  width: width + 2 * margin,
+  height: height + 2 * margin,
+  isRound,
 });
 
 export const containsPoint = (box: CenteredBox, { x, y }: Point, margin = 0): boolean =>

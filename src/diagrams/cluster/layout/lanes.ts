@@ -1,6 +1,6 @@
 /* The ways that an arrow can take between two nodes: parallel straight lines, and curves for when those are taken. */
 
-import { range } from 'd3-array';
+import { cross, range } from 'd3-array';
 import { clamp, type Point, type Size } from '../../../lib/geometry';
 import {
   type CenteredBox,
@@ -27,10 +27,20 @@ const CORNER_MARGIN = 0.6;
 /** Where straight lanes run, from one side of their nodes at -1 to the other at 1. */
 const SIDES = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
 const SIDE_COST = 4;
-const BENDS = [2, 3.5, 5, 6.5, 8, 10, 12, 15].flatMap((bend) => [bend, -bend]);
 const CURVE_COST = 10;
-const SEGMENTS = 20;
-const LOOP_LENGTHS = [3, 4.5, 6.5];
+/** Where a curve has its apex, along and beside the link. */
+const BENDS = cross(
+  [0.5, 0.2, 0.8],
+  [2, 3.5, 5, 6.5, 8, 10, 12, 15].flatMap((bend) => [bend, -bend]),
+)
+  .map(([along, aside]) => ({
+    along,
+    aside,
+    cost: CURVE_COST + Math.abs(aside) + 20 * Math.abs(along - 0.5),
+  }))
+  .sort((a, b) => a.cost - b.cost);
+const SEGMENTS = 16;
+const LOOP_LENGTHS = [3, 4.5, 6.5, 9];
 const LOOP_DIRECTIONS = 12;
 const LOOP_RADIUS = 1;
 
@@ -88,18 +98,19 @@ export function* listLanes(
   if (from === to) return yield* listLoops(from);
   const getCost = (side: number): number => SIDE_COST * Math.abs(side - preferredSide);
   const sides = [...new Set([preferredSide, ...SIDES])].sort((a, b) => getCost(a) - getCost(b));
-  for (const side of sides)
+  for (const [i, side] of sides.entries()) {
     yield { path: getStraightLane(from, to, side, bounds), cost: getCost(side) };
+    const vertical = i === 1 && getVerticalLane(from, to, bounds);
+    if (vertical) yield { path: vertical, cost: getCost(side) };
+  }
 
-  const vertical = getVerticalLane(from, to, bounds);
-  if (vertical) yield { path: vertical, cost: 1.5 * SIDE_COST };
-
-  const middle = interpolate(...getLinkLine(from, to), 0.5);
+  const link = getLinkLine(from, to);
   const outwards = getOutwards(from, to, bounds);
-  for (const bend of BENDS) {
-    const apex = movePoint(middle, outwards, bend);
-    if (containsPoint(from, apex, 1) || containsPoint(to, apex, 1)) continue;
-    yield { path: getCurve(from, to, apex), cost: CURVE_COST + Math.abs(bend) };
+  for (const { along, aside, cost } of BENDS) {
+    const apex = movePoint(interpolate(...link, along), outwards, aside);
+    const isOutside = Math.min(apex.x, apex.y, bounds.width - apex.x, bounds.height - apex.y) < 0;
+    if (isOutside || containsPoint(from, apex, 1) || containsPoint(to, apex, 1)) continue;
+    yield { path: getCurve(from, to, apex), cost };
   }
 }
 

@@ -37,7 +37,7 @@ const EDGE_GAP = 0.4;
 /** How much wider than high the ring may be, and the reverse. */
 const MAX_STRETCH = { width: 1.5, height: 1.1 };
 /** From this width on, the lines stand beside their discs. */
-const WIDE_PICTURE = 41;
+const WIDE_PICTURE = 43;
 
 /** Shrinks the discs, and then the text, only as far as the links need. */
 export function layoutDiscs(size: Size, counts: NodeCounts, maxZoom = 1): NodeLayout {
@@ -68,7 +68,9 @@ function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number)
   const lineRoom = LINE_HEIGHT + LINE_GAP + EDGE_GAP;
   // Up to three servers have none at the ring's sides.
   const overhang = counts.servers > 3 ? LINE_WIDTH.short / 2 + SIDE_SHIFT : LINE_WIDTH.full / 2;
-  const sideRoom = EDGE_GAP + (isWide ? LINE_WIDTH.full + LINE_GAP : overhang - diameter / 2);
+  const sideRoom = isWide
+    ? LINE_GAP + LINE_WIDTH.full + 2 * MARGIN
+    : overhang - diameter / 2 + EDGE_GAP;
   const hasLineBelow = !isWide || counts.servers % 2 === 0;
   const roomBelow = (hasLineBelow ? lineRoom : MARGIN) + (usesCorners ? 0 : CLIENT_ROW_HEIGHT);
   const maxWidth = bounds.width - 2 * sideRoom;

@@ -9,7 +9,6 @@ import {
   CLIENT,
   CLIENT_ROW_HEIGHT,
   type GroupBox,
-  MAX_ZOOM,
   MIN_ZOOM,
   type NodeLayout,
   placeClientsInRow,
@@ -57,9 +56,10 @@ export function layoutGroups(
   size: Size,
   groups: readonly ServerGroup[],
   clients: number,
+  maxZoom: number,
 ): NodeLayout {
   const arrange = size.height > 0.85 * size.width ? arrangeRows : arrangeColumns;
-  for (let zoom = MAX_ZOOM; ; zoom = zoom > 1 ? Math.max(1, zoom * 0.97) : zoom * 0.95) {
+  for (let zoom = maxZoom; ; zoom = zoom > 1 ? Math.max(1, zoom * 0.97) : zoom * 0.95) {
     const bounds = { width: size.width / zoom, height: size.height / zoom };
     for (const spacing of zoom > 1 ? [SPACINGS[0]] : SPACINGS) {
       const { panels, fits, ...rest } = arrange(bounds, groups, clients, spacing);

@@ -28,6 +28,8 @@ const MAX_COVERAGE = 0.41;
 const ZOOMED_COVERAGE = 0.27;
 /** It also keeps this width beside two cards, for the label of a message between them. */
 const LABEL_ROOM = 13.5;
+/** A slide stays this many cards wide, so that further height goes to the arrows. */
+const MIN_CARDS_ACROSS = 3.5;
 const CARD_WIDTH = 13.4;
 /** For a card with a single row. */
 const SHORT_CARD_WIDTH = 11.6;
@@ -36,7 +38,7 @@ const MIN_WIDE_ZOOM = 1.1;
 const SLIDE_ZOOM = { min: 1.112, max: 1.5 };
 const MAX_ASPECT_RATIO = 3.4;
 /** Cards get padding while this much stays between them. Most messages among more than three cross the middle. */
-const PADDED_LINK_LENGTH = { few: 4.4, many: 1.4 };
+const PADDED_LINK_LENGTH = { few: 4.4, many: 2 };
 /** What the margin around the ring gains with full padding. */
 const PADDED_MARGIN = 0.6;
 /** In the sandbox, text grows once the picture is larger than this. */
@@ -53,7 +55,8 @@ export function layoutNodes(size: Size, counts: NodeCounts, density: Density): N
     const below = { ...size, height: Math.max(1, size.height - TITLE_HEIGHT) };
     return addTitle(layoutNodes(below, { ...counts, hasTitle: false }, density));
   }
-  if (counts.groups?.length) return layoutGroups(size, counts.groups, counts.clients);
+  const maxZoom = density === 'compact' ? MAX_ZOOM : SLIDE_ZOOM.max;
+  if (counts.groups?.length) return layoutGroups(size, counts.groups, counts.clients, maxZoom);
   if (density === 'compact') return layoutSandboxRing(size, counts);
   return addPadding(size, counts, layoutSlideRing(size, counts));
 }
@@ -75,6 +78,8 @@ function addTitle({ zoom, bounds, servers, lines, clients, groups }: NodeLayout)
 /** Padding takes only the room that is left once the rows and the size of the text are settled. */
 function addPadding(size: Size, counts: NodeCounts, tight: NodeLayout): NodeLayout {
   const { width, lines } = tight.servers[0] as CardShape;
+  // In a narrow picture, pills need all the room above and below the cards.
+  if (tight.bounds.width < 2 * width + LABEL_ROOM) return tight;
   const linkLength = PADDED_LINK_LENGTH[counts.servers <= 3 ? 'few' : 'many'];
   const padded = PADDINGS.map((padding) =>
     arrange(size, counts, createCardShape(width, lines, padding), tight.zoom),
@@ -111,7 +116,12 @@ function layoutSlideRing(size: Size, counts: NodeCounts): NodeLayout {
     (servers * card.width * card.height) / (size.width * size.height);
   const roomy = coverage(wide) * MIN_WIDE_ZOOM ** 2 <= ZOOMED_COVERAGE ? wide : full;
   const { min, max } = SLIDE_ZOOM;
-  const maxZoom = clamp(Math.sqrt(ZOOMED_COVERAGE / coverage(roomy)), min, max);
+  const zoomByWidth = size.width / (MIN_CARDS_ACROSS * roomy.width);
+  const maxZoom = clamp(
+    Math.min(Math.sqrt(ZOOMED_COVERAGE / coverage(roomy)), zoomByWidth),
+    min,
+    max,
+  );
   // Most messages among five servers cross the middle, so neighbours can stand close.
   const [linkLength, abreast] = servers === 5 ? [1, 3] : [COMFORTABLE_LINK_LENGTH, 2];
   for (let zoom = maxZoom; zoom > 1.05; zoom *= 0.95) {

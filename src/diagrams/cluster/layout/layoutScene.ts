@@ -1,3 +1,4 @@
+import { sort } from 'd3-array';
 import type { ClusterModel, MessageModel, QuorumModel } from '../types';
 import { type CenteredBox, getPointOnPath, growBox, type Path } from './geometry';
 import { getStraightLane } from './lanes';
@@ -15,7 +16,7 @@ import { type PlacedMessage, placeMessages, placePills } from './placeMessages';
 import { markIfCrossed, type PlacedNote, placeAmong } from './placeNotes';
 import { type DiscText, type PlacedClient, placeClients, placeDiscTexts } from './placeTexts';
 import { getOutline, getQuorumPath, QUORUM_MARGIN } from './quorumGround';
-import { type Drawing, routeArrows, TRIANGLE_SIDES } from './routeArrows';
+import { type Arrow, type Drawing, routeArrows, TRIANGLE_SIDES } from './routeArrows';
 
 export interface Scene {
   readonly clients: readonly PlacedClient[];
@@ -78,22 +79,25 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
     return note ? [{ kind: 'chosen', ...note }] : [];
   });
 
-  routeArrows(
-    model.messages.toSorted((a, b) => getRank(a) - getRank(b)),
-    drawing,
-    {
+  const isStopped = ({ from, to, state }: MessageModel): boolean =>
+    partition !== null && state === 'dropped' && isCut(model, from, to);
+  const route = (messages: readonly MessageModel[]): readonly Arrow[] =>
+    routeArrows(messages, drawing, {
       boxes,
       triangle,
+      isSlide,
       partition: partition?.line,
-      isCut: ({ from, to }) => isCut(model, from, to),
-    },
-  );
-  const major = drawing.arrows.filter(({ message }) => !message.isMinor);
-  const strongPills = placePills(
-    major.filter(({ message }) => !message.isFaint),
-    drawing,
-    isSlide,
-  );
+      isStopped,
+    });
+  const pale = model.messages.filter(({ isFaint, isMinor }) => isFaint || isMinor);
+  const strong = model.messages.filter((one) => !pale.includes(one));
+  const citedFirst = sort(strong, ({ isCited }) => !isCited);
+  // An arrow that ends at the partition's line has no other lane to move to.
+  const stopped = route(pale.filter(isStopped));
+  const strongPills = placePills(route(citedFirst), drawing, isSlide);
+  // Other pale messages come later, so that they move no pill. On a slide they are the step's context.
+  const passing = route(pale.filter((one) => !isStopped(one)));
+  const context = [...passing, ...stopped].filter(({ message }) => isSlide && !message.isMinor);
 
   notes.push(
     ...(partition
@@ -107,8 +111,6 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
     return { ...quorum, path: getQuorumPath(cards, servers, waist) };
   });
 
-  // On a slide a faint message is the step's context, and in the sandbox a straggler.
-  const context = major.filter(({ message }) => isSlide && message.isFaint);
   const pills = new Map([...strongPills, ...placePills(context, drawing, isSlide)]);
   return {
     clients,
@@ -120,11 +122,6 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
     messages: placeMessages(pills, drawing).sort((a, b) => a.message.id - b.message.id),
     notes: notes.map((note) => markIfCrossed(note, drawing)),
   };
-}
-
-function getRank({ isCited, isFaint, isMinor }: MessageModel): number {
-  if (isCited) return 0;
-  return isFaint || isMinor ? 2 : 1;
 }
 
 const listUsualLanes = (cards: readonly CenteredBox[], { bounds }: NodeLayout): readonly Path[] =>

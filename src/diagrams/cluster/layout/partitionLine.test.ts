@@ -1,34 +1,40 @@
 import { expect, test } from 'vitest';
+import { isInHull, pathCrossesBox } from './geometry';
 import { layoutNodes } from './layoutNodes';
-import { getPartitionLine } from './partitionLine';
+import { getPartition } from './partitionLine';
 
 const servers = [1, 2, 3, 4, 5].map((id) => ({ id }));
 const counts = { servers: 5, clients: 0, cardLines: 3 };
-const boxes = layoutNodes({ width: 68, height: 29 }, counts, 'presentation').servers;
+const layout = layoutNodes({ width: 68, height: 29 }, counts, 'presentation');
 
 const cutOff = (side) =>
   servers
     .flatMap((a) => servers.map((b) => ({ from: a.id, to: b.id })))
     .filter(({ from, to }) => side.includes(from) !== side.includes(to));
 
-test('the line runs between the two sides of a partition', () => {
-  const [a, b] = getPartitionLine({ servers, cuts: cutOff([1, 2]) }, boxes);
-  const sides = boxes.map(({ x, y }) => (b.x - a.x) * (y - a.y) > (b.y - a.y) * (x - a.x));
-  expect(sides.map((side) => side === sides[0])).toEqual([true, true, false, false, false]);
+const narrow = layoutNodes({ width: 25, height: 35 }, counts, 'presentation');
+const discs = layoutNodes({ width: 55, height: 38 }, { ...counts, clients: 2 }, 'compact');
+
+test.each([
+  ['a wide ring', layout, [1, 2]],
+  ['a narrow ring', narrow, [1, 2]],
+  ['a ring of discs', discs, [1]],
+  ['a ring of discs', discs, [4, 5]],
+])('in %s, the line runs between the sides, and the smaller has the ground', (_, nodes, side) => {
+  const { line, ground } = getPartition({ servers, cuts: cutOff(side) }, nodes);
+  expect(nodes.servers.flatMap((box, i) => (isInHull(ground, box) ? i + 1 : []))).toEqual(side);
+  expect(nodes.servers.filter((box) => pathCrossesBox(line, box))).toEqual([]);
 });
 
-test('in a narrow ring, the line steps between the two sides', () => {
-  const narrow = layoutNodes({ width: 25, height: 35 }, counts, 'presentation').servers;
-  const line = getPartitionLine({ servers, cuts: cutOff([1, 2]) }, narrow);
-  const isAbove = ({ x, y }) => y < (x < line[1].x ? line[0].y : line[3].y);
-  expect(narrow.map(isAbove)).toEqual([true, true, false, false, false]);
+test('the second client stays with the last server', () => {
+  const { ground } = getPartition({ servers, cuts: cutOff([1]) }, discs);
+  expect(discs.clients.map((box) => isInHull(ground, box))).toEqual([true, false]);
 });
 
 test.each([
   ['no cuts', []],
-  ['one server cut off', cutOff([3])],
   ['sides that interleave', cutOff([1, 3])],
   ['a link that still works one way', cutOff([1, 2]).slice(0, -1)],
 ])('there is no line for %s', (_, cuts) => {
-  expect(getPartitionLine({ servers, cuts }, boxes)).toBeNull();
+  expect(getPartition({ servers, cuts }, layout)).toBeNull();
 });

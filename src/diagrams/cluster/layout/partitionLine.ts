@@ -43,8 +43,12 @@ export function getPartition(
 ): Partition | null {
   const sides = findSides(model);
   if (!sides) return null;
-  const ground = findStraightGround(sides, layout) ?? findSteppedGround(sides, layout);
-  return ground && { ground, sides, line: getInnerEdge(ground, layout) };
+  const ground =
+    findStraightGround(sides, layout) ??
+    findSteppedGround(sides, layout) ??
+    findBentGround(sides, layout);
+  const line = ground && getInnerEdge(ground, layout);
+  return ground && line ? { ground, sides, line } : null;
 }
 
 function findSides({
@@ -60,21 +64,39 @@ function findSides({
     far.length > 0 &&
     cuts.length === 2 * far.length * near.length &&
     cuts.every(({ from, to }) => farIds.has(from) !== farIds.has(to));
-  if (!isSplit) return null;
+  const changes = ids.filter((id, i) => farIds.has(id) !== farIds.has(ids.at(i - 1) as number));
+  const areNeighbours = changes.length === 2;
+  if (!isSplit || !areNeighbours) return null;
   return far.length < near.length ? [far, near] : [near, far];
 }
 
 const project = ({ x, y }: Point, normal: Point): number => x * normal.x + y * normal.y;
 
+const getCorners = (side: readonly number[], { servers, lines = [] }: NodeLayout): Path =>
+  getConvexHull([servers, lines].flatMap((boxes) => side.flatMap((i) => boxes[i] ?? [])));
+
+const getPicture = ({ bounds }: NodeLayout): Path =>
+  getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
+
+/** Where no straight line passes, each half of the larger side gets its own, and the two meet. */
+function findBentGround([smaller, larger]: Sides<number>, layout: NodeLayout): Path | null {
+  const start = smaller[0] as number;
+  const inRingOrder = [...larger.filter((i) => i > start), ...larger.filter((i) => i < start)];
+  for (const split of range(1, larger.length)) {
+    const [first, second] = [inRingOrder.slice(0, split), inRingOrder.slice(split)].map((half) =>
+      findHalfPlane(getCorners(smaller, layout), getCorners(half, layout)),
+    );
+    if (first && second) return clip(clip(getPicture(layout), first), second);
+  }
+  return null;
+}
+
 function findStraightGround([smaller, larger]: Sides<number>, layout: NodeLayout): Path | null {
-  const { bounds, servers, lines = [], clients } = layout;
-  const getCorners = (side: readonly number[]): Path =>
-    getConvexHull([servers, lines].flatMap((boxes) => side.flatMap((i) => boxes[i] ?? [])));
-  const inside = getCorners(smaller);
-  const halfPlane = findHalfPlane(inside, getCorners(larger));
+  const { bounds, servers, clients } = layout;
+  const inside = getCorners(smaller, layout);
+  const halfPlane = findHalfPlane(inside, getCorners(larger, layout));
   if (!halfPlane) return null;
-  const picture = getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
-  const ground = clip(picture, halfPlane);
+  const ground = clip(getPicture(layout), halfPlane);
 
   // The client in the right corner stands by the last server, and must not seem cut off from it.
   const limit = bounds.width - CLIENT_ROOM;
@@ -122,8 +144,8 @@ function findSteppedGround(
     const isSameSide = smaller.includes(i) === smaller.includes(next);
     return isSameSide ? [] : interpolate(box, servers[next] as CenteredBox, 0.5);
   });
-  const [left, right, ...more] = gaps.sort((a, b) => a.x - b.x);
-  if (!left || !right || more.length > 0) return null;
+  const [left, right] = gaps.sort((a, b) => a.x - b.x);
+  if (!left || !right) return null;
   const { width, height } = bounds;
   const line = [
     { x: 0, y: left.y },
@@ -139,8 +161,8 @@ function findSteppedGround(
   );
 }
 
-/** The part of a ground's outline that is not the picture's edge. */
-function getInnerEdge(ground: Path, { bounds }: NodeLayout): Path {
+/** The part of a ground's outline that is not the picture's edge. Null if it has several. */
+function getInnerEdge(ground: Path, { bounds }: NodeLayout): Path | null {
   function isInner([a, b]: readonly [Point, Point]): boolean {
     const { x, y } = interpolate(a, b, 0.5);
     return Math.min(x, y, bounds.width - x, bounds.height - y) > 0.001;
@@ -148,5 +170,6 @@ function getInnerEdge(ground: Path, { bounds }: NodeLayout): Path {
   const edges = pairs([...ground, ground[0] as Point]);
   const firstOuter = edges.findIndex((edge) => !isInner(edge));
   const inner = [...edges.slice(firstOuter), ...edges.slice(0, firstOuter)].filter(isInner);
-  return [...new Set(inner.flat())];
+  const line = [...new Set(inner.flat())];
+  return line.length === inner.length + 1 ? line : null;
 }

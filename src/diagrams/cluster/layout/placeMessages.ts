@@ -5,10 +5,11 @@ import type { Size } from '../../../lib/geometry';
 import { findPill, type Pill, POSITIONS } from './findPill';
 import { type CenteredBox, centeredBoxesOverlap, getPointOnPath } from './geometry';
 import type { Arrow, Drawing } from './routeArrows';
+import { toPlainText } from './textLayout';
 
 export interface PlacedMessage
   extends Readonly<Arrow>,
-    Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'isInline'> {}
+    Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines'> {}
 
 /** The place to click for a message without a pill. */
 const HANDLE: Size = { width: 1.8, height: 1.8 };
@@ -17,7 +18,7 @@ const MAX_SANDBOX_PILLS = 4;
 const MAX_SLIDE_PILLS = 16;
 const MAX_MESSAGES_ALL_LABELLED = 4;
 /** What a pill may cost. A needed one may be shortened or bend its arrow, and a repeat must fit as it is. */
-const MAX_COST = { needed: 190, context: 26, optional: 14, repeat: 7 } as const;
+const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
 /** A pill leaves the first message of its group only for a place that is this much better. */
 const MIN_GAIN = 2;
 
@@ -30,9 +31,13 @@ export function placePills(
   const pills = new Map<Arrow, Pill>();
   function labelOneOf(members: readonly Arrow[], maxCost: number): void {
     let best: { arrow: Arrow; pill: Pill } | undefined;
-    for (const arrow of members) {
-      const pill = findPill(arrow, drawing, best ? best.pill.cost - MIN_GAIN : maxCost);
-      if (pill) best = { arrow, pill };
+    // A wide search is slow, so every member gets a narrow one first.
+    for (const limit of new Set([Math.min(maxCost, MAX_COST.optional), maxCost])) {
+      for (const arrow of members) {
+        const pill = findPill(arrow, drawing, best ? best.pill.cost - MIN_GAIN : limit);
+        if (pill) best = { arrow, pill };
+      }
+      if (best) break;
     }
     if (!best) return;
     best.arrow.path = best.pill.path;
@@ -40,7 +45,14 @@ export function placePills(
     pills.set(best.arrow, best.pill);
   }
 
-  const grouped = groups(arrows, ({ message }) => message.group ?? message.id);
+  // The partition's line says what became of a copy, and the rest of its broadcast what it was.
+  const getBroadcast = ({ message }: Arrow): string =>
+    `${message.from} ${toPlainText(message.lines.slice(0, 1))}`;
+  const passing = new Set(arrows.filter(({ isBlocked }) => !isBlocked).map(getBroadcast));
+  const unexplained = arrows.filter(
+    (one) => isSlide || !one.isBlocked || !passing.has(getBroadcast(one)),
+  );
+  const grouped = groups(unexplained, ({ message }) => message.group ?? message.id);
   for (const [i, [, members]] of grouped.entries()) {
     const cited = members.filter(({ message }) => message.isCited);
     const isContext = members.every(({ message }) => message.isFaint);
@@ -56,16 +68,13 @@ export function placePills(
   return pills;
 }
 
-/** A faint message that was delivered says nothing without a pill in its group, so it is left out. */
+/** A message without a pill gets its handle where the arrow is least crowded. */
 export function placeMessages(pills: ReadonlyMap<Arrow, Pill>, drawing: Drawing): PlacedMessage[] {
-  const labelledGroups = new Set([...pills.keys()].flatMap(({ message }) => message.group ?? []));
   const covers = [...drawing.nodes, ...drawing.labels];
   const handles: CenteredBox[] = [];
-  return drawing.arrows.flatMap((arrow) => {
+  return drawing.arrows.map((arrow) => {
     const pill = pills.get(arrow);
     if (pill) return { ...arrow, ...pill };
-    const { isFaint, state, group = '' } = arrow.message;
-    if (isFaint && state === 'delivered' && !labelledGroups.has(group)) return [];
 
     const getHandle = (t: number): CenteredBox => ({ ...getPointOnPath(arrow.path, t), ...HANDLE });
     function getCrowding(t: number): number {
@@ -77,6 +86,6 @@ export function placeMessages(pills: ReadonlyMap<Arrow, Pill>, drawing: Drawing)
       POSITIONS.find((t) => getCrowding(t) === 0) ?? (least(POSITIONS, getCrowding) as number);
     const label = getHandle(rest);
     handles.push(label);
-    return { ...arrow, label, rest, visibleLines: 0, isInline: false };
+    return { ...arrow, label, rest, visibleLines: 0, lines: arrow.message.lines };
   });
 }

@@ -32,7 +32,7 @@ const CROSSING_COST = 18;
 const STRAY_MARGIN = 1.5;
 const STRAY_COST = 50;
 const OFF_GROUND_COST = 7;
-const EDGE_GAP = 0.5;
+const EDGE_GAP = 0.3;
 
 const listTaken = ({ nodes, labels, arrows }: Drawing): readonly CenteredBox[] => [
   ...nodes,
@@ -97,11 +97,12 @@ function searchForPlace(search: NoteSearch): NotePlace | null {
     if (reserved.some((other) => centeredBoxesOverlap(box, other))) cost += CROSSING_COST;
     if (cost < bestCost) [best, bestCost] = [{ lines, box }, cost];
   }
-  const wrappings = [14, 12, 9, 6].map((width) => wrapLine(label, width));
+  const wrappings = [bounds.width, 12, 9, 6, 4].map((width) => wrapLine(label, width));
   for (const [i, lines] of wrappings.entries()) {
     if (isJsonEqual(lines, wrappings[i - 1])) continue;
     const size = getNoteSize(lines);
-    visitGrid(bounds, 48, (point) => tryAt(point, lines, size));
+    // The coarse grid's best place rules out most of the fine one.
+    for (const steps of [8, 48]) visitGrid(bounds, steps, (point) => tryAt(point, lines, size));
   }
   return best;
 }

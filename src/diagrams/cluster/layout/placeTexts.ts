@@ -83,7 +83,7 @@ export function placeDiscTexts(
 ): readonly DiscText[] {
   function getRoom({ x, width, side }: LineBox): number {
     if (side === 0) return width;
-    return Math.max(width, (side > 0 ? bounds.width - x : x) + width / 2 - GAP);
+    return Math.max(width, (side > 0 ? bounds.width - x : x) + width / 2 - 2 * GAP);
   }
 
   return lines.map((home, i) => {

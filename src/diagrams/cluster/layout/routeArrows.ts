@@ -1,4 +1,4 @@
-/* Every message gets its lane before any gets a pill, so that no pill can hide an arrowhead. */
+/* Messages get their lanes before their pills, so that no pill can hide an arrowhead. */
 
 import type { Point, Size } from '../../../lib/geometry';
 import type { MessageModel } from '../types';
@@ -39,8 +39,8 @@ export interface Arrow {
 
 export const ARROWHEAD_LENGTH = 0.75;
 /**
- * In a triangle of cards and between discs, each direction of a link has a fixed lane, so that a
- * reply never pushes another arrow aside. The outer lane of a triangle is the longer one.
+ * In the sandbox each direction of a link has a fixed lane, so that a reply never pushes another
+ * arrow aside. A slide gives the outer lane of a triangle, which is longer, to its main message.
  */
 export const TRIANGLE_SIDES = [0.5, -0.2] as const;
 const DISC_SIDES = [0.22, -0.22] as const;
@@ -54,7 +54,7 @@ const COST = {
   behindNode: 60,
   behindLabel: 9,
   sharedLane: 9,
-  sharedHead: 2,
+  sharedHead: 3,
   crossing: 1,
   shortness: 4,
 } as const;
@@ -71,22 +71,29 @@ interface RouteOptions {
   readonly boxes: ReadonlyMap<number, CenteredBox>;
   /** The cards of a ring of up to three servers, or else none. */
   readonly triangle: readonly CenteredBox[];
+  readonly isSlide: boolean;
   readonly partition: Path | undefined;
-  isCut(message: MessageModel): boolean;
+  /** Whether the partition has stopped it. */
+  isStopped(message: MessageModel): boolean;
 }
 
-/** Adds an arrow for each message to the drawing. Earlier messages get the better lanes. */
+/** Adds an arrow for each message to the drawing, and returns those. Earlier messages get the better lanes. */
 export function routeArrows(
   messages: readonly MessageModel[],
   drawing: Drawing,
   options: RouteOptions,
-): void {
+): readonly Arrow[] {
+  const first = drawing.arrows.length;
   const { boxes, triangle, partition } = options;
   const links = new Set(messages.map(({ from, to }) => `${from} ${to}`));
   function getPreferredSide({ from, to }: MessageModel, ends: Arrow['ends']): number {
     const direction = from < to ? 0 : 1;
     if (ends.every(({ isRound }) => isRound)) return DISC_SIDES[direction];
-    if (ends.every((box) => triangle.includes(box))) return TRIANGLE_SIDES[direction];
+    if (ends.every((box) => triangle.includes(box))) {
+      if (!options.isSlide) return TRIANGLE_SIDES[direction];
+      const isTaken = drawing.arrows.some((other) => ends.every((box) => other.ends.includes(box)));
+      return TRIANGLE_SIDES[isTaken ? 1 : 0];
+    }
     return links.has(`${to} ${from}`) ? TWO_WAY_SIDES[direction] : 0;
   }
 
@@ -97,12 +104,13 @@ export function routeArrows(
     const ends = [from, to] as const;
     const preferredSide = getPreferredSide(message, ends);
     const direct = getStraightLane(from, to, 0, drawing.bounds);
-    const isStopped = partition && message.state === 'dropped' && options.isCut(message);
+    const isStopped = partition && options.isStopped(message);
     const crossing = isStopped ? findCrossing(direct, partition) : null;
     const arrow = { message, ends, preferredSide, isBlocked: crossing !== null, path: direct };
     arrow.path = crossing ? [direct[0] as Point, crossing] : findBestLane(arrow, drawing);
     drawing.arrows.push(arrow);
   }
+  return drawing.arrows.slice(first);
 }
 
 export const listArrowLanes = (arrow: Arrow, { bounds }: Drawing): Iterable<Lane> =>
@@ -135,7 +143,8 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
   }
   for (const label of labels) {
     if (centeredBoxesOverlap(head, label)) cost += COST.hiddenHead;
-    else if (pathCrossesBox(path, label)) cost += COST.behindLabel;
+    else if (pathCrossesBox(path, label))
+      cost += arrow.message.isMinor ? COST.crossing : COST.behindLabel;
   }
   // Background traffic keeps to its lane, however much of it there is.
   if (arrow.message.isMinor) return cost;

@@ -50,7 +50,8 @@ export function wrapLine(line: TextLine, available: number): readonly TextLine[]
   const lines: TextLine[] = [];
   for (const part of line) {
     const joined = [...(lines.at(-1) ?? []), part];
-    if (lines.length > 0 && getLineWidth(joined) <= available) lines[lines.length - 1] = joined;
+    if (lines.length > 0 && !part.startsLine && getLineWidth(joined) <= available)
+      lines[lines.length - 1] = joined;
     else lines.push([part]);
   }
   return lines;
@@ -175,10 +176,11 @@ export function fitCardContent(
   const addFirstOf = (forms: readonly TextLine[]): TextLine | null =>
     forms.find((one) => addToHeading(getLineWidth(one))) ?? null;
 
-  let intent = server.intent ? addFirstOf([server.intent, getRequired(server.intent)]) : null;
+  const intents = listIntentForms(server.intent);
   // On a narrow card with a line to spare, the heading wraps.
-  if (!intent && server.intent && linesLeft >= 1)
-    intent = fitRow({ parts: server.intent, priority: 0 }, available).parts;
+  const wrapped =
+    linesLeft >= 1 ? intents.find((one) => getLineWidth(one) <= available) : undefined;
+  const intent = addFirstOf(intents.slice(0, -1)) ?? wrapped ?? addFirstOf(intents.slice(-1));
   const parts =
     omitted && addFirstOf([omitted.shortParts ?? omitted.parts, omitted.parts.slice(0, 1)]);
   const tally = omitted && parts ? { ...omitted, parts } : null;
@@ -188,6 +190,13 @@ export function fitCardContent(
 }
 
 const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);
+
+/** From the longest to the shortest, which is only the value. */
+function listIntentForms(intent: TextLine | undefined): readonly TextLine[] {
+  if (!intent) return [];
+  const required = getRequired(intent);
+  return [intent, required, [{ text: toPlainText([required]) }], required.slice(1)];
+}
 
 /** The fullest form of a row that fits on one line. */
 export function fitRow(row: CardRow, width: number): CardRow {

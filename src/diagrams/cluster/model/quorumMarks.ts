@@ -61,7 +61,11 @@ export function getQuorumMarks(
     // In the sandbox, the title says what is chosen.
     const namesChoice = slide !== undefined && kind === 'majority' && unnamed.delete(vote.value);
     const label = namesChoice
-      ? [...getChosenLine(vote.value, context), { text: `${count} ${terms.accepted} it` }]
+      ? [
+          ...getChosenLine(vote.value, context),
+          { text: count, startsLine: true },
+          { text: `${terms.accepted} it` },
+        ]
       : describe(terms.accepted);
     return { servers, styleIndex, label };
   });

@@ -31,7 +31,7 @@ export function ClusterTitle({
   const hasDetail = violation !== null && takeRoom(getLineWidth([{ text: violation.detail }]));
   // Naming only one of two chosen values would hide the harm.
   const hasChosen = takeRoom(getLineWidth(chosen.flatMap(({ label }) => label)) + GAP);
-  const lines = (hasChosen ? chosen : []).map(({ label, remark }) =>
+  const lines = chosen.map(({ label, remark }) =>
     remark && chosen.length === 1 && takeRoom(getTextWidth(remark) - GAP)
       ? [...label, { text: remark }]
       : label,
@@ -41,7 +41,9 @@ export function ClusterTitle({
       <b>{slotLabel}</b>
       {lines.map((parts, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two values may have one label
-        <Line key={i} parts={parts} />
+        <span key={i} className={hasChosen ? undefined : 'visually-hidden'}>
+          <Line parts={parts} />
+        </span>
       ))}
       {violation && (
         <span className="cluster-violation" data-kind={violation.kind}>

@@ -97,7 +97,7 @@ interface MessageLabelProps extends MessageProps {
 /** Without room, or if it would repeat a neighbour, the label shows only on hover or focus. */
 export function MessageLabel(props: MessageLabelProps) {
   const { placed, isHighlighted, isOpen, buttonProps, children } = props;
-  const { message, label, visibleLines, isInline } = placed;
+  const { message, label, lines, visibleLines } = placed;
   const Element = buttonProps ? 'button' : 'div';
   return (
     <div
@@ -106,8 +106,8 @@ export function MessageLabel(props: MessageLabelProps) {
       data-menu={`message:${message.id}`}
       data-reason={props.reason}
       data-collapsed={visibleLines === 0 || undefined}
-      data-shortened={visibleLines < message.lines.length || undefined}
-      data-open={(isOpen && visibleLines < message.lines.length) || undefined}
+      data-shortened={visibleLines < lines.length || undefined}
+      data-open={(isOpen && visibleLines < lines.length) || undefined}
       style={getPointStyle(label)}
     >
       <Element
@@ -120,10 +120,9 @@ export function MessageLabel(props: MessageLabelProps) {
         data-state={message.state}
         data-faint={message.isFaint || undefined}
         data-cited={message.isCited || undefined}
-        data-inline={isInline || undefined}
         data-light={isHighlighted ? 'lit' : undefined}
       >
-        {message.lines.map((parts, i) => (
+        {lines.map((parts, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: lines are never reordered
           <Line key={i} parts={parts} />
         ))}

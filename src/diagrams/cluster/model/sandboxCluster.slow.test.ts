@@ -1,0 +1,119 @@
+import { cross, range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { PROTOCOL_NAMES } from '../../../protocols/registry';
+import {
+  createExperimentScenario,
+  getExperiments,
+  playExperiment,
+} from '../../../session/experiments/experiments';
+import { findClusterFaults, layOutCluster } from '../../../testing/diagrams/clusterFaults.testkit';
+import { sampleCases } from '../../../testing/lib/scale.testkit';
+import { openRun, visitStops } from '../../../testing/narration/clicks.testkit';
+import { createFaults, createPicker } from '../../../testing/run/randomFaults.testkit';
+import { toPlainText } from '../layout/textLayout';
+import { buildSandboxCluster, getClusterSource } from './sandboxCluster';
+
+/** The cluster's panel in em, by the window's size. */
+const SIZES = {
+  '1440×900': { width: 55, height: 38 },
+  '1280×650': { width: 48, height: 23.5 },
+  '390×664': { width: 27.4, height: 20.7 },
+};
+const CLUSTERS = cross(PROTOCOL_NAMES, range(1, 10));
+
+const getSource = (run) => getClusterSource(run.state(), run.session.record, true);
+
+function findFaultsAtStop(run) {
+  const source = getSource(run);
+  const model = buildSandboxCluster(source);
+  const faults = Object.entries(SIZES).flatMap(([name, size]) =>
+    findClusterFaults(layOutCluster(model, size, false)).map((fault) => `${name}: ${fault}`),
+  );
+  const { citations, slot } = source.evidence;
+  if (slot !== null && !model.slotLabel.endsWith(` ${slot}`))
+    faults.push(`shows ${model.slotLabel}`);
+  for (const { ids } of citations)
+    for (const { from, to } of ids.map((id) => source.trace.messages[id - 1])) {
+      const isDrawn = model.messages.some(
+        (one) => ids.includes(one.id) && one.isCited && one.from === from && one.to === to,
+      );
+      if (!isDrawn) faults.push(`the cited message from ${from} to ${to} is missing`);
+    }
+  return faults.map((fault) => `${fault}, at “${run.caption()}”`);
+}
+
+function openExperiment(protocol, peers, experiment) {
+  const run = openRun({ protocol, peers });
+  playExperiment(
+    run.session,
+    createExperimentScenario(experiment, run.state().scenario.cluster),
+    () => {},
+  );
+  run.session.playback.pause();
+  return run;
+}
+
+test.each(sampleCases(CLUSTERS))(
+  '%s with %i servers: at each stop of a faulty run, nothing is covered and the evidence is drawn',
+  (protocol, peers) => {
+    const pick = createPicker(protocol, peers);
+    const run = openRun({ protocol, peers, clerks: 2 });
+    const getWorld = () => run.state().snapshot.world;
+    const { drop, toggleServer, togglePartition, toggleLink, repair, disturbMessages } =
+      createFaults(getWorld, run.act, pick);
+    const hold = () => disturbMessages(['hold', null, null, null]);
+    const actions = [
+      drop,
+      hold,
+      toggleServer,
+      togglePartition,
+      repair,
+      repair,
+      ...(peers > 1 ? [toggleLink] : []),
+    ];
+    const faults = [];
+    for (const turn of range(14)) {
+      const client = pick(2);
+      if (getWorld().clerks[client].state.value === 'idle')
+        run.call(client, pick(['put', 'append', 'get']), pick([`${turn}`, 'pineapple']));
+      else pick(actions)();
+      run.session.playback.showPhaseCaption();
+      let presses = pick([1, 2, 3, 8]);
+      do faults.push(...findFaultsAtStop(run));
+      while (presses-- > 0 && run.goByPhase(1).length > 0);
+    }
+    expect(faults).toEqual([]);
+  },
+);
+
+test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 4, 5, 7, 9])))(
+  '%s with %i servers: so it is in each experiment',
+  (protocol, peers) => {
+    const faults = [];
+    for (const experiment of getExperiments(protocol)) {
+      const run = openExperiment(protocol, peers, experiment);
+      visitStops(run, () => faults.push(...findFaultsAtStop(run)));
+    }
+    expect(faults).toEqual([]);
+  },
+);
+
+test.each(PROTOCOL_NAMES)('three servers of %s have whole cards at 1280×650', (protocol) => {
+  const model = buildSandboxCluster(getSource(openRun({ protocol, peers: 3, clerks: 2 })));
+  const { layout } = layOutCluster(model, SIZES['1280×650'], false);
+  expect([layout.zoom, layout.servers[0].lines]).toEqual([1, model.cardLines]);
+});
+
+test('an adoption shows the promise that has landed, and the value that it replaces', () => {
+  const experiment = getExperiments('basic').find(({ title }) => title === 'Crash the proposer');
+  const run = openExperiment('basic', 3, experiment);
+  const models = [];
+  visitStops(run, () => models.push(buildSandboxCluster(getSource(run))));
+  const { servers, messages, chosen } = models.find(
+    (one) => one.servers[2].intent?.[0].text === 'adopts',
+  );
+  expect(toPlainText([servers[2].intent])).toBe('adopts a=x not b=y');
+  expect(chosen[0].remark).toBe('but nobody knows');
+  const promise = messages.find(({ isCited, state }) => isCited && state === 'delivered');
+  expect(toPlainText(promise.lines)).toBe('promise 1.S3; accepted 1.S1 a=x');
+});

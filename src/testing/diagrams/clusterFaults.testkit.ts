@@ -1,0 +1,66 @@
+import { centeredBoxesOverlap } from '../../diagrams/cluster/layout/geometry';
+import { layoutNodes } from '../../diagrams/cluster/layout/layoutNodes';
+import { layoutScene } from '../../diagrams/cluster/layout/layoutScene';
+import { getHeadBox } from '../../diagrams/cluster/layout/routeArrows';
+import { toPlainText } from '../../diagrams/cluster/layout/textLayout';
+
+/** @param size in em */
+export function layOutCluster(model, size, isSlide) {
+  const { servers, clients, cardLines, groups } = model;
+  const counts = {
+    servers: servers.length,
+    clients: clients.length,
+    cardLines,
+    groups,
+    hasTitle: !isSlide,
+  };
+  const layout = layoutNodes(size, counts, isSlide ? 'presentation' : 'compact');
+  return { model, layout, scene: layoutScene(model, layout, isSlide) };
+}
+
+/** What covers something else or leaves the picture, and the messages that lack their arrow or their pill. */
+export function findClusterFaults({ model, layout, scene }) {
+  const pills = scene.messages.filter(({ visibleLines }) => visibleLines > 0);
+  const texts = [
+    ...pills.map(({ message, label }) => [message.accessibleName, label]),
+    ...scene.notes.map(({ lines, box }) => [toPlainText(lines), box]),
+  ];
+  const things = [
+    ...texts,
+    ...layout.servers.map((box, i) => [`S${i + 1}`, box]),
+    ...layout.groups.map(({ title, titleBox }) => [title, titleBox]),
+    ...scene.clients.map(({ parts, box }) => [toPlainText([parts]), box]),
+    ...scene.discTexts.flatMap(({ rows, box }, i) =>
+      rows.length > 0 ? [[`the text of S${i + 1}`, box]] : [],
+    ),
+    ...(layout.title ? [['the title', layout.title]] : []),
+  ];
+  const faults = [];
+  for (const [i, [name, box]] of things.entries()) {
+    const { x, y, width, height } = box;
+    const across = Math.min(x, layout.bounds.width - x) - width / 2;
+    const down = Math.min(y, layout.bounds.height - y) - height / 2;
+    if (!(Math.min(across, down) > -0.01)) faults.push(`${name} leaves the picture`);
+    for (const [other, otherBox] of things.slice(0, i))
+      if (centeredBoxesOverlap(box, otherBox, -0.01)) faults.push(`${name} covers ${other}`);
+  }
+
+  for (const message of model.messages) {
+    const { accessibleName, isCited, from, lines, group } = message;
+    const placed = scene.messages.find((one) => one.message === message);
+    if (!placed) {
+      faults.push(`${accessibleName} is not drawn`);
+      continue;
+    }
+    for (const [name, box] of texts)
+      if (centeredBoxesOverlap(getHeadBox(placed), box))
+        faults.push(`${name} hides the head of ${accessibleName}`);
+    const isCopy = (other) =>
+      other.from === from && toPlainText([other.lines[0]]) === toPlainText([lines[0]]);
+    const isLabelled = pills.some(
+      (one) => one.message.group === group || (placed.isBlocked && isCopy(one.message)),
+    );
+    if (isCited && !isLabelled) faults.push(`${accessibleName} has no pill`);
+  }
+  return faults;
+}
