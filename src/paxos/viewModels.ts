@@ -42,6 +42,8 @@ export interface MessageView {
   readonly values: readonly SlotValue[];
   /** The accepted value that a promise reports, with its ballot. */
   readonly reports: readonly (SlotValue & Vote)[];
+  /** The decisions that a promise brings, which its receiver takes without another phase 2. */
+  readonly reportedDecisions?: IntMap<Value>;
   /** The higher ballot that caused a rejection. */
   readonly higherBallot: Ballot | null;
   /** The sender's piggybacked Done value; absent until it has called Done. */

@@ -44,7 +44,12 @@ export function explainMilestone(milestone: Milestone, source: RunSource): State
   const { text, told } = vote
     ? { text: `${renderPhrase(describeFact(vote, source.snapshot.protocol))}.`, told: [first] }
     : summarize(milestone);
-  return { text, evidence: told.map((part) => getPartEvidence(part, source)).reduce(joinEvidence) };
+  return {
+    text,
+    evidence: told
+      .map((part) => getPartEvidence(part, source, milestone.parts))
+      .reduce(joinEvidence),
+  };
 }
 
 const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;

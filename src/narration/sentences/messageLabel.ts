@@ -1,6 +1,6 @@
 import { isPaxosMessage } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
-import { firstKey, type IntMap, lastKey } from '../../lib/intMap';
+import { firstKey, getAt, type IntMap, lastKey } from '../../lib/intMap';
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { encodeOperation } from '../../paxos/kv';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
@@ -41,12 +41,28 @@ export function getMessageLabel(
   const view = describeMessage(message);
   const lines = [
     getHeading(message, view, options),
-    ...getContent(message, view, options),
+    describeReportedDecisions(view, options.terms),
+    ...getContent(message, { ...view, reports: listUndecidedVotes(view) }, options),
     view.attachedLog ? [data(`+ log (${summarizeLog(view.attachedLog)})`)] : [],
     ...(options.showsPiggyback ? getPiggyback(message, view, options) : []),
   ];
   return lines.filter((line) => line.length > 0);
 }
+
+/** Beside a slot's decision, its vote would suggest that one reported vote is enough to decide. */
+export const listUndecidedVotes = ({
+  reports,
+  reportedDecisions,
+}: MessageView): MessageView['reports'] =>
+  reportedDecisions
+    ? reports.filter(({ slot }) => getAt(reportedDecisions, slot) === undefined)
+    : reports;
+
+export const describeReportedDecisions = (
+  { reportedDecisions }: MessageView,
+  terms: ProtocolLabels,
+): MessageLabelLine =>
+  reportedDecisions ? [term(terms.decided), data(summarizeLog(reportedDecisions))] : [];
 
 function getHeading(
   message: ClusterMessage,
@@ -63,7 +79,16 @@ function getHeading(
 
 function getContent(
   message: ClusterMessage,
-  { category, values, reports, higherBallot, slots, coversAllSlots, upTo }: MessageView,
+  {
+    category,
+    values,
+    reports,
+    higherBallot,
+    slots,
+    coversAllSlots,
+    upTo,
+    reportedDecisions,
+  }: MessageView,
   { terms, formatValue, formatSlots, isVerbose, hiddenSlots }: MessageLabelOptions,
 ): readonly MessageLabelLine[] {
   const chip = (value: Value): MessageLabelPart => ({ ...formatValue(value), kind: 'value' });
@@ -90,7 +115,12 @@ function getContent(
   const where = slots && !coversAllSlots ? place(...slots) : [];
   if (higherBallot) return [[term(terms.promised), data(formatBallot(higherBallot))], where];
   if (reports.length === 0)
-    return [isVerbose && category === 'promise' ? [term(`nothing ${terms.accepted}`)] : [], where];
+    return [
+      isVerbose && category === 'promise' && !reportedDecisions
+        ? [term(`nothing ${terms.accepted}`)]
+        : [],
+      where,
+    ];
   const wanted = reports.filter(({ slot }) => !hiddenSlots?.includes(slot));
   const listed = wanted.length > 0 ? wanted : reports;
   const shown = listed.slice(-MAX_VALUES);

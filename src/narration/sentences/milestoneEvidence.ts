@@ -9,7 +9,7 @@ import { listSentBetween } from '../../run/history/traceQueries';
 import { getNotableKind, isRunning } from '../../run/history/visibleChanges';
 import { getMessageSlot } from '../../run/snapshot/messageTitles';
 import { type Citation, citeCopies, citeMessage, type Evidence } from '../facts/evidence';
-import { isNotableForgetting } from '../facts/minFacts';
+import { findForgetting } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { prefer } from '../facts/rounds';
 import { getAdoptedBallot } from '../facts/valueRoute';
@@ -18,15 +18,18 @@ import type { MilestonePart } from '../stops/milestoneParts';
 /** Bounds the search for the promise that reported a vote. */
 const MAX_PHASE_MESSAGES = 200;
 
-export function getPartEvidence(part: MilestonePart, source: RunSource): Evidence {
+export function getPartEvidence(
+  part: MilestonePart,
+  source: RunSource,
+  parts: readonly MilestonePart[] = [part],
+): Evidence {
   const { kind, step } = part;
+  if (kind === 'min') return getMinEvidence(parts);
   const actor = step.event.type === 'crash' ? step.event.node : step.outcome.node;
   // A value is chosen by a majority, and not by the acceptor that happens to complete it.
   const isAboutServer = actor !== null && !isClerk(actor) && kind !== 'chosen';
   const server = isAboutServer ? actor : null;
   const citations = citePart(part, source);
-  // The slot of a `min` part is the new Min, in which nothing need have happened.
-  if (kind === 'min') return { server, slot: null, citations, state: 'min' };
   const [citedSlot = null] = citations
     .flatMap(({ ids: [id = 0] }) => source.trace.messages[id - 1] ?? [])
     .flatMap(({ message }) => getMessageSlot(message) ?? []);
@@ -38,8 +41,18 @@ export function getPartEvidence(part: MilestonePart, source: RunSource): Evidenc
   };
 }
 
+/** Min may move twice at one instant, and the caption tells the move that took it furthest. */
+function getMinEvidence(parts: readonly MilestonePart[]): Evidence {
+  const moves = parts.filter(({ kind }) => kind === 'min');
+  const { min, isNotable } = findForgetting(moves.map(({ step }) => step));
+  // The slot of a `min` part is the new Min, in which nothing need have happened.
+  const { outcome } = (moves.find(({ slot }) => slot === min) ?? (moves[0] as MilestonePart)).step;
+  const citations = citeMessage(outcome.ended?.wire, isNotable ? 'done' : undefined);
+  return { server: outcome.node, slot: null, citations, state: 'min' };
+}
+
 function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
-  const { kind, step, sent, slot = 0 } = part;
+  const { kind, step, sent } = part;
   const { event, outcome } = step;
   const arrived = outcome.ended?.wire;
   switch (kind) {
@@ -62,14 +75,13 @@ function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
       return citeMessage(outcome.posted.find(({ fate }) => fate === 'lost')?.wire);
     case 'catchUp':
       return sent ? citeSent(part) : citeMessage(arrived);
-    case 'min':
-      return citeMessage(arrived, isNotableForgetting(step, slot) ? 'done' : undefined);
     case 'violation':
     case 'answered':
     case 'chosen':
     case 'decided':
     case 'abandoned':
       return citeMessage(arrived);
+    case 'min':
     case 'hole':
     case 'caption':
       return [];

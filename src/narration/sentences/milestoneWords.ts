@@ -12,7 +12,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { BranchStep } from '../../run/history/branch';
 import { getNotableKind } from '../../run/history/visibleChanges';
 import { listServers } from '../../run/snapshot/connectedServers';
-import { getHighestSlot } from '../../run/snapshot/logCells';
+import { getHighestSlot, getLogCell } from '../../run/snapshot/logCells';
 import { getCutOffServers } from '../../run/snapshot/obstacles';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
@@ -188,10 +188,27 @@ function describePrepare(context: Context): Wording | null {
   const holes = listNoOpSlots(context).filter((one) => isHole(now, one));
   const full = holes.includes(slot)
     ? describeFact({ kind: 'proposingNoOp', server: node, slots: holes }, after.protocol)
-    : phrase`${name} ${proposes} and sends prepare`;
+    : explainSlotChoice(context, proposes);
   // A shared sentence has room for only one of the slots.
   if (holes.length > 1 && holes.includes(slot)) return { full };
   return describeVainAttempt(context, proposes) ?? describeDeed(context, proposes, full);
+}
+
+/** A request that skips another server's unfinished slot is how a hole begins. */
+function explainSlotChoice(
+  { before, outcome, node, name, slot }: Context,
+  proposes: PhraseOrString,
+): PhraseOrString {
+  const { position, first } = getProtocolLabels(before.protocol);
+  const isForRequest = outcome.ended?.wire.message.kind === 'request';
+  const skipsSlot =
+    isForRequest &&
+    slot > first &&
+    isUndecided(before, slot - 1) &&
+    ['promised', 'accepted'].includes(getLogCell(before, node, slot - 1).state);
+  return skipsSlot
+    ? phrase`${name} has seen ${position} ${slot - 1} in use, so it ${proposes}`
+    : phrase`${name} ${proposes} and sends prepare`;
 }
 
 /** One timeout starts a round in each of a server's holes. */
@@ -234,8 +251,13 @@ function describeAccept(context: Context): Wording | null {
     return describeDeed(context, phrase`adopts ${value} in ${place}`, adopting);
   }
   if (hasLeader && !isUndecided(after, proposed.slot)) return describeDeed(context, sends);
-  if (!hasLeader)
-    return describeDeed(context, sends, phrase`a majority promised, so ${name} ${sends}`);
+  if (!hasLeader) {
+    const full =
+      proposed.value === NO_OP
+        ? phrase`${name}’s majority reported no vote, so it ${sends}`
+        : phrase`a majority promised, so ${name} ${sends}`;
+    return describeDeed(context, sends, full);
+  }
   const object = phrase`${nameNewValue(proposed.value)} in ${place}`;
   const full = phrase`${name} proposes ${object} without another phase 1`;
   const proposes = phrase`proposes ${object}`;

@@ -45,6 +45,7 @@ import {
   describeLostDisk,
   describeNewLeader,
   describeReturn,
+  describeReturningCandidate,
   describeStepDown,
   describeTakeover,
 } from './outcomes/recoveries';
@@ -119,6 +120,7 @@ const SECOND_SENTENCES: readonly Row[] = [
   [describeLostDisk, 'lag'],
   [describeOpenHoles, 'hole'],
   [describeLags, 'lag'],
+  [describeReturningCandidate, 'leader'],
   [describeNewLeader, 'leader'],
   [describeLaterLeader],
   [describeDeposedLeader],

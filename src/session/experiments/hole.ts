@@ -38,7 +38,7 @@ function crashProposer(script: ScriptBuilder): void {
   script.say('S2 has waited long enough: it proposes a **no-op** for instance 0.');
   script.waitFor({ waiting: { clerk: 'C1', value: false } });
   script.say(
-    'No server had accepted a value in instance 0, so a **no-op** filled the hole. Then **a=x** was applied and answered.',
+    'No promise in S2’s majority reported a vote, so a **no-op** filled the hole. Then **a=x** was applied and answered.',
     holdsNoOp(0),
     { kv: { peer: 'S2', key: 'a', allowed: ['x'] } },
   );
@@ -67,7 +67,7 @@ function crashLeader(script: ScriptBuilder): void {
   script.waitFor(...haveApplied(others, 2));
   script.waitForAnswers();
   script.say(
-    `Nobody reported a value for slot 1, so the new leader ${next} filled the hole with a **no-op**. Then **b=y** was applied, and C1’s retry put **a=x** in slot 3.`,
+    `No promise in the majority reported a vote for slot 1, so the new leader ${next} filled the hole with a **no-op**. Then **b=y** was applied, and C1’s retry put **a=x** in slot 3.`,
     holdsNoOp(1),
     isChosen(3, PUT_A),
     { kv: { peer: next, key: 'a', allowed: ['x'] } },

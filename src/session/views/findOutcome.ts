@@ -8,6 +8,8 @@ import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcom
 import { describeHarm } from '../../narration/sentences/describeHarm';
 import { describeOutcome } from '../../narration/sentences/outcome';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
+import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries';
+import { toSentence } from '../../narration/sentences/toSentence';
 import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { hasPart } from '../../narration/stops/milestones';
 import { isAtRest } from '../../narration/stops/rest';
@@ -60,6 +62,10 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
   const harm = violations.find(({ kind }) => kind === 'outcome');
   const brokenRule = harm ? null : getMainViolation(violations);
   const endsRecovery = state.keepsSending && captionTopic === 'outcome';
+  // A server without its disk breaks rules as it retries for ever, and no retry says why it is refused.
+  const lostDisk =
+    brokenRule && captionTopic === 'outcome' && !endsRecovery && describeLostDisk(state);
+  if (lostDisk) return { ...lostDisk, text: toSentence(lostDisk.text) };
   // Keep sending plays on past a broken rule, so the last event of its recovery has nothing to do with it.
   if (brokenRule)
     return endsRecovery

@@ -179,6 +179,18 @@ const CLAUSES = [
       isAdopted(run, value, getSlot(run, slot).slot) === false &&
       (!reason || hasPromises(run, server)),
   ],
+  [
+    pattern(`S(\\d)’s majority reported no vote, so it sends accept for the no-op${IN_SLOT}`),
+    (run, server, slot) =>
+      isAdopted(run, 'no-op', getSlot(run, slot).slot) === false && hasPromises(run, server),
+  ],
+  [
+    pattern(`S(\\d) has seen \\w+ (\\d+) in use, so it proposes ${VALUE} in \\w+ (\\d+)`),
+    (run, server, used, value, slot) =>
+      Number(used) === slot - 1 &&
+      getLogCell(run.snapshot, Number(server), Number(used)).state !== 'untouched' &&
+      wasProposed(run, value, slot),
+  ],
   [pattern(`S\\d must propose ${VALUE}, which was already accepted in \\w+ (\\d+)`), isAdopted],
   [pattern(`S\\d adopts ${VALUE} in \\w+ (\\d+)`), isAdopted],
   [

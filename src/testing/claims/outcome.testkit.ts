@@ -214,7 +214,7 @@ function adopted(run, name, value, slot, source) {
 
 const hasFreedSlots = (run, value, name, names, slots) =>
   inOrder(chosen(run, value)) &&
-  !listSlots(slots).some((slot) => lacks(run, toAddress(name), slot)) &&
+  !listSlots(slots).some((slot) => toAddresses(name).some((one) => lacks(run, one, slot))) &&
   (names ? toAddresses(names) : listServers(run)).every(
     (one) => getMin(run, one) > listSlots(slots).at(-1),
   );
@@ -518,6 +518,14 @@ const RECOVERY_CLAIMS = {
       noted(run, 'lead', name),
       chosen(run, value, undefined, ({ ballot }) => ballot.server === toAddress(name)),
     ),
+  'NODE timed out while cut off, and its higher ballot deposed NODE': (run, name, former) =>
+    leads(run, name) &&
+    !leads(run, former) &&
+    inOrder(noted(run, 'elect', name), noted(run, 'stepDown', former)) &&
+    run.trace.messages.some(
+      ({ from, fate, message }) =>
+        from === toAddress(name) && fate === 'cut' && message.kind === 'p1a',
+    ),
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
   'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
     reachesMajority(run, toAddress(name)) === !limit &&
@@ -556,10 +564,11 @@ const RECOVERY_CLAIMS = {
       listSlots(slots).every(
         (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
       ),
-  'VALUE was chosen, and with NODE caught up, (?:all servers|NODES) HAS forgotten SLOTS':
+  'VALUE was chosen, and with NODES caught up, (?:all servers|NODES) HAS forgotten SLOTS':
     hasFreedSlots,
-  'Min had to wait for NODE to catch up, but with VALUE chosen, (?:all servers|NODES) HAS forgotten SLOTS':
-    (run, name, value, names, slots) => hasFreedSlots(run, value, name, names, slots),
+  'Min had to wait for NODES to catch up, but with VALUE chosen, (?:all servers|NODES) HAS forgotten SLOTS':
+    (run, name, value, names, slots) =>
+      listSlots(slots).length > 1 && hasFreedSlots(run, value, name, names, slots),
   'NODES have caught up on the \\w+ that they missed': (run, names) =>
     forAll(names, (one) =>
       run.slots.every(

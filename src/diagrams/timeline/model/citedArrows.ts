@@ -2,6 +2,10 @@
 
 import { describeMessage } from '../../../cluster/presenters';
 import type { Citation } from '../../../narration/facts/evidence';
+import {
+  describeReportedDecisions,
+  listUndecidedVotes,
+} from '../../../narration/sentences/messageLabel';
 import { formatBallot } from '../../../paxos/ballot';
 import type { TracedMessage } from '../../../run/history/runTrace';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
@@ -63,15 +67,20 @@ function summarizeVotes(
   arrow: TimelineArrow,
   { message }: TracedMessage,
 ): readonly Label[] | undefined {
-  const { reports, coversAllSlots } = describeMessage(message);
-  if (!coversAllSlots || reports.length === 0) return undefined;
-  if (reports.length > MAX_NAMED_VOTES)
-    return [getName(arrow), [{ text: `with ${reports.length} votes`, kind: 'data' }]];
-  const { accepted } = getProtocolLabels(source.snapshot.protocol, source.vocabulary);
-  return [
-    getName(arrow),
-    [{ text: accepted, kind: 'term' }, ...reports.map(({ value }) => getValuePart(value, source))],
-  ];
+  const view = describeMessage(message);
+  const votes = listUndecidedVotes(view);
+  if (!view.coversAllSlots || votes.length === 0) return undefined;
+  const terms = getProtocolLabels(source.snapshot.protocol, source.vocabulary);
+  const summary: Label =
+    votes.length > MAX_NAMED_VOTES
+      ? [{ text: `with ${votes.length} votes`, kind: 'data' }]
+      : [
+          { text: terms.accepted, kind: 'term' },
+          ...votes.map(({ value }) => getValuePart(value, source)),
+        ];
+  return [getName(arrow), describeReportedDecisions(view, terms), summary].filter(
+    (line) => line.length > 0,
+  );
 }
 
 const getName = ({ lines }: TimelineArrow): Label => lines[0]?.slice(0, 1) ?? [];

@@ -1,4 +1,4 @@
-import { range } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { phrase } from '../../../paxos/phrase';
 import { formatServers, formatValue } from '../../../paxos/ruleText';
 import { getProtocol } from '../../../protocols/registry';
@@ -71,8 +71,8 @@ export function describeFreedSlots(scope: OutcomeScope): Sentence {
   const min = getLogProgress(before, server).firstKept;
   const last = getLogProgress(snapshot, server).firstKept - 1;
   const isFreed = (slot = Infinity): boolean => min <= slot && slot <= last;
-  const catchUp = catchUps.find(({ missed }) => isFreed(missed.at(-1)));
-  if (!catchUp) return null;
+  const freeing = catchUps.filter(({ missed }) => isFreed(missed.at(-1)));
+  if (freeing.length === 0) return null;
   const servers = listServersPast(snapshot, last);
   const move = listBetween(scope.trace.notables, scope.since, scope.eventIndex).findLast(
     (one) => one.kind === 'forget' && one.server === server,
@@ -82,11 +82,13 @@ export function describeFreedSlots(scope: OutcomeScope): Sentence {
   const subject =
     servers.length === snapshot.world.nodes.length ? 'all servers' : formatServers(servers);
   const value = formatValue(request.value);
-  const returned = formatAddress(catchUp.server);
+  const returned = formatServers(sort(new Set(freeing.map((one) => one.server))));
   // With a leader there is no Min, and PMMC need not wait for every replica.
-  const cause = hasLeader
-    ? phrase`${value} was chosen, and with ${returned} caught up`
-    : phrase`Min had to wait for ${returned} to catch up, but with ${value} chosen`;
+  // Min passes one slot with each request anyway.
+  const hasWaited = !hasLeader && last > min;
+  const cause = hasWaited
+    ? phrase`Min had to wait for ${returned} to catch up, but with ${value} chosen`
+    : phrase`${value} was chosen, and with ${returned} caught up`;
   return cite(
     phrase`${cause}, ${subject} ${servers.length === 1 ? 'has' : 'have'} forgotten ${nameSlots(scope, ...range(min, last + 1))}`,
     { server, slot: request.choice.slot, citations: citeMessage(carrier, 'done'), state: 'min' },

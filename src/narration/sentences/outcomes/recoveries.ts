@@ -43,6 +43,27 @@ export function describeTakeover(scope: OutcomeScope): Sentence {
   );
 }
 
+/** Says why a server that was behind leads after a repair, although the others had a leader. */
+export function describeReturningCandidate(scope: OutcomeScope): Sentence {
+  const { takeover, snapshot, trace } = scope;
+  if (!takeover || takeover.leader !== findConnectedLeader(snapshot)) return null;
+  const { leader, eventIndex } = takeover;
+  const election = trace.attempts.findLast(
+    ({ slot, succeededAt }) => slot === null && succeededAt === eventIndex,
+  );
+  if (!election?.followsTimeout) return null;
+  const { servers } = getStanding(scope, election.startedAt);
+  const stepDown = scope.notables.find(
+    ({ kind, server }) => kind === 'stepDown' && servers[server - 1]?.isLeader,
+  );
+  const isDeposedByIt = stepDown && getCause(scope, stepDown.eventIndex)?.from === leader;
+  if (!servers[leader - 1]?.isCutOff || !isDeposedByIt) return null;
+  return cite(
+    `${formatAddress(leader)} timed out while cut off, and its higher ballot deposed ${formatAddress(stepDown.server)}`,
+    { server: leader },
+  );
+}
+
 export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentence {
   const leader = findConnectedLeader(snapshot);
   return takeover && leader !== undefined
@@ -216,7 +237,7 @@ export function describeStepDown(scope: OutcomeScope): Sentence {
   });
 }
 
-export function describeLostDisk({ snapshot }: OutcomeScope): Sentence {
+export function describeLostDisk({ snapshot }: Pick<OutcomeScope, 'snapshot'>): Sentence {
   for (const server of listConnected(snapshot)) {
     const loss = describeLostSlot(snapshot, server);
     if (loss) return cite(loss, { server, state: 'cells' });

@@ -55,7 +55,13 @@ function describeWithoutLog(message: ReadMessage): MessageView {
   };
   switch (message.kind) {
     case 'p1b':
-      return category === 'reject' ? view : { ...view, reports: listReports(message.accepted) };
+      return category === 'reject'
+        ? view
+        : {
+            ...view,
+            reports: listReports(message.accepted),
+            ...(message.decided.size > 0 && { reportedDecisions: message.decided }),
+          };
     case 'p2a':
       return {
         ...view,
