@@ -4,7 +4,7 @@ export const PANEL_GAP = 0.5;
 export const PANEL_RADIUS = 0.7;
 
 /** The timeline's key usually ends here, so the log's note may take the rest of their line. */
-export const USUAL_KEY_WIDTH = 33;
+export const USUAL_KEY_WIDTH = 37;
 
 /** From a panel's sides to its cells. The narrowest pictures need their whole width, and the log has no panel there. */
 export function getPanelPadding(pictureWidth: number): number {

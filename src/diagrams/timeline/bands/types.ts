@@ -24,6 +24,8 @@ export interface TimelineStory {
   readonly faultStep: number;
   /** Without a leader, each round needs room for two phases. */
   readonly hasBothPhases: boolean;
+  /** The open band draws one round in thick arrows for many, each with a long label. */
+  readonly hasBundledRound?: boolean;
   /** The faults and repairs throughout the story. */
   readonly notes: readonly TimelineNote[];
   readonly markers: readonly TimelineMarker[];

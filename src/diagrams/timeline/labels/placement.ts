@@ -93,7 +93,11 @@ export function findPosition(
   const past = arrows.filter(({ arrow }) => arrow.focus === 'past');
   const rivals = obstacles.avoidsNeighbours ? getRivals(request, strong) : [];
   // One label serves all the copies of a broadcast, or all the replies to it.
-  const own = arrows.filter(({ arrow }) => arrow.category === request.arrow?.category);
+  const own = arrows.filter(
+    ({ arrow: { category, from } }) =>
+      category === request.arrow?.category &&
+      (category !== 'request' || from === request.arrow.from),
+  );
   for (let candidate = 0; candidate < candidates.length && toBeat > 0; candidate++) {
     const box = candidates[candidate] as LabelBox;
     if (box.x < 0 || box.x + box.width > obstacles.width) continue;

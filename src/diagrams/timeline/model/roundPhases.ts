@@ -15,11 +15,15 @@ import type { Label, Tally, TimelineArrow, TimelinePhase } from '../types';
 
 const REPLIES = { prepare: 'promise', accept: 'accepted' } as const;
 
-/** The phases of a slot or an election that these arrows show. There are none if several servers propose. */
+/**
+ * The phases of a slot or an election that these arrows show. There are none if several servers propose.
+ * @param resumedAt a resend at this event stands for the broadcast of an earlier band
+ */
 export function getRoundPhases(
   source: ColumnSource,
   slot: number | null,
   arrows: readonly TimelineArrow[],
+  resumedAt = 0,
 ): readonly TimelinePhase[] {
   const requests = arrows.filter(
     ({ category, focus }) => focus !== 'past' && (category === 'prepare' || category === 'accept'),
@@ -27,7 +31,7 @@ export function getRoundPhases(
   const hasOneProposer = new Set(requests.map(({ from }) => from)).size === 1;
   if (!hasOneProposer) return [];
   const describe = (contest: Contest | null): readonly TimelinePhase[] =>
-    contest ? describeDrawnPhases(source, contest, requests) : [];
+    contest ? describeDrawnPhases(source, contest, requests, resumedAt) : [];
   const phases = describe(slot === null ? null : findContest(source, slot, 1));
   const isElection = requests.every(({ category }) => category === 'prepare');
   const latest = source.trace.messages[(requests.at(-1)?.id ?? 0) - 1];
@@ -40,10 +44,14 @@ function describeDrawnPhases(
   source: ColumnSource,
   contest: Contest,
   requests: readonly TimelineArrow[],
+  resumedAt: number,
 ): readonly TimelinePhase[] {
   return listPhases(source, contest).flatMap((phase) => {
     const broadcastIds = phase.ballot.messages
-      .filter((one) => one.sentEventIndex === phase.startedAt && isOfKind(one, phase.kind))
+      .filter(
+        (one) =>
+          one.sentEventIndex === Math.max(phase.startedAt, resumedAt) && isOfKind(one, phase.kind),
+      )
       .map(({ id }) => id);
     const broadcast = requests.find(({ id }) => broadcastIds.includes(id));
     return broadcast ? describePhase(source, contest, phase, broadcast, broadcastIds) : [];
@@ -60,7 +68,7 @@ function describePhase(
   broadcast: TimelineArrow,
   broadcastIds: readonly number[],
 ): TimelinePhase {
-  const { kind, ballot, startedAt, responses } = phase;
+  const { kind, ballot, responses } = phase;
   const tally = getPhaseTally(source, contest, phase, responses);
   const own = ballot.messages.filter((one) => isOfKind(one, kind) || isOfKind(one, REPLIES[kind]));
   const rejections = responses.flatMap(({ result, reply }) =>
@@ -76,7 +84,7 @@ function describePhase(
   return {
     key: `${kind} ${ballotName}`,
     kind,
-    firstStep: startedAt,
+    firstStep: broadcast.sent.step,
     broadcastIds,
     messageIds: [...own, ...rejections].map(({ id }) => id),
     heading: [name, { text: ballotName }, ...value, ...purpose],

@@ -6,7 +6,7 @@
  *   3. the oldest bands, which go behind "earlier" and leave only the marks of their faults
  *   4. the bands on either side of one with a message that the caption cites, which itself stays
  *
- * The result does not depend on what the open band holds, so nothing moves while that grows.
+ * The result does not depend on the arrows of an open round, so nothing moves while that grows.
  */
 
 import { max, sort, sum } from 'd3-array';
@@ -31,11 +31,11 @@ const BAND_PADDING = 0.55;
 const CROSS_WIDTH = 0.6;
 
 /** What the open band needs for its labels, by what it holds. */
-const OPEN_WIDTH = { twoPhases: 28, onePhase: 20, catchUp: 19 };
+const OPEN_WIDTH = { twoPhases: 26.2, onePhase: 18.2, catchUp: 18, bundledRound: 33 };
 /** It gets this much more, unless a band of the story would have to go for that. */
 const OPEN_COMFORT = 7;
 /** A narrower plot, such as a phone's, shows only the open band and those that the caption cites. */
-const MIN_PLOT_WIDTH = 34;
+const MIN_PLOT_WIDTH = 32;
 /** A narrower one has no room even for those, so it opens the cited band. */
 const MIN_TWO_BAND_WIDTH = 27;
 const FORMS = {
@@ -59,8 +59,9 @@ export function openCitedBandIfNarrow(model: TimelineModel, plotWidth: number): 
 
 const isCited = ({ arrows }: ClosedBand): boolean => arrows.some((arrow) => arrow.isCited);
 
-function getOpenWidth({ open, hasBothPhases }: TimelineStory): number {
-  if (open.kind === 'catchUp') return OPEN_WIDTH.catchUp;
+function getOpenWidth({ open, hasBothPhases, hasBundledRound }: TimelineStory): number {
+  if (open.kind === 'catchUp')
+    return hasBundledRound ? OPEN_WIDTH.bundledRound : OPEN_WIDTH.catchUp;
   return hasBothPhases ? OPEN_WIDTH.twoPhases : OPEN_WIDTH.onePhase;
 }
 

@@ -18,6 +18,7 @@ import {
   listActionsBetween,
   listBetween,
   listFaultsBetween,
+  listSentBetween,
   type Position,
   sliceBetween,
 } from '../../../../run/history/traceQueries';
@@ -59,6 +60,8 @@ export type Activity = AttemptActivity | CatchUpActivity | RequestActivity;
 const MAX_ATTEMPTS = 300;
 /** This many simultaneous rounds in decided slots only repeat what the log shows. */
 const MIN_REPEATING_ROUNDS = 3;
+/** Bounds the search for a resend after a repair. */
+const MAX_EVENTS_TO_RESEND = 400;
 const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
 
 /** One activity may begin with the event that ends another. */
@@ -91,9 +94,10 @@ export function findOldestFollowedEvent({ trace, eventIndex }: Position): number
 /** The attempts and catch-ups since an event that deserve a band, in the order in which they began. */
 export function listActivities(position: Position, since: number): readonly Activity[] {
   const { trace, eventIndex } = position;
-  const all = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, since, eventIndex).map(
-    (attempt) => toActivity(position, getAttemptAt(attempt, eventIndex)),
-  );
+  const faults = listFaultsBetween(trace, since, eventIndex).map((one) => one.eventIndex);
+  const all = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, since, eventIndex)
+    .flatMap((attempt) => splitAtRepair(position, getAttemptAt(attempt, eventIndex), faults))
+    .sort((a, b) => a.start - b.start);
   const redundant = all.filter(({ attempt }) => attempt.isRedundant && !isFutile(trace, attempt));
   const repeating = new Set(
     redundant.filter(
@@ -171,12 +175,58 @@ function splitAtElection(
     : [rest];
 }
 
+/**
+ * An attempt that has lacked a majority stays ended, and its first resend after the repair begins
+ * another. As one attempt it would overlap, and so swallow, all that happened in between.
+ */
+function splitAtRepair(
+  position: Position,
+  attempt: Attempt,
+  faults: readonly number[],
+): readonly AttemptActivity[] {
+  const { server, startedAt, succeededAt, landings } = attempt;
+  const repairedAt = faults.findLast(
+    (at) =>
+      startedAt < at &&
+      at < succeededAt &&
+      lacksMajority(position, attempt, at - 1) &&
+      !lacksMajority(position, attempt, at),
+  );
+  if (repairedAt === undefined) return [toActivity(position, attempt)];
+  const last = Math.min(position.eventIndex, succeededAt, repairedAt + MAX_EVENTS_TO_RESEND);
+  const sent = listSentBetween(position.trace, repairedAt, last, Infinity).filter(
+    ({ from, message }) => from === server && isMessageOf(attempt, message),
+  );
+  const [resend] = sent;
+  if (!resend || !isRoutineMessage(resend.message)) return [toActivity(position, attempt)];
+
+  const resentAt = resend.sentEventIndex;
+  const ended = getAttemptAt(attempt, resentAt - 1);
+  const arrivals = sent
+    .filter(({ sentEventIndex }) => sentEventIndex === resentAt)
+    .map(({ endEventIndex }) => Math.min(position.eventIndex, endEventIndex ?? Infinity));
+  const resumed = {
+    ...attempt,
+    startedAt: resentAt,
+    triggerIds: [],
+    followsTimeout: false,
+    landings: [...landings, ...arrivals],
+  };
+  return [
+    { kind: 'attempt', attempt: ended, repeats: [], start: startedAt, end: getLastLanding(ended) },
+    toActivity(position, resumed),
+  ];
+}
+
+const getLastLanding = ({ startedAt, proposedAt, landings }: Attempt): number =>
+  Math.max(Number.isFinite(proposedAt) ? proposedAt : startedAt, ...landings);
+
 /** An attempt lasts until its proposer has a majority, or else until its first messages land. */
 function toActivity(
   { trace, snapshot: { world }, eventIndex }: Position,
   attempt: Attempt,
 ): AttemptActivity {
-  const { startedAt: start, proposedAt, landings, succeededAt } = attempt;
+  const { startedAt: start, succeededAt } = attempt;
   if (hasSucceeded(attempt))
     return { kind: 'attempt', attempt, repeats: [], start, end: succeededAt };
   const isOnTime = (id: number): boolean => (trace.messages[id - 1]?.dueAt ?? 0) >= world.now;
@@ -186,8 +236,7 @@ function toActivity(
       ({ id, message }) =>
         isOnTime(id) && isMessageOf(attempt, message) && !isRoutineMessage(message),
     );
-  const lastSentAt = Number.isFinite(proposedAt) ? proposedAt : start;
-  const end = isRunning ? eventIndex : Math.max(lastSentAt, ...landings);
+  const end = isRunning ? eventIndex : getLastLanding(attempt);
   return { kind: 'attempt', attempt, repeats: [], start, end, isRunning };
 }
 

@@ -132,8 +132,9 @@ function findOwnRole(
   if (!isOwn) return null;
   const isPhase1 = category === 'prepare' || category === 'promise';
   const countedUntil = isPhase1 ? Math.min(proposedAt, succeededAt) : succeededAt;
-  // A resend matters only if it has got through in time.
-  if (isRoutine(traced) && (fate !== 'received' || sentEventIndex > countedUntil)) return null;
+  // A resend matters only if it begins the band, or has got through in time.
+  const isFurtherResend = isRoutine(traced) && sentEventIndex !== attempt.startedAt;
+  if (isFurtherResend && (fate !== 'received' || sentEventIndex > countedUntil)) return null;
   // A broadcast that reaches nobody is all that there is to see of its attempt.
   const reachesAnyone = (): boolean =>
     listSentBetween(source.trace, sentEventIndex, sentEventIndex, Infinity).some(

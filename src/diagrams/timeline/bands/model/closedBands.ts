@@ -20,7 +20,7 @@ import { isSentToAbsentServer, listStepDowns, selectBandMessages } from './bandM
 import { findAttemptResult } from './bandResult';
 import { describeBand, describeBlock } from './bandTexts';
 import type { Band } from './divideIntoBands';
-import { getMoment } from './laneMarks';
+import { createLaneNote, getMoment } from './laneMarks';
 import { noteWaitingMin } from './minNotes';
 
 /** More than the widest window has room for. */
@@ -225,22 +225,10 @@ function noteTimeout(source: ColumnSource, { subject }: Band): readonly Timeline
   // The first election of a run follows no failure.
   const followsFault = (source.trace.actions[0] ?? Infinity) < subject.start;
   if (subject.kind !== 'attempt' || !subject.attempt.followsTimeout || !followsFault) return [];
-  return [createNote(source, subject.attempt.server, subject.start, 'timed out')];
+  return [createLaneNote(source, subject.attempt.server, subject.start, ['timed out'])];
 }
 
 const noteStepDowns = (source: ColumnSource, band: Band): readonly TimelineNote[] =>
   listStepDowns(source, band).map(({ server, eventIndex }) =>
-    createNote(source, server, eventIndex, 'preempted'),
+    createLaneNote(source, server, eventIndex, ['preempted']),
   );
-
-const createNote = (
-  source: ColumnSource,
-  lane: number,
-  step: number,
-  text: string,
-): TimelineNote => ({
-  lane,
-  at: getMoment(source, step),
-  lines: [[{ text, tone: 'strong' }]],
-  kinds: ['decision'],
-});

@@ -67,3 +67,16 @@ export function getLaneSpans(source: TimelineSource, first: number): readonly Ti
     label: '',
   }));
 }
+
+export const createLaneNote = (
+  source: TimelineSource,
+  lane: number,
+  step: number,
+  rows: readonly string[],
+  tone: 'strong' | 'fault' = 'strong',
+): TimelineNote => ({
+  lane,
+  at: getMoment(source, step),
+  lines: rows.map((text) => [{ text, tone }]),
+  kinds: ['decision'],
+});

@@ -5,10 +5,11 @@ import { formatServers } from '../../../../paxos/ruleText';
 import { getProtocol } from '../../../../protocols/registry';
 import { listLagsBetween } from '../../../../run/history/lagTrace';
 import { getStanding, listBetween } from '../../../../run/history/traceQueries';
+import { getLogProgress } from '../../../../run/snapshot/logMarkers';
 import type { ColumnSource } from '../../columns/model/columnParts';
 import type { TimelineNote } from '../../types';
 import type { Band } from './divideIntoBands';
-import { getMoment } from './laneMarks';
+import { createLaneNote } from './laneMarks';
 
 const hasMin = ({ snapshot }: ColumnSource): boolean => !getProtocol(snapshot.protocol).hasLeader;
 
@@ -18,34 +19,29 @@ export function noteWaitingMin(source: ColumnSource, { subject }: Band): readonl
   const { minHeldBy } = getStanding(source, subject.start);
   if (minHeldBy.length === 0) return [];
   const rows = ['Min waits', `for ${formatServers(minHeldBy)}`];
-  const lines: TimelineNote['lines'] = rows.map((text) => [{ text, tone: 'fault' }]);
-  const at = getMoment(source, subject.start);
-  return [{ lane: subject.attempt.server, at, lines, kinds: ['decision'] }];
+  return [createLaneNote(source, subject.attempt.server, subject.start, rows, 'fault')];
 }
 
-/** Marks where Min has passed several slots at once, just after a server has lagged behind. */
+/** Marks where Min has passed several slots at once, just after a server has lagged behind. As in the caption, a further move joins that leap. */
 export function noteLeapingMin(source: ColumnSource, band: Band): readonly TimelineNote[] {
   if (!hasMin(source)) return [];
   const { trace } = source;
   const moves = listBetween(trace.notables, band.firstStep, band.lastStep).filter(
     ({ kind }) => kind === 'forget',
   );
-  return moves.flatMap(({ server, eventIndex }): TimelineNote | [] => {
-    const { min: before } = getStanding(source, eventIndex - 1);
-    const { min: after } = getStanding(source, eventIndex);
-    if (after <= before + 1) return [];
-    const previousRequestAt = getRequestedAt(
-      trace,
-      Math.max(0, getRequestedAt(trace, eventIndex) - 1),
-    );
-    const followsLag = listLagsBetween(trace, previousRequestAt, eventIndex).length > 0;
-    if (!followsLag) return [];
-    return {
-      lane: server,
-      at: getMoment(source, eventIndex),
-      lines: [[{ text: `Min moves to ${after}`, tone: 'strong' }]],
-      kinds: ['decision'],
-      importance: 'essential',
-    };
-  });
+  const leap = moves.find(
+    ({ eventIndex }) =>
+      getStanding(source, eventIndex).min > getStanding(source, eventIndex - 1).min + 1,
+  );
+  if (!leap) return [];
+  const previousRequestAt = getRequestedAt(
+    trace,
+    Math.max(0, getRequestedAt(trace, leap.eventIndex) - 1),
+  );
+  const followsLag = listLagsBetween(trace, previousRequestAt, leap.eventIndex).length > 0;
+  const { server, eventIndex } = moves.findLast((one) => one.server === leap.server) ?? leap;
+  const after = followsLag && source.records.snapshotAt(eventIndex);
+  if (!after) return [];
+  const text = `Min moves to ${getLogProgress(after, server).firstKept}`;
+  return [{ ...createLaneNote(source, server, eventIndex, [text]), importance: 'essential' }];
 }

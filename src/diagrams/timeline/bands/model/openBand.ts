@@ -120,7 +120,9 @@ export function buildOpenBand(
       (a, b) => a.at.step - b.at.step,
     ),
     phases:
-      subject.kind === 'catchUp' ? [] : getRoundPhases(seen, slot, arrows.filter(isOfSubject)),
+      subject.kind === 'catchUp'
+        ? []
+        : getRoundPhases(seen, slot, arrows.filter(isOfSubject), subject.start),
     stubs,
 
     namesPhases: true,
@@ -153,7 +155,9 @@ function createEmphasis(
     if (isCatchUp) return 'pale';
     if (snapshot.world.clerks.length < 2) return wanted;
     // Only its label tells whose request an arrow is, but several clients' copies to all servers would be a smear.
-    const isMainCopy = leader === undefined || [from, to].includes(leader);
+    const { servers } = getStanding(source, sentEventIndex);
+    const addressee = leader ?? servers.findIndex(({ isLeader }) => isLeader) + 1;
+    const isMainCopy = addressee === 0 || [from, to].includes(addressee);
     if (isMainCopy || isOnlyCopy(source, traced)) return 'strong';
     return isRoutine(traced) && wanted === 'pale' ? 'absent' : 'pale';
   }

@@ -1,5 +1,6 @@
 import type { Citation } from '../../../../narration/facts/evidence';
 import { getProtocol } from '../../../../protocols/registry';
+import type { TracedMessage } from '../../../../run/history/runTrace';
 import type { ServerStanding } from '../../../../run/history/slotTrace';
 import { getStanding, listActionsBetween } from '../../../../run/history/traceQueries';
 import { type ColumnSource, goBackTo } from '../../columns/model/columnParts';
@@ -7,8 +8,10 @@ import { describeHoles } from '../../columns/model/instanceColumns';
 import { buildTimelineModel, type TimelineSource } from '../../model/buildTimelineModel';
 import { markIfCited } from '../../model/citedArrows';
 import { toColumnSource } from '../../model/columnTimeline';
+import type { Emphasis } from '../../model/timelineStyle';
 import type { TimelineModel, TimelinePhase, TimelineSpan } from '../../types';
 import { type ClosedBand, joinRows, type TimelineBand } from '../types';
+import { isMessageOf } from './activities';
 import { describeBand } from './bandTexts';
 import { buildClosedBands, getHomeStep } from './closedBands';
 import {
@@ -61,8 +64,16 @@ export function buildStoryTimeline(
   const isOpening = !isPicked && trace.requests.length + trace.actions.length === 0;
   if (!band || isOpening) {
     const style = { ...options.style, hasFootnote: false };
+    const winner = trace.attempts.findLast(({ succeededAt }) => succeededAt <= lastStep);
+    // Every leader of PMMC campaigns at once, and the losers' messages would bury the winner's.
+    const hasRivals = trace.attempts.length > 1 && !options.filter.showsRoutine;
+    function getEmphasis(traced: TracedMessage): Emphasis {
+      const wanted = options.getEmphasis(traced);
+      const isOfLoser = winner !== undefined && hasRivals && !isMessageOf(winner, traced.message);
+      return isOfLoser && wanted !== 'pointed' && !cited.includes(traced) ? 'absent' : wanted;
+    }
     return {
-      ...buildTimelineModel(source, { ...options, firstStep: 0, style }),
+      ...buildTimelineModel(source, { ...options, firstStep: 0, style, getEmphasis }),
       namesPhases: true,
       phases: [],
       openSlot: null,
@@ -131,6 +142,9 @@ export function buildStoryTimeline(
       isCut: isCut && !standsAlone,
       faultStep: listActionsBetween(trace, firstStep, lastStep)[0] ?? firstStep,
       hasBothPhases: !getProtocol(seen.snapshot.protocol).hasLeader,
+      hasBundledRound: model.arrows.some(
+        ({ isBundle, category }) => isBundle && category === 'prepare',
+      ),
       spans,
       ...getFaultMarks(seen, firstStep, lastStep),
     },
