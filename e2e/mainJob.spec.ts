@@ -162,6 +162,8 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await control('Put').click();
   await user.playUntil(user.request('a=x ok'));
   await user.playUntil(user.button('Play'));
+  await expect(page.locator('.timeline-bracket')).toHaveText([/Phase 1/, /Phase 2/, 'Learn']);
+  await expect(user.panel('Log')).toContainText('Done: applied up to here');
   await user.pointAtArrow(/^reply C1\.1/);
   await page.mouse.down();
   await page.mouse.up();
@@ -170,8 +172,13 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await control('Crash server S3').click();
   await user.send('Put', 'a=y ok');
   await expect(store(user, 'S3', 'a: x')).toBeVisible();
+  const sum = (name) => user.panel('Log').getByRole('img', { name });
+  await user.playUntil(sum(/knows Done \d, \d, −1, so Min = lowest \+ 1 = 0/));
   await control('Restart server S3').click();
   await user.playUntil(store(user, 'S3', 'a: y'));
+  await user.send('Put', 'a=z ok');
+  await user.playUntil(sum(/so Min = lowest \+ 1 = 2/));
+  await user.playUntil(user.cell(/^S1, instance 1, forgotten/));
 
   await control('Make a hole').click();
   await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));

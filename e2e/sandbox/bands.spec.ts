@@ -23,9 +23,9 @@ test.describe('bands', { tag: '@ci' }, () => {
   test('Make a hole ends on three, and a drop in the second changes the run', async ({ page }) => {
     const user = await makeHole(page);
     expect(await listBands(page)).toEqual([
-      'instance 0 a=x: unfinished',
+      'instance 0 tried a=x: unfinished',
       'instance 1 a=x: ★ chosen, waits for 0',
-      'instance 0 no-op: ★ fills the hole',
+      'instance 0 again no-op: ★ fills the hole',
     ]);
     await expect(page.locator('.column-body')).toHaveCount(0);
 
@@ -34,7 +34,7 @@ test.describe('bands', { tag: '@ci' }, () => {
     await page.mouse.up();
     await user.playUntil(user.onTimeline(/^accept 1\.S2, S2 to S3, instance 1, dropped/));
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.1');
-    await user.playUntil(user.button('instance 1 a=x: unfinished'));
+    await user.playUntil(user.button('instance 1 tried a=x: unfinished'));
   });
 
   test('a click on a title opens that band, and leaves a way back', async ({ page }) => {

@@ -30,7 +30,7 @@ export interface SharedRows {
 const MIN_TIMELINE_WIDTH = 17.5;
 
 /** A timeline of this width has room for a few closed bands beside a round. */
-const STORY_WIDTH = 47.5;
+const STORY_WIDTH = 47;
 const SLIDE_TIMELINE_WIDTH = 37;
 
 /** One way to use the room above the servers, in em. */
@@ -192,9 +192,11 @@ export function layoutSharedRows(
   const width = box.width / fontSize;
   const { minWidth, compactWidth = minWidth, timelineWidth = SLIDE_TIMELINE_WIDTH } = log;
   const forLowRows = scale.gap < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
-  const added = forLowRows + getPanelsWidth(getPanelPadding(width), log.storeGap);
+  const forPanels = getPanelsWidth(getPanelPadding(width), log.storeGap);
+  const added = forLowRows + forPanels;
   const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
-  const wanted = Math.max(least, Math.min(log.width + added, width - timelineWidth, width / 2));
+  const gridWidth = Math.min(log.width + forLowRows, width - timelineWidth, width / 2);
+  const wanted = Math.max(least, gridWidth + forPanels);
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
   // With the edge on a whole pixel, each diagram can tell its width without measuring it.
   const share = Math.round((logShare ?? logWidth / width) * box.width) / box.width;

@@ -1,6 +1,7 @@
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
+import { placeStars } from '../../diagrams/timeline/layout/placeStars';
 import { getText } from '../../diagrams/timeline/types';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { findNextChange } from '../../run/history/visibleChanges';
@@ -98,7 +99,7 @@ function checkClick(click) {
         .flatMap(({ kind, lane }) => (kind === 'accepted' ? lane : [])),
       about,
     ).toEqual(expect.arrayContaining(first.acceptors));
-  else if (!decided && texts.includes('★')) {
+  else if (!decided && placeStars(run.layout()).length > 0) {
     const majorities = phases
       .filter(({ phase }) => phase.tally.value?.text === 'a=x')
       .map(({ phase }) =>

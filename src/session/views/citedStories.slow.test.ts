@@ -78,7 +78,7 @@ test('the repair of a lost majority stays in bands', () => {
   expect(run.caption()).toMatch(/^Once a majority was back/);
 });
 
-test('forgetting is told by the request that brings it about, beside the bands of the catch-up', () => {
+test('forgetting is told by the request that brings it about, in the story of the catch-up', () => {
   const run = openRun({});
   run.act(crash(3));
   put(run, ...'12345678');
@@ -86,7 +86,9 @@ test('forgetting is told by the request that brings it about, beside the bands o
   expect(run.caption()).not.toContain('forg');
   put(run, 'z');
   expect(run.caption()).toContain('all servers have forgotten instances 0 to 7');
-  expect(listBandNames(layOutCaptioned(run))).toContain('S3 catches up: caught up on 0–7');
+  // On a laptop the log needs the width for what is forgotten.
+  const wide = { width: 1640, height: 600, em: 14 };
+  expect(listBandNames(layOutCaptioned(run, wide))).toContain('S3 catches up: caught up on 0–7');
 });
 
 test('several holes are filled by no-ops whose promises bring the values', () => {

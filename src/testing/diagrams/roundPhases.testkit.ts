@@ -1,3 +1,4 @@
+import { least } from 'd3-array';
 import { expect } from 'vitest';
 import { getTokenBox, placeTokens } from '../../diagrams/timeline/layout/placeTokens';
 import { getText } from '../../diagrams/timeline/types';
@@ -8,9 +9,9 @@ import { getHighestSlot } from '../../run/snapshot/logCells';
 import { getServerView } from '../../run/snapshot/serverView';
 import { buildPicture, layOut } from '../narration/clicks.testkit';
 
-/** The picture in windows of 1366×650 and 1024×768. */
+/** The picture in windows of 1366×650, beside the sidebar, and 1024×768. */
 export const PICTURES = [
-  { width: 1318, height: 360, em: 15 },
+  { width: 1098, height: 340, em: 14 },
   { width: 976, height: 420, em: 14 },
 ];
 
@@ -61,6 +62,7 @@ function findOverlaps(layout) {
       { name: `heading ${phase.key}`, box: heading },
       { name: `tally ${phase.key}`, box: tally },
     ]),
+    ...layout.brackets.map(({ name, box }) => ({ name: getText([name]), box })),
     ...layout.bands
       .flatMap(({ title, result }) => [title, result ?? []].flat())
       .map(({ rows, box }) => ({ name: `band ${getText(rows)}`, box })),
@@ -76,7 +78,17 @@ function findOverlaps(layout) {
   );
 }
 
-/** Checks that the tallies at a stop are true and that no texts overlap. Returns the number of tallies. */
+/** A broadcast's label must be nearer to its sender's lane than to any other, and near the start of its arrows. */
+function findStrayHeadings({ phases, arrows, lanes }) {
+  return phases.flatMap(({ phase, heading }) => {
+    const { x1, y1 } = arrows.find(({ arrow }) => phase.broadcastIds.includes(arrow.id));
+    const nearestLane = least(lanes.ys, (y) => Math.abs(y - heading.y - heading.height / 2));
+    const isAtStart = heading.x - 3 <= x1 && x1 <= heading.x + heading.width + 1;
+    return nearestLane === y1 && isAtStart ? [] : `${phase.key} is not at its sender`;
+  });
+}
+
+/** Checks that the tallies at a stop are true, that labels are at their senders, and that no texts overlap. Returns the number of tallies. */
 export function checkPhases(run, about) {
   const state = run.state();
   const messages = buildPicture(run.source(), 'messages');
@@ -98,6 +110,7 @@ export function checkPhases(run, about) {
   const found = [
     ...findFalseTallies(state, messages.openSlot, checked),
     ...layouts.flatMap(findOverlaps),
+    ...layouts.flatMap(findStrayHeadings),
   ];
   expect(found, `${about}, at event ${state.eventIndex}`).toEqual([]);
   return checked.length;

@@ -158,7 +158,7 @@ test.each(WIDTHS)(
     expect(names).toContain('instance 11');
     expect(layout.model.notes.flatMap(({ kinds }) => kinds)).toContain('crash');
     // The narrowest picture hides the proposal that the crash has cut short.
-    if (width > WIDTHS[0]) expect(names).toMatch(/^instance 10 a=x: unfinished/);
+    if (width > WIDTHS[0]) expect(names).toMatch(/^instance 10 tried a=x: unfinished/);
     expect(layout.phases).toHaveLength(2);
   },
 );

@@ -11,6 +11,7 @@ import { formatValueLabel } from '../../../narration/facts/valueBadges';
 import { getProtocolOf, PROTOCOL_NAMES } from '../../../protocols/registry';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { resolveCaption } from '../../../session/views/caption';
+import { layOutCaptioned } from '../../../testing/diagrams/citations.testkit';
 import { sampleCases } from '../../../testing/lib/scale.testkit';
 import { buildPicture, FILTER, layOut, openRun } from '../../../testing/narration/clicks.testkit';
 import { loadBundled } from '../../../testing/scenario/catalogue.testkit';
@@ -24,16 +25,19 @@ import { placeLabels } from '../layout/placeLabels';
 import { foldLog } from '../layout/selectColumns';
 import { createSlotScale } from '../layout/slotScale';
 import { buildLogModel } from './buildLogModel';
+import { listSumServers } from './minSum';
+import { needsWideTimeline } from './needsWideTimeline';
 import { listKeptColumns, RUNNING_LOG_OPTIONS } from './runningLog';
 import { SANDBOX_NOTES } from './sandboxNotes';
 
-const build = ({ snapshot, scenario }) =>
+const build = ({ snapshot, scenario }, sumServers = [1]) =>
   buildLogModel({
     snapshot,
     scenario,
     labels: getProtocolLabels(snapshot.protocol),
     ...RUNNING_LOG_OPTIONS,
     notes: SANDBOX_NOTES,
+    sumServers,
   });
 
 const getStore = (model, row) => model.rows[row].values.at(-1);
@@ -65,10 +69,34 @@ function checkRows(model, snapshot, lastHeld) {
     const reached =
       snapshot.protocol === 'basic' ? data.done[i] : getProtocolOf(data).getLastExecutedSlot(data);
     expect(progressCount ?? 0).toBe(reached - first + 1);
-    if (boundary || model.columnCount > 1) expect(boundary.slot).toBe(getFirstRetainedVote(data));
+    expect(boundary?.slot ?? first).toBe(getFirstRetainedVote(data));
     const entries = getStore(model, i)?.entries.filter(({ text }) => text);
     expect(entries?.map(({ key, text }) => [key, text])).toEqual(getNodeKvState(node)?.database);
   }
+}
+
+/** What a server knows of each one's Done, read from its own state. */
+const READ_KNOWN = {
+  basic: (state) => state.done,
+  multi: (state) => state.leader.context.executed,
+  pmmc: (state) => state.progress.map((slotOut) => slotOut - 1),
+};
+
+function checkSum({ minSum, rows }, { world, protocol }, server) {
+  const { state, status } = world.nodes[server - 1];
+  const hasBug = (world.broken ?? []).length > 0;
+  if (protocol === 'basic' && status === 'up' && !hasBug)
+    expect(minSum !== undefined).toBe(rows[server - 1].boundary !== undefined);
+  if (!minSum) return;
+  const known = READ_KNOWN[protocol](state);
+  const rank = minSum.rule === 'lowest' ? known.length : Math.ceil(known.length / 2);
+  const decisive = sort(known).at(-rank);
+  expect(minSum).toMatchObject({
+    server: `S${server}`,
+    min: getFirstRetainedVote(state),
+    terms: known.map((done) => ({ done, isDecisive: done === decisive })),
+  });
+  expect(minSum.min).toBe(decisive + 1);
 }
 
 function checkLabels(model, width, rowHeight) {
@@ -133,7 +161,9 @@ describe.each(PROTOCOL_NAMES)(
         function checkUpTo({ records, scenario, eventIndex }) {
           for (; next <= eventIndex; next++) {
             const snapshot = records.snapshotAt(next);
-            const model = build({ snapshot, scenario });
+            const server = 1 + (next % peers);
+            const model = build({ snapshot, scenario }, [server]);
+            checkSum(model, snapshot, server);
             checkRows(model, snapshot, lastHeld);
             checkNotes(model, snapshot);
             checkLabels(model, next % 2 === 0 ? 24 : 46, 5);
@@ -181,6 +211,51 @@ test('a server that is cut off holds Min in the view of the majority', { tags: [
   for (const value of '345') send(run, 'put', 'a', value);
   expect(getNotes(run).join()).toMatch(/Min waits for S1/);
 });
+
+test.each([
+  [{ protocol: 'multi' }, 'lowest'],
+  [{ protocol: 'pmmc', improvements: ['clearing'] }, '2nd highest'],
+  [{ protocol: 'pmmc', improvements: [] }, undefined],
+])('the sum in %j marks the %s', { tags: ['slow'] }, (cluster, rule) => {
+  const run = openRun(cluster);
+  for (const value of '12') send(run, 'put', 'a', value);
+  run.step(60);
+  const { snapshot } = run.state();
+  for (const server of [1, 2, 3]) checkSum(build(run.state(), [server]), snapshot, server);
+  expect(build(run.state(), [1, 2, 3]).minSum?.rule).toBe(rule);
+});
+
+test.each(sampleCases(cross([2, 1, 3], [3, 2, 5])))(
+  'after S%i has missed %i Puts, the caption, the bold arrow, the lane and the sum tell one move',
+  { tags: ['slow'] },
+  (node, missed) => {
+    const run = openRun({ protocol: 'basic', peers: 3 });
+    for (const value of 'xy') send(run, 'put', 'a', value);
+    crash(run, node);
+    for (const value of range(missed)) send(run, 'put', 'a', String(value));
+    run.act({ type: 'restart', node });
+    run.goByPhase();
+    run.call(0, 'put', 'z');
+    const told = /^S(\d)’s \w+ \w+ Done (\d+), so S(\d)’s Min moves to (\d+)/;
+    while (!told.test(run.caption())) expect(run.goByPhase(1)).toHaveLength(1);
+    const [, sender, done, server, min] = run.caption().match(told).map(Number);
+
+    const { evidence } = resolveCaption(run.state(), run.session.record);
+    const { minSum } = build(run.state(), listSumServers(run.state(), evidence));
+    expect(minSum).toMatchObject({ server: `S${server}`, min });
+    const { arrows, notes } = layOutCaptioned(run).model;
+    const bold = arrows.filter(({ focus }) => focus === 'pointed');
+    expect(bold).toMatchObject([{ from: sender, to: server }]);
+    expect(getText(bold[0].lines)).toContain(`Done ${done}`);
+    const moves = notes.filter(({ lines }) => getText(lines).startsWith('Min moves'));
+    expect(moves.map(({ lane, lines }) => [lane, getText(lines)])).toEqual([
+      [server, `Min moves to ${min}`],
+    ]);
+    expect(needsWideTimeline(run.state(), false), 'the log has the width for its backlog').toBe(
+      false,
+    );
+  },
+);
 
 test('the first forgetting gets a caption, and a later one a label and a sum for pointing', {
   tags: ['slow'],
@@ -305,18 +380,16 @@ test('a store is marked if it has applied a request twice, but not if it lags', 
   expect(new Set(marks)).toEqual(new Set(['0 false', '1 false', '2 true']));
 });
 
-test('a halted request explains a step in the Min line, and a playing one only the rule', () => {
+test('a halted request explains a step in the Min line, and a playing one has only the sum', () => {
   const run = openRun({ protocol: 'basic' });
   send(run, 'put', 'a', '1');
   run.call(0, 'put', '2');
-  const getMins = () => build(run.state()).rows.map(({ boundary }) => boundary.slot);
+  const getMins = () => build(run.state()).rows.map(({ boundary }) => boundary?.slot ?? 0);
   while (getMins()[0] === 0) run.step();
   expect(getMins()).toEqual([1, 0, 0]);
   const { snapshot, scenario } = run.state();
   const source = { snapshot, scenario, labels: getProtocolLabels('basic'), ...RUNNING_LOG_OPTIONS };
-  expect(buildLogModel(source).notes).toMatchObject([
-    { text: 'Min is the lowest Done heard, plus 1.' },
-  ]);
+  expect(buildLogModel(source).notes).toEqual([]);
   expect(buildLogModel({ ...source, isHalted: true }).notes).toMatchObject([
     { text: 'S2 keeps instance 0: it has not heard Done 0 from S3.' },
   ]);

@@ -78,7 +78,7 @@ export function listBandSlots(run: Position): readonly number[] {
 }
 
 /** The widths in em that the timeline keeps from the log's used columns, from its empty ones, and in a recovery or contest. */
-const TIMELINE_WIDTHS = { round: 35.3, besideEmptyColumns: 47, wide: 68 };
+const TIMELINE_WIDTHS = { round: 36, besideEmptyColumns: 48, wide: 68 };
 /** The slots that the log has in the narrowest window, in a new run, and beside a wide timeline. */
 const COLUMNS = { least: 2, first: 3, needed: USUAL_COLUMNS };
 

@@ -216,7 +216,7 @@ function getUnappliedNotes({ snapshot, labels, isHalted }: LogSource): readonly 
   return [{ kind: 'info', text, briefText: `${value} is not ${labels.applied} yet.` }];
 }
 
-/** Explains a Min line that will never move. */
+/** Explains why applied slots are never forgotten. */
 function getUncollectedNotes({
   snapshot,
   scenario,
@@ -224,8 +224,8 @@ function getUncollectedNotes({
   model,
 }: NoteContext): readonly LogNote[] {
   const isOff = getPresenter(snapshot.protocol).log.keepsEverything?.(scenario.cluster);
-  const hasLine = model.columnCount > 0 && model.rows.some(({ boundary }) => boundary);
-  if (!isOff || !hasLine) return [];
+  const hasBar = model.rows.some(({ progressCount = 0 }) => progressCount > 0);
+  if (!isOff || !hasBar) return [];
   const text = `Garbage collection is off, so every ${labels.position} is kept.`;
   return [{ kind: 'info', text, briefText: 'Garbage collection is off.' }];
 }

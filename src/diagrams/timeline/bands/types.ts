@@ -58,6 +58,6 @@ export interface ClosedBand extends TimelineBand {
 export const joinRows = (rows: readonly Label[]): Label =>
   rows.length > 0 ? [{ ...rows[0]?.[0], text: getText(rows) }] : [];
 
-/** The accessible name, such as "instance 0 a=x: unfinished". */
+/** The accessible name, such as "instance 0 tried a=x: unfinished". */
 export const getBandName = ({ titles, result }: TimelineBand): string =>
   [getText(titles.slice(0, 1)), getText(result)].filter(Boolean).join(': ');

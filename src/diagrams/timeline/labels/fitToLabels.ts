@@ -14,9 +14,9 @@
 import { binarySearchFirst } from '../../../lib/binarySearch';
 import type { LaneLayout } from '../layout/geometry';
 import { type Packing, packTimeline } from '../layout/packSteps';
-import { getPhaseRows, omitRepeatedLabels } from '../layout/placePhases';
+import { getPhaseRoom } from '../layout/phaseRoom';
 import { cutBefore, getMoments } from '../layout/window';
-import type { TimelineArrow, TimelineModel, TimelinePhase } from '../types';
+import type { TimelineArrow, TimelineModel } from '../types';
 import type { StepScale } from './labelCandidates';
 import {
   getLabelRequests,
@@ -69,17 +69,13 @@ interface Choice {
 /** Labels are stacked rather than leave the past less than this share of the width. */
 const PAST_SHARE = 0.3;
 /** In less room, as on a phone, every phase's name has a clear place only in the narrow form. */
-const MIN_FULL_ROUND_WIDTH = 30;
+const MIN_FULL_ROUND_WIDTH = 29;
 /** The latest labels stay, even if the beginning of the focus then has to go. */
 const MIN_LABELS = 3;
 /** More room for a label is of no use to what is already this much too wide. */
 const MAX_WIDENED = 1.08;
 /** Arrows are drawn this much closer together before any of the focus is cut off. */
 const MAX_SQUEEZE = 1.35;
-/** A phase is a broadcast and a reply, which together need the width of its name, heading and tally. */
-const PHASE_ARROW_WIDTH = { least: 2.6, most: 4.6 };
-/** A round's request, decision and answer take about the room of so many arrows. */
-const OTHER_ARROWS = 3.5;
 
 /**
  * Gives each event the room that its labels need. The focus first gets shorter labels, then fewer,
@@ -87,25 +83,15 @@ const OTHER_ARROWS = 3.5;
  */
 export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Room): Fit {
   const room = options.width / options.zoom;
-  const phases = getPhaseRows(lanes) ? (whole.phases ?? []) : [];
-  const phaseArrowWidth = Math.min(
-    PHASE_ARROW_WIDTH.most,
-    room / (2 * phases.length + OTHER_ARROWS),
-  );
-  const spacedPhases = phaseArrowWidth >= PHASE_ARROW_WIDTH.least ? phases : [];
-  const arrowWidths = new Map(
-    spacedPhases
-      .flatMap((phase) => listFirstExchange(whole, phase))
-      .map((id) => [id, phaseArrowWidth]),
-  );
+  const isNarrow =
+    whole.namesPhases === true && room < MIN_FULL_ROUND_WIDTH && !options.isBesideBands;
+  const { arrowWidths, listPackedLabels } = getPhaseRoom(whole, lanes, room, isNarrow);
   function pack(firstStep: number, { form, omitted }: Detail, limit = Infinity): Attempt {
     const model = cutBefore(whole, firstStep);
     const requests = getLabelRequests(model, lanes, form, omitted);
     // Room that only keeps a label off an arrow is worth less than the name of a phase.
     const maxWidth = omitted && whole.namesPhases ? 0 : room * MAX_WIDENED;
-    // What the phases will say needs no room between the arrows.
-    const unrepeated = omitRepeatedLabels({ requests, reserved: [] }, spacedPhases, lanes).requests;
-    const packed = requests.filter(({ key }) => unrepeated.some((one) => one.key === key));
+    const packed = listPackedLabels(requests);
     const packing = packTimeline(model, packed, lanes, maxWidth, limit * MAX_WIDENED, arrowWidths);
     return { ...packing, model, requests, width: packing.end + packing.overhang };
   }
@@ -129,10 +115,7 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   );
   const focusStart = Math.max(start, whole.firstStep);
   const pastWidth = start > whole.firstStep ? PAST_SHARE * room : 0;
-  const forms: readonly LabelForm[] =
-    whole.namesPhases && room < MIN_FULL_ROUND_WIDTH && !options.isBesideBands
-      ? ['narrow']
-      : LABEL_FORMS;
+  const forms: readonly LabelForm[] = isNarrow ? ['narrow'] : LABEL_FORMS;
   const { detail, focus }: Choice =
     focusStep === undefined
       ? { detail: { form: 'inline' } }
@@ -177,20 +160,8 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     requests: [...requests, ...spare],
     xOf,
     detail,
-    reserved: factor >= 1 ? labels : [],
+    reserved: factor >= 1 ? labels.filter(({ request }) => requests.includes(request)) : [],
   };
-}
-
-/** The ids of a phase's broadcast and of the replies to it, without any resends. */
-function listFirstExchange(
-  { arrows }: TimelineModel,
-  { broadcastIds, messageIds }: TimelinePhase,
-): readonly number[] {
-  const arrivals = arrows.filter(({ id }) => broadcastIds.includes(id)).map(({ end }) => end.step);
-  const replies = arrows.filter(
-    ({ id, sent }) => messageIds.includes(id) && arrivals.includes(sent.step),
-  );
-  return [...broadcastIds, ...replies.map(({ id }) => id)];
 }
 
 /** A squeezed arrow is steeper, so the label on the right of the last one no longer fits under its slope. */

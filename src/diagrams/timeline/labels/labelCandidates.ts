@@ -106,7 +106,8 @@ export function getNoteCandidates(
 ): Candidates {
   const { width, height } = getSize(rows);
   const clearsDisc = kinds.includes('crash') && lanes.gap >= MIN_GAP_FOR_WRAPPING;
-  const sides = getSides(lane, height, clearsDisc ? CRASH_OFFSET : NOTE_OFFSET, lanes);
+  const distances = clearsDisc ? [CRASH_OFFSET, NOTE_OFFSET] : [NOTE_OFFSET];
+  const sides = distances.flatMap((distance) => getSides(lane, height, distance, lanes));
   // Right of the reply that follows it, "applied" would read as the later of the two.
   const aside = kinds.includes('progress') ? [-0.8 - width, 0.8] : [0.8, -0.8 - width];
   const shifts = span ? [0.1, 1.5, 3] : [-width / 2, -0.5, 0.5 - width, ...aside];
@@ -177,6 +178,7 @@ export function getCandidatesAroundCross(
 /** A label that fills more of the gap than this rarely fits between two arrows. */
 const MAX_SHARE_OF_GAP = 0.45;
 const NARROW_GAP = 3;
+const STAR_CLEARANCE = 0.7;
 
 /**
  * Candidates touch the arrow on its left or right, between two lanes. A label with little room may
@@ -216,6 +218,7 @@ export function getArrowCandidates(
     const [a, b] = [getShare(y), getShare(y + height)];
     return { y, leftShare: Math.min(a, b), rightShare: Math.max(a, b) };
   });
+  const mayBeginAtStar = arrow.category === 'accepted';
   const isPointedAt = arrow.focus === 'pointed';
   const isBulky = rows.length > 1 || height >= MAX_SHARE_OF_GAP * lanes.gap;
   const isCramped = isNarrow || isBulky || lanes.gap < NARROW_GAP;
@@ -238,7 +241,11 @@ export function getArrowCandidates(
         { x: x1 + rightShare * length + ARROW_OFFSET, y, width, height, align: 0 },
       );
     for (const { step, y, align } of ends)
-      for (const left of [align ? width - 0.3 : 0.3, width / 2])
+      for (const left of [
+        align ? width - 0.3 : 0.3,
+        width / 2,
+        ...(mayBeginAtStar && !align ? [-STAR_CLEARANCE, width + STAR_CLEARANCE] : []),
+      ])
         boxes.push({ x: Math.max(0, xOf(step) - left), y, width, height, align, isAtEnd: true });
     return boxes;
   };

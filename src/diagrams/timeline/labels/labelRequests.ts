@@ -30,7 +30,7 @@ import { selectLabelledArrows } from './labelledArrows';
 /** A piece of text that needs a place in the diagram. */
 export interface LabelRequest {
   readonly key: string;
-  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker';
+  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker' | 'heading';
   /** The last step that its position depends on. */
   readonly step: number;
   readonly rows: readonly Label[];

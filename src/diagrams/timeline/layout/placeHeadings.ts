@@ -44,11 +44,20 @@ const COSTS = {
   innerSide: 0.25,
   onPaleLine: 0.3,
   onNote: 0.6,
-  shorterForm: 0.8,
+  shorterForm: 0.95,
   onOwnArrow: 1,
   onOtherArrow: 1.5,
   onText: 100,
 };
+
+/** Above and below a lane, the side with fewer arrows first. */
+export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [number, number] {
+  const distance = clamp((lanes.gap - LINE_HEIGHT) / 4, 0, LANE_DISTANCE);
+  const laneY = lanes.yOf(lane);
+  const above = laneY - distance - LINE_HEIGHT;
+  const below = laneY + distance;
+  return laneY === lanes.ys.at(-1) ? [below, above] : [above, below];
+}
 
 /** @param round its plan, if it has one, so that no label has to make way for a later arrow */
 export function placeHeadings(
@@ -63,14 +72,10 @@ export function placeHeadings(
     .flatMap(({ getCandidates }) => getCandidates(xOf).find(({ x }) => x >= room.x1) ?? []);
   // A band's title says what the proposer wants.
   const forms = HEADING_FORMS.slice(round.story ? 1 : 0);
-  const distance = clamp((lanes.gap - LINE_HEIGHT) / 4, 0, LANE_DISTANCE);
   const taken = [...texts];
 
   function place({ phase, x1, sender }: PhaseExtent): PlacedHeading {
-    const laneY = lanes.yOf(sender);
-    const above = laneY - distance - LINE_HEIGHT;
-    const below = laneY + distance;
-    const sides = laneY === lanes.ys.at(-1) ? [below, above] : [above, below];
+    const sides = listHeadingTops(sender, lanes);
     const candidates = forms.flatMap((headingForm) => {
       const width = getLabelWidth(phase[headingForm]);
       return cross(sides, SHIFTS, (y, shift) => {

@@ -13,6 +13,7 @@ import {
   openRun,
   visitStops,
 } from '../../../testing/narration/clicks.testkit';
+import { placeStars } from '../layout/placeStars';
 import { placeTokens } from '../layout/placeTokens';
 import { getText } from '../types';
 
@@ -39,18 +40,23 @@ describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
       run.call(0, 'put', value);
       run.rest();
       for (const picture of PICTURES) {
-        const { phases, labels } = layOut(
-          buildPicture(run.source(), 'messages'),
-          run.state(),
-          picture,
-        );
+        const layout = layOut(buildPicture(run.source(), 'messages'), run.state(), picture);
+        const { phases, labels } = layout;
         const results = phases.map(({ phase }) => getText([phase.result]));
         expect(results).toEqual(
           cluster.protocol === 'basic' ? ['majority', '★ chosen'] : ['★ chosen'],
         );
         expect(labels.filter(({ request }) => request.arrow?.category === 'accept')).toEqual([]);
         const texts = labels.map(({ request }) => getText(request.rows));
-        expect(texts.filter((text) => /★|chosen/.test(text))).toEqual(['★']);
+        expect(texts.filter((text) => /★|chosen/.test(text))).toEqual([]);
+        expect(placeStars(layout)).toHaveLength(1);
+        const names = [
+          ...layout.brackets.map(({ name }) => name),
+          ...phases.map(({ tallyName }) => tallyName),
+        ];
+        expect(getText(names).match(/Phase \d/g)).toEqual(
+          cluster.protocol === 'basic' ? ['Phase 1', 'Phase 2'] : ['Phase 2'],
+        );
       }
     }
   });

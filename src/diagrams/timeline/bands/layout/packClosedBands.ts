@@ -35,7 +35,7 @@ const OPEN_WIDTH = { twoPhases: 26.2, onePhase: 18.2, catchUp: 18, bundledRound:
 /** It gets this much more, unless a band of the story would have to go for that. */
 const OPEN_COMFORT = 7;
 /** A narrower plot, such as a phone's, shows only the open band and those that the caption cites. */
-const MIN_PLOT_WIDTH = 32;
+const MIN_PLOT_WIDTH = 31;
 /** A narrower one has no room even for those, so it opens the cited band. */
 const MIN_TWO_BAND_WIDTH = 27;
 const FORMS = {

@@ -112,9 +112,9 @@ describe.each(['multi', 'pmmc'])('a takeover in %s', (protocol) => {
 test('a hole is unfinished, is waited for, and is filled', () => {
   const layout = draw(crashProposerAfter(/promise/).sourceAt());
   expect(listBandNames(layout)).toEqual([
-    'instance 0 a=v0: unfinished',
+    'instance 0 tried a=v0: unfinished',
     'instance 1 a=v0: ★ chosen, waits for 0',
-    'instance 0 no-op: ★ fills the hole',
+    'instance 0 again no-op: ★ fills the hole',
   ]);
   expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'retry', 'decided']));
 });
@@ -158,7 +158,7 @@ test('tries without a majority count up in one band', () => {
   run.put();
   const count = run.branch.trace.attempts.length;
   expect(listBandNames(draw(run.sourceAt()))).toEqual([
-    `instance 0 a=v0: ${count} tries, no majority`,
+    `instance 0 tried a=v0: ${count} tries, no majority`,
   ]);
 });
 

@@ -10,6 +10,7 @@ import {
   listBandNames,
   openRun,
 } from '../../../../testing/narration/clicks.testkit';
+import { getBandName } from '../../bands/types';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types';
 import { checkLayouts } from './columnChecks.testkit';
@@ -39,7 +40,9 @@ test.each(['basic', 'multi'])(
     run.act({ type: 'restart', node });
     run.goByPhase();
     pictures.push(choosePicture(run.state()).picture, put(run, 'd'));
-    expect(listBandNames(run.layout()).join()).toContain(`S${node} catches up`);
+    expect(run.layout().model.story.closed.map(getBandName).join()).toContain(
+      `S${node} catches up`,
+    );
     pictures.push(put(run, 'e'));
     expect(pictures).toEqual(Array(6).fill('messages'));
   },

@@ -1,0 +1,78 @@
+/* The room that a round's phases need along the axis, which `packSteps.ts` keeps for them. */
+
+import type { LabelRequest } from '../labels/labelRequests';
+import type { TimelineModel, TimelinePhase } from '../types';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
+import { listHeadingTops } from './placeHeadings';
+import { getPhaseRows, omitRepeatedLabels } from './placePhases';
+
+interface PhaseRoom {
+  /** The least widths of the phases' arrows, by their ids. */
+  readonly arrowWidths: ReadonlyMap<number, number>;
+  /** The labels to keep room for: the phases' headings, and whatever these do not say. */
+  listPackedLabels(requests: readonly LabelRequest[]): readonly LabelRequest[];
+}
+
+/** A phase is a broadcast and a reply, which together need the width of its name and its tally. In em. */
+const ARROW_WIDTH = { least: 2.6, most: 4.6 };
+/** A round's request, decision and answer take about the room of so many arrows. */
+const OTHER_ARROWS = 3.5;
+/** Between closer lanes, labels stand side by side, and need all the width that there is. */
+const MIN_GAP_FOR_EVEN_WIDTHS = 3;
+const HEADING_SHIFTS = [0.35, -0.6, -1.5];
+
+export function getPhaseRoom(
+  model: TimelineModel,
+  lanes: LaneLayout,
+  width: number,
+  isNarrow: boolean,
+): PhaseRoom {
+  const all = model.phases ?? [];
+  const arrowWidth = Math.min(ARROW_WIDTH.most, width / (2 * all.length + OTHER_ARROWS));
+  const phases = getPhaseRows(lanes) && arrowWidth >= ARROW_WIDTH.least ? all : [];
+  const hasEvenWidths = !isNarrow && lanes.gap >= MIN_GAP_FOR_EVEN_WIDTHS;
+  const ids = hasEvenWidths ? phases.flatMap((phase) => listFirstExchange(model, phase)) : [];
+  const headings = phases.flatMap((phase) => requestHeading(model, phase, lanes));
+  return {
+    arrowWidths: new Map(ids.map((id) => [id, arrowWidth])),
+    listPackedLabels(requests) {
+      const kept = omitRepeatedLabels({ requests, reserved: [] }, phases, lanes).requests;
+      return [...headings, ...kept];
+    },
+  };
+}
+
+/** The ids of a phase's broadcast and of the replies to it, without any resends. */
+function listFirstExchange(
+  { arrows }: TimelineModel,
+  { broadcastIds, messageIds }: TimelinePhase,
+): readonly number[] {
+  const arrivals = arrows.filter(({ id }) => broadcastIds.includes(id)).map(({ end }) => end.step);
+  const replies = arrows.filter(
+    ({ id, sent }) => messageIds.includes(id) && arrivals.includes(sent.step),
+  );
+  return [...broadcastIds, ...replies.map(({ id }) => id)];
+}
+
+function requestHeading(
+  { arrows }: TimelineModel,
+  phase: TimelinePhase,
+  lanes: LaneLayout,
+): readonly LabelRequest[] {
+  const broadcast = arrows.find(({ id }) => phase.broadcastIds.includes(id));
+  if (!broadcast) return [];
+  const { step } = broadcast.sent;
+  const [y] = listHeadingTops(broadcast.from, lanes);
+  const size = { width: getLabelWidth(phase.plainHeading), height: LINE_HEIGHT };
+  return [
+    {
+      key: phase.key,
+      kind: 'heading',
+      step,
+      rows: [phase.plainHeading],
+      tone: 'strong',
+      importance: 'evidence',
+      getCandidates: (xOf) => HEADING_SHIFTS.map((shift) => ({ x: xOf(step) + shift, y, ...size })),
+    },
+  ];
+}
