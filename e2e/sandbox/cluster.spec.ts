@@ -103,7 +103,7 @@ test('a partition is created from the menu and healed, and a server’s actions 
   await scope.button('Actions for S2').click();
   await page.getByRole('menuitem', { name: /^Cut off from the others/ }).click();
   await scope.pictureChoice('Cluster').click();
-  await expect(scope.panel('Cluster').locator('[data-cut="true"]')).toHaveCount(4);
+  await expect(scope.panel('Cluster').getByText('cut off: 1 of 5')).toBeVisible();
 });
 
 test('an invalid scenario is rejected with its location and reason, and the current run is kept', async ({

@@ -110,6 +110,8 @@ export interface MessageModel {
 export interface QuorumModel {
   readonly servers: readonly number[];
   readonly label: TextLine;
+  /** It names the members, for where the label could be taken for another ground's. */
+  readonly namingLabel: TextLine;
   /** The badge style of the value that its members accepted in one ballot; absent if there is none. */
   readonly styleIndex?: number | null | undefined;
 }

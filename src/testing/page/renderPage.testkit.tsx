@@ -51,7 +51,8 @@ export async function renderWithSession(
     offsetWidth: {
       configurable: true,
       get: function (this: Element) {
-        return sizeOf(this, size)[0];
+        // The cluster learns its font size from a ruler that is 10 em wide.
+        return this.matches('.cluster-ruler') ? 140 : sizeOf(this, size)[0];
       },
     },
     offsetHeight: {

@@ -59,7 +59,7 @@ const DETACHED = [0, 1, -1].flatMap((x) =>
 const GAP = 0.25;
 /** Leaves room for the dot between an arrow and a pill beside it. */
 const BESIDE_GAP = 0.45;
-const MAX_INLINE_WIDTH = 17;
+const MAX_INLINE_WIDTH = { withFate: 17, other: 7.5 };
 const WRAP_WIDTHS = [7, 4];
 /** An arrow should show this much of itself beside its pill. */
 const VISIBLE_LENGTH = 6;
@@ -81,11 +81,11 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
   function createForm(all: readonly TextLine[], cost: number, visibleLines = all.length): PillForm {
     return { lines: all, visibleLines, cost, size: getLabelSize(all.slice(0, visibleLines)) };
   }
-  // Only a message's fate joins its name. What it reports would read as part of that name.
+  // Only a fate or a short word joins a message's name. What it reports would read as part of that name.
   const hasOnlyFate = lines.length === 2 && (state === 'dropped' || state === 'held');
   const inline = createForm([lines.flat()], 0);
   const forms =
-    hasOnlyFate && inline.size.width <= MAX_INLINE_WIDTH
+    lines.length > 1 && inline.size.width <= MAX_INLINE_WIDTH[hasOnlyFate ? 'withFate' : 'other']
       ? [inline, createForm(lines, COST.stacked)]
       : [createForm(lines, 0)];
 

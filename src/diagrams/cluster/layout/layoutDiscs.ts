@@ -90,9 +90,11 @@ function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number)
       const offset = outwards * ((diameter + LINE_WIDTH.full) / 2 + LINE_GAP);
       return { x: x + offset, y, width: LINE_WIDTH.full, height: LINE_HEIGHT, side: outwards };
     }
-    const down = y < ring.y - 0.01 ? -1 : 1;
     const isAtEnd = Math.abs(y - ring.y) > (ring.height - diameter) / 2 - 0.01;
     const isAtSide = !isAtEnd && counts.servers > 3;
+    // In a small ring, lines hang below their discs, and leave room above for a partition's line.
+    const isAbove = y < ring.y - 0.01 && (isAtEnd || counts.servers > 5);
+    const down = isAbove ? -1 : 1;
     const size = { width: isAtSide ? LINE_WIDTH.short : LINE_WIDTH.full, height: LINE_HEIGHT };
     // Two lines at the same end of the ring meet in the middle.
     const overlap = Math.max(0, (size.width + EDGE_GAP) / 2 - Math.abs(x - ring.x));

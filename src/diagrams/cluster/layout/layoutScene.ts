@@ -1,6 +1,6 @@
 import { sort } from 'd3-array';
 import type { ClusterModel, MessageModel, QuorumModel } from '../types';
-import { type CenteredBox, getPointOnPath, growBox, type Path } from './geometry';
+import { type CenteredBox, getPointOnPath, growBox, isInHull, type Path } from './geometry';
 import { getStraightLane } from './lanes';
 import type { NodeLayout } from './nodeLayout';
 import { getPartition, type Partition } from './partitionLine';
@@ -76,6 +76,7 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
     const reserved = lanes.map((lane) => ({ ...getPointOnPath(lane, 0.5), ...PILL_ROOM }));
     const withLanes = { ...drawing, edges: [...drawing.edges, ...lanes] };
     const note = placeAmong(chosen.label, getCards(chosen.servers), withLanes, { reserved });
+    if (note) drawing.labels.push(note.box);
     return note ? [{ kind: 'chosen', ...note }] : [];
   });
 
@@ -91,7 +92,8 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
     });
   const pale = model.messages.filter(({ isFaint, isMinor }) => isFaint || isMinor);
   const strong = model.messages.filter((one) => !pale.includes(one));
-  const citedFirst = sort(strong, ({ isCited }) => !isCited);
+  // Of the cited messages, the one with the most to say has the fewest places for its pill.
+  const citedFirst = sort(strong, ({ isCited, lines }) => (isCited ? -lines.length : 0));
   // An arrow that ends at the partition's line has no other lane to move to.
   const stopped = route(pale.filter(isStopped));
   const strongPills = placePills(route(citedFirst), drawing, isSlide);
@@ -106,8 +108,17 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   );
   const quorums = model.quorums.map((quorum, i) => {
     const cards = getCards(quorum.servers);
-    const note = placeAmong(quorum.label, cards, drawing, { ground: outlines[i] as Path });
-    if (note) notes.push({ kind: 'quorum', ...note, styleIndex: quorum.styleIndex });
+    const ground = outlines[i] as Path;
+    const counting = placeAmong(quorum.label, cards, drawing, { ground });
+    const isOnlyGround = drawing.edges.length === 1;
+    const isClear =
+      counting &&
+      (isOnlyGround || outlines.every((one) => isInHull(one, counting.box) === (one === ground)));
+    const note = isClear ? counting : placeAmong(quorum.namingLabel, cards, drawing, { ground });
+    if (note) {
+      drawing.labels.push(note.box);
+      notes.push({ kind: 'quorum', ...note, styleIndex: quorum.styleIndex });
+    }
     return { ...quorum, path: getQuorumPath(cards, servers, waist) };
   });
 

@@ -1,10 +1,11 @@
 /* One line that stands for all the cut links of a partition. */
 
-import { max, min, pairs, range } from 'd3-array';
+import { cross, max, min, pairs, range } from 'd3-array';
 import type { Point } from '../../../lib/geometry';
 import type { ClusterModel } from '../types';
 import {
   type CenteredBox,
+  findCrossing,
   getConvexHull,
   interpolate,
   isInHull,
@@ -86,7 +87,11 @@ function findBentGround([smaller, larger]: Sides<number>, layout: NodeLayout): P
     const [first, second] = [inRingOrder.slice(0, split), inRingOrder.slice(split)].map((half) =>
       findHalfPlane(getCorners(smaller, layout), getCorners(half, layout)),
     );
-    if (first && second) return clip(clip(getPicture(layout), first), second);
+    if (!first || !second) continue;
+    const ground = clip(clip(getPicture(layout), first), second);
+    const others = larger.map((i) => layout.servers[i] as CenteredBox);
+    const cutsWorkingLink = cross(others, others).some((link) => findCrossing(link, ground));
+    if (!cutsWorkingLink) return ground;
   }
   return null;
 }

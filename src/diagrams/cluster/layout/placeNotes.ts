@@ -46,7 +46,7 @@ const listPaths = ({ edges, arrows }: Drawing): readonly Path[] => [
 ];
 
 /**
- * Places a label between the cards that it is about, on one line or wrapped.
+ * Finds a place for a label between the cards that it is about, on one line or wrapped.
  * It keeps off the lines and the `reserved` room if it can, and prefers to stand on its `ground`.
  */
 export function placeAmong(
@@ -60,9 +60,7 @@ export function placeAmong(
   const paths = listPaths(drawing);
   const strangers = nodes.filter((node) => !cards.includes(node));
   const search: NoteSearch = { label, cards, strangers, taken, reserved, ground, paths, bounds };
-  const place = searchOnce(JSON.stringify(search));
-  if (place) drawing.labels.push(place.box);
-  return place;
+  return searchOnce(JSON.stringify(search));
 }
 
 type NotePlace = Pick<PlacedNote, 'lines' | 'box'>;

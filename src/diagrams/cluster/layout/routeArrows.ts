@@ -53,6 +53,7 @@ const COST = {
   outside: 200,
   behindNode: 60,
   behindLabel: 9,
+  landedBehindLabel: 36,
   sharedLane: 9,
   sharedHead: 3,
   crossing: 1,
@@ -143,8 +144,7 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
   }
   for (const label of labels) {
     if (centeredBoxesOverlap(head, label)) cost += COST.hiddenHead;
-    else if (pathCrossesBox(path, label))
-      cost += arrow.message.isMinor ? COST.crossing : COST.behindLabel;
+    else if (pathCrossesBox(path, label)) cost += getLabelCost(arrow.message);
   }
   // Background traffic keeps to its lane, however much of it there is.
   if (arrow.message.isMinor) return cost;
@@ -154,6 +154,12 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
     if (other !== arrow && !other.message.isMinor)
       worstMeeting = Math.max(worstMeeting, getMeetingCost(path, other.path));
   return cost + worstMeeting;
+}
+
+/** An arrow that has landed has no dot to tell it from the arrow of a pill that it passes behind. */
+function getLabelCost({ isMinor, state }: MessageModel): number {
+  if (isMinor) return COST.crossing;
+  return state === 'delivered' ? COST.landedBehindLabel : COST.behindLabel;
 }
 
 function getMeetingCost(path: Path, other: Path): number {

@@ -134,6 +134,20 @@ export function fitCardContent(
   const slot = slotLabel !== null && fits([...tags, slotLabel]) ? slotLabel : null;
   let linesLeft = card.lines + 1 - countHeadingLines(slot === null ? tags : [...tags, slot]);
 
+  const intents = listIntentForms(server.intent);
+  const intentValue = server.intent?.find(({ kind }) => kind === 'value')?.text;
+  const isOnlyMention = !server.rows.some(({ parts }) =>
+    parts.some(({ text }) => text === intentValue),
+  );
+  const fitsBesideName = intents.some(
+    (one) => countHeadingLines([...tags, toPlainText([one])]) === 1,
+  );
+  // A narrow card's heading takes a second line for a value that no row shows.
+  const mayWrap =
+    !isWide && slotLabel === null && isOnlyMention && !fitsBesideName && linesLeft > 1;
+  const wrappedIntent = mayWrap ? intents.find((one) => getLineWidth(one) <= available) : undefined;
+  if (wrappedIntent) linesLeft--;
+
   const kept = new Map<CardRow, CardRow>();
   for (const row of server.rows.toSorted((a, b) => b.priority - a.priority)) {
     const title = row.box && server.rows.find(({ box }) => box === row.box);
@@ -176,11 +190,7 @@ export function fitCardContent(
   const addFirstOf = (forms: readonly TextLine[]): TextLine | null =>
     forms.find((one) => addToHeading(getLineWidth(one))) ?? null;
 
-  const intents = listIntentForms(server.intent);
-  // On a narrow card with a line to spare, the heading wraps.
-  const wrapped =
-    linesLeft >= 1 ? intents.find((one) => getLineWidth(one) <= available) : undefined;
-  const intent = addFirstOf(intents.slice(0, -1)) ?? wrapped ?? addFirstOf(intents.slice(-1));
+  const intent = wrappedIntent ?? addFirstOf(intents);
   const parts =
     omitted && addFirstOf([omitted.shortParts ?? omitted.parts, omitted.parts.slice(0, 1)]);
   const tally = omitted && parts ? { ...omitted, parts } : null;
@@ -191,11 +201,11 @@ export function fitCardContent(
 
 const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);
 
-/** From the longest to the shortest, which is only the value. */
+/** From the longest to the shortest, in which the value is plain text. */
 function listIntentForms(intent: TextLine | undefined): readonly TextLine[] {
   if (!intent) return [];
   const required = getRequired(intent);
-  return [intent, required, [{ text: toPlainText([required]) }], required.slice(1)];
+  return [intent, required, [{ text: toPlainText([required]) }]];
 }
 
 /** The fullest form of a row that fits on one line. */

@@ -43,7 +43,8 @@ export function getQuorumMarks(
     const shared = ballots.filter((one) => servers.every((id) => one.acceptors.includes(id)));
     const vote = shared.find(({ value }) => unnamed.has(value)) ?? shared.at(-1);
     const kind = isMajority(servers, views) ? 'majority' : 'quorum';
-    const plain = [strong(`${kind}: ${servers.map(formatAddress).join(', ')}`)];
+    const names = servers.map(formatAddress).join(', ');
+    const plain = [strong(`${kind}:`), strong(names)];
     const mayCount =
       !isQuestionOpen && !hidesChosen && servers.every((id) => acceptors.includes(id));
     const count = `${servers.length} of ${acceptors.length}`;
@@ -52,6 +53,7 @@ export function getQuorumMarks(
       const members = views.filter(({ address }) => servers.includes(address));
       return {
         servers,
+        namingLabel: plain,
         label: haveOnlyPromised(members, ballots) ? describe(terms.promised) : plain,
       };
     }
@@ -60,14 +62,15 @@ export function getQuorumMarks(
     const { styleIndex } = formatValue(vote.value);
     // In the sandbox, the title says what is chosen.
     const namesChoice = slide !== undefined && kind === 'majority' && unnamed.delete(vote.value);
-    const label = namesChoice
-      ? [
-          ...getChosenLine(vote.value, context),
-          { text: count, startsLine: true },
-          { text: `${terms.accepted} it` },
-        ]
-      : describe(terms.accepted);
-    return { servers, styleIndex, label };
+    if (!namesChoice)
+      return { servers, styleIndex, label: describe(terms.accepted), namingLabel: plain };
+    const choice = getChosenLine(vote.value, context);
+    return {
+      servers,
+      styleIndex,
+      label: [...choice, { text: count, startsLine: true }, { text: `${terms.accepted} it` }],
+      namingLabel: [...choice, { text: `by ${names}`, startsLine: true }],
+    };
   });
 
   const place = slide && context.namesSlot ? [{ text: `in ${terms.position} ${slot}` }] : [];

@@ -35,6 +35,7 @@ export const Line = memoByValue(function Line({ parts, tone }: LineProps) {
     <span
       className="cluster-line"
       data-tone={tone}
+      data-named={parts.some(({ kind }) => kind === 'term') || undefined}
       data-look={tone === 'decided' ? getValueLook(parts) : undefined}
     >
       {parts.map(({ text, kind, styleIndex }, i) => {
