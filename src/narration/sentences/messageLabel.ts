@@ -4,6 +4,7 @@ import { firstKey, getAt, type IntMap, lastKey } from '../../lib/intMap';
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { encodeOperation } from '../../paxos/kv';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { getSlotEntries } from '../../paxos/slotLists';
 import type { Value } from '../../paxos/value';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import type { MessageLabelPart, MessageView, SlotValue } from '../../paxos/viewModels';
@@ -23,7 +24,7 @@ export interface MessageLabelOptions {
   /** Adds the Done, or the last decided slot, that rides along on a message about something else. */
   readonly showsPiggyback: boolean;
   readonly showsRequestIds: boolean;
-  /** A promise's votes in these slots are left out, unless it has no others. */
+  /** A promise's votes and decisions in these slots are left out, unless it has no other votes. */
   readonly hiddenSlots?: readonly number[];
 }
 
@@ -41,7 +42,7 @@ export function getMessageLabel(
   const view = describeMessage(message);
   const lines = [
     getHeading(message, view, options),
-    describeReportedDecisions(view, options.terms),
+    hidesDecisions(view, options) ? [] : describeReportedDecisions(view, options.terms),
     ...getContent(message, { ...view, reports: listUndecidedVotes(view) }, options),
     view.attachedLog ? [data(`+ log (${summarizeLog(view.attachedLog)})`)] : [],
     ...(options.showsPiggyback ? getPiggyback(message, view, options) : []),
@@ -63,6 +64,11 @@ export const describeReportedDecisions = (
   terms: ProtocolLabels,
 ): MessageLabelLine =>
   reportedDecisions ? [term(terms.decided), data(summarizeLog(reportedDecisions))] : [];
+
+function hidesDecisions(view: MessageView, { hiddenSlots }: MessageLabelOptions): boolean {
+  if (!view.reportedDecisions || listUndecidedVotes(view).length === 0) return false;
+  return getSlotEntries(view.reportedDecisions).every(([slot]) => hiddenSlots?.includes(slot));
+}
 
 function getHeading(
   message: ClusterMessage,

@@ -240,7 +240,7 @@ function placeProgress({ model, layout, scale }: LabelSource, row: LogRow, line:
       line.getEnd() + layout.gap,
       (line.labels[0]?.left ?? 0) - width,
     ]);
-  if (holdUp)
+  if (holdUp && layout.hasRowLabels)
     line.add('hold-up', holdUp, () => [line.getEnd()], undefined, layout.gridWidth - line.to);
 }
 

@@ -30,7 +30,8 @@ import { selectLabelledArrows } from './labelledArrows';
 /** A piece of text that needs a place in the diagram. */
 export interface LabelRequest {
   readonly key: string;
-  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker' | 'heading';
+  /** A `heading` or a `fixed` mark is drawn elsewhere, and only needs its room kept. */
+  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker' | 'heading' | 'fixed';
   /** The last step that its position depends on. */
   readonly step: number;
   readonly rows: readonly Label[];

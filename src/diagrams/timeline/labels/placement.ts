@@ -194,8 +194,7 @@ const MISLEADING_COST = 10;
 /** What it costs that a label lies on an arrow; 0 if it does not. */
 export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: PlacedArrow): number {
   const { arrow } = placed;
-  // A heading only keeps its room from other labels here, and `placeHeadings` moves it off the arrows.
-  if (kind === 'heading') return 0;
+  if (kind === 'fixed') return 0;
   if (placed.x2 < box.x - 1 || placed.x1 > box.x + box.width + 1) return 0;
   if (own?.id === arrow.id && kind === 'arrow') return 0;
   if (!segmentCrossesBox(placed, box) && (own === arrow || !coversTip(box, placed))) return 0;

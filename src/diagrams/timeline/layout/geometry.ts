@@ -103,11 +103,11 @@ export function createLaneScale(
 ): LaneScale {
   const bottom = fullHeight - AXIS_HEIGHT;
   const height = bottom - topInset - bottomInset;
-  const margin = clamp(height / lanes.length / 2, MIN_BOTTOM_MARGIN, LANE_MARGIN);
-  const room = height - LANE_MARGIN - margin;
-  const evenGap = room / Math.max(1, lanes.length - 1);
   const clientCount = lanes.findIndex(({ isClient }) => !isClient);
   const lastClient = Math.max(0, clientCount - 1);
+  const margin = clamp(height / (lanes.length - lastClient) / 2, MIN_BOTTOM_MARGIN, LANE_MARGIN);
+  const room = height - LANE_MARGIN - margin;
+  const evenGap = room / Math.max(1, lanes.length - 1);
   const gapCount = lanes.length - 1 - lastClient;
   const serversRoom = room - getClientsHeight(clientCount, evenGap);
   const gap = clamp(serversRoom / Math.max(1, gapCount), 0.5, MAX_LANE_GAP);

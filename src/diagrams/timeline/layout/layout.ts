@@ -25,6 +25,7 @@ import { findColumnStepAt } from '../columns/layout/findColumnTarget';
 import { type ColumnsLayout, layoutColumns } from '../columns/layout/layoutColumns';
 import type { StepScale } from '../labels/labelCandidates';
 import { getArrowRequest, getLabelRequests } from '../labels/labelRequests';
+import { placeLeftovers } from '../labels/placeLeftovers';
 import {
   findPosition,
   type PlacedArrow,
@@ -106,6 +107,7 @@ interface Tick {
 /** With more steps than this, labels of messages would be unreadable. */
 const MAX_LABELLED_STEPS = 250;
 const DOT_ROOM = 0.5;
+const SMALL_PLOT = { width: 36, gap: 3 };
 /** What a band adds for its brackets and tallies, as long as its lanes keep the gap. */
 const ROUND_ROOM = { above: 2.3, below: 1.7, minGap: 4.2 };
 
@@ -148,7 +150,12 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     stubs: stubs.map((stub) => placeStub({ lanes, xOf }, stub)),
     blocked: [...texts, ...outsideBand],
   };
-  const openLabels = placeLabels(requests, reserved, drawnXOf, openArea);
+  const usualLabels = placeLabels(requests, reserved, drawnXOf, openArea);
+  const isSmall = options.width < SMALL_PLOT.width || lanes.gap < SMALL_PLOT.gap;
+  const openLabels =
+    isSmall && phases.length > 0
+      ? placeLeftovers(requests, lanes, drawnXOf, { ...openArea, labels: usualLabels })
+      : usualLabels;
   const closedLabels = placeClosedLabels(closed, model, lanes, drawnXOf, {
     ...area,
     labels: openLabels,

@@ -1,10 +1,13 @@
 /* The room that a round's phases need along the axis, which `packSteps.ts` keeps for them. */
 
+import { cross } from 'd3-array';
 import type { LabelRequest } from '../labels/labelRequests';
 import type { TimelineModel, TimelinePhase } from '../types';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
 import { listHeadingTops } from './placeHeadings';
-import { getPhaseRows, omitRepeatedLabels } from './placePhases';
+import { findChoosingPhase, getPhaseRows, omitRepeatedLabels } from './placePhases';
+import { STAR_RADIUS } from './placeStars';
+import { getMoments } from './window';
 
 interface PhaseRoom {
   /** The least widths of the phases' arrows, by their ids. */
@@ -19,7 +22,7 @@ const ARROW_WIDTH = { least: 2.6, most: 4.6 };
 const OTHER_ARROWS = 3.5;
 /** Between closer lanes, labels stand side by side, and need all the width that there is. */
 const MIN_GAP_FOR_EVEN_WIDTHS = 3;
-const HEADING_SHIFTS = [0.35, -0.6, -1.5];
+const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
 
 export function getPhaseRoom(
   model: TimelineModel,
@@ -33,11 +36,12 @@ export function getPhaseRoom(
   const hasEvenWidths = !isNarrow && lanes.gap >= MIN_GAP_FOR_EVEN_WIDTHS;
   const ids = hasEvenWidths ? phases.flatMap((phase) => listFirstExchange(model, phase)) : [];
   const headings = phases.flatMap((phase) => requestHeading(model, phase, lanes));
+  const fixed = phases.length > 0 ? requestFixedMarks(model, phases, lanes) : [];
   return {
     arrowWidths: new Map(ids.map((id) => [id, arrowWidth])),
     listPackedLabels(requests) {
       const kept = omitRepeatedLabels({ requests, reserved: [] }, phases, lanes).requests;
-      return [...headings, ...kept];
+      return [...fixed, ...headings, ...kept];
     },
   };
 }
@@ -62,7 +66,7 @@ function requestHeading(
   const broadcast = arrows.find(({ id }) => phase.broadcastIds.includes(id));
   if (!broadcast) return [];
   const { step } = broadcast.sent;
-  const [y] = listHeadingTops(broadcast.from, lanes);
+  const tops = listHeadingTops(broadcast.from, lanes);
   const size = { width: getLabelWidth(phase.plainHeading), height: LINE_HEIGHT };
   return [
     {
@@ -72,7 +76,43 @@ function requestHeading(
       rows: [phase.plainHeading],
       tone: 'strong',
       importance: 'evidence',
-      getCandidates: (xOf) => HEADING_SHIFTS.map((shift) => ({ x: xOf(step) + shift, y, ...size })),
+      getCandidates: (xOf) =>
+        cross(tops, HEADING_SHIFTS, (y, shift) => ({ x: xOf(step) + shift, y, ...size })),
     },
   ];
+}
+
+/** No label may count on the place of the band's title, or of the star. */
+function requestFixedMarks(
+  model: TimelineModel,
+  phases: readonly TimelinePhase[],
+  lanes: LaneLayout,
+): readonly LabelRequest[] {
+  const request = (step: number, getCandidates: LabelRequest['getCandidates']): LabelRequest => ({
+    key: `fixed ${step}`,
+    kind: 'fixed',
+    step,
+    rows: [],
+    tone: 'plain',
+    importance: 'evidence',
+    getCandidates,
+  });
+  // Labels keep a distance from each other, which covers the sides of the disc.
+  const stars = model.notes
+    .filter((note) => findChoosingPhase(note, phases))
+    .map(({ lane, at: { step } }) =>
+      request(step, (xOf) => [
+        {
+          x: xOf(step) - 0.25,
+          y: lanes.yOf(lane) - STAR_RADIUS,
+          width: 0.5,
+          height: 2 * STAR_RADIUS,
+        },
+      ]),
+    );
+  const title = model.story?.open.titles[0];
+  const [first] = getMoments(model);
+  if (!title || !first) return stars;
+  const box = { x: 0, y: 0, width: getLabelWidth(title), height: LINE_HEIGHT };
+  return [request(first.step, () => [box]), ...stars];
 }

@@ -60,7 +60,7 @@ export function RoundMarks({ layout, stars, shownStep, fontSize }: RoundMarksPro
       {phases.map((placed) => (
         <PhaseView
           key={placed.phase.key}
-          isClear={liesOnNothing(placed.heading, layout)}
+          isClear={!model.stubs?.length && liesOnNothing(placed.heading, layout)}
           {...{ placed, shownStep, fontSize }}
         />
       ))}

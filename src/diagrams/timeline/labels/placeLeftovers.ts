@@ -1,0 +1,63 @@
+/* In a small picture, the headings take the usual places of other labels, which then search further. */
+
+import { cross } from 'd3-array';
+import type { LaneLayout } from '../layout/geometry';
+import { getParts } from '../types';
+import type { StepScale } from './labelCandidates';
+import { getArrowRequest, type LabelRequest } from './labelRequests';
+import { findPosition, type Obstacles, type PlacedLabel, STRONG_ARROW_COST } from './placement';
+
+/** In em. */
+const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
+
+/** The label as it is, in one row, and without a value, which the band's title has too. */
+function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
+  const { arrow, kind, rows } = request;
+  if (kind !== 'arrow' || !arrow) return [request];
+  const parts = getParts(rows);
+  const withoutValue =
+    arrow.category === 'request' ? [[parts.filter((part) => part.kind !== 'value')]] : [];
+  return [rows, [parts], ...withoutValue].map((lines) =>
+    getArrowRequest(arrow, lines, lanes, 'narrow'),
+  );
+}
+
+/** Adds the missing labels that find a clear place nearby, and moves there those that lie on an arrow. */
+export function placeLeftovers(
+  requests: readonly LabelRequest[],
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+): readonly PlacedLabel[] {
+  let { labels } = area;
+  for (const request of requests) {
+    const placed = labels.find((one) => one.request.key === request.key);
+    if (placed && placed.cost < STRONG_ARROW_COST) continue;
+    const others = labels.filter((one) => one !== placed);
+    const position = findNearby(listForms(request, lanes), lanes, xOf, { ...area, labels: others });
+    if (position) labels = [...others, position];
+  }
+  return labels;
+}
+
+function findNearby(
+  forms: readonly LabelRequest[],
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+): PlacedLabel | null {
+  for (const [form, [dx, dy]] of cross(forms, SHIFTS)) {
+    const boxes = form
+      .getCandidates(xOf)
+      .map((box) => ({ ...box, x: box.x + dx, y: box.y + dy }))
+      .filter(({ y, height }) => lanes.ys.every((laneY) => laneY <= y || laneY >= y + height));
+    const position = findPosition(
+      { ...form, getCandidates: () => boxes },
+      xOf,
+      area,
+      STRONG_ARROW_COST,
+    );
+    if (position) return { ...position, request: form };
+  }
+  return null;
+}
