@@ -7,21 +7,21 @@ const TWO_PHASE_COMMIT: readonly SlideText[] = [
     values: ['commit', 'abort'],
     text: '**Two-phase commit** has a veto. A coordinator, S1, asks every server for its vote. S3 says no, so all of them **abort**.',
     notes:
-      'The first phase collects the votes, and the second announces the outcome. The coordinator commits only if every vote is yes: a majority is not enough (Gray and Lamport, Consensus on Transaction Commit, section 3).',
+      'The first phase collects the votes, and the second announces the outcome. The coordinator commits only if every vote is yes: a majority is not enough.\n\nSee Gray and Lamport, Consensus on Transaction Commit, section 3.',
   },
   {
     heading: 'A yes is binding',
     figure: 'yes-votes',
     text: 'This time all vote yes. A yes is binding: each server **locks** its data against other transactions until it hears the outcome.',
     notes:
-      'A server writes its yes to disk first, and may no longer abort on its own. Before you go on, ask what S2 and S3 can do if S1 crashes now. They are a majority, and can reach each other.',
+      'A server writes its yes to disk first. It may no longer give up on its own, because S1 may already have counted that yes and committed.\n\nBefore you go on, ask what S2 and S3 can do if S1 crashes now. They are a majority, and can reach each other.',
   },
   {
     heading: 'Two-phase commit blocks',
     figure: 'blocked',
     text: 'S1 crashes, and its messages are lost. Two-phase commit stays safe: S2 and S3 never guess. But they **block** until S1 returns.',
     notes:
-      'S1’s decision is on its disk, and only the messages are lost. To S2 and S3, this looks the same as a run in which S1 timed out and decided abort, so either guess could be wrong. Their locks hold up other transactions too.',
+      'To S2 and S3, this looks the same as a run in which S1 timed out and decided abort, so either guess could be wrong. Their locks hold up other transactions too.\n\nS1’s decision is on its disk, and only the messages are lost.',
   },
 ];
 
@@ -30,7 +30,7 @@ const RAFT_LOG: SlideText = {
   figure: 'raft-log',
   text: '**Topic 2: Raft**, another consensus algorithm. It calls a ballot a **term**. A Paxos log may have a gap, but a Raft log never does.',
   notes:
-    'A Raft follower refuses an entry unless it has the one before it (Ongaro and Ousterhout, 2014, section 5.3). On the right, S1 led term 1 and was cut off before it could replicate X and Y. S2 then led term 2, and committed Z.',
+    'A Raft follower refuses an entry unless it has the one before it. In the Raft log, S1 led term 1 and was cut off before it could replicate X and Y. S2 then led term 2, and committed Z.\n\nSee Ongaro and Ousterhout, 2014, section 5.3.',
 };
 
 const RAFT_ELECTION: SlideText = {
@@ -39,7 +39,7 @@ const RAFT_ELECTION: SlideText = {
   values: ['W', 'X', 'Y', 'Z'],
   text: 'Now an election in Raft. S1’s log is longer, but ends in an older term, so S3 says no. Rightly so: S1 lacks the chosen **Z**.',
   notes:
-    'S1 asks in a new term, 3, but what counts here is the term of its last entry (section 5.4.1). As leader it would overwrite Z. Only S3 can win now, and it then replaces S1’s X and Y. Both algorithms rely on the overlap of two majorities.',
+    'A Raft leader fetches nothing from its voters, so S1 would overwrite Z. Every majority includes a server that holds Z, and that server refuses to elect S1.\n\nS1 asks in a new term, 3, but what counts here is the term of its last entry (section 5.4.1). Only S3 can win now, and it then replaces S1’s X and Y. Both algorithms rely on the overlap of two majorities.',
 };
 
 const SNAPSHOTS: readonly SlideText[] = [
@@ -48,7 +48,7 @@ const SNAPSHOTS: readonly SlideText[] = [
     figure: 'snapshot',
     text: '**Topic 4: long logs.** The lab keeps slots 1–3 for the crashed S3. Real systems keep only their result, a **snapshot** of the state.',
     notes:
-      'Three writes to k leave one value, so the snapshot is smaller than the log. Each server takes its own, of slots that it has applied (Ongaro and Ousterhout, section 7). It must include the duplicate table of lesson 7.',
+      'Three writes to k leave one value, so the snapshot is smaller than the log. Each server takes its own, of slots that it has applied. It must include the duplicate table of lesson 7.\n\nSee Ongaro and Ousterhout, section 7.',
   },
   {
     heading: 'State transfer',
@@ -73,7 +73,7 @@ const RAFT: SlideText = {
 - The new leader already has every chosen, or committed, command.
 - Its log has no gaps.`,
   notes:
-    'Up to date means at least as up to date as each log of a majority. A Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
+    'Up to date means at least as up to date as each log of a majority. So Paxos repairs a leader’s log after the election, and Raft elects a leader whose log needs no repair.\n\nA Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
 };
 
 const FLP: SlideText = {
@@ -101,7 +101,7 @@ const BYZANTINE: SlideText = {
 - Two quorums share at least *f* + 1 servers, so one of those is honest.
 - Servers compare what the leader told them.`,
   notes:
-    'For one liar, that is four servers and quorums of three. PBFT also authenticates messages. Castro and Liskov, 1999. With unbounded delays, no algorithm can do with fewer servers.',
+    'For one liar, that is four servers and quorums of three. With unbounded delays, no algorithm can do with fewer servers. PBFT also authenticates messages.\n\nSee Castro and Liskov, 1999.',
 };
 
 export const BEYOND_PAXOS: CoursePart = {

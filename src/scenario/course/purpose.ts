@@ -6,7 +6,7 @@ export const GOAL: readonly SlideText[] = [
     figure: 'replicas',
     text: 'One server is not enough: it can crash. So **replicas** apply the same commands in the same order, as a **replicated state machine**.',
     notes:
-      'S3 has crashed, and the booking survives on S1 and S2. The order matters: with the last two commands swapped, Joe would find the seat taken and it would end up free. Commands must also be deterministic (Paxos Made Simple, section 3).',
+      'S3 has crashed, and the booking survives on S1 and S2. The order matters: with the last two commands swapped, Joe would find the seat taken and it would end up free.\n\nCommands must also be deterministic (Paxos Made Simple, section 3).',
   },
   {
     heading: 'One decision',
@@ -14,7 +14,7 @@ export const GOAL: readonly SlideText[] = [
     values: ['Ann'],
     text: 'Start with one decision: who gets the last seat on a flight? **Ann** asks S1 for it, and every replica must decide the same.',
     notes:
-      'Ask the class for the simplest way to keep the copies the same. Lesson 5 goes from one decision to a sequence of commands.',
+      'If the replicas can agree on one command, they can repeat that for each of the next. Lesson 5 goes from one decision to a sequence of commands.\n\nAsk the class for the simplest way to keep the copies the same.',
   },
 ];
 

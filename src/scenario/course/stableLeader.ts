@@ -12,11 +12,12 @@ const ALGORITHM: SlideText = {
 2. Accept if \`ballot = promised\`. In both phases, write to disk before replying.
 3. On “decided ≤ n”, decide only votes from that leader’s ballot. An older vote may have lost.`,
   notes: [
-    'Two rules differ from lesson 4. Prepare needed >, but now a resent one gets its promise again. That is safe because a ballot has one owner, so the repeated promise goes to the same server.',
+    'Two rules differ from lesson 4: a resent prepare gets its promise again, and only a prepare raises the promise. Both are safe, because a ballot has one owner, and nobody votes below a promise.',
+    'Prepare needed >, but now a resent one gets its promise again. That is safe because a ballot has one owner, so the repeated promise goes to the same server.',
     'Accept needed ≥ and raised the promise, but now only a prepare raises it. Neither acceptor votes below its promise, and refusing a higher ballot is no worse than losing the message.',
     'The argument of lesson 3 holds for each slot. It never needs an acceptor to vote, only that it keeps its promise and reports its last vote.',
     'A server trusts only votes in the leader’s ballot because an older vote may be for another value. Lesson 10 explains the leader’s second rule.',
-  ].join(' '),
+  ].join('\n\n'),
 };
 
 const LAB_NAMES: SlideText = {

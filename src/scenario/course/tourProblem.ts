@@ -9,14 +9,15 @@ export const THE_PROBLEM: readonly SlideText[] = [
     figure: 'three-stores',
     text: 'Servers S1, S2 and S3 each keep a copy of a key/value **store** for clients C1 and C2, so that the data survives a crash.',
     notes:
-      'The store maps keys to values, and starts empty. Each server has a line, on which the next slides draw what happens to it.',
+      'The store maps keys to values, and starts empty. The servers share no memory or disk, so they can keep their copies the same only by sending messages.',
   },
   {
     heading: 'Two writes',
     figure: 'two-writes',
     values: WRITES,
     text: 'Client C1 asks S1 to set **a=x**, and C2 asks S3 to set **a=y**. Each arrow is a message, and time runs to the right.',
-    notes: 'A client may ask any server. Neither server knows about the other’s request.',
+    notes:
+      'A client may ask any server, so that it does not depend on one. Neither S1 nor S3 knows about the other’s request.',
   },
   {
     heading: 'The copies differ',
@@ -31,7 +32,8 @@ export const THE_PROBLEM: readonly SlideText[] = [
     figure: 'one-log',
     values: WRITES,
     text: 'The fix is to agree on one **log**, a list of the writes in order. Each server applies its copy of the log, so the stores match.',
-    notes: 'Either order would do, as long as every server uses the same one.',
+    notes:
+      'Either order would do, as long as every server uses the same one. Here a=y comes second, so every store ends with y.',
   },
   {
     heading: 'Instances',
