@@ -48,7 +48,12 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
     const text = getText(lines);
     if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
     const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
-    return isFirst(isReply ? `${text} to ${to}` : `${text} from ${from} at ${sent.step}`);
+    if (!isReply) return isFirst(`${text} from ${from} at ${sent.step}`);
+    const isFirstOfItsKind = isFirst(`${text} to ${to}`);
+    // That different requests get the same reply is worth showing, if both are pointed at.
+    const request = ordered.find((one) => one.focus === 'pointed' && one.end.step === sent.step);
+    const answersAnother = request && isFirst(`${text} answers ${getText(request.lines)}`);
+    return isFirstOfItsKind || (focus === 'pointed' && answersAnother);
   });
   return {
     labelled: bundle(distinct),
