@@ -15,7 +15,7 @@ export const THE_PROBLEM: readonly SlideText[] = [
     heading: 'Two writes',
     figure: 'two-writes',
     values: WRITES,
-    text: 'Client C1 asks S1 to set **a=x**, and C2 asks S3 to set **a=y**. Each arrow is a message, and time runs to the right.',
+    text: 'Now each has a line, on which time runs to the right. Arrows are messages: C1 asks S1 to set **a=x**, and C2 asks S3 to set **a=y**.',
     notes:
       'A client may ask any server, so that it does not depend on one. Neither S1 nor S3 knows about the other’s request.',
   },

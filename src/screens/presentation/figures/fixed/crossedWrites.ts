@@ -3,6 +3,7 @@ import type { TimelineModel } from '../../../../diagrams/timeline/types';
 import { CLERK_ADDRESS_BASE, formatAddress } from '../../../../sim/address';
 import {
   applied,
+  buildCluster,
   buildLog,
   buildTimeline,
   emphasize,
@@ -47,13 +48,13 @@ const CROSSED: TimelineModel = {
   })),
 };
 
-/** The first arrows, each where it will be in the end. */
-const showArrows = (count: number): TimelineModel => ({
+/** Each request is already where it will be in the end. */
+const REQUESTS: TimelineModel = {
   ...CROSSED,
-  arrows: CROSSED.arrows.slice(0, count),
+  arrows: CROSSED.arrows.filter(({ category }) => category === 'request'),
   notes: [],
   plan: CROSSED,
-});
+};
 
 const STORE = { slotTerm: 'instance', stateHeading: 'store', storeKey: 'a' };
 
@@ -74,8 +75,12 @@ const DIVERGED_STORES = buildStores([
   { ...holds(X), problem: 'S3’s store differs from those of S1 and S2.' },
 ]);
 
-export const THREE_STORES = { timeline: showArrows(0), log: EMPTY_STORES };
-export const TWO_WRITES = { timeline: showArrows(2), log: EMPTY_STORES };
+export const THREE_STORES = buildCluster(
+  SERVERS.map(() => ({ tag: 'server', rows: [{ words: ['store', 'empty'] }] })),
+  [],
+  [C1, C2].map((id) => ({ id, name: formatAddress(id) })),
+);
+export const TWO_WRITES = { timeline: REQUESTS, log: EMPTY_STORES };
 export const CROSSED_WRITES = { timeline: CROSSED, log: DIVERGED_STORES };
 
 const buildAgreedLog = (first: FixedCell, headings: readonly (string | number)[]): LogGridModel =>

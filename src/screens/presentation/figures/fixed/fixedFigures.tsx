@@ -24,7 +24,7 @@ export const FIXED_FIGURES: Readonly<Record<FixedFigureName, () => ReactNode>> =
     />
   ),
   'state-transfer': () => <FixedDiagrams timeline={TRANSFER} log={TRANSFERRED_LOG} />,
-  'three-stores': () => <FixedDiagrams {...THREE_STORES} isNarrowLog />,
+  'three-stores': () => <FixedDiagrams cluster={THREE_STORES} />,
   'two-writes': () => <FixedDiagrams {...TWO_WRITES} isNarrowLog />,
   'crossed-writes': () => <FixedDiagrams {...CROSSED_WRITES} isNarrowLog />,
   'one-log': () => <FixedDiagrams log={ONE_LOG} />,
