@@ -65,6 +65,7 @@ async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<
   );
   for (const servers of drawn.frames ?? [])
     await expect(page.getByRole('img', { name: `Majority of ${servers}` })).toBeVisible();
+  for (const name of drawn.cards ?? []) await expect(page.getByLabel(name).first()).toBeVisible();
   for (const label of labels) await expectVisible(page.locator(TIMELINE_TEXTS), label);
   const hasRoomForMachines = !isPhone || rows.length === 0;
   if (machines && hasRoomForMachines)

@@ -12,7 +12,7 @@ export interface Drawn {
   readonly majorities?: readonly string[];
   /** The majorities that are framed among arrows. */
   readonly frames?: readonly string[];
-  /** The accessible names of the servers in the cluster, from S1 on. */
+  /** The accessible names of the servers in the cluster. */
   readonly cards?: readonly RegExp[];
   /** Each server's row of the log, from S1 on. */
   readonly rows?: readonly RegExp[];
@@ -34,7 +34,7 @@ const NO_VOTE = /promise( 1.S3|:) nothing accepted/;
 const STARS = [/★ a=x/, /★ a=y/];
 
 const THE_PROBLEM: readonly Drawn[] = [
-  { chapter: 1, cards: all(/store empty/) },
+  { chapter: 1, cards: [/^S1, .*store empty/, /^S2, .*store empty/, /^S3, .*store empty/] },
   { chapter: 1, labels: [/request a=x/, /request a=y/], rows: all(/empty/) },
   { chapter: 1, labels: [/applies a=x/, /applies a=y/], rows: [/^S1 y$/, /^S2 y$/, /^S3 x$/] },
   { chapter: 1, rows: all(/a=x.*a=y.* y/) },

@@ -75,6 +75,16 @@ const SLIDE_ROOM: TimelineRoom = {
   tallyHeight: 0,
   keyHeight: AXIS_HEIGHT,
 };
+/** A slide whose rounds have titles, brackets and tallies. Its log has no sum, and so needs less room than the sandbox's. */
+export const SLIDE_ROUNDS_ROOM: TimelineRoom = {
+  ...SLIDE_ROOM,
+  headers: [
+    { aboveLanes: 4.3, aboveGrid: 1.9, rowHeight: 4.2 },
+    { aboveLanes: 3.8, aboveGrid: 1.7, rowHeight: 3.3 },
+    { aboveLanes: 3, aboveGrid: 0.15, rowHeight: 3 },
+  ],
+  tallyHeight: 3.5,
+};
 /** The sandbox's text already grows with the window, and further width goes to the log's slots. */
 export const SANDBOX_ROOM: TimelineRoom = {
   enlargingWidth: Infinity,

@@ -1,9 +1,10 @@
+import { greatest } from 'd3-array';
 import type { ReactElement, ReactNode } from 'react';
 import { getArrowLook } from '../diagrams/timeline/types';
 import { createToPixels } from '../diagrams/timeline/view/LabelText';
 import type { TimelineDrawing } from '../diagrams/timeline/view/Timeline';
 import { boxesOverlap } from '../lib/geometry';
-import type { Address } from '../sim/address';
+import { type Address, formatAddress } from '../sim/address';
 import { nameQuorum } from './nameQuorum';
 import './quorumFrames.css';
 
@@ -21,6 +22,17 @@ const DISC_PADDING = 1.4;
 const WORD_OFFSET = 0.65;
 const WORD_WIDTH = 4.6;
 
+/** Groups the members' lanes into neighbouring ones, so that no frame covers another server's. */
+function findStretches(
+  memberYs: readonly number[],
+  laneYs: readonly number[],
+): readonly { readonly y1: number; readonly y2: number }[] {
+  const isMember = (index: number): boolean => memberYs.some((y) => y === laneYs[index]);
+  const firsts = laneYs.filter((_, i) => isMember(i) && !isMember(i - 1));
+  const lasts = laneYs.filter((_, i) => isMember(i) && !isMember(i + 1));
+  return firsts.map((y1, i) => ({ y1, y2: lasts[i] as number }));
+}
+
 /** Frames each quorum's servers and the arrows among them, up to the one that the slide points at. */
 export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps): ReactElement {
   const { layout, labels, fontSize, nameWidth } = drawing;
@@ -37,7 +49,10 @@ export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps)
     const within = layout.arrows.filter(
       ({ arrow }) => servers.includes(arrow.from) && servers.includes(arrow.to),
     );
-    const pointed = within.findLast(({ arrow }) => arrow.focus === 'pointed');
+    const pointed = greatest(
+      within.filter(({ arrow }) => arrow.focus === 'pointed'),
+      ({ x2 }) => x2,
+    );
     const [first] = within;
     const last = pointed ?? within.at(-1);
     if (!first || !last) return null;
@@ -45,18 +60,40 @@ export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps)
     const labelEdges = label && !label.isAtEnd ? [label.x, label.x + label.width] : [];
     const ys = servers.map(layout.lanes.yOf);
     const right = nameWidth + Math.max(last.x2, ...labelEdges) + PADDING;
-    const top = Math.min(...ys) - DISC_PADDING;
-    const bottom = Math.max(...ys) + DISC_PADDING;
-    const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);
-    const wordY = hasLastLane ? bottom - WORD_OFFSET : top + WORD_OFFSET;
-    const wordX = placeWord(nameWidth + Math.max(right - nameWidth, WORD_WIDTH) / 2, wordY);
+    const stretches = findStretches(ys, layout.lanes.ys);
+    const padding = Math.min(DISC_PADDING, layout.lanes.gap / 2);
+    const top = Math.min(...ys) - padding;
+    const bottom = Math.max(...ys) + padding;
     const { word, name } = nameQuorum(servers, acceptors);
-    return (
-      <g key={name} data-look={getArrowLook(first.arrow)} {...{ role: 'img', 'aria-label': name }}>
-        <rect y={px(top)} width={px(right)} height={px(bottom - top)} rx={px(0.5)} />
-        <text x={px(wordX)} y={px(wordY)}>
+    function renderWord(): ReactNode {
+      // Several frames could be taken for several quorums, so their word names the members.
+      if (stretches.length > 1)
+        return (
+          <text x={px(right)} y={px(bottom + WORD_OFFSET)} textAnchor="end">
+            {`${word}: ${servers.map(formatAddress).join(', ')}`}
+          </text>
+        );
+      const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);
+      const y = hasLastLane ? bottom - WORD_OFFSET : top + WORD_OFFSET;
+      const x = placeWord(nameWidth + Math.max(right - nameWidth, WORD_WIDTH) / 2, y);
+      return (
+        <text x={px(x)} y={px(y)} textAnchor="middle">
           {word}
         </text>
+      );
+    }
+    return (
+      <g key={name} data-look={getArrowLook(first.arrow)} {...{ role: 'img', 'aria-label': name }}>
+        {stretches.map(({ y1, y2 }) => (
+          <rect
+            key={y1}
+            y={px(y1 - padding)}
+            width={px(right)}
+            height={px(y2 - y1 + 2 * padding)}
+            rx={px(0.5)}
+          />
+        ))}
+        {renderWord()}
       </g>
     );
   }

@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
 import { getMinLogHeight } from '../diagrams/log/layout/minHeight';
 import { measureLog } from '../diagrams/log/layout/sizes';
-import { withRoomForColumns } from '../diagrams/rowScale';
+import { SLIDE_ROUNDS_ROOM, withRoomForColumns } from '../diagrams/rowScale';
 import { TimelineWithLog } from '../diagrams/TimelineWithLog';
 import { useSession } from '../page/hooks/useSession';
 import { useDiagramsFade } from '../page/hooks/useTransition';
@@ -166,6 +166,7 @@ function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
       lanes={timeline.model.lanes.map(({ id }) => id)}
       serverCount={log.model.rows.length}
       log={timeline.model.hasOnlyColumns ? withRoomForColumns(measures) : measures}
+      {...(timeline.model.rounds && { room: SLIDE_ROUNDS_ROOM })}
       renderTimeline={(rows) => <PresentationTimeline {...timeline} rows={rows} />}
       // Mounted anew once the card is measured, the log knows its width before it is painted.
       renderLog={(rows) => <PresentationLog key={rows.scale.gap} log={log} rows={rows} />}

@@ -1,6 +1,6 @@
 import { measureLog } from '../diagrams/log/layout/sizes';
 import { buildLessonLog } from '../diagrams/log/model/buildLessonLog';
-import { layoutSharedRows } from '../diagrams/rowScale';
+import { layoutSharedRows, SLIDE_ROUNDS_ROOM } from '../diagrams/rowScale';
 import { measurePlot } from '../diagrams/timeline/layout/geometry';
 import { layoutTimeline } from '../diagrams/timeline/layout/layout';
 import { getQuestionsToAsk } from '../run/history/questions';
@@ -57,6 +57,7 @@ function layoutFrame(frame) {
         lanes,
         log.model.rows.length,
         measureLog(log.model, log.columnCount),
+        model.rounds && SLIDE_ROUNDS_ROOM,
       )
     : null;
   const box = { ...card, width: card.width * (1 - (shared?.logShare ?? 0)) };

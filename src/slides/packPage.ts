@@ -43,13 +43,14 @@ export function packPage(
   const packings = frames.map((frame) =>
     packTimeline(frame, getLabelRequests(frame, lanes, form), lanes, width, Infinity),
   );
+  const last = frames.at(-1) as TimelineModel;
   const whole: TimelineModel = {
-    ...(frames.at(-1) as TimelineModel),
+    ...last,
     arrows: [...arrows.values()],
     waits: [...waits.values()],
     notes: frames.flatMap(({ notes }) => notes),
     spans: frames.flatMap(({ spans }) => spans),
-    phases: [...phases.values()],
+    phases: last.rounds ? last.phases : [...phases.values()],
     markers: frames.flatMap(({ markers }) => markers),
   };
 

@@ -1,4 +1,5 @@
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import { getPhaseSpans, getTitleSpans } from '../diagrams/timeline/rounds/roundSpans';
 import type { TimelineModel } from '../diagrams/timeline/types';
 import { resolveSlideHighlight, type SlideHighlight } from '../narration/facts/slideHighlight';
 import type { VocabularyName } from '../paxos/vocabulary';
@@ -55,8 +56,9 @@ export function buildSlidePlan(
     isPhone,
     firstStep,
   );
+  const minSpans = plan.rounds ? [...getTitleSpans(plan), ...getPhaseSpans(plan)] : [];
   // If the plan's beginning were cut off, the first slides would have no place in it.
-  return { ...plan, keptStep: plan.firstStep };
+  return { ...plan, keptStep: plan.firstStep, minSpans };
 }
 
 /**

@@ -37,6 +37,7 @@ import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 import { shortenForPhone } from './phoneLabels';
 import { listRivalChoices, withStars } from './rivalChoices';
 import { buildSlideColumns } from './slideColumns';
+import { withRounds } from './slideRounds';
 import { listViewerDrops } from './whatIfMessages';
 
 /** More than fit on a slide, even without labels. */
@@ -188,6 +189,8 @@ export function buildSlideTimeline(
   const worded = { ...built, arrows, runStart };
   const plain =
     isPhone && options.isGrowing ? shortenForPhone(worded, stars, options.hasAnswers) : worded;
+  // A phone needs its whole picture for the arrows and their labels.
+  if (options.showsRounds && !isPhone) return withRounds(plain, slide);
   const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }

@@ -9,8 +9,9 @@
  * A page takes slides for as long as each of them keeps the labels that it would have by itself.
  */
 
-import { min } from 'd3-array';
+import { cross, min } from 'd3-array';
 import type { Fit } from '../diagrams/timeline/labels/fitToLabels';
+import type { LabelRequest } from '../diagrams/timeline/labels/labelRequests';
 import { STRONG_ARROW_COST } from '../diagrams/timeline/labels/placement';
 import { followPlan } from '../diagrams/timeline/layout/fitToPlan';
 import { type LaneLayout, segmentCrossesBox } from '../diagrams/timeline/layout/geometry';
@@ -19,7 +20,10 @@ import {
   layoutTimeline,
   type TimelineLayout,
 } from '../diagrams/timeline/layout/layout';
+import { findChoosingPhase } from '../diagrams/timeline/layout/placePhases';
+import { cutBefore } from '../diagrams/timeline/layout/window';
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import { getPhaseSpans, getTitleSpans } from '../diagrams/timeline/rounds/roundSpans';
 import type { TimelineModel } from '../diagrams/timeline/types';
 import type { Scenario } from '../scenario/format';
 import type { SlideStop } from '../session/lesson/slideOptions';
@@ -38,13 +42,17 @@ interface Run {
 /** A window that is being resized must not leave plans for every size behind. */
 const MAX_SIZES = 4;
 
+const FORMS = ['inline', 'stacked'] as const;
+
 /** One frame of a page, at a given size. */
 interface Member {
   /** With all of its past, so that it can be cut where the page begins. */
   readonly model: TimelineModel;
   /** Where its page must begin at the latest. */
   readonly neededStep: number;
-  readonly labels: readonly { readonly key: string; readonly step: number }[];
+  /** Where it begins if it has the picture to itself. */
+  readonly ownStep: number;
+  readonly labels: readonly LabelRequest[];
   readonly coveringCount: number;
   readonly headingCount: number;
 }
@@ -111,7 +119,7 @@ function getNeighbours(frames: readonly ScriptedFrame[], frame: ScriptedFrame): 
   return frames.slice(start, end < 0 ? undefined : end);
 }
 
-/** A plan for each of the first frames that fit on one page. A frame that is alone needs none. */
+/** A plan for each of the first frames that fit on one page. A frame that is alone needs one only to widen its rounds. */
 function fillPage(
   frames: readonly Frame[],
   isPhone: boolean,
@@ -122,16 +130,20 @@ function fillPage(
   let page: readonly (Fit | null)[] = [null];
   for (const frame of frames) {
     members.push(measure(frame, isPhone, room));
-    if (members.length === 1) continue;
+    const isAlone = members.length === 1;
+    if (isAlone && !members[0]?.model.rounds) continue;
     const longer = planPage(members, lanes, room);
-    if (!longer) break;
-    page = longer;
+    if (!longer && !isAlone) break;
+    page = longer ?? page;
   }
   return page;
 }
 
 function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
-  const alone = layoutTimeline(build(frame, isPhone), room);
+  const own = build(frame, isPhone);
+  const { rounds, ...unnamed } = own;
+  // The texts of named rounds must not take a label's place, so the labels are counted without them.
+  const alone = layoutTimeline(rounds ? { ...unnamed, phases: [] } : own, room);
   const model = build(frame, isPhone, 0);
   const labels = alone.labels
     .map(({ request }) => request)
@@ -148,6 +160,7 @@ function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
   return {
     model,
     neededStep: Math.max(alone.model.firstStep, findPhaseStart(model, neededStep)),
+    ownStep: alone.model.firstStep,
     labels,
     coveringCount: countCovering(alone),
     headingCount: alone.phases.length,
@@ -173,26 +186,49 @@ const countCovering = ({ labels, arrows }: TimelineLayout): number =>
       arrows.some((one) => one.arrow !== request.arrow && segmentCrossesBox(one, box)),
   ).length;
 
+/**
+ * The models with room for the last round's phases, with room only for the titles, and with neither.
+ * That room gives way before any arrow or label does.
+ */
+function listSpacings(
+  models: readonly TimelineModel[],
+  firstStep: number,
+): (readonly TimelineModel[])[] {
+  if (!models[0]?.rounds) return [models];
+  const forPhases = getPhaseSpans(cutBefore(models.at(-1) as TimelineModel, firstStep));
+  const titled = models.map((model) => ({
+    ...model,
+    minSpans: getTitleSpans(cutBefore(model, firstStep)),
+  }));
+  const phased = titled.map((model) => ({ ...model, minSpans: [...model.minSpans, ...forPhases] }));
+  return [phased, titled, models];
+}
+
 /** Null if the members do not fit on one page. */
 function planPage(
   members: readonly Member[],
   lanes: LaneLayout,
   room: LayoutOptions,
 ): readonly Fit[] | null {
-  const firstStep = Math.min(...members.map(({ neededStep }) => neededStep));
+  const isAlone = members.length === 1;
+  const firstStep = Math.min(...members.map((one) => (isAlone ? one.ownStep : one.neededStep)));
   const models = members.map(({ model }) => model);
   const keepsLabels = (plan: Fit, i: number): boolean => {
     const { model, labels, coveringCount, headingCount } = members[i] as Member;
     const fitToPage = () => followPlan({ ...model, plan: plan.model }, plan, lanes, room.width);
     const placed = layoutTimeline({ ...model, fitToPage }, room);
+    const phases = placed.phases.map(({ phase }) => phase);
+    const isShown = ({ key, note }: LabelRequest): boolean =>
+      placed.labels.some(({ request }) => request.key === key) ||
+      (note !== undefined && findChoosingPhase(note, phases) !== undefined);
     return (
       countCovering(placed) <= coveringCount &&
       placed.phases.length >= headingCount &&
-      labels.every(({ key }) => placed.labels.some(({ request }) => request.key === key))
+      labels.every(isShown)
     );
   };
-  for (const form of ['inline', 'stacked'] as const) {
-    const plans = packPage(models, firstStep, form, lanes, room);
+  for (const [spaced, form] of cross(listSpacings(models, firstStep), FORMS)) {
+    const plans = packPage(spaced, firstStep, form, lanes, room);
     if (plans?.every(keepsLabels)) return plans;
   }
   return null;

@@ -1,5 +1,5 @@
 import type { MessageCategory, MessageLabelPart } from '../../paxos/viewModels';
-import type { TimelineStory } from './bands/types';
+import type { TimelineBand, TimelineStory } from './bands/types';
 import type { ColumnsModel } from './columns/types';
 import type { Fit } from './labels/fitToLabels';
 import type { LaneLayout } from './layout/geometry';
@@ -61,6 +61,9 @@ export interface TimelineModel {
   /** The picture is *Ballots* or *Instances*, which have no arrows. */
   readonly hasOnlyColumns?: boolean;
   readonly story?: TimelineStory;
+  /** A slide has no story, but may have a band behind each round. `phases` are those of the latest. */
+  readonly rounds?: readonly TimelineBand[];
+  readonly minSpans?: readonly MinSpan[];
   /** The slot of the open band. */
   readonly openSlot?: number | null;
   readonly stubs?: readonly TimelineStub[];
@@ -69,6 +72,13 @@ export interface TimelineModel {
   readonly phases?: readonly TimelinePhase[] | undefined;
   /** The brackets of the plan's phases are there from the start, so that they do not flash with each request. */
   readonly showsComingPhases?: boolean;
+}
+
+/** The least distance between two steps, in em. */
+export interface MinSpan {
+  readonly from: number;
+  readonly to: number;
+  readonly width: number;
 }
 
 /** One broadcast of a ballot, with its resends and replies. */
@@ -91,6 +101,10 @@ export interface TimelinePhase {
   /** What the tally comes to, such as "majority". */
   readonly result: Label;
   readonly briefResult: Label;
+  /** A slide's author chooses the labels, so no heading replaces or adds one. */
+  readonly keepsLabels?: boolean;
+  /** The tally would contradict a slide's caption, or answer its question. */
+  readonly hidesTally?: boolean;
 }
 
 export interface TallyDot {

@@ -36,6 +36,14 @@ const playback = v.pipe(
         ),
       ),
     ),
+    namedRounds: optional(
+      v.pipe(
+        v.boolean('expected true or false'),
+        v.description(
+          'Whether each round on a slide’s timeline has a title and a result, and the latest its phases and tallies; default: false.',
+        ),
+      ),
+    ),
     shortWhatIfs: optional(
       v.pipe(
         v.boolean('expected true or false'),

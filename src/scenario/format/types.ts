@@ -306,6 +306,8 @@ export interface ScenarioPlayback {
   readonly slideButtons?: boolean;
   /** Each slide's timeline shows the whole run so far, laid out from the last slide. */
   readonly growingTimeline?: boolean;
+  /** Each round on a slide's timeline has a title and a result, and the latest its phases. */
+  readonly namedRounds?: boolean;
   /** A what-if on a slide plays its outcome by itself, in three steps, and Next then goes on. */
   readonly shortWhatIfs?: boolean;
   /** A slide's arrows and log call a promise an answer. */

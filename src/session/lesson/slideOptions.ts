@@ -51,6 +51,8 @@ export interface SlideOptions {
   readonly picture: TimelinePicture;
   /** The arrows of a round with one proposer get a heading and a tally for each phase. */
   readonly showsPhases: boolean;
+  /** Each round has a title and a result, and the latest also its phases. */
+  readonly showsRounds: boolean;
   readonly showsRequestIds: boolean;
   /** The slots whose chosen value is marked. */
   readonly chosenSlots: 'all' | readonly number[];
@@ -117,6 +119,7 @@ export function resolveSlideOptions(
     showsPiggyback: draws('piggyback'),
     picture: draws('instances') ? 'instances' : draws('marks') ? 'ballots' : 'messages',
     showsPhases: draws('phases'),
+    showsRounds: scenario.playback?.namedRounds ?? false,
     showsRequestIds:
       logParts.includes('duplicates') || stops.some((one) => one.draw?.includes('ids')),
     chosenSlots: hidesChosen ? (pointedChosen ?? []) : 'all',

@@ -87,7 +87,8 @@ const OTHER_ARROWS = 3.5;
  */
 export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Room): Fit {
   const room = options.width / options.zoom;
-  const phases = getPhaseRows(lanes) ? (whole.phases ?? []) : [];
+  // A slide's rounds get their room from its page, and never at the cost of a label.
+  const phases = getPhaseRows(lanes) && !whole.rounds ? (whole.phases ?? []) : [];
   const phaseArrowWidth = Math.min(
     PHASE_ARROW_WIDTH.most,
     room / (2 * phases.length + OTHER_ARROWS),

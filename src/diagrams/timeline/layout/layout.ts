@@ -33,6 +33,7 @@ import {
   placeLabels,
   widen,
 } from '../labels/placement';
+import { placeRounds } from '../rounds/placeRounds';
 import type { TimelineModel } from '../types';
 import { fitToPlan } from './fitToPlan';
 import {
@@ -120,7 +121,9 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const { model, xOf } = fit;
   const drawnXOf = options.spacing === 'even' ? moveCrosses(fit, lanes, options.width) : xOf;
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
-  const { bands, phases, brackets } = placeBands(storyFit, lanes);
+  const { bands, phases, brackets } = model.rounds
+    ? placeRounds(fit, lanes, options.width)
+    : placeBands(storyFit, lanes);
   const texts = [
     ...phases.flatMap(({ heading, tally }) => [widen(heading), tally]),
     ...brackets.map(getBracketBox),
@@ -141,7 +144,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     phases.map(({ phase }) => phase),
     lanes,
   );
-  const outsideBand = bands.length > 0 ? [getBoxLeftOf(left, lanes)] : [];
+  const outsideBand = model.story ? [getBoxLeftOf(left, lanes)] : [];
   const stubs = (bands.length > 0 && model.stubs) || [];
   const openArea = {
     ...area,

@@ -23,7 +23,7 @@ import {
   placeArrow,
   STRONG_ARROW_COST,
 } from '../labels/placement';
-import type { TimelineArrow, TimelineModel, TimelineWait } from '../types';
+import type { MinSpan, TimelineArrow, TimelineModel, TimelineWait } from '../types';
 import { getLabelWidth, type LaneLayout, type Segment, segmentCrossesBox } from './geometry';
 import { getMoments } from './window';
 
@@ -129,6 +129,7 @@ interface StepContent {
   readonly gapShare: number;
   /** The room that it keeps free before itself. */
   readonly minLead: number;
+  readonly minSpans: readonly MinSpan[];
 }
 
 function getStepContents(
@@ -156,6 +157,7 @@ function getStepContents(
       touched: [],
       gapShare,
       minLead: returns.includes(step) ? MIN_OUTAGE_WIDTH : 0,
+      minSpans: model.minSpans?.filter(({ to }) => to === step) ?? [],
     });
   }
   for (const arrow of model.arrows) {
@@ -250,7 +252,7 @@ function packSteps(
   return { xs, labels, covering, end: x, overhang: width - x, progress };
 
   function placeStep(
-    { step, ending, due, measured, touched, gapShare, minLead }: StepContent,
+    { step, ending, due, measured, touched, gapShare, minLead, minSpans }: StepContent,
     gap: number,
   ): Progress {
     const { x, labels, arrows: placedArrows } = last;
@@ -259,6 +261,7 @@ function packSteps(
     for (const { arrow, minWidth } of ending)
       leftmost = Math.max(leftmost, xOf(arrow.sent.step) + minWidth);
     for (const request of measured) leftmost = Math.max(leftmost, getMinX(request, xOf, minWidths));
+    for (const { from, width } of minSpans) leftmost = Math.max(leftmost, xOf(from) + width);
     leftmost += gap + minLead;
 
     /** @param needsClean gives up as soon as the result cannot be clean */

@@ -24,6 +24,11 @@ export interface PlacedHeading {
   readonly heading: Box;
 }
 
+const NO_HEADING: PlacedHeading = {
+  headingForm: 'heading',
+  heading: { x: 0, y: 0, width: 0, height: 0 },
+};
+
 interface Surroundings {
   readonly lanes: LaneLayout;
   readonly xOf: StepScale;
@@ -67,6 +72,7 @@ export function placeHeadings(
   const taken = [...texts];
 
   function place({ phase, x1, sender }: PhaseExtent): PlacedHeading {
+    if (phase.keepsLabels) return NO_HEADING;
     const laneY = lanes.yOf(sender);
     const above = laneY - distance - LINE_HEIGHT;
     const below = laneY + distance;

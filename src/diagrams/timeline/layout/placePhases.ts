@@ -217,6 +217,7 @@ export const findChoosingPhase = (
 /** A heading replaces the label of its broadcast, unless that says more or the user has stepped to it. */
 function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePhase[]): boolean {
   const { kind, arrow, note, rows } = request;
+  if (phases.some(({ keepsLabels }) => keepsLabels)) return false;
   // The phases show what the client is waiting for.
   if (note?.span?.kind === 'calling') return phases.length > 0;
   if (kind !== 'arrow' || !arrow) return false;

@@ -11,7 +11,7 @@ export function formatTimelineKey(layout: TimelineLayout): string {
   const axisName = ticks.length > 0 || model.hasOnlyColumns ? '' : 'time →';
   const join = (signs: readonly string[]): string =>
     [axisName, ...signs, model.footnote].filter(Boolean).join(bands.length > 0 ? SIGN_GAP : ' · ');
-  const signs = bands.length > 0 ? listSigns(layout) : [];
+  const signs = model.story ? listSigns(layout) : [];
   while (signs.length > 0 && getTextWidth(join(signs)) > width) signs.pop();
   return join(signs);
 }

@@ -48,16 +48,18 @@ export function PhaseView({ placed, shownStep, fontSize, isClear }: PhaseViewPro
           <LabelText rows={[tallyName]} align={0} fontSize={fontSize} />
         </g>
       )}
-      <g
-        className="timeline-label"
-        data-kind="heading"
-        data-clear={isClear || undefined}
-        data-reason={phase.reason}
-        data-tone="strong"
-        transform={`translate(${px(heading.x)} ${px(heading.y)})`}
-      >
-        <LabelText rows={[phase[headingForm]]} align={0.5} fontSize={fontSize} />
-      </g>
+      {!phase.keepsLabels && (
+        <g
+          className="timeline-label"
+          data-kind="heading"
+          data-clear={isClear || undefined}
+          data-reason={phase.reason}
+          data-tone="strong"
+          transform={`translate(${px(heading.x)} ${px(heading.y)})`}
+        >
+          <LabelText rows={[phase[headingForm]]} align={0.5} fontSize={fontSize} />
+        </g>
+      )}
       <TallyDots
         tally={tally}
         x={dotsX + dotsWidth / 2}

@@ -47,8 +47,7 @@ export function placeBands(
   const firstServer = fit.model.lanes.findIndex(({ isClient }) => !isClient);
   const titleY = getTitleTop(lanes.ys[firstServer] ?? 0);
   const open = placeBand(story.open, { x1: left, x2: right }, lanes, titleY, true);
-  const titleX = Math.min(open.title.box.x, left + Math.max(MIN_TITLE_INDENT, titleY));
-  const title = { ...open.title, box: { ...open.title.box, x: titleX } };
+  const { title } = indentTitle(open);
   const round = placePhases(fit, lanes, room, title.box);
   // In the middle of the band, a second star would seem to mark another moment than the one on the lane.
   const isPlainChoice =
@@ -71,7 +70,14 @@ export function getPanelHeight(lanes: LaneLayout): number {
 
 const getResultY = (lanes: LaneLayout): number => getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
 
-function placeBand(
+/** Moves a band's title from its middle to its top left corner. */
+export function indentTitle(placed: PlacedBand): PlacedBand {
+  const { ground, title } = placed;
+  const x = Math.min(title.box.x, ground.x + Math.max(MIN_TITLE_INDENT, title.box.y));
+  return { ...placed, title: { ...title, box: { ...title.box, x } } };
+}
+
+export function placeBand(
   band: TimelineBand,
   { x1, x2 }: Extent,
   lanes: LaneLayout,

@@ -152,7 +152,7 @@ function nameHole(
 }
 
 /** The tally that ends the attempt carries the band's result. */
-function concludePhase(
+export function concludePhase(
   phase: TimelinePhase,
   { kind, result, hasFailed }: TimelineBand,
   tries: number,

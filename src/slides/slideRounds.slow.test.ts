@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest';
+import { getText } from '../diagrams/timeline/types';
+import { boxesOverlap } from '../lib/geometry';
+import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { layoutRun, RUNS } from './courseTimelines.testkit';
+
+const NAMED_RUNS = [...RUNS].filter(([, frames]) => frames[0]?.options.showsRounds);
+
+const getName = ({ slide, question }) => `${question ? 'question after ' : ''}slide ${slide + 1}`;
+
+const getResults = ({ bands, phases }) => [
+  ...bands.flatMap(({ result }) => (result ? getText(result.rows) : [])),
+  ...phases.map(({ phase }) =>
+    phase.tally.isInProgress ? 'in progress' : getText([phase.result]),
+  ),
+];
+
+const describeRounds = ({ layout }) =>
+  [
+    layout.bands.map(({ title }) => getText(title.rows)),
+    layout.brackets.map(({ name }) => name[0].text),
+    getResults(layout),
+  ]
+    .map((texts) => texts.join(', '))
+    .join(' | ');
+
+describe.each(NAMED_RUNS)('the named rounds of %s', (_, frames) => {
+  test('cost no arrow or label', () => {
+    const { scenario } = frames[0].source;
+    const unnamed = layoutRun({
+      ...scenario,
+      playback: { ...scenario.playback, namedRounds: false },
+    });
+    const losses = frames.flatMap((frame, i) => {
+      const { arrows, labels } = frame.layout;
+      const saysChosen = getResults(frame.layout).some((text) => text.includes('★'));
+      const lostArrows = unnamed[i].layout.arrows
+        .filter(({ arrow }) => !arrows.some((one) => one.arrow.id === arrow.id))
+        .map(({ arrow }) => arrow.name);
+      const lostLabels = unnamed[i].layout.labels
+        .filter(({ request }) => !labels.some((one) => one.request.key === request.key))
+        .filter(({ request }) => !(saysChosen && request.note?.kinds.includes('chosen')))
+        .map(({ request }) => getText(request.rows));
+      return [...lostArrows, ...lostLabels].map((text) => `${getName(frame)}: ${text}`);
+    });
+    expect(losses).toEqual([]);
+  });
+
+  test('have texts that no label covers', () => {
+    for (const frame of frames) {
+      const { bands, brackets, phases, labels } = frame.layout;
+      const boxes = [
+        ...bands.flatMap(({ title, result }) => [title.box, result?.box ?? []].flat()),
+        ...brackets.map(({ box }) => box),
+        ...phases.map(({ tally }) => tally),
+      ];
+      const covering = labels.filter(({ box }) => boxes.some((one) => boxesOverlap(one, box)));
+      expect(
+        covering.map(({ request }) => getText(request.rows)),
+        getName(frame),
+      ).toEqual([]);
+    }
+  });
+
+  test('have no star where the slide hides what is chosen', () => {
+    const hiding = frames.filter(({ options }) => options.chosenSlots.length === 0);
+    expect(hiding.flatMap(({ layout }) => getResults(layout)).join()).not.toContain('★');
+  });
+});
+
+test('a round keeps its past phases, and tells nothing before its slide does', () => {
+  expect(RUNS.get('why-paxos/hole').map(describeRounds)).toMatchInlineSnapshot();
+});
+
+test('a round with messages in flight is not called unfinished when another begins', () => {
+  const scenario = getBundledScenarios('course').load('05-replicated-log-store.json');
+  const [first] = layoutRun({ ...scenario, playback: { namedRounds: true } });
+  expect(describeRounds(first)).toBe('instance 0 k=a |  | ');
+});

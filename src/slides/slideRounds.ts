@@ -1,0 +1,117 @@
+/* Names the rounds on a slide as the sandbox names its bands, but tells no more than the slide does. */
+
+import { hasSucceeded, isMessageOf } from '../diagrams/timeline/bands/model/activities';
+import { describeBand } from '../diagrams/timeline/bands/model/bandTexts';
+import {
+  type Band,
+  countTries,
+  divideIntoBands,
+  getBandSlot,
+} from '../diagrams/timeline/bands/model/divideIntoBands';
+import { concludePhase } from '../diagrams/timeline/bands/model/storyTimeline';
+import type { TimelineBand } from '../diagrams/timeline/bands/types';
+import { omitParts } from '../diagrams/timeline/labels/labelRequests';
+import { toColumnSource } from '../diagrams/timeline/model/columnTimeline';
+import { getRoundPhases } from '../diagrams/timeline/model/roundPhases';
+import type {
+  TimelineArrow,
+  TimelineModel,
+  TimelineNote,
+  TimelinePhase,
+} from '../diagrams/timeline/types';
+import { getMessageSlot } from '../run/snapshot/messageTitles';
+import { showsChosen } from '../session/lesson/slideOptions';
+import type { TimelineSlide } from './messageEmphasis';
+
+const contains = ({ firstStep, lastStep }: Band, step: number): boolean =>
+  step >= firstStep && step < lastStep + 1;
+
+export function withRounds(model: TimelineModel, slide: TimelineSlide): TimelineModel {
+  const getArrows = (band: Band): readonly TimelineArrow[] =>
+    model.arrows.filter(({ sent }) => contains(band, sent.step));
+  const bands = divideIntoBands(slide, null, 0)
+    .bands.filter((band) => getArrows(band).length > 0)
+    .map((band) => markIfRunning(band, slide));
+  const latest = bands.findLast(({ subject }) => subject.kind === 'attempt');
+  return {
+    ...(slide.options.namesSlots ? model : omitTitledSlots(model, bands, slide)),
+    rounds: bands.map((band) => describeRound(band, slide)),
+    phases: latest ? listPhases(latest, getArrows(latest), slide) : [],
+  };
+}
+
+/** A script may deliver a message at any time, so a round has not failed while it has one in flight. */
+function markIfRunning(band: Band, { snapshot }: TimelineSlide): Band {
+  const { subject } = band;
+  if (subject.kind !== 'attempt') return band;
+  const isRunning = snapshot.world.wires.some(({ message }) =>
+    isMessageOf(subject.attempt, message),
+  );
+  return { ...band, subject: { ...subject, isRunning } };
+}
+
+function showsResult(band: Band, { options }: TimelineSlide): boolean {
+  const slot = getBandSlot(band);
+  return slot === null || showsChosen(options, slot);
+}
+
+function describeRound(band: Band, slide: TimelineSlide): TimelineBand {
+  const { subject } = band;
+  const round = describeBand(toColumnSource(slide), band);
+  // Until an accept carries the value, it is only what the proposer wants, which counts as a note.
+  const isPreparing =
+    subject.kind === 'attempt' && subject.attempt.value === null && !round.hasFailed;
+  const hidesValue = isPreparing && !slide.options.showsNotes;
+  return {
+    ...round,
+    titles: hidesValue ? omitParts(round.titles, 'value') : round.titles,
+    result: showsResult(band, slide) ? round.result : [],
+  };
+}
+
+function listPhases(
+  band: Band,
+  arrows: readonly TimelineArrow[],
+  slide: TimelineSlide,
+): readonly TimelinePhase[] {
+  const { subject } = band;
+  const round = describeRound(band, slide);
+  // The log shows a hole as filled only once the proposer has counted the votes.
+  const isOver = subject.kind === 'attempt' && hasSucceeded(subject.attempt);
+  // A phase keeps its name when its arrows turn pale.
+  const strong = arrows.map((arrow) => ({ ...arrow, focus: undefined }));
+  return getRoundPhases(toColumnSource(slide), getBandSlot(band), strong).map((phase) => ({
+    ...(isOver ? concludePhase(phase, round, countTries(band)) : phase),
+    keepsLabels: true,
+    hidesTally: phase.kind === 'prepare' ? awaitsPromise(phase, arrows) : !showsResult(band, slide),
+  }));
+}
+
+/** A caption counts a promise once it is made, and a tally only once it arrives. In between they would disagree. */
+const awaitsPromise = ({ tally }: TimelinePhase, arrows: readonly TimelineArrow[]): boolean =>
+  tally.isInProgress &&
+  arrows.some(({ category, status }) => category === 'promise' && status === 'pending');
+
+/** A label does not repeat the slot that the title above it names. */
+function omitTitledSlots(
+  model: TimelineModel,
+  bands: readonly Band[],
+  { trace, eventIndex }: TimelineSlide,
+): TimelineModel {
+  function shortenArrow(arrow: TimelineArrow): TimelineArrow {
+    const traced = trace.messages[arrow.id - 1];
+    const band = bands.find((one) => contains(one, arrow.sent.step));
+    if (!traced || !band) return arrow;
+    const staysInBand = contains(band, Math.min(arrow.end.step, eventIndex));
+    const isOfBand =
+      getBandSlot(band) !== null && getBandSlot(band) === getMessageSlot(traced.message);
+    return staysInBand && isOfBand ? { ...arrow, lines: omitParts(arrow.lines, 'slot') } : arrow;
+  }
+  function shortenNote(note: TimelineNote): TimelineNote {
+    const beginsRound = bands.some(
+      ({ subject }) => subject.kind === 'attempt' && subject.start === note.at.step,
+    );
+    return beginsRound ? { ...note, lines: omitParts(note.lines, 'slot') } : note;
+  }
+  return { ...model, arrows: model.arrows.map(shortenArrow), notes: model.notes.map(shortenNote) };
+}
