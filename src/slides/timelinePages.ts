@@ -201,7 +201,8 @@ function listSpacings(
     minSpans: getTitleSpans(cutBefore(model, firstStep)),
   }));
   const phased = titled.map((model) => ({ ...model, minSpans: [...model.minSpans, ...forPhases] }));
-  return [phased, titled, models];
+  const omitPhases = (model: TimelineModel): TimelineModel => ({ ...model, phases: [] });
+  return [phased, titled.map(omitPhases), models.map(omitPhases)];
 }
 
 /** Null if the members do not fit on one page. */
