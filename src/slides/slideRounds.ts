@@ -87,10 +87,10 @@ function listPhases(
   }));
 }
 
-/** A caption counts a promise once it is made, and a tally only once it arrives. In between they would disagree. */
-const awaitsPromise = ({ tally }: TimelinePhase, arrows: readonly TimelineArrow[]): boolean =>
+/** A caption counts a promise once it is made, and a tally only once it arrives. So the tally waits for the replies. */
+const awaitsPromise = ({ tally, messageIds }: TimelinePhase, arrows: readonly TimelineArrow[]): boolean =>
   tally.isInProgress &&
-  arrows.some(({ category, status }) => category === 'promise' && status === 'pending');
+  arrows.some(({ id, status }) => messageIds.includes(id) && status === 'pending');
 
 /** A label does not repeat the slot that the title above it names. */
 function omitTitledSlots(

@@ -23,7 +23,7 @@ import {
 import { findChoosingPhase } from '../diagrams/timeline/layout/placePhases';
 import { cutBefore } from '../diagrams/timeline/layout/window';
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
-import { getPhaseSpans, getTitleSpans } from '../diagrams/timeline/rounds/roundSpans';
+import { getPhaseSpans, getTitleSpans, listRoundsInView } from '../diagrams/timeline/rounds/roundSpans';
 import type { TimelineModel } from '../diagrams/timeline/types';
 import type { Scenario } from '../scenario/format';
 import type { SlideStop } from '../session/lesson/slideOptions';
@@ -41,6 +41,9 @@ interface Run {
 
 /** A window that is being resized must not leave plans for every size behind. */
 const MAX_SIZES = 4;
+
+/** A third named round would leave none of them room for its phases. */
+const MAX_ROUNDS = 2;
 
 const FORMS = ['inline', 'stacked'] as const;
 
@@ -214,6 +217,9 @@ function planPage(
   const isAlone = members.length === 1;
   const firstStep = Math.min(...members.map((one) => (isAlone ? one.ownStep : one.neededStep)));
   const models = members.map(({ model }) => model);
+  const hasTooManyRounds = (model: TimelineModel): boolean =>
+ listRoundsInView(cutBefore(model, firstStep)).length > MAX_ROUNDS;
+  if (!isAlone && models[0]?.rounds && models.some(hasTooManyRounds)) return null;
   const keepsLabels = (plan: Fit, i: number): boolean => {
     const { model, labels, coveringCount, headingCount } = members[i] as Member;
     const fitToPage = () => followPlan({ ...model, plan: plan.model }, plan, lanes, room.width);

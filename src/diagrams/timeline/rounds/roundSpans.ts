@@ -39,7 +39,11 @@ export function getTitleSpans(model: TimelineModel): readonly MinSpan[] {
     if (!next) return gap;
     const name = band.titles[0]?.slice(0, 1) ?? [];
     const width = Math.max(...[name, ...band.result].map(getLabelWidth)) + TEXT_PADDING;
-    return [gap, { from: step, to: next.step, width }];
+    // A label that reached far into the next band would be read as part of that round.
+    const forLabels = model.arrows
+      .filter(({ focus, end }) => focus === 'pointed' && end.step >= step && end.step < next.step)
+      .map(({ end, lines }) => ({ from: end.step, to: next.step, width: getLabelWidth(lines[0] ?? []) }));
+    return [gap, { from: step, to: next.step, width }, ...forLabels];
   });
 }
 
