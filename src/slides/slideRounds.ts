@@ -88,7 +88,10 @@ function listPhases(
 }
 
 /** A caption counts a promise once it is made, and a tally only once it arrives. So the tally waits for the replies. */
-const awaitsPromise = ({ tally, messageIds }: TimelinePhase, arrows: readonly TimelineArrow[]): boolean =>
+const awaitsPromise = (
+  { tally, messageIds }: TimelinePhase,
+  arrows: readonly TimelineArrow[],
+): boolean =>
   tally.isInProgress &&
   arrows.some(({ id, status }) => messageIds.includes(id) && status === 'pending');
 

@@ -23,7 +23,11 @@ import {
 import { findChoosingPhase } from '../diagrams/timeline/layout/placePhases';
 import { cutBefore } from '../diagrams/timeline/layout/window';
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
-import { getPhaseSpans, getTitleSpans, listRoundsInView } from '../diagrams/timeline/rounds/roundSpans';
+import {
+  getPhaseSpans,
+  getTitleSpans,
+  listRoundsInView,
+} from '../diagrams/timeline/rounds/roundSpans';
 import type { TimelineModel } from '../diagrams/timeline/types';
 import type { Scenario } from '../scenario/format';
 import type { SlideStop } from '../session/lesson/slideOptions';
@@ -218,7 +222,7 @@ function planPage(
   const firstStep = Math.min(...members.map((one) => (isAlone ? one.ownStep : one.neededStep)));
   const models = members.map(({ model }) => model);
   const hasTooManyRounds = (model: TimelineModel): boolean =>
- listRoundsInView(cutBefore(model, firstStep)).length > MAX_ROUNDS;
+    listRoundsInView(cutBefore(model, firstStep)).length > MAX_ROUNDS;
   if (!isAlone && models[0]?.rounds && models.some(hasTooManyRounds)) return null;
   const keepsLabels = (plan: Fit, i: number): boolean => {
     const { model, labels, coveringCount, headingCount } = members[i] as Member;

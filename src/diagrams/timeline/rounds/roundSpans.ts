@@ -4,7 +4,7 @@ import { max } from 'd3-array';
 import type { TimelineBand } from '../bands/types';
 import { getLabelWidth } from '../layout/geometry';
 import { getMoments } from '../layout/window';
-import type { MinSpan, TimelineModel } from '../types';
+import { getParts, type MinSpan, type TimelineModel } from '../types';
 
 export interface RoundInView {
   readonly band: TimelineBand;
@@ -42,7 +42,11 @@ export function getTitleSpans(model: TimelineModel): readonly MinSpan[] {
     // A label that reached far into the next band would be read as part of that round.
     const forLabels = model.arrows
       .filter(({ focus, end }) => focus === 'pointed' && end.step >= step && end.step < next.step)
-      .map(({ end, lines }) => ({ from: end.step, to: next.step, width: getLabelWidth(lines[0] ?? []) }));
+      .map(({ end, lines }) => ({
+        from: end.step,
+        to: next.step,
+        width: getLabelWidth(getParts(lines)),
+      }));
     return [gap, { from: step, to: next.step, width }, ...forLabels];
   });
 }
