@@ -150,7 +150,7 @@ test('a rejection shows the higher ballot, unless the server reads only the bare
 test('a run with one slot names it on messages only if the slide asks for it', () => {
   const lesson = 'course/11-short-replies';
   const { model, label } = showSlide(lesson, 1, { hiddenMessages: [] });
-  expect([model.slotLabel, label(1, 3), label(4, 1)]).toEqual([
+  expect([model.slotLabel, label(1, 4), label(4, 1)]).toEqual([
     null,
     'accept 1.S1 X; slot 1',
     'P2B 1.S1; slot 1',

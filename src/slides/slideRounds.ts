@@ -14,6 +14,7 @@ import { omitParts } from '../diagrams/timeline/labels/labelRequests';
 import { toColumnSource } from '../diagrams/timeline/model/columnTimeline';
 import { getRoundPhases } from '../diagrams/timeline/model/roundPhases';
 import type {
+  Label,
   TimelineArrow,
   TimelineModel,
   TimelineNote,
@@ -55,6 +56,8 @@ function showsResult(band: Band, { options }: TimelineSlide): boolean {
   return slot === null || showsChosen(options, slot);
 }
 
+const omitValue = (title: Label): Label => title.filter(({ kind }) => kind !== 'value');
+
 function describeRound(band: Band, slide: TimelineSlide): TimelineBand {
   const { subject } = band;
   const round = describeBand(toColumnSource(slide), band);
@@ -64,7 +67,7 @@ function describeRound(band: Band, slide: TimelineSlide): TimelineBand {
   const hidesValue = isPreparing && !slide.options.showsNotes;
   return {
     ...round,
-    titles: hidesValue ? omitParts(round.titles, 'value') : round.titles,
+    titles: hidesValue ? round.titles.map(omitValue) : round.titles,
     result: showsResult(band, slide) ? round.result : [],
   };
 }
