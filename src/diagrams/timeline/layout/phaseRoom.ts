@@ -30,7 +30,8 @@ export function getPhaseRoom(
   width: number,
   isNarrow: boolean,
 ): PhaseRoom {
-  const all = model.phases ?? [];
+  // A slide's rounds have no headings, and get their room from `minSpans`.
+  const all = model.rounds ? [] : (model.phases ?? []);
   const arrowWidth = Math.min(ARROW_WIDTH.most, width / (2 * all.length + OTHER_ARROWS));
   const phases = getPhaseRows(lanes) && arrowWidth >= ARROW_WIDTH.least ? all : [];
   const hasEvenWidths = !isNarrow && lanes.gap >= MIN_GAP_FOR_EVEN_WIDTHS;

@@ -24,6 +24,11 @@ export interface PlacedHeading {
   readonly heading: Box;
 }
 
+const NO_HEADING: PlacedHeading = {
+  headingForm: 'heading',
+  heading: { x: 0, y: 0, width: 0, height: 0 },
+};
+
 interface Surroundings {
   readonly lanes: LaneLayout;
   readonly xOf: StepScale;
@@ -75,6 +80,7 @@ export function placeHeadings(
   const taken = [...texts];
 
   function place({ phase, x1, sender }: PhaseExtent): PlacedHeading {
+    if (phase.keepsLabels) return NO_HEADING;
     const sides = listHeadingTops(sender, lanes);
     const candidates = forms.flatMap((headingForm) => {
       const width = getLabelWidth(phase[headingForm]);
