@@ -64,7 +64,7 @@ export interface TimelineRoom {
   /** From the last lane to the end of the panels, and from there to the end of the picture. */
   readonly tallyHeight: number;
   readonly keyHeight: number;
-  /** Fixes the log's share of the width. */
+  /** Fixes the log's share of the width, apart from its panels' padding. */
   readonly logShare?: number;
 }
 
@@ -208,7 +208,8 @@ export function layoutSharedRows(
   const gridWidth = Math.min(log.width + forLowRows, width - timelineWidth, width / 2);
   const wanted = Math.max(least, gridWidth + forPanels);
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
+  const usedWidth = logShare === undefined ? logWidth : logShare * width + forPanels;
   // With the edge on a whole pixel, each diagram can tell its width without measuring it.
-  const share = Math.round((logShare ?? logWidth / width) * box.width) / box.width;
+  const share = Math.round((usedWidth / width) * box.width) / box.width;
   return { fontSize, scale, pictureWidth: width, logShare: share };
 }

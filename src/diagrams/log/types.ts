@@ -49,7 +49,7 @@ export interface MinSum {
   /** Which of the terms counts, such as "lowest". */
   readonly rule: string;
   readonly min: number;
-  /** For example, "so it forgets 0–2". */
+  /** For example, "so it forgets up to 2". */
   readonly consequence: string;
 }
 

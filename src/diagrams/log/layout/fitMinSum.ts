@@ -21,7 +21,7 @@ export interface SumForm {
 const BOX = { height: 3.7, padding: 0.5 };
 const TERM_ROOM = 0.85;
 /** Most of the sum is lighter than the text that the estimate is for. */
-const REGULAR_SHARE = 0.96;
+const REGULAR_SHARE = 0.95;
 
 export const formatDone = ({ done }: MinTerm): string => String(done).replace('-', '−');
 
@@ -33,7 +33,8 @@ export const getSumRoom = ({ titleTop, headTop }: LogPanels): number =>
 export const getSumSpacing = (panels: LogPanels): number =>
   clamp((getSumRoom(panels) - BOX.height) / 6, 0, 0.4);
 
-const measure = (text: string): number => REGULAR_SHARE * getTextWidth(text);
+/** All digits count alike, so that the wording holds still while the numbers change. */
+const measure = (text: string): number => REGULAR_SHARE * getTextWidth(text.replaceAll('1', '0'));
 
 /** What follows from the sum, if its line has room for that. */
 export function fitConsequence(

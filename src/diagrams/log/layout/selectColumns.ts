@@ -39,6 +39,13 @@ const toTrack = (column: number, width: number): Track => ({
   width,
 });
 
+/** An empty column that is too narrow to look like a cell is there only to propose in. */
+export const isSpare = (
+  { first, width }: Pick<Track, 'first' | 'width'>,
+  { columnCount }: Extent,
+  { cellWidth }: Room,
+): boolean => first >= columnCount && width < 0.7 * cellWidth;
+
 /** Covers rounding errors, in em. */
 const TOLERANCE = 0.01;
 

@@ -72,5 +72,5 @@ function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
 
 function describeConsequence(first: number, last: number): string {
   if (last < first) return 'so it keeps all';
-  return `so it forgets ${last === first ? `only ${first}` : `${first}–${last}`}`;
+  return `so it forgets ${last === first ? 'only' : 'up to'} ${last}`;
 }

@@ -3,6 +3,7 @@ import { getReasonProps, STAR_REASON } from '../../../ui/reasonProps';
 import { ValueChip } from '../../../ui/ValueChip';
 import { getTextWidth } from '../../textWidth';
 import { getValuesToName } from '../layout/placeLabels';
+import { isSpare } from '../layout/selectColumns';
 import { hasSecondHeadRow } from '../layout/sizes';
 import type { LogColumn, LogField } from '../types';
 import { getSubcolumnStyle } from './LogFieldView';
@@ -48,9 +49,7 @@ function renderHeadings(context: RowContext): ReactNode {
             className="log-column"
             title={column.isChange ? column.accessibleName : undefined}
             data-seq={column.slot}
-            data-spare={
-              (first >= model.columnCount && width < context.layout.cellWidth) || undefined
-            }
+            data-spare={isSpare({ first, width }, model, context.layout) || undefined}
             data-focus={column.isFocused || undefined}
             data-change={column.isChange || undefined}
             data-lit={column.highlight}

@@ -2,6 +2,7 @@ import { Crown } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { fitEntries } from '../layout/fitCell';
 import type { LabelSource, LogLabels } from '../layout/placeLabels';
+import { isSpare } from '../layout/selectColumns';
 import type { LogField, LogRow } from '../types';
 import { LogCellView } from './LogCellView';
 import { type FieldPlace, LogFieldView } from './LogFieldView';
@@ -111,7 +112,7 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
             key={columnKeys[i]}
             cell={cell}
             cellWidth={width}
-            isSpare={first >= model.columnCount && width < layout.cellWidth}
+            isSpare={isSpare({ first, width }, model, layout)}
             cellLines={layout.cellLines}
             namesEveryState={layout.namesEveryState || namesGround}
             isBoundary={first === row.boundary?.column}

@@ -47,16 +47,19 @@ export function getPhaseRoom(
   };
 }
 
-/** The ids of a phase's broadcast and of the replies to it, without any resends. */
+/** The ids of a phase's broadcast, of the request that led to it and of the replies to it. */
 function listFirstExchange(
   { arrows }: TimelineModel,
-  { broadcastIds, messageIds }: TimelinePhase,
+  { broadcastIds, messageIds, firstStep }: TimelinePhase,
 ): readonly number[] {
   const arrivals = arrows.filter(({ id }) => broadcastIds.includes(id)).map(({ end }) => end.step);
   const replies = arrows.filter(
     ({ id, sent }) => messageIds.includes(id) && arrivals.includes(sent.step),
   );
-  return [...broadcastIds, ...replies.map(({ id }) => id)];
+  const requests = arrows.filter(
+    ({ category, end }) => category === 'request' && end.step === firstStep,
+  );
+  return [...broadcastIds, ...[...requests, ...replies].map(({ id }) => id)];
 }
 
 function requestHeading(
