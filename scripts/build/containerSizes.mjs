@@ -14,6 +14,7 @@ export const CONTAINER_SIZES = {
   'narrow-vote': '(max-width: 36px)',
   'low-requests': '(min-width: 24em) and (max-height: 13em)',
   'narrow-requests': '(max-width: 17em) and (min-height: 15em)',
+  'narrow-exercise': '(width < 17em)',
   'low-figure': '(height < 21em)',
   'upright-figure': '(aspect-ratio < 1.3)',
   'narrow-figure': '(width < 38em)',

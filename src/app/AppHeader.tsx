@@ -3,7 +3,7 @@ import type { ReactElement, Ref } from 'react';
 import { useStore } from 'zustand';
 import { WayBackButton } from '../page/course/WayBackButton';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
-import { createHash } from '../page/url/urlOptions';
+import { createHash, getHomeUrlOptions } from '../page/url/urlOptions';
 import { isOwnRun } from '../run/history/slides';
 import { onPlainClick } from '../ui/onPlainClick';
 import { type ScreenName, useScreenName } from './Screen';
@@ -29,6 +29,7 @@ export function AppHeader({ toolsRef }: AppHeaderProps): ReactElement {
   const isOwn = useSession(({ scenario }) => isOwnRun(scenario)) && !hasPlaylist;
   // A run of the user's own belongs to the sandbox even while it is presented.
   const part = screen === 'presentation' && isOwn ? 'sandbox' : screen;
+  const showsMap = useStore(layout, ({ home }) => home.part === 'course') && screen === 'home';
   const current = (name: ScreenName): 'page' | undefined => (part === name ? 'page' : undefined);
 
   function closeImported(): void {
@@ -45,8 +46,8 @@ export function AppHeader({ toolsRef }: AppHeaderProps): ReactElement {
       </Name>
       <nav className="main-navigation" aria-label="Main">
         <a
-          href={createHash('home', [])}
-          aria-current={current('presentation')}
+          href={createHash('home', getHomeUrlOptions('course'))}
+          aria-current={current(showsMap ? 'home' : 'presentation')}
           onClick={onPlainClick(() => showHome('course'))}
         >
           Course

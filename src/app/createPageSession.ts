@@ -190,7 +190,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
         goTo(
           createPlace({
             view: 'stage',
-            scenario: version ?? lesson.versions.at(-1)?.id ?? null,
+            scenario: version ?? lesson?.versions.at(-1)?.id ?? null,
             slide: slide + 1,
           }),
         ),
@@ -315,16 +315,23 @@ function createPageLayout(
   view: PageView,
   storage: LayoutStorage | undefined,
 ): LayoutStore {
-  const { areChartsFolded = false, isSidebarFolded = false, front = [] } = storage?.load() ?? {};
+  const {
+    areChartsFolded = false,
+    isSidebarFolded = false,
+    hasLargeSlides = false,
+    front = [],
+  } = storage?.load() ?? {};
   // An address that opens Details also says which tab.
   const tab = view !== 'bench' && front.includes('Safety') ? 'safety' : FULL_DETAILS.tab;
   const layout = createLayoutStore({
     areChartsFolded,
     isSidebarFolded,
+    hasLargeSlides,
     columns: link.regions,
     full: link.full,
     details: link.details ?? { ...FULL_DETAILS, tab },
     practice: { problem: link.problem, table: link.table },
+    home: { part: link.part ?? 'top' },
     view,
   });
   syncLayoutWithLesson(layout, session);

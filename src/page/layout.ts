@@ -50,12 +50,23 @@ export interface PageLayout {
   readonly areChartsFolded: boolean;
   /** The user has folded the sandbox's sidebar into a toolbar. */
   readonly isSidebarFolded: boolean;
+  /** The user has chosen the lecture's layout for the course. */
+  readonly hasLargeSlides: boolean;
   /** The maximized panel. */
   readonly full: PanelName | null;
 
   /** Set in an iframe: 'deck' once a slide deck has sent a command, and 'page' until then. */
   readonly embeddedIn: 'page' | 'deck' | null;
   readonly practice: PracticeLink;
+  readonly home: HomePosition;
+}
+
+export type HomePart = 'top' | 'course';
+
+/** The part of Home that is in view. Each new object scrolls there, unless the user just has. */
+interface HomePosition {
+  readonly part: HomePart;
+  readonly isScrolledByUser?: boolean;
 }
 
 /** Search opens at its top, at the current lesson, or at the scenarios outside the course. */
@@ -63,7 +74,8 @@ export type LibraryMode = 'all' | 'course' | 'library';
 
 export type LayoutStore = StoreApi<PageLayout>;
 
-export interface SavedLayout extends Pick<PageLayout, 'areChartsFolded' | 'isSidebarFolded'> {
+export interface SavedLayout
+  extends Pick<PageLayout, 'areChartsFolded' | 'isSidebarFolded' | 'hasLargeSlides'> {
   /** Names Safety if that was the open tab of Details. */
   readonly front: readonly PanelName[];
 }
@@ -76,10 +88,12 @@ export const DEFAULT_LAYOUT: PageLayout = {
   details: FULL_DETAILS,
   areChartsFolded: false,
   isSidebarFolded: false,
+  hasLargeSlides: false,
   full: null,
 
   embeddedIn: null,
   practice: { problem: null, table: null },
+  home: { part: 'top' },
 };
 
 export interface LayoutStorage {
@@ -93,14 +107,14 @@ export interface LayoutStorage {
 /** Accepts any version and ignores invalid parts. */
 export function parseSavedLayout(text: string | null): Partial<SavedLayout> {
   try {
-    const { areChartsFolded, isSidebarFolded, front } = JSON.parse(text ?? '{}') as Record<
-      string,
-      unknown
-    >;
+    const { areChartsFolded, isSidebarFolded, hasLargeSlides, front } = JSON.parse(
+      text ?? '{}',
+    ) as Record<string, unknown>;
     const showsSafety = Array.isArray(front) && front.includes('Safety');
     return {
       ...(areChartsFolded === true && { areChartsFolded }),
       ...(isSidebarFolded === true && { isSidebarFolded }),
+      ...(hasLargeSlides === true && { hasLargeSlides }),
       ...(showsSafety && { front: ['Safety'] }),
     };
   } catch {
@@ -111,9 +125,15 @@ export function parseSavedLayout(text: string | null): Partial<SavedLayout> {
 export function toSavedLayout({
   areChartsFolded,
   isSidebarFolded,
+  hasLargeSlides,
   details,
 }: PageLayout): SavedLayout {
-  return { areChartsFolded, isSidebarFolded, front: details.tab === 'safety' ? ['Safety'] : [] };
+  return {
+    areChartsFolded,
+    isSidebarFolded,
+    hasLargeSlides,
+    front: details.tab === 'safety' ? ['Safety'] : [],
+  };
 }
 
 export function createLayoutStore(first: Partial<PageLayout> = {}): LayoutStore {

@@ -1,23 +1,19 @@
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
 import { isJsonEqual } from '../lib/json';
 import type { Scenario } from '../scenario/format';
 import type { RunPath } from '../scenario/sharing/replay';
 import type { WayBack } from './course/wayBack';
-import { openEditor, type PageView } from './layout';
+import { type HomePart, openEditor, type PageView } from './layout';
 import { isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
 import type { Navigation } from './url/navigation';
 import type { PageStores, Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
-
-export type HomePart = 'top' | 'course';
 
 /** Moving between the screens. None of these loses the user's run. */
 export interface ScreenActions {
   /** Opens a place, and adds a history entry. */
   goTo(place: Place): Promise<void>;
   readonly wayBack: StoreApi<WayBack>;
-  /** The part of Home to scroll to. Each request is a new object. */
-  readonly homeRequest: StoreApi<{ readonly part: HomePart }>;
   showHome(part: HomePart): void;
   showCheck(): void;
   /** Without a link, shows the problem that was open last. */
@@ -52,7 +48,6 @@ export function createScreenActions({
   openSandbox,
 }: ScreenOptions): ScreenActions {
   const { session, layout, imported } = page;
-  const homeRequest = createStore<{ readonly part: HomePart }>(() => ({ part: 'top' }));
   /** Whether Details was open when the user last left the sandbox. */
   let sandboxView: PageView = 'sandbox';
   layout.subscribe((_, { view }) => {
@@ -74,11 +69,7 @@ export function createScreenActions({
   }
 
   return {
-    homeRequest,
-    showHome(part: HomePart): void {
-      homeRequest.setState({ part }, true);
-      void goTo({ kind: 'screen', view: 'home' });
-    },
+    showHome: (part: HomePart): void => void goTo({ kind: 'screen', view: 'home', part }),
     wayBack,
     goTo,
     showCheck: (): void => void goTo({ kind: 'screen', view: 'check' }),

@@ -66,8 +66,13 @@ function drawLog(rows: string): ReactElement[] {
   );
 }
 
-/** By lesson, from 1. */
+/** The tour's comes before lesson 1. */
 const PICTURES: readonly ReactNode[] = [
+  <>
+    {LANES}
+    {drawLine('M12 14l12 18 12-18M12 14l12 36 16-36', 'var(--ink-3)')}
+    {drawLine('M48 14l12 18 12-18M48 14l12 36 16-36', FIRST)}
+  </>,
   <>
     {drawLine('M20 50 44 14l24 36', FIRST)}
     {drawServers([FIRST, FIRST, FIRST])}
@@ -126,11 +131,15 @@ const PICTURES: readonly ReactNode[] = [
   </>,
 ];
 
-/** A sketch of the lesson's main diagram. */
-export function LessonPicture({ number }: { readonly number: number }): ReactElement {
+/** A sketch of the lesson's main diagram or, without a number, of the tour's. */
+export function LessonPicture({
+  number = 0,
+}: {
+  readonly number?: number | undefined;
+}): ReactElement {
   return (
     <svg viewBox="0 0 88 64" aria-hidden="true">
-      {PICTURES[number - 1]}
+      {PICTURES[number]}
     </svg>
   );
 }

@@ -14,6 +14,7 @@ export const BREAKPOINTS = {
   'two-row-toolbar': `(max-width: ${WINDOW_SIZES.twoRowToolbar}px)`,
   wide: '(min-width: 1100px)',
   laptop: `(min-width: ${WINDOW_SIZES.laptop}px)`,
+  reading: `(min-width: ${WINDOW_SIZES.laptop}px) and (min-height: 640px)`,
   roomy: '(min-width: 1340px) and (min-height: 640px)',
   'very-wide': '(min-width: 1800px)',
   low: '(max-height: 419px)',

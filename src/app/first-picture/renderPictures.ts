@@ -1,4 +1,5 @@
 // Runs at build time, in a simulated DOM.
+import type { Size } from '../../lib/geometry';
 import { startBrowserTimer } from '../../page/browser';
 import { browserDrafts } from '../../page/drafts/browserDrafts';
 import {
@@ -15,6 +16,11 @@ import { createPageSession } from '../createPageSession';
 import { mountApp, preloadView, whenViewPreloaded } from '../mount';
 import { getLessonLink, HOME_LINK } from './choosePicture';
 import type { FirstPicture } from './types';
+
+declare const happyDOM: { setViewport(size: Size): void };
+
+const SMALL_WINDOW: Size = { width: 1024, height: 768 };
+const READING_WINDOW: Size = { width: 1280, height: 720 };
 
 type PicturesByLink = Record<string, FirstPicture>;
 
@@ -63,11 +69,16 @@ async function renderPicture(link: string, fetchText: FetchText): Promise<FirstP
   });
   if (link !== HOME_LINK && session.order.getState()?.at !== 0) return null;
   await whenViewPreloaded();
-  const element = document.createElement('div');
-  const root = mountApp(element, session);
-  const picture = { html: getStillMarkup(element), title: document.title, files: [...files] };
-  root.unmount();
-  return picture;
+  function render(size: Size): string {
+    happyDOM.setViewport(size);
+    const element = document.createElement('div');
+    const root = mountApp(element, session);
+    const markup = getStillMarkup(element);
+    root.unmount();
+    return markup;
+  }
+  const picture = { html: render(SMALL_WINDOW), title: document.title, files: [...files] };
+  return link === HOME_LINK ? picture : { ...picture, readingHtml: render(READING_WINDOW) };
 }
 
 /** Links work without the page's script, but buttons do not. */

@@ -1,8 +1,10 @@
 // A small script of its own, which runs while the page's script is still downloading.
-import { browserPreferenceStorage } from '../../page/browser';
+
+import { browserLayoutStorage, browserPreferenceStorage } from '../../page/browser';
 import { readProgressText } from '../../page/course/courseProgress';
 import { hasPlaylistToContinue } from '../../page/course/playlistProgress';
 import { getFileUrl } from '../../page/scenarios/bundledFiles';
+import { BREAKPOINTS } from '../../ui/breakpoints';
 import { loadSession } from '../browserSessionStorage';
 import {
   getPictureLink,
@@ -33,6 +35,14 @@ function applyTheme(): void {
   document.documentElement.dataset.theme = followsSystem ? system : theme;
 }
 
+function startsInReadingLayout(): boolean {
+  const isLecturing =
+    browserLayoutStorage.load().hasLargeSlides ||
+    getStartTheme(location.hash, stored) === 'projector' ||
+    matchMedia('(display-mode: fullscreen)').matches;
+  return !isLecturing && matchMedia(BREAKPOINTS.reading).matches;
+}
+
 /**
  * The picture has a closed shadow root, so that nothing mistakes it for the page, and its
  * stylesheets go when it does.
@@ -61,7 +71,8 @@ async function showPicture(): Promise<void> {
     ...screen.styles.map((href) => whenLoaded(addLink(shadow, { rel: 'stylesheet', href }))),
   ]);
   if (!host.isConnected) return;
-  const content = Object.assign(document.createElement('div'), { innerHTML: picture.html });
+  const innerHTML = (startsInReadingLayout() && picture.readingHtml) || picture.html;
+  const content = Object.assign(document.createElement('div'), { innerHTML });
   for (const styled of content.querySelectorAll<HTMLElement>('[data-style]'))
     styled.style.cssText = styled.dataset.style ?? '';
   shadow.append(...content.children);

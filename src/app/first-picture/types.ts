@@ -1,6 +1,8 @@
 /** The page as a link first shows it, rendered at build time. */
 export interface FirstPicture {
   readonly html: string;
+  /** A lesson in the reading layout. */
+  readonly readingHtml?: string;
   readonly title: string;
   /** The files of `public` that the page reads before it shows this. */
   readonly files: readonly string[];

@@ -67,7 +67,7 @@ function getTourEntries(catalogue: readonly CatalogueEntry[]): SearchEntry[] {
   return findEntries(catalogue, [TOUR_ID]).map((first) => ({
     ...first,
     title: TOUR_TITLE,
-    says: 'An introduction in five short chapters, from the problem that Paxos solves to garbage collection.',
+    says: `An introduction in ${TOUR.chapters.length} short chapters, from the problem that Paxos solves to garbage collection.`,
     beats: entries.reduce((sum, { beats = 0 }) => sum + beats, listTexts(TOUR).length),
     terms: entries.map(({ terms }) => terms).join(', '),
   }));

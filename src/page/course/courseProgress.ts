@@ -1,5 +1,4 @@
 import type { NumberedLesson } from '../../scenario/course/course';
-import { isTourScenario } from '../../scenario/course/tour';
 import type { PlaylistStore } from '../../session/lesson/playlistPlayer';
 import type { Session } from '../../session/session';
 import { layoutLocalStorage } from '../browser';
@@ -9,7 +8,7 @@ import { savePlaylistToContinue } from './playlistProgress';
 /** Lessons are started and finished; the scenario of an exercise is solved. */
 type Milestone = 'started' | 'finished' | 'solved';
 
-/** Oldest first: milestones such as `finished:ID`, and at most one `at:ID:SLIDE` or `at:ID:end`. */
+/** Oldest first: milestones such as `finished:ID`, and for each deck one `at:ID:SLIDE` or `at:ID:end`. */
 export type CourseProgress = readonly string[];
 
 const KEY = 'progress';
@@ -49,7 +48,7 @@ export function resetProgress(): void {
 
 /** Progress in any version counts. An exercise that opens the lesson is only a warm-up. */
 export function getLessonProgress(
-  { versions }: NumberedLesson,
+  { versions }: Pick<NumberedLesson, 'versions'>,
   saved = parseProgress(),
 ): Record<Milestone, boolean> {
   const has = (milestone: Milestone, ids: readonly string[]): boolean =>
@@ -65,7 +64,7 @@ export function getLessonProgress(
 
 /**
  * A lesson is started once its title slide is left, and finished on its recap. A look at a title,
- * at the tour, or at a lesson in the sandbox, does not move the reader's place.
+ * or at a lesson in the sandbox, does not move the reader's place.
  */
 export function trackLessonProgress(
   { store, exercise }: Session,
@@ -77,7 +76,7 @@ export function trackLessonProgress(
     if (scenarioId !== null) recordMilestone('solved', scenarioId);
   });
   playlist.subscribe((deck) => {
-    if (!deck || deck.at === 0 || isTourScenario(deck.lesson)) return;
+    if (!deck || deck.at === 0) return;
     const isAtRecap = deck.at === deck.slides.length - 1;
     const isPresented = layout.getState().view === 'stage';
     if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);
@@ -85,7 +84,8 @@ export function trackLessonProgress(
     recordMilestone('started', deck.lesson);
     if (isAtRecap) recordMilestone('finished', deck.lesson);
     if (!isPresented) return;
-    const milestones = parseProgress().filter((word) => !isPlace(word));
-    save([...milestones, `at:${deck.lesson}:${isAtRecap ? 'end' : deck.at}`]);
+    const prefix = `at:${deck.lesson}:`;
+    const others = parseProgress().filter((word) => !word.startsWith(prefix));
+    save([...others, prefix + (isAtRecap ? 'end' : deck.at)]);
   });
 }

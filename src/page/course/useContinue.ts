@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { TOUR_TITLE } from '../../scenario/course/tour';
 import { useSessionPart } from '../hooks/useSession';
 import { createPlace } from '../url/place';
 import { findPlaceToContinue } from './coursePlace';
@@ -18,8 +19,10 @@ export function useContinue(): { readonly description: string; go(): void } | nu
     };
   if (!place) return null;
   const { lesson, slide } = place;
+  const deckName = lesson ? `Lesson ${lesson.number}` : 'Tour';
+  const position = slide > 0 ? `, slide ${slide + 1}` : '';
   return {
-    description: `Lesson ${lesson.number}${slide > 0 ? `, slide ${slide + 1}` : ''}: ${lesson.title}`,
+    description: `${deckName}${position}: ${lesson?.title ?? TOUR_TITLE}`,
     go: () => void openLesson(place),
   };
 }

@@ -26,6 +26,7 @@ import {
   getDetailsUrlOptions,
   getDisplayUrlOptions,
   getDrawingUrlOptions,
+  getHomeUrlOptions,
   getScenarioUrlOptions,
   hasContentOption,
   setHashDrawing,
@@ -111,8 +112,9 @@ export function createNavigation(options: NavigationOptions): Navigation {
   /** Empty for content that has no URL: a file, a new run, a playlist from a file. */
   function contentOptions(): readonly string[] {
     const { scenario, scenarioId } = session.store.getState();
-    const { view, practice } = layout.getState();
+    const { view, practice, home } = layout.getState();
     if (view === 'practice') return getPracticeUrlOptions(practice);
+    if (view === 'home') return getHomeUrlOptions(home.part);
     if (!showsRun(view)) return [];
     const { openId } = drafts.store.getState();
     if (openId !== null) return [`draft=${openId}`];
@@ -273,6 +275,9 @@ export function createNavigation(options: NavigationOptions): Navigation {
     onArrive();
   });
   layout.subscribe((now, before) => now.practice !== before.practice && replace(address()));
+  layout.subscribe(({ home }, before) => {
+    if (home.part !== before.home.part) replace(address());
+  });
   order.subscribe((now, before) => {
     // Browsers limit how often the history is written, and a draft changes at every key.
     const hasItsAddress = isOpenDraft(now) && address() === history.hash();

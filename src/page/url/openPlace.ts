@@ -70,6 +70,7 @@ export function openPlace(
 function showScreen({ session, layout, imported }: PageStores, place: ScreenPlace): void {
   session.playback.pause();
   if (place.practice) layout.setState({ practice: place.practice });
+  if (place.part) layout.setState({ home: { part: place.part } });
   imported.setState(null, true);
   layout.setState({ view: place.view, libraryMode: null });
 }
@@ -157,7 +158,7 @@ async function openLivePlace(
     show() {
       if (view === 'stage' || !showsRun(view)) session.playback.pause();
       imported.setState(place.imported, true);
-      layout.setState({ practice });
+      layout.setState({ practice, home: { part: place.home.part } });
       layout.setState({ view, libraryMode: null });
     },
     hasRun: true,
@@ -198,6 +199,7 @@ async function openNamedPlace(
       if (place.paused || view === 'stage' || !showsRun(view)) session.playback.pause();
       if (view !== 'check' && !isBareUrl(place)) imported.setState(null, true);
       if (place.view === 'practice') layout.setState({ practice: { problem, table } });
+      if (place.view === 'home') layout.setState({ home: { part: place.part ?? 'top' } });
       const asksForDetails = view === 'bench' && place.kind === 'link' && !isBareUrl(place);
       if (place.details || asksForDetails)
         layout.setState({ details: place.details ?? FULL_DETAILS });

@@ -8,7 +8,7 @@ import type { SavedPlaylist } from '../../session/lesson/savedPlaylist';
 import type { Session } from '../../session/session';
 import type { CaptionTopic, SessionState } from '../../session/state/state';
 import type { Drafts } from '../drafts/drafts';
-import type { LayoutStore, PageLayout, PageView } from '../layout';
+import type { HomePart, LayoutStore, PageLayout, PageView } from '../layout';
 import type { ImportedContent } from '../pageSession';
 import type { PracticeLink } from './practiceLink';
 import { formatResume } from './resumeOption';
@@ -48,7 +48,7 @@ export interface LivePlace
       SessionState,
       'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson' | 'picture' | 'lookBack'
     >,
-    Pick<PageLayout, 'view' | 'columns' | 'full' | 'practice'> {
+    Pick<PageLayout, 'view' | 'columns' | 'full' | 'practice' | 'home'> {
   readonly kind: 'live';
   readonly draft: string | null;
   readonly deck: ActivePlaylist | null;
@@ -72,6 +72,7 @@ export interface ScreenPlace {
   readonly kind: 'screen';
   readonly view: PageView;
   readonly practice?: PracticeLink;
+  readonly part?: HomePart;
 }
 
 /** What the event index leaves open: several slides and captions can share one event. */
@@ -116,13 +117,14 @@ export const createPlace = (options: Partial<Omit<StoredPlace, 'kind'>>): Stored
 export function capturePlace({ session, layout, order, imported, drafts }: PageStores): LivePlace {
   const state = session.store.getState();
   const { scenario, scenarioId, selection, lesson, picture, lookBack } = state;
-  const { view, columns, full, practice } = layout.getState();
+  const { view, columns, full, practice, home } = layout.getState();
   return {
     kind: 'live',
     view,
     columns,
     full,
     practice,
+    home,
     draft: drafts.store.getState().openId,
     deck: order.getState(),
     position: getRunPosition(state),

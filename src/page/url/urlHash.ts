@@ -62,6 +62,8 @@ export interface UrlOptions {
   /** With `view=practice`: a problem's id or kind, or a table of votes. */
   readonly problem: string | null;
   readonly table: string | null;
+  /** With `view=home`, `part=course` opens the course map. */
+  readonly part: 'course' | null;
 }
 
 export const createRunHash = (text: string, view: PageView): string => `#view=${view}&run=${text}`;
@@ -109,6 +111,7 @@ export function parseUrlOptions(hash: string): UrlOptions {
     draft: parameters.get('draft'),
     problem: parameters.get('problem'),
     table: parameters.get('table'),
+    part: parameters.get('part') === 'course' ? 'course' : null,
   };
 }
 

@@ -4,7 +4,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings } from '../../scenario/format';
 import type { DetailsSettings } from '../details';
 import { FULL_DETAILS, formatDetails } from '../details';
-import type { PageLayout, PageView } from '../layout';
+import type { HomePart, PageLayout, PageView } from '../layout';
 import { parseUrlOptions, splitHashOptions, type UrlOptions } from './urlHash';
 
 /** Whether a link names content to open, rather than only display options. */
@@ -64,10 +64,13 @@ export function getDetailsUrlOptions(view: PageView, details: DetailsSettings): 
   return isImplied ? [] : [`details=${formatDetails(details)}`];
 }
 
+export const getHomeUrlOptions = (part: HomePart): string[] =>
+  part === 'top' ? [] : [`part=${part}`];
+
 /** The same URL hash with another view. */
 export function setHashView(hash: string, view: PageView, details = FULL_DETAILS): string {
   const others = splitHashOptions(hash).filter(
-    (option) => !['view', 'details'].includes(nameOf(option)),
+    (option) => !['view', 'details', 'part'].includes(nameOf(option)),
   );
   return createHash(view, [...others, ...getDetailsUrlOptions(view, details)]);
 }

@@ -146,6 +146,14 @@ export const BEYOND_PAXOS: CoursePart = {
         'course/14-neighbours-flp': [FLP, ...SNAPSHOTS],
         'course/14-neighbours-byzantine': BYZANTINE,
       },
+      sections: [
+        { title: 'Transactions', slide: 2 },
+        { title: 'Raft', slide: 9 },
+        { title: 'Delays', slide: 14 },
+        { title: 'Long logs', slide: 17 },
+        { title: 'Lies', slide: 19 },
+        { title: 'Exercise', slide: 22 },
+      ],
       recap: [
         'Two-phase commit has a veto and is safe, but can block. Paxos has no veto, but can keep the decision available.',
         'A Paxos leader collects the log from a majority. Raft elects one that has every chosen command.',

@@ -75,8 +75,12 @@ export const findNamedVersion = (scenarioId: string): LessonVersion | undefined 
 export const findLatestVersion = (scenarioId: string): LessonVersion | undefined =>
   listDeckVersions(scenarioId).findLast(({ scenarios }) => scenarios.includes(scenarioId));
 
-export const findNextLesson = ({ number }: NumberedLesson): NumberedLesson | undefined =>
-  COURSE_LESSONS[number];
+/** The lesson after a deck of the course. The first one follows the tour. */
+export function findNextLesson(deckId: string | undefined): NumberedLesson | undefined {
+  if (isTourScenario(deckId)) return COURSE_LESSONS[0];
+  const lesson = findLesson(deckId);
+  return lesson && COURSE_LESSONS[lesson.number];
+}
 
 export const formatLessonTitle = ({ number, title }: NumberedLesson): string =>
   `${number}. ${title}`;

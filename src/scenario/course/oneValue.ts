@@ -37,6 +37,14 @@ export const ONE_VALUE: CoursePart = {
         'course/01-one-seat-sold-twice': ASSUMPTIONS,
         'course/01-why-consensus-exercise': IN_USE,
       },
+      sections: [
+        { title: 'The goal', slide: 2 },
+        { title: 'Deciding alone', slide: 4 },
+        { title: 'The two phases', slide: 9 },
+        { title: 'A second proposer', slide: 15 },
+        { title: 'Exercise', slide: 21 },
+        { title: 'Paxos in use', slide: 22 },
+      ],
       recap: [
         'A replicated state machine survives crashes, but its replicas must agree before they act. That problem is consensus.',
         'A Paxos proposer collects promises from a majority in phase 1, and then collects votes in phase 2.',
@@ -55,6 +63,13 @@ export const ONE_VALUE: CoursePart = {
         'course/02-two-phases-partition',
         'course/02-two-phases-majority',
         'course/02-two-phases-exercise',
+      ],
+      sections: [
+        { title: 'Only one phase', slide: 2 },
+        { title: 'The promise', slide: 6 },
+        { title: 'Too small a quorum', slide: 10 },
+        { title: 'Majorities overlap', slide: 13 },
+        { title: 'Exercise', slide: 17 },
       ],
       recap: [
         'Votes can split, so an acceptor must be able to vote again in a higher ballot.',
@@ -105,6 +120,15 @@ export const ONE_VALUE: CoursePart = {
         },
       ],
       textAfter: { 'course/03-table-of-votes': [THREE_CASES, ...PROOF] },
+      sections: [
+        { title: 'The oldest vote', slide: 2 },
+        { title: 'The highest vote', slide: 6 },
+        { title: 'Chosen or decided', slide: 11 },
+        { title: 'Why it is safe', slide: 16 },
+        { title: 'Unique ballots', slide: 21 },
+        { title: 'A slow promise', slide: 23 },
+        { title: 'Exercises', slide: 27 },
+      ],
       recap: [
         'A proposer adopts the reported vote with the highest ballot. If a value is chosen in a lower ballot, that vote carries it.',
         'Accepted is one vote. Chosen is a majority of votes in one ballot. Decided means that a server knows.',
@@ -137,6 +161,13 @@ export const ONE_VALUE: CoursePart = {
         ],
       ],
       textAfter: { 'course/04-dueling-proposers-exercise': ALGORITHM },
+      sections: [
+        { title: 'Timeouts', slide: 2 },
+        { title: 'The duel', slide: 6 },
+        { title: 'Backoff', slide: 12 },
+        { title: 'Exercise', slide: 16 },
+        { title: 'The algorithm', slide: 17 },
+      ],
       recap: [
         'A proposer that hears nothing times out, and retries with a higher ballot.',
         'Two proposers can preempt each other forever. Such a livelock breaks liveness, but never safety.',

@@ -13,6 +13,13 @@ export const REPLICATED_STORE: CoursePart = {
         'course/05-replicated-log-store',
         'course/05-replicated-log-exercise',
       ],
+      sections: [
+        { title: 'Many operations', slide: 2 },
+        { title: 'Start and Status', slide: 6 },
+        { title: 'Competing servers', slide: 10 },
+        { title: 'Applying in order', slide: 14 },
+        { title: 'Exercise', slide: 17 },
+      ],
       recap: [
         'Each operation is chosen in its own instance of Paxos. The instances, in order, are the log. A log lets agreements overlap, and slow servers catch up.',
         'An instance is a position in the log. A ballot is one attempt to fill that position.',
@@ -35,6 +42,12 @@ export const REPLICATED_STORE: CoursePart = {
         'course/06-holes-no-op',
         'course/06-holes-recovery',
         'course/06-holes-exercise',
+      ],
+      sections: [
+        { title: 'Skipping a hole', slide: 2 },
+        { title: 'Filling a hole', slide: 6 },
+        { title: 'Recovering a value', slide: 14 },
+        { title: 'Exercise', slide: 18 },
       ],
       recap: [
         'A hole may hide a chosen operation, so a server must neither skip it nor fill it locally.',
@@ -60,6 +73,14 @@ export const REPLICATED_STORE: CoursePart = {
         'course/07-at-most-once-stale-read',
         'course/07-at-most-once-get',
         'course/07-at-most-once-exercise',
+      ],
+      sections: [
+        { title: 'A retry runs twice', slide: 2 },
+        { title: 'The duplicate table', slide: 5 },
+        { title: 'Chosen twice', slide: 8 },
+        { title: 'A stale read', slide: 10 },
+        { title: 'Get in the log', slide: 13 },
+        { title: 'Exercise', slide: 16 },
       ],
       recap: [
         'Clients retry, so one request can be chosen in several instances.',
@@ -96,6 +117,13 @@ export const REPLICATED_STORE: CoursePart = {
           'course/08-crashed-server',
           'course/08-garbage-collection-exercise',
         ],
+      ],
+      sections: [
+        { title: 'Forgetting too early', slide: 2 },
+        { title: 'Done and Min', slide: 6 },
+        { title: 'Relaying Done', slide: 13 },
+        { title: 'A crash blocks Min', slide: 15 },
+        { title: 'Exercise', slide: 20 },
       ],
       recap: [
         'Done(seq) says that this server no longer needs the instances up to seq. Others may still need them.',

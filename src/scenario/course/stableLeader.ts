@@ -72,6 +72,15 @@ export const STABLE_LEADER: CoursePart = {
         'course/09-missed-prepare': ALGORITHM,
         'course/09-stable-leader-exercise': LAB_NAMES,
       },
+      sections: [
+        { title: 'Skipping phase 1', slide: 2 },
+        { title: 'Elections', slide: 6 },
+        { title: 'Clients', slide: 10 },
+        { title: 'Two leaders', slide: 12 },
+        { title: 'The algorithm', slide: 15 },
+        { title: 'Exercise', slide: 17 },
+        { title: 'The lab’s words', slide: 18 },
+      ],
       recap: [
         'A leader runs phase 1 once for all slots, so a command takes one round trip and proposers stop competing.',
         'A slot is a position in the log. A ballot is one server’s attempt to lead, and covers many slots.',
@@ -95,6 +104,13 @@ export const STABLE_LEADER: CoursePart = {
         'course/10-takeover-no-op',
         'course/10-takeover-other-majority',
         'course/10-takeover-exercise',
+      ],
+      sections: [
+        { title: 'Starting afresh', slide: 2 },
+        { title: 'Filling the hole', slide: 6 },
+        { title: 'An old vote returns', slide: 11 },
+        { title: 'Another majority', slide: 15 },
+        { title: 'Exercise', slide: 17 },
       ],
       recap: [
         'A promise reports the accepted value of every slot.',
@@ -124,6 +140,12 @@ export const STABLE_LEADER: CoursePart = {
           'course/11-late-rejections-exercise',
         ],
       ],
+      sections: [
+        { title: 'Short replies', slide: 2 },
+        { title: 'A false majority', slide: 6 },
+        { title: 'The fix', slide: 11 },
+        { title: 'Exercise', slide: 16 },
+      ],
       recap: [
         'A server can lead twice, while messages from its first ballot are still in flight.',
         'A rejection of such a message can carry the leader’s current ballot, so that ballot alone does not prove a vote.',
@@ -147,6 +169,12 @@ export const STABLE_LEADER: CoursePart = {
           'course/12-leader-garbage-collection-five',
           'course/12-leader-garbage-collection-exercise',
         ],
+      ],
+      sections: [
+        { title: 'Clearing too early', slide: 2 },
+        { title: 'Using heartbeats', slide: 6 },
+        { title: 'Five servers', slide: 12 },
+        { title: 'Exercise', slide: 15 },
       ],
       recap: [
         'In the lab, a slot may be cleared only when every server has applied it. A majority is not enough.',
@@ -191,6 +219,14 @@ export const STABLE_LEADER: CoursePart = {
           'course/13-reconfiguration-window',
           'course/13-pmmc-exercise',
         ],
+      ],
+      sections: [
+        { title: 'The three roles', slide: 2 },
+        { title: 'Dueling leaders', slide: 8 },
+        { title: 'The lab’s servers', slide: 11 },
+        { title: 'New acceptors', slide: 14 },
+        { title: 'The window', slide: 20 },
+        { title: 'Exercise', slide: 25 },
       ],
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',

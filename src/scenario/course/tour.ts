@@ -89,17 +89,22 @@ export const TOUR_VERSIONS: readonly TourVersion[] = [FORMER_TOUR, TOUR];
 export const isTourScenario = (id: string | null | undefined): boolean =>
   TOUR_VERSIONS.some(({ scenarios }) => scenarios.some((one) => one === id));
 
+interface TourSlide {
+  readonly id?: string | null;
+  readonly figure?: FigureName;
+}
+
+/** Empty for any deck but the tour. */
+export const listChapters = (deckId: string | undefined): readonly Chapter[] =>
+  TOUR_VERSIONS.find(({ id }) => id === deckId)?.chapters ?? [];
+
+export const isInChapter = (slide: TourSlide, { scenarios = [], figures = [] }: Chapter): boolean =>
+  scenarios.some((id) => id === slide.id) || figures.some(({ figure }) => figure === slide.figure);
+
 /** Such as "2 of 7 · Voting". Null outside the tour, and for a slide that is in no chapter, such as the recap. */
-export function formatChapter(
-  deckId: string | undefined,
-  slide: { readonly id?: string | null; readonly figure?: FigureName },
-): string | null {
-  const chapters = TOUR_VERSIONS.find(({ id }) => id === deckId)?.chapters ?? [];
-  const index = chapters.findIndex(
-    ({ scenarios = [], figures = [] }) =>
-      scenarios.some((id) => id === slide.id) ||
-      figures.some(({ figure }) => figure === slide.figure),
-  );
+export function formatChapter(deckId: string | undefined, slide: TourSlide): string | null {
+  const chapters = listChapters(deckId);
+  const index = chapters.findIndex((one) => isInChapter(slide, one));
   const chapter = chapters[index];
   return chapter ? `${index + 1} of ${chapters.length} · ${chapter.title}` : null;
 }

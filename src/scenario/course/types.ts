@@ -49,6 +49,13 @@ export interface LessonContent {
   readonly textAfter?: Readonly<Record<string, SlideText | readonly SlideText[]>>;
 }
 
+/** An entry of a lesson's outline. */
+export interface LessonSection {
+  readonly title: string;
+  /** Its first slide, numbered from 1 as in links. */
+  readonly slide: number;
+}
+
 /** A lesson of the course: one or more scenarios that are presented in order, as one slide deck. */
 export interface CourseLesson extends LessonContent {
   readonly title: string;
@@ -60,6 +67,8 @@ export interface CourseLesson extends LessonContent {
    * slides, the `scenarios` are enough.
    */
   readonly formerly?: readonly (LessonContent | readonly string[])[];
+  /** Up to seven. The outline adds the recap. */
+  readonly sections: readonly LessonSection[];
   /** What to remember, in two to four sentences. Shown on the last slide. */
   readonly recap: readonly string[];
   /** Ids of library scenarios that go further. */

@@ -9,10 +9,10 @@ import {
   LENGTH_METHOD,
   SHORT_PATH,
 } from '../../page/course/courseLength';
+import { findPlaceInLesson } from '../../page/course/coursePlace';
 import { getLessonProgress } from '../../page/course/courseProgress';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { FIRST_LESSON_ID } from '../../page/url/initialView';
 import { createHash } from '../../page/url/urlOptions';
 import {
   COURSE_LESSONS,
@@ -22,15 +22,11 @@ import {
 } from '../../scenario/course/course';
 import { LessonPicture } from '../../ui/LessonPicture';
 import { onPlainClick } from '../../ui/onPlainClick';
-
-interface CourseMapProps {
-  /** Home offers Continue to those who have started. */
-  readonly isStarted: boolean;
-}
+import { ContinueCard, TourCard } from './StartCards';
 
 /** The parts of the course, each with its lessons and its playlist. */
-export function CourseMap({ isStarted }: CourseMapProps): ReactElement {
-  const { catalogue, openInView, openPlaylist } = useSessionPart('scenarios');
+export function CourseMap(): ReactElement {
+  const { catalogue, openPlaylist } = useSessionPart('scenarios');
   const { showEditor } = useSessionPart('screens');
   const entries = getCourseSections(catalogue).flatMap((section) => section.entries);
   const countSlides = ({ number }: NumberedLesson): number => entries[number - 1]?.beats ?? 0;
@@ -69,15 +65,10 @@ export function CourseMap({ isStarted }: CourseMapProps): ReactElement {
           </b>
           : {shortPath.length} lessons in about {formatLength(shortPath)}.
         </p>
-        {!isStarted && (
-          <button
-            type="button"
-            className="button"
-            onClick={() => void openInView(FIRST_LESSON_ID, 'stage')}
-          >
-            Start the course
-          </button>
-        )}
+      </div>
+      <div className="course-start">
+        <ContinueCard />
+        <TourCard />
       </div>
       {parts}
       <p className="course-progress muted">
@@ -96,10 +87,13 @@ interface LessonCardProps {
 }
 
 function LessonCard({ lesson, slides }: LessonCardProps): ReactElement {
-  const { catalogue, openInView } = useSessionPart('scenarios');
-  const { started, finished, solved } = getLessonProgress(lesson, useCourseProgress());
+  const { catalogue, openInView, openLesson } = useSessionPart('scenarios');
+  const saved = useCourseProgress();
+  const { started, finished, solved } = getLessonProgress(lesson, saved);
+  const place = finished ? null : findPlaceInLesson(lesson, saved);
+  const unfinished = place ? `At slide ${place.slide + 1}` : 'Started';
   const progress = [
-    finished ? '✓ Finished' : started && 'Started',
+    finished ? '✓ Finished' : started && unfinished,
     solved && '✓ Exercise solved',
   ].filter(Boolean);
   return (
@@ -108,7 +102,9 @@ function LessonCard({ lesson, slides }: LessonCardProps): ReactElement {
         className="lesson-card"
         href={createHash('stage', [`scenario=${lesson.id}`])}
         title={lesson.summary}
-        onClick={onPlainClick(() => void openInView(lesson.id, 'stage'))}
+        onClick={onPlainClick(
+          () => void (place ? openLesson(place) : openInView(lesson.id, 'stage')),
+        )}
       >
         <LessonPicture number={lesson.number} />
         <span>

@@ -1,6 +1,5 @@
 import { ChevronDown } from 'lucide-react';
-import { type ReactElement, useEffect, useRef, useState } from 'react';
-import { useStore } from 'zustand';
+import { type ReactElement, useState } from 'react';
 import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
 import { browserFrameScheduler } from '../../page/browser';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
@@ -13,25 +12,17 @@ import { onPlainClick } from '../../ui/onPlainClick';
 import { CourseMap } from './CourseMap';
 import { LiveCluster } from './LiveCluster';
 import { createLiveRun } from './liveRun';
+import { useHomeScroll } from './useHomeScroll';
 import './hero.css';
 import './home.css';
 
 /** The first screen: what this is, a running cluster, and the course. */
 export function Home(): ReactElement {
   const { openInView } = useSessionPart('scenarios');
-  const { homeRequest, continueInSandbox, showSandbox, showHome } = useSessionPart('screens');
+  const { continueInSandbox, showSandbox, showHome } = useSessionPart('screens');
   const place = useContinue();
   const [run] = useState(() => createLiveRun(browserFrameScheduler));
-  const page = useRef<HTMLElement>(null);
-  const course = useRef<HTMLElement>(null);
-  const request = useStore(homeRequest);
-  useEffect(() => {
-    if (request.part === 'top') page.current?.scrollTo({ top: 0 });
-    else {
-      course.current?.scrollIntoView();
-      course.current?.focus({ preventScroll: true });
-    }
-  }, [request]);
+  const { page, course, onScroll } = useHomeScroll();
 
   function openSandbox(): void {
     const { run: current, path } = run.session.record.getCurrentRun();
@@ -41,7 +32,7 @@ export function Home(): ReactElement {
 
   return (
     <>
-      <main ref={page} className="home">
+      <main ref={page} className="home" onScroll={onScroll}>
         <div className="hero">
           <div className="hero-intro frame">
             <div className="hero-text">
@@ -97,7 +88,7 @@ export function Home(): ReactElement {
           </div>
         </div>
         <section ref={course} className="course-map sheet" aria-label="Course" tabIndex={-1}>
-          <CourseMap isStarted={place !== null} />
+          <CourseMap />
         </section>
       </main>
       <ScreenDialogs hash={createHash('home', [])} shares="Opens this page.">

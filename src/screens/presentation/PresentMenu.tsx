@@ -10,6 +10,7 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { openEditor } from '../../page/layout';
 import { getQuestionsToAsk } from '../../run/history/questions';
 import { Menu, MenuItem, type MenuOpener } from '../../ui/Menu';
+import { useSlideMode } from './slideMode';
 
 interface PresentMenuProps {
   readonly presentation: PresentationContext;
@@ -22,6 +23,7 @@ export function PresentMenu({ presentation, trigger, openedBy }: PresentMenuProp
   const { isOwnRun } = presentation;
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
+  const { hasReader, offersLargeSlides } = useSlideMode();
   const isSwitched = useStore(presentation.ui, (state) => state.isSwitched);
   const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
   const quizMe = useSession((state) => state.preferences.quizMe);
@@ -47,6 +49,13 @@ export function PresentMenu({ presentation, trigger, openedBy }: PresentMenuProp
           label="Quiz me"
           checked={quizMe}
           onSelect={() => session.updatePreferences({ quizMe: !quizMe })}
+        />
+      )}
+      {offersLargeSlides && (
+        <MenuItem
+          label="Large slides"
+          checked={!hasReader}
+          onSelect={() => session.layout.setState({ hasLargeSlides: hasReader })}
         />
       )}
       {!isEmbedded && (

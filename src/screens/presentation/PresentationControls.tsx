@@ -14,6 +14,7 @@ import { PresentationNext } from './PresentationNext';
 import { PresentationNote } from './PresentationNote';
 import { PresentationTitle } from './PresentationTitle';
 import { PresentationTools } from './PresentationTools';
+import { useSlideMode } from './slideMode';
 import { usePointerIdle } from './usePointerIdle';
 import { useSlideProgress } from './useSlideProgress';
 
@@ -31,7 +32,9 @@ export function PresentationControls({ presentation, options }: PresentationCont
   const { leftAtSlide } = useSession((state) => state.lesson);
   const isTour = useStore(useSessionPart('order'), isTourDeck);
   const isExercise = useAttempt() !== null;
-  const { slide } = useSlideProgress();
+  const { slide, slides } = useSlideProgress();
+  const isReading = useSlideMode().layout === 'reading';
+  const playLabel = isPlaying ? 'Pause' : 'Play';
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
   const { textSlide } = useDeckSlide();
   const isIdle = usePointerIdle();
@@ -52,10 +55,11 @@ export function PresentationControls({ presentation, options }: PresentationCont
         onClick={() => atStart || back()}
       >
         <ArrowLeft aria-hidden="true" />
+        {isReading && 'Back'}
       </button>
       <PresentationNext />
       <div className="presentation-progress">
-        <PresentationTitle />
+        {!isReading && <PresentationTitle />}
         {typedSlide !== null ? (
           <GoToSlideForm typed={typedSlide} onClose={() => ui.setState({ typedSlide: null })} />
         ) : leftAtSlide === null || isExercise ? (
@@ -69,15 +73,20 @@ export function PresentationControls({ presentation, options }: PresentationCont
         )}
       </div>
       {/* The tour's captions announce its runs and its click, and its chapter's name needs the room. */}
-      {!isTour && <PresentationNote options={options} />}
-      <PresentationTools presentation={presentation} />
+      {!isTour && !isReading && <PresentationNote options={options} />}
+      {isReading ? (
+        <span className="slide-count">{`${slide + 1} of ${slides}`}</span>
+      ) : (
+        <PresentationTools presentation={presentation} />
+      )}
       <button
         type="button"
         className="presentation-button presentation-play"
-        aria-label={isPlaying ? 'Pause' : 'Play'}
+        aria-label={playLabel}
         onClick={() => toggleSlideshow()}
       >
         {isPlaying ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
+        {isReading && playLabel}
       </button>
     </footer>
   );

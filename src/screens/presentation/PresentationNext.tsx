@@ -82,7 +82,7 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
     return [all, { label: 'Library', go: () => layout.setState({ libraryMode: 'library' }) }];
   const lesson = findLesson(playlist.lesson);
   if (!lesson) return [restart, all];
-  const next = findNextLesson(lesson);
+  const next = findNextLesson(lesson.id);
   if (!next) return [all, { label: 'Check your lab', go: showCheck }];
   return [{ label: 'Next lesson', tooltip: next.title, go: () => void openById(next.id) }];
 }

@@ -1,84 +1,32 @@
 import { Check, X } from 'lucide-react';
-import { useMemo } from 'react';
-import { useStore } from 'zustand';
+import type { ReactNode } from 'react';
 import { RichText } from '../../page/components/RichText';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import {
-  explainAnswer,
-  getAnsweredQuestionsAtSlide,
-  type QuizAnswer,
-  type QuizQuestion,
-} from '../../run/history/questions';
+import { explainAnswer } from '../../run/history/questions';
+import { QuestionOptions } from './QuestionOptions';
+import { ChoiceVerdict, SkippedVerdict } from './reading/Verdicts';
+import { useSlideMode } from './slideMode';
+import { type PosedQuestion, useSlideQuestions } from './useSlideQuestions';
 import './presentationQuestion.css';
 
 /**
- * The options of the current question and, on the next slide, the user's answer, the correct one
- * and the explanation.
+ * A question below a large slide's caption. A class sees the answer on the next slide, and a reader
+ * as soon as they choose.
  */
-export function PresentationQuestion() {
-  const { answers } = useSessionPart('lessonPlayer');
-  const given = useStore(answers);
-  const scenario = useSession((state) => state.scenario);
-  const { question, slide, isAtSlideStart, leftAtSlide } = useSession((state) => state.lesson);
-  const answered = useMemo(
-    () => (isAtSlideStart ? getAnsweredQuestionsAtSlide(scenario, given, slide) : []),
-    [scenario, given, slide, isAtSlideStart],
-  );
-  if (leftAtSlide !== null) return null;
-  if (question)
-    return (
-      <Options
-        key={question.step}
-        question={question}
-        chosen={given.get(question)?.option ?? null}
-      />
-    );
-  return answered.map((one) => (
-    <Answered key={one.step} question={one} answer={given.get(one) as QuizAnswer} />
-  ));
-}
-
-const letterOf = (option: number) => 'ABCDEFGHI'[option];
-
-function Options({
-  question: { question, options },
-  chosen,
-}: {
-  readonly question: QuizQuestion;
-  readonly chosen: number | null;
-}) {
-  const { selectAnswer } = useSessionPart('lessonPlayer');
-  return (
-    <section className="presentation-question" aria-label={`Options: ${question}`}>
-      <ol className="question-options">
-        {options.map((option, i) => (
-          <li key={letterOf(i)}>
-            <button
-              type="button"
-              className="question-option"
-              aria-pressed={i === chosen}
-              onClick={() => selectAnswer(i)}
-            >
-              <b>{letterOf(i)}</b>
-              <span>
-                <RichText text={option} />
-              </span>
-            </button>
-          </li>
-        ))}
-      </ol>
-    </section>
-  );
+export function PresentationQuestion(): ReactNode {
+  const { open, passed, skipped } = useSlideQuestions();
+  const { hasReader } = useSlideMode();
+  if (open) {
+    const { question, chosen } = open;
+    if (hasReader && chosen !== null)
+      return <ChoiceVerdict key={chosen} question={question} chosen={chosen} />;
+    return <QuestionOptions key={question.step} {...open} />;
+  }
+  if (hasReader) return skipped && <SkippedVerdict question={skipped} showsReason={false} />;
+  return passed.map((one) => <Answered key={one.question.step} {...one} />);
 }
 
 /** Only the user's answer and the correct one, which leaves room for the explanation. */
-function Answered({
-  question,
-  answer: { option: chosen },
-}: {
-  readonly question: QuizQuestion;
-  readonly answer: QuizAnswer;
-}) {
+function Answered({ question, chosen }: PosedQuestion): ReactNode {
   const { options, answer: correct, because } = question;
   const explanation = explainAnswer(question, chosen);
   const wrong = chosen === null || chosen === correct ? [] : [chosen];

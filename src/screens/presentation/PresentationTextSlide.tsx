@@ -1,11 +1,17 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { estimateLessonMinutes } from '../../page/course/courseLength';
 import { getRelatedLinkText } from '../../page/course/relatedLinks';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { findLessonPractice } from '../../page/url/practiceLink';
 import { findLesson, type NumberedLesson } from '../../scenario/course/course';
+import { hasFollowingSlide } from '../../session/lesson/playlistPlayer';
 import type { TextSlide } from '../../session/lesson/playlistSlides';
 import { LessonPicture } from '../../ui/LessonPicture';
 import { TextSlideBody } from './lecture/TextSlideBody';
+import { NextLessons } from './reading/NextLessons';
+import { useSlideMode } from './slideMode';
 import './presentationTextSlide.css';
 
 /** A title or text slide in place of the caption and the diagrams. */
@@ -13,24 +19,44 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
   const lesson = findLesson(slide.lesson);
   const isEmbedded = useEmbeddedIn() !== null;
   const isTitle = slide.kind === 'title';
+  const { layout, hasReader } = useSlideMode();
+  const isReading = layout === 'reading';
+  const deck = useStore(useSessionPart('order'));
+  const endsLesson = deck?.lesson !== undefined && !hasFollowingSlide(deck) && !isEmbedded;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
-    <main className="presentation-text" tabIndex={0}>
+    <main className="presentation-text" data-recap={endsLesson} tabIndex={0}>
       {/* Following a link within an embed would replace the embedded slides. */}
       <TextSlideBody slide={slide} target={isEmbedded ? '_blank' : undefined}>
         {lesson &&
           !isEmbedded &&
-          (isTitle ? <HowToContinue /> : <RelatedScenarios lesson={lesson} />)}
+          (isTitle ? <HowToContinue lesson={lesson} /> : <RelatedScenarios lesson={lesson} />)}
+        {endsLesson && hasReader && !isReading && <NextLessons deckId={deck.lesson} />}
       </TextSlideBody>
       {isTitle && lesson && <LessonPicture number={lesson.number} />}
+      {endsLesson && isReading && (
+        <div className="recap-side">
+          <LessonPicture number={lesson?.number} />
+          <NextLessons deckId={deck.lesson} />
+        </div>
+      )}
     </main>
   );
 }
 
-function HowToContinue() {
+function HowToContinue({ lesson }: { readonly lesson: NumberedLesson }): ReactNode {
+  const { catalogue } = useSessionPart('scenarios');
+  const isReading = useSlideMode().layout === 'reading';
   return (
     <p className="presentation-aside">
-      Press <b>Next</b> to begin. <b>Course</b>, at the top, lists all lessons.
+      Press <b>Next</b> to begin.{' '}
+      {isReading ? (
+        `This lesson takes about ${estimateLessonMinutes(lesson, catalogue)} minutes.`
+      ) : (
+        <>
+          <b>Course</b>, at the top, lists all lessons.
+        </>
+      )}
     </p>
   );
 }

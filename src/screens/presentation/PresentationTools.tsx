@@ -1,4 +1,4 @@
-import { ChevronDown } from 'lucide-react';
+import { ChevronDown, Code, FlaskConical, type LucideIcon } from 'lucide-react';
 import { type ComponentProps, type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
 import {
@@ -13,6 +13,8 @@ import { usePageSession } from '../../page/hooks/useSession';
 import type { MenuOpener } from '../../ui/Menu';
 import { FullPageLink } from './embed/FullPageLink';
 import { isTourDeck } from './isTourDeck';
+import { WhyButton } from './reading/WhyButton';
+import { useSlideMode } from './slideMode';
 import { useIsLessonOver } from './useIsLessonOver';
 
 const loadMenu = () => import('./PresentMenu');
@@ -27,27 +29,31 @@ export function PresentationTools({
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
   const isTour = useStore(session.order, isTourDeck);
+  const { layout, hasReader } = useSlideMode();
+  const isInHeader = layout === 'reading';
   const isOver = useIsLessonOver();
   // The tour's recap has no run to open, and its Next button already leads to the sandbox.
   const isTourRecap = isTour && isOver;
   const offersSandbox = !isEmbedded && !isTourRecap;
   const perform = (id: PresentationCommandId): void =>
     getPresentationCommand(id).perform(session, presentation);
-  const button = (id: PresentationCommandId, label: string): ReactElement => (
+  const button = (id: PresentationCommandId, label: string, Icon: LucideIcon): ReactElement => (
     <button
       type="button"
       className="button button-plain"
       title={formatPresentationTooltip(id)}
       onClick={() => perform(id)}
     >
+      {isInHeader && <Icon size={16} aria-hidden="true" />}
       {label}
     </button>
   );
   return (
     <div className="presentation-tools">
-      {!isOwnRun && button('pseudocode', 'Code')}
+      {hasReader && !isInHeader && <WhyButton className="button button-plain" />}
+      {!isOwnRun && button('pseudocode', 'Code', Code)}
       {isEmbedded && <FullPageLink />}
-      {offersSandbox && button('bench', isOwnRun ? 'Exit' : 'Open in sandbox')}
+      {offersSandbox && button('bench', isOwnRun ? 'Exit' : 'Open in sandbox', FlaskConical)}
       <PresentButton presentation={presentation} />
     </div>
   );

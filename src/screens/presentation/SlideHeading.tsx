@@ -7,6 +7,7 @@ import { useMediaQuery } from '../../ui/useMediaQuery';
 import { getHeadingHeight } from './headingHeight';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationQuestion } from './PresentationQuestion';
+import { useSlideMode } from './slideMode';
 import './slideHeading.css';
 
 const MIN_SCALE = 0.6;
@@ -28,6 +29,7 @@ interface SlideHeadingProps {
 export function SlideHeading({ isTall, isExercise, children }: SlideHeadingProps): ReactNode {
   const scenario = useSession((state) => state.scenario);
   const quizMe = useSession((state) => state.preferences.quizMe);
+  const hasStrip = useSlideMode().layout === 'reading';
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => (ref.current ? keepFitted(ref.current) : undefined), []);
   const isSmallPhone =
@@ -41,7 +43,7 @@ export function SlideHeading({ isTall, isExercise, children }: SlideHeadingProps
       style={{ '--heading-height': height } as CSSProperties}
     >
       {children ?? <PresentationCaption />}
-      {!isExercise && (
+      {!isExercise && !hasStrip && (
         <div className="presentation-questions">
           <PresentationQuestion />
         </div>

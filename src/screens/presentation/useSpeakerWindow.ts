@@ -1,4 +1,4 @@
-import { useCallback, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { getOwnUrl } from '../../page/url/pageUrl';
 import { createSpeakerHash } from '../../page/url/urlHash';
@@ -6,19 +6,21 @@ import type { SpeakerWindowHandle } from './lecture/speaker/useSpeakerSync';
 
 /** Stores the id shared with the speaker window, so that it survives a reload. */
 const PAIR_ID_KEY = 'paxoscope.speaker';
+/** Set while that window is open, so that a reload shows the audience no notes. */
+const CONNECTED_KEY = 'paxoscope.speaker.connected';
 
-function loadPairId(): string | null {
+function load(key: string): string | null {
   try {
-    return sessionStorage.getItem(PAIR_ID_KEY);
+    return sessionStorage.getItem(key);
   } catch {
     return null;
   }
 }
 
-function savePairId(pairId: string | null): void {
+function save(key: string, value: string | null): void {
   try {
-    if (pairId === null) sessionStorage.removeItem(PAIR_ID_KEY);
-    else sessionStorage.setItem(PAIR_ID_KEY, pairId);
+    if (value === null) sessionStorage.removeItem(key);
+    else sessionStorage.setItem(key, value);
   } catch {
     // Without storage, the window is recognized by its opener after a reload.
   }
@@ -28,14 +30,20 @@ function savePairId(pairId: string | null): void {
 const createPairId = (): string =>
   Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('');
 
-/**
- * Returns the speaker window's handle (null until there is one) and a function that opens or
- * focuses it.
- */
-export function useSpeakerWindow(): readonly [SpeakerWindowHandle | null, () => void] {
+interface SpeakerWindowControl {
+  /** Null until a window has been opened. */
+  readonly speaker: SpeakerWindowHandle | null;
+  readonly isConnected: boolean;
+  /** Opens the window, or focuses it. */
+  open(): void;
+}
+
+export function useSpeakerWindow(): SpeakerWindowControl {
   const notices = useSessionPart('notices');
   const opened = useRef<Window | null>(null);
-  const [pairId, setPairId] = useState(loadPairId);
+  const [pairId, setPairId] = useState(() => load(PAIR_ID_KEY));
+  const [isConnected, setConnected] = useState(() => load(CONNECTED_KEY) !== null);
+  useEffect(() => save(CONNECTED_KEY, isConnected ? 'true' : null), [isConnected]);
   const speaker = useMemo(
     () =>
       pairId === null
@@ -43,8 +51,10 @@ export function useSpeakerWindow(): readonly [SpeakerWindowHandle | null, () => 
         : {
             pairId,
             getWindow: () => opened.current,
+            setConnected,
             onTaken() {
-              savePairId(null);
+              save(PAIR_ID_KEY, null);
+              setConnected(false);
               setPairId(null);
             },
           },
@@ -52,8 +62,8 @@ export function useSpeakerWindow(): readonly [SpeakerWindowHandle | null, () => 
   );
 
   const open = useCallback(() => {
-    const name = loadPairId() ?? pairId ?? createPairId();
-    savePairId(name);
+    const name = load(PAIR_ID_KEY) ?? pairId ?? createPairId();
+    save(PAIR_ID_KEY, name);
     setPairId(name);
     const url = getOwnUrl(createSpeakerHash(name));
     opened.current = window.open(url, `speaker-${name}`, 'popup,width=1180,height=780');
@@ -64,5 +74,5 @@ export function useSpeakerWindow(): readonly [SpeakerWindowHandle | null, () => 
         reason: `Allow pop-ups for this page, or open this address in a tab: ${url}`,
       });
   }, [pairId, notices]);
-  return [speaker, open];
+  return { speaker, isConnected, open };
 }

@@ -20,7 +20,7 @@ export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
       {canAdvance && <ExerciseButton onClick={advance}>Next event</ExerciseButton>}
       {groups.map(({ title, rows }) => (
         <div key={title}>
-          {rows.some(({ actions }) => actions[0]?.verb === 'deliver') && <h3>Deliver a message</h3>}
+          {rows.some(({ actions }) => actions[0]?.verb === 'deliver') && <h3>{title}</h3>}
           <ul className="exercise-rows" aria-label={title}>
             {rows.map((row) => (
               <Row key={row.key} row={row} />
@@ -35,25 +35,25 @@ export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
   );
 }
 
-/** The row itself is the button for its first action. */
+/** A message or a server has its buttons beside its name. A timer's name is its button. */
 function Row({ row }: { readonly row: ActionRow }) {
   const { name, spokenName = name, detail, actions } = row;
   const { act } = useSessionPart('exercise');
+  const description = (
+    <span>
+      <b>{name}</b> <small>{detail}</small>
+    </span>
+  );
   return (
     <li>
-      {actions.map(({ verb, label, event }, i) => (
+      {actions.some(({ label }) => label) && description}
+      {actions.map(({ verb, label, event }) => (
         <ExerciseButton
           key={verb}
           label={`${label} ${spokenName}${detail && `, ${detail}`}`.trim()}
           onClick={() => act(event)}
         >
-          {i > 0 ? (
-            label
-          ) : (
-            <span>
-              {verb === 'deliver' ? name : `${label} ${name}`} <small>{detail}</small>
-            </span>
-          )}
+          {label || description}
         </ExerciseButton>
       ))}
     </li>

@@ -26,7 +26,7 @@ export const NO_CONNECTION: SpeakerConnection = {
  * The presentation replies every second, even while hidden, so this much silence means that it is
  * gone.
  */
-const CONNECTION_TIMEOUT_MS = 3500;
+export const CONNECTION_TIMEOUT_MS = 3500;
 
 export const isConnectionLost = (
   { stage: presentationId, heardAt }: SpeakerConnection,

@@ -9,6 +9,7 @@ import type { PageSession } from '../../../../page/pageSession';
 import { isOwnRun } from '../../../../run/history/slides';
 import { getFigureStep } from '../../../../session/lesson/playlistPlayer';
 import { getCaption } from '../../../../session/views/caption';
+import { CONNECTION_TIMEOUT_MS } from './speakerConnection';
 import type {
   MessageFromPresentation,
   MessageFromSpeaker,
@@ -21,6 +22,7 @@ export interface SpeakerWindowHandle {
   readonly pairId: string;
   /** Null unless the window was opened from this page. */
   getWindow(): Window | null;
+  setConnected(isConnected: boolean): void;
   /**
    * Called if the window belongs to another presentation, because this tab is a duplicate of that
    * one.
@@ -53,6 +55,12 @@ function connectToSpeaker(
   let lastSent = '';
   let isConnected = false;
   let latestRequest = 0;
+  let absenceTimer = awaitSpeaker();
+
+  /** A window that only reloads is back in time. Silence alone proves nothing, since a hidden window's timers are slowed. */
+  function awaitSpeaker(): number {
+    return window.setTimeout(() => speaker.setConnected(false), CONNECTION_TIMEOUT_MS);
+  }
 
   function onMessage(message: MessageFromSpeaker | MessageFromPresentation): void {
     if ('stage' in message) {
@@ -60,7 +68,13 @@ function connectToSpeaker(
     } else if (message.to === null || message.to === ownId) handleRequest(message);
   }
 
-  function handleRequest({ to, asks, does }: MessageFromSpeaker): void {
+  function handleRequest({ to, asks, does, closes }: MessageFromSpeaker): void {
+    window.clearTimeout(absenceTimer);
+    if (closes) {
+      absenceTimer = awaitSpeaker();
+      return;
+    }
+    speaker.setConnected(true);
     isConnected ||= to === ownId;
     if (does && typeof does === 'object') {
       presentation.ui.setState({ isBlank: false });
@@ -108,6 +122,7 @@ function connectToSpeaker(
   ];
   void sendPlaylist();
   return () => {
+    window.clearTimeout(absenceTimer);
     for (const unsubscribe of unsubscribers) unsubscribe();
     window.removeEventListener('pagehide', leave);
     document.removeEventListener('visibilitychange', finishTransitionIfHidden);

@@ -1,0 +1,36 @@
+import { Maximize2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { PresentationContext } from '../../../page/commands/presentationCommands';
+import { HeaderTools } from '../../../page/components/HeaderTools';
+import { BREAKPOINTS } from '../../../ui/breakpoints';
+import { useMediaQuery } from '../../../ui/useMediaQuery';
+import { PresentationTools } from '../PresentationTools';
+import { useSlideMode } from '../slideMode';
+
+interface LessonHeaderToolsProps {
+  readonly presentation: PresentationContext;
+}
+
+/** Large slides comes last, so that it stays under the pointer when the other tools move to the slide's bar. */
+export function LessonHeaderTools({ presentation }: LessonHeaderToolsProps): ReactNode {
+  const { layout, hasReader } = useSlideMode();
+  // In a smaller window it would enlarge nothing, so only the Present menu has it.
+  const hasRoom = useMediaQuery(BREAKPOINTS.reading);
+  if (!hasRoom) return null;
+  return (
+    <HeaderTools>
+      <div className="lesson-header-tools">
+        {layout === 'reading' && <PresentationTools presentation={presentation} />}
+        <button
+          type="button"
+          className="button button-plain"
+          title="For a lecture: no outline, no notes, and answers only after Next"
+          aria-pressed={!hasReader}
+          onClick={() => presentation.layout.setState({ hasLargeSlides: hasReader })}
+        >
+          <Maximize2 size={16} aria-hidden="true" /> Large slides
+        </button>
+      </div>
+    </HeaderTools>
+  );
+}

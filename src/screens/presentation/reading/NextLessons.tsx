@@ -1,0 +1,25 @@
+import type { ReactNode } from 'react';
+import { SHORT_PATH } from '../../../page/course/courseLength';
+import { LessonLink } from '../../../page/course/LessonLink';
+import { COURSE_LESSONS, findNextLesson, formatLessonTitle } from '../../../scenario/course/course';
+
+/** On a recap: the lesson that follows and, where the short path skips it, that path's next one. */
+export function NextLessons({ deckId }: { readonly deckId: string }): ReactNode {
+  const next = findNextLesson(deckId);
+  if (!next) return null;
+  const onShortPath = COURSE_LESSONS.find(
+    ({ number }) => number >= next.number && SHORT_PATH.includes(number),
+  );
+  return (
+    <div className="presentation-aside next-lessons">
+      <LessonLink id={next.id}>
+        <small>Up next</small> <b>{formatLessonTitle(next)}</b>
+      </LessonLink>
+      {onShortPath && onShortPath !== next && (
+        <LessonLink id={onShortPath.id}>
+          <small>Or, on the short path</small> <b>{formatLessonTitle(onShortPath)}</b>
+        </LessonLink>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+import type { ReactNode } from 'react';
+import { RichText } from '../../../page/components/RichText';
+import { explainAnswer, type QuizQuestion } from '../../../run/history/questions';
+import { VerdictBox } from '../../../ui/VerdictBox';
+
+interface ChoiceVerdictProps {
+  readonly question: QuizQuestion;
+  readonly chosen: number;
+}
+
+/** Whether the reader's choice is right, and why. */
+export function ChoiceVerdict({ question, chosen }: ChoiceVerdictProps): ReactNode {
+  const isRight = chosen === question.answer;
+  return (
+    <section className="presentation-question" aria-label="Answer">
+      <VerdictBox kind={isRight ? 'right' : 'wrong'}>
+        <p>
+          <b>{isRight ? 'Right:' : 'Not quite:'}</b>{' '}
+          <RichText text={question.options[chosen] as string} />.{' '}
+          {!isRight && <RightAnswer question={question} />}
+        </p>
+        <p>
+          <RichText text={explainAnswer(question, chosen)} />
+        </p>
+      </VerdictBox>
+    </section>
+  );
+}
+
+interface SkippedVerdictProps {
+  readonly question: QuizQuestion;
+  readonly showsReason: boolean;
+}
+
+/** The caption has moved on, so the answer repeats its question. */
+export function SkippedVerdict({ question, showsReason }: SkippedVerdictProps): ReactNode {
+  return (
+    <section className="presentation-question" aria-label="Answer">
+      <VerdictBox kind="shown">
+        <p>
+          <RichText text={question.question} /> <RightAnswer question={question} />
+        </p>
+        {showsReason && (
+          <p>
+            <RichText text={question.because} />
+          </p>
+        )}
+      </VerdictBox>
+    </section>
+  );
+}
+
+function RightAnswer({
+  question: { options, answer },
+}: {
+  readonly question: QuizQuestion;
+}): ReactNode {
+  return (
+    <b className="right-answer">
+      Answer: <RichText text={options[answer] as string} />.
+    </b>
+  );
+}

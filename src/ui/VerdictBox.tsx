@@ -1,0 +1,24 @@
+import { Check, Lightbulb, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import './verdictBox.css';
+
+const ICONS = { right: Check, wrong: X, shown: Lightbulb };
+
+/** An answer that is only shown is neither right nor wrong. */
+export type VerdictKind = keyof typeof ICONS;
+
+interface VerdictBoxProps {
+  readonly kind: VerdictKind;
+  /** The verdict, and then its reason. */
+  readonly children: ReactNode;
+}
+
+export function VerdictBox({ kind, children }: VerdictBoxProps): ReactNode {
+  const Icon = ICONS[kind];
+  return (
+    <div className="verdict-box" data-kind={kind}>
+      <Icon aria-hidden="true" />
+      <div>{children}</div>
+    </div>
+  );
+}
