@@ -6,9 +6,12 @@ import { playChange } from '../../practice/changeRun';
 import type { Change } from '../../practice/changes';
 import { HistoryPlayer, usePlayback } from './HistoryPlayer';
 import { Choices, ProblemLayout, Verdict } from './ProblemLayout';
+import { Subscripts } from './Subscripts';
 import { Votes } from './Votes';
 
 const [SAFE, UNSAFE] = ['Safe', 'Unsafe'];
+const LEGEND =
+  'n is a ballot, v the proposer’s own value and v′ the one it proposes. An acceptor has promised n_p, and last voted for v_a in ballot n_a.';
 
 interface ChangeProblemProps {
   readonly change: Change;
@@ -42,7 +45,9 @@ export function ChangeProblem({ change, onAnswer }: ChangeProblemProps): ReactEl
             {diff.map((line) => {
               const Line = line.startsWith('+') ? 'ins' : line.startsWith('-') ? 'del' : 'span';
               return (
-                <Line key={line}>{`${line.charAt(0).replace('-', '−')} ${line.slice(1)}`}</Line>
+                <Line key={line}>
+                  <Subscripts text={`${line.charAt(0).replace('-', '−')} ${line.slice(1)}`} />
+                </Line>
               );
             })}
           </div>
@@ -56,28 +61,35 @@ export function ChangeProblem({ change, onAnswer }: ChangeProblemProps): ReactEl
             />
           ) : (
             <p className="practice-legend">
-              n is a ballot, v the proposer’s own value and v′ the one it proposes. An acceptor has
-              promised n_p, and last voted for v_a in ballot n_a.
+              <Subscripts text={LEGEND} />
             </p>
           )}
         </>
       }
-    >
-      <Choices
-        label="Is this safe?"
-        options={[SAFE, UNSAFE]}
-        picked={picked}
-        right={picked && right}
-        onPick={pick}
-      />
-      {picked ? (
+      reply={
         <>
-          <Verdict>
-            {format(phrase`${picked === right ? 'Right' : 'Not quite'}: ${outcome}.`)}
-          </Verdict>
-          <p>{format(toPhrase(why))}</p>
-          <HistoryPlayer title="A run with this change" playback={playback} />
+          <Choices
+            label="Is this safe?"
+            options={[SAFE, UNSAFE]}
+            picked={picked}
+            right={picked && right}
+            onPick={pick}
+          />
+          {picked && (
+            <Verdict
+              kind={picked === right ? 'right' : 'wrong'}
+              title={format(phrase`${picked === right ? 'Right' : 'Not quite'}: ${outcome}.`)}
+            >
+              <p>
+                <Subscripts text={format(toPhrase(why))} />
+              </p>
+            </Verdict>
+          )}
         </>
+      }
+    >
+      {picked && run ? (
+        <HistoryPlayer title="A run with this change" playback={playback} />
       ) : (
         <ul className="practice-rules">
           <li>{format(phrase`Unsafe means that two different values can be decided.`)}</li>

@@ -12,6 +12,7 @@ import {
 } from '../../practice/nextProblems';
 import { LeaderFigure } from './LeaderFigure';
 import { Choices, ProblemLayout, Verdict } from './ProblemLayout';
+import { Subscripts } from './Subscripts';
 import { TableValue } from './Votes';
 
 interface NextProblemProps {
@@ -39,21 +40,23 @@ export function NextProblemView({ problem, onAnswer }: NextProblemProps): ReactE
     if (questions.length === 1) mark(given);
   }
 
-  return (
-    <ProblemLayout {...present(problem, isMarked)}>
-      {questions.map(({ label, options, right, why }) => (
-        <div key={label} className={`practice-question${why ? ' slot-question' : ''}`}>
-          <p>{label}</p>
-          <Choices
-            label={label}
-            options={options}
-            picked={picks[label] ?? null}
-            right={isMarked ? right : null}
-            onPick={(option) => pick({ ...picks, [label]: option })}
-          />
-          {isMarked && why && <small>{why}</small>}
-        </div>
-      ))}
+  const reply = (
+    <>
+      <div className="practice-questions">
+        {questions.map(({ label, options, right, why }) => (
+          <div key={label} className="practice-question">
+            {questions.length > 1 && <p>{label}</p>}
+            <Choices
+              label={label}
+              options={options}
+              picked={picks[label] ?? null}
+              right={isMarked ? right : null}
+              onPick={(option) => pick({ ...picks, [label]: option })}
+            />
+            {isMarked && why && <small>{why}</small>}
+          </div>
+        ))}
+      </div>
       {!isMarked && questions.length > 1 && (
         <div className="practice-actions">
           <button
@@ -67,13 +70,16 @@ export function NextProblemView({ problem, onAnswer }: NextProblemProps): ReactE
         </div>
       )}
       {isMarked && (
-        <>
-          <Verdict>{isRight(picks) ? 'Right.' : 'Not quite.'}</Verdict>
+        <Verdict
+          kind={isRight(picks) ? 'right' : 'wrong'}
+          title={isRight(picks) ? 'Right.' : 'Not quite.'}
+        >
           <p>{format(toPhrase(explanation))}</p>
-        </>
+        </Verdict>
       )}
-    </ProblemLayout>
+    </>
   );
+  return <ProblemLayout {...present(problem, isMarked)} reply={reply} />;
 }
 
 function present(
@@ -101,9 +107,13 @@ function AcceptorFigure({ acceptor: { promised, vote }, request }: AcceptorProbl
       <div className="role-card">
         <h2>Acceptor</h2>
         <dl>
-          <dt>Promise (n_p)</dt>
+          <dt>
+            <Subscripts text="Promise (n_p)" />
+          </dt>
           <dd>{promised}</dd>
-          <dt>Latest vote (v_a at n_a)</dt>
+          <dt>
+            <Subscripts text="Latest vote (v_a at n_a)" />
+          </dt>
           <dd>
             {vote ? (
               <>
@@ -131,7 +141,7 @@ function ProposerFigure({ size, own, promises }: ProposerProblem): ReactElement 
         ))}
       </ol>
       <div className="role-card">
-        <h2>Proposer, with {size} acceptors</h2>
+        <h2>Proposer</h2>
         <dl>
           <dt>Ballot</dt>
           <dd>{own.ballot}</dd>
@@ -141,6 +151,10 @@ function ProposerFigure({ size, own, promises }: ProposerProblem): ReactElement 
           </dd>
         </dl>
       </div>
+      <p className="practice-legend">
+        There are {size} acceptors. This proposer is not one of them, so it has no promise of its
+        own to count.
+      </p>
     </div>
   );
 }

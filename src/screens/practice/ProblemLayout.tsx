@@ -1,8 +1,8 @@
 import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
-import { useSessionPart } from '../../page/hooks/useSession';
-import { createHash } from '../../page/url/urlOptions';
+import { LessonLink } from '../../page/course/LessonLink';
 import { COURSE_LESSONS } from '../../scenario/course/course';
-import { onPlainClick } from '../../ui/onPlainClick';
+import { ChoiceCard, getChoiceMark } from '../../ui/ChoiceCard';
+import { VerdictBox, type VerdictKind } from '../../ui/VerdictBox';
 
 interface ProblemLayoutProps {
   readonly question: string;
@@ -13,12 +13,15 @@ interface ProblemLayoutProps {
   readonly lesson: number;
   /** A bug whose lesson is also linked. */
   readonly bugId?: string | undefined;
-  readonly children: ReactNode;
+  /** The choices and their verdict. */
+  readonly reply?: ReactNode;
+  /** What is read together with the figure, such as the rules or a history's steps. */
+  readonly children?: ReactNode;
 }
 
-/** A question, with what it is about beside the place to answer it. */
+/** A question, its picture and then the choices, as in a lesson. */
 export function ProblemLayout(props: ProblemLayoutProps): ReactElement {
-  const { question, figure, footnote, bugId, children } = props;
+  const { question, figure, footnote, bugId, reply, children } = props;
   const lesson = COURSE_LESSONS[props.lesson - 1];
   return (
     <>
@@ -28,7 +31,8 @@ export function ProblemLayout(props: ProblemLayoutProps): ReactElement {
         {footnote}
       </section>
       <section className="practice-card practice-answer" aria-label="Answer">
-        {children}
+        {reply && <div className="practice-reply">{reply}</div>}
+        {children && <div className="practice-card practice-side">{children}</div>}
         <p className="practice-lessons">
           {bugId && <LessonLink id={`bugs/${bugId}`}>Watch this bug in a cluster</LessonLink>}
           {lesson && (
@@ -40,31 +44,31 @@ export function ProblemLayout(props: ProblemLayoutProps): ReactElement {
   );
 }
 
-function LessonLink({ id, children }: { id: string; children: string }): ReactElement {
-  const { openInView } = useSessionPart('scenarios');
-  return (
-    <a
-      href={createHash('stage', [`scenario=${id}`])}
-      onClick={onPlainClick(() => void openInView(id, 'stage'))}
-    >
-      {children}
-    </a>
-  );
+interface VerdictProps {
+  readonly kind: VerdictKind;
+  readonly title: string;
+  /** The reason. */
+  readonly children?: ReactNode;
 }
 
 /** Takes the focus when it appears, so that it is read out and scrolled into view. */
-export function Verdict({ children }: { readonly children: string }): ReactElement {
+export function Verdict({ kind, title, children }: VerdictProps): ReactElement {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
-    heading.current?.scrollIntoView({ block: 'nearest' });
+    heading.current?.closest('.verdict-box')?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <h2 ref={heading} tabIndex={-1}>
+    <VerdictBox kind={kind}>
+      <h2 ref={heading} tabIndex={-1}>
+        {title}
+      </h2>
       {children}
-    </h2>
+    </VerdictBox>
   );
 }
+
+const SIGNS = { right: '✓', wrong: '✗' };
 
 interface ChoicesProps {
   readonly label: string;
@@ -77,21 +81,20 @@ interface ChoicesProps {
 
 export function Choices({ label, options, picked, right, onPick }: ChoicesProps): ReactElement {
   return (
-    <fieldset className="practice-choices" aria-label={label}>
+    <fieldset className="practice-choices choice-cards" aria-label={label}>
       {options.map((option) => {
-        const mark = option === right ? 'right' : right && option === picked ? 'wrong' : undefined;
+        const mark = getChoiceMark(option, picked, right);
         return (
-          <button
+          <ChoiceCard
             key={option}
-            type="button"
-            className="button"
-            aria-pressed={option === picked}
-            data-mark={mark}
-            disabled={right !== null}
-            onClick={() => onPick(option)}
+            badge={mark && SIGNS[mark]}
+            isChosen={option === picked}
+            mark={mark}
+            isDisabled={right !== null}
+            onChoose={() => onPick(option)}
           >
-            {`${mark ? { right: '✓ ', wrong: '✗ ' }[mark] : ''}${option}`}
-          </button>
+            {option}
+          </ChoiceCard>
         );
       })}
     </fieldset>

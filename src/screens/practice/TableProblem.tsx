@@ -13,6 +13,7 @@ import type { Attempt } from '../../practice/reasons';
 import { describeReason } from '../../practice/reasonText';
 import type { Round } from '../../practice/solver';
 import type { BallotFormat, TableVote, VoteTable } from '../../practice/table';
+import type { VerdictKind } from '../../ui/VerdictBox';
 import { HistoryBuilder } from './HistoryBuilder';
 import { usePlayback } from './HistoryPlayer';
 import { Choices, ProblemLayout, Verdict } from './ProblemLayout';
@@ -92,16 +93,48 @@ export function TableProblem(props: TableProblemProps): ReactElement {
   const isPointing = picked === NO && !proof;
   const missed = proof?.vote && proof.vote.ballot !== reason?.ballot ? proof.vote : null;
   const wasShown = picked === right && !own && !proof?.vote && table.some(Boolean);
-  const opening =
-    picked === null || wasShown
-      ? reason
-        ? 'No'
-        : 'Yes'
-      : picked !== right
-        ? 'Not quite'
-        : missed
-          ? 'Not that vote'
-          : 'Right';
+  function judge(): { kind: VerdictKind; opening: string } {
+    if (picked === null || wasShown) return { kind: 'shown', opening: reason ? 'No' : 'Yes' };
+    if (picked !== right) return { kind: 'wrong', opening: 'Not quite' };
+    return missed
+      ? { kind: 'wrong', opening: 'Not that vote' }
+      : { kind: 'right', opening: 'Right' };
+  }
+  const { kind, opening } = judge();
+  const possibility = own ? 'your history reaches this table' : 'Paxos can get here';
+  const finding = reason ? describeReason(reason, formatBallot) : possibility;
+  const reply = (
+    <>
+      <Choices
+        label="Can Paxos get here?"
+        options={[YES, NO]}
+        picked={picked}
+        right={picked || proof ? right : null}
+        onPick={pick}
+      />
+      {isPointing && (
+        <Verdict kind="right" title="Right. Which vote is impossible?">
+          <p>
+            Select it in the table. If there are several, select the one with the lowest ballot.
+          </p>
+        </Verdict>
+      )}
+      {proof && (
+        <Verdict kind={kind} title={`${opening}: ${finding}.`}>
+          {wasShown && onAnswer && (
+            <p className="muted">You were right, but being shown why earns no point.</p>
+          )}
+          {missed && reason && (
+            <p>
+              {missed.ballot < reason.ballot
+                ? `The votes up to ${formatVote(missed, formatBallot)} can all happen.`
+                : `The table fails before it gets to ${formatVote(missed, formatBallot)}.`}
+            </p>
+          )}
+        </Verdict>
+      )}
+    </>
+  );
   const showsHistory = proof && !reason;
   return (
     <ProblemLayout
@@ -121,28 +154,14 @@ export function TableProblem(props: TableProblemProps): ReactElement {
           onPick={isPointing ? pointAt : undefined}
         />
       }
+      reply={reply}
     >
-      <Choices
-        label="Can Paxos get here?"
-        options={[YES, NO]}
-        picked={picked}
-        right={picked || proof ? right : null}
-        onPick={pick}
-      />
-      {picked === null && !proof && (
+      {!proof && (
         <ul className="practice-rules">
           <li>Each acceptor shows only its latest vote. An empty column has never voted.</li>
           <li>Any ballot may have been used, even if the table does not show it.</li>
           <li>Proposers are separate from acceptors, and any message may be lost or late.</li>
         </ul>
-      )}
-      {isPointing && (
-        <>
-          <Verdict>Right. Which vote is impossible?</Verdict>
-          <p>
-            Select it in the table. If there are several, select the one with the lowest ballot.
-          </p>
-        </>
       )}
       {!proof && (isPointing || !onAnswer) && (
         <div className="practice-actions">
@@ -151,42 +170,28 @@ export function TableProblem(props: TableProblemProps): ReactElement {
           </button>
         </div>
       )}
-      {proof && (
-        <>
-          <Verdict>{`${opening}: ${reason ? describeReason(reason, formatBallot) : own ? 'your history reaches this table' : 'Paxos can get here'}.`}</Verdict>
-          {wasShown && onAnswer && (
-            <p className="muted">You were right, but being shown why earns no point.</p>
-          )}
-          {missed && reason && (
-            <p>
-              {missed.ballot < reason.ballot
-                ? `The votes up to ${formatVote(missed, formatBallot)} can all happen.`
-                : `The table fails before it gets to ${formatVote(missed, formatBallot)}.`}
-            </p>
-          )}
-          {reason ? (
-            <WhyImpossible
-              table={table}
-              reason={reason}
-              formatBallot={formatBallot}
-              attempt={attempt}
-              onSelect={selectAttempt}
-            />
-          ) : (
-            <WhyPossible
-              answer={answer}
-              playback={playback}
-              title={
-                !own
-                  ? 'A history with the fewest ballots'
-                  : isOwnShortest
-                    ? 'No history has fewer ballots'
-                    : 'This one needs fewer ballots'
-              }
-            />
-          )}
-        </>
-      )}
+      {proof &&
+        (reason ? (
+          <WhyImpossible
+            table={table}
+            reason={reason}
+            formatBallot={formatBallot}
+            attempt={attempt}
+            onSelect={selectAttempt}
+          />
+        ) : (
+          <WhyPossible
+            answer={answer}
+            playback={playback}
+            title={
+              !own
+                ? 'A history with the fewest ballots'
+                : isOwnShortest
+                  ? 'No history has fewer ballots'
+                  : 'This one needs fewer ballots'
+            }
+          />
+        ))}
     </ProblemLayout>
   );
 }
