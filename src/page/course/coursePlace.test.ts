@@ -15,7 +15,7 @@ const id = (number: number): string => lesson(number).versions.at(-1).id;
 
 function getPlace(progress?: string[]) {
   const place = findPlaceToContinue(progress);
-  return place && [place.lesson.number, place.slide];
+  return place && [place.lesson?.number ?? 'tour', place.slide];
 }
 
 async function openHome() {
@@ -62,6 +62,9 @@ describe('Continue', () => {
     ['a second reading', [FINISHED[1], `at:${id(2)}:4`], [2, 4]],
     ['a damaged slide', [`at:${id(2)}:-x`], [2, 0]],
     ['a lesson that was skipped', FINISHED.toSpliced(7, 1), [8, 0]],
+    ['a slide of the tour', [`at:${id(2)}:4`, 'at:why-paxos:8'], ['tour', 8]],
+    ['the whole tour', [`at:${id(2)}:4`, 'finished:why-paxos', 'at:why-paxos:end'], [2, 4]],
+    ['a recap before a started lesson', [`at:${id(2)}:4`, FINISHED[0], `at:${id(1)}:end`], [2, 4]],
     ['the whole course', FINISHED, null],
     ['nonsense', ['{}', 'at:gone:3'], null],
   ])('after %s', (_, progress, place) => expect(getPlace(progress)).toEqual(place));

@@ -1,0 +1,149 @@
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../support/axe';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const LESSON = './#view=stage&scenario=course/01-first-customer';
+/** A question follows it, whose answer is B. */
+const BEFORE_QUESTION = `${LESSON}&slide=11`;
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
+const options = (page: Page) => page.getByRole('region', { name: /^Options/ }).getByRole('button');
+const verdict = (page: Page) => page.getByRole('region', { name: 'Answer', exact: true });
+const note = (page: Page) => page.locator('.slide-note');
+const caption = (page: Page) => page.locator('.presentation-caption');
+const expectSlide = (page: Page, slide: number) => expect(page.getByRole('list', { name: `Slide ${slide} of` })).toBeVisible();
+const expectLayout = (page: Page, layout: string) => expect(page.locator('.presentation')).toHaveAttribute('data-layout', layout);
+
+test('a student takes a lesson from its title to its recap', { tag: '@ci' }, async ({ page }) => {
+  const next = button(page, 'Next');
+  await page.goto(LESSON);
+  await expect(button(page, 'Back')).toBeDisabled();
+  await next.click();
+  await expect(note(page)).toBeVisible();
+  await expect(page.locator('.presentation-hint')).toHaveCount(0);
+
+  await link(page, 'The two phases').click();
+  await expect(page.getByText('9 of 23')).toBeVisible();
+  await expect(link(page, 'The two phases')).toHaveAttribute('aria-current', 'step');
+  const picture = await page.getByRole('main').boundingBox();
+  for (let press = 0; press < 3; press++) await next.click();
+  await expect(options(page)).toHaveCount(3);
+  await expect(note(page)).toHaveCount(0);
+  const question = await caption(page).textContent();
+  await options(page).first().click();
+  await expect(verdict(page)).toContainText(/^Not quite: It waits.*Answer: It goes on.*crash/);
+  await expect(caption(page)).toHaveText(question);
+  await expect(options(page).first()).toBeFocused();
+  expect(await page.getByRole('main').boundingBox()).toEqual(picture);
+  await expectAccessible(page, ['dark']);
+  await page.keyboard.press('b');
+  await expect(verdict(page)).toContainText(/^Right/);
+  await next.click();
+  await expect(note(page)).toBeVisible();
+  await expect(verdict(page)).toHaveCount(0);
+
+  await page.locator('.cluster-server').last().click();
+  await expect(caption(page)).toContainText('What if S3 crashes');
+  await expect(note(page)).toHaveCount(0);
+  await button(page, 'Back to the lesson').click();
+  await expect(note(page)).toBeVisible();
+
+  await link(page, 'Exercise').click();
+  await button(page, /^Deliver prepare S1 to S2/).click();
+  await expect(page.locator('.slide-strip')).toBeEmpty();
+  await expectAccessible(page);
+  await button(page, 'Large slides').click();
+  await expectLayout(page, 'lecture');
+  for (const message of ['promise S2 to S1', 'accept S1 to S2', 'accepted S2 to S1'])
+    await button(page, new RegExp(`^Deliver ${message}`)).click();
+  await expect(page.getByRole('status', { name: 'Verdict' })).toContainText('Solved');
+  await button(page, 'Large slides').click();
+  await expectLayout(page, 'reading');
+
+  await next.click();
+  await next.click();
+  await expect(page.getByRole('main').getByRole('link')).toHaveText(/^Up next 2\. Why two phases/);
+  await expectAccessible(page);
+});
+
+for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 664 }])
+  test(`at ${viewport.width} px, a skipped question is repeated with its answer`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.goto(BEFORE_QUESTION);
+    await button(page, 'Next').click();
+    await expect(options(page)).toHaveCount(3);
+    const question = await caption(page).textContent();
+    await button(page, 'Next').click();
+    await expect(verdict(page)).toContainText(`${question} Answer: It goes on`);
+    await button(page, 'Why?').click();
+    await expect(page.getByRole('dialog').getByRole('paragraph')).toHaveCount(2);
+    await button(page, 'Close').click();
+    await button(page, 'Back').click();
+    await options(page).first().click();
+    await expect(verdict(page)).toContainText('Not quite');
+  });
+
+const WAYS_TO_LECTURE: Record<string, (page: Page) => Promise<unknown>> = {
+  async 'Large slides, after a reload'(page) {
+    await button(page, 'Large slides').click();
+    await page.reload();
+  },
+  async 'a full screen'(page) {
+    await button(page, 'Present').click();
+    await page.getByRole('menuitem', { name: 'Full screen' }).click();
+  },
+  'the projector theme': (page) => page.goto(`${BEFORE_QUESTION}&theme=projector`),
+  'a speaker window': (page) => page.keyboard.press('s'),
+};
+
+for (const [way, startLecture] of Object.entries(WAYS_TO_LECTURE))
+  test(`with ${way}, no note shows and a click only marks the choice`, async ({ page }) => {
+    await page.goto(BEFORE_QUESTION);
+    await expect(note(page)).toBeVisible();
+    await startLecture(page);
+    await expectLayout(page, 'lecture');
+    await expectSlide(page, 11);
+    await expect(note(page).or(button(page, 'Why?'))).toHaveCount(0);
+    await button(page, 'Next').click();
+    await options(page).first().click();
+    await expect(options(page).first()).toHaveAttribute('aria-pressed', 'true');
+    await expect(verdict(page)).toHaveCount(0);
+    await button(page, 'Next').click();
+    await expect(verdict(page)).toContainText('your answer');
+  });
+
+test('closing the speaker window ends the lecture', async ({ page }) => {
+  await page.goto(BEFORE_QUESTION);
+  await expectLayout(page, 'reading');
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expectLayout(page, 'lecture');
+  await speaker.close({ runBeforeUnload: true });
+  await expectLayout(page, 'reading');
+});
+
+test('the map survives a reload, and resumes each lesson and the tour, but a link does not', async ({ page }) => {
+  const map = page.getByRole('region', { name: 'Course' });
+  await page.goto(BEFORE_QUESTION);
+  await link(page, 'All lessons').click();
+  await link(page, /^The tour/).click();
+  await link(page, 'Voting').click();
+  await link(page, 'Course').click();
+  await page.reload();
+  await expect(link(page, 'Course')).toHaveAttribute('aria-current', 'page');
+  await expect(map.getByRole('button').first()).toBeInViewport();
+  await button(page, /^Continue: Tour, slide 6/).click();
+  await expectSlide(page, 6);
+
+  await page.goBack();
+  await expect(link(page, /^1\. /)).toBeInViewport();
+  await link(page, /^1\. /).click();
+  await expectSlide(page, 11);
+  await link(page, 'Course').click();
+  await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
+  await expect(page).toHaveURL(/#view=home$/);
+  await page.goto(LESSON);
+  await expectSlide(page, 1);
+});
