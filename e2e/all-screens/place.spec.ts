@@ -1,3 +1,4 @@
+import { chooseLargeSlides } from '../support/largeSlides';
 import type { Page } from '@playwright/test';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
@@ -47,6 +48,7 @@ test('Continue appears without moving anything, and a linked run leads back', as
 });
 
 test('one live region has the text slides, the captions and the marks', async ({ page }) => {
+  await chooseLargeSlides(page);
   await page.goto('./#view=stage&scenario=course/02-two-phases');
   const region = page.locator('.slide-announcer');
   await expect(region).toContainText('Why two phases and a majority');

@@ -61,7 +61,7 @@ for (const [input, viewport, numbers] of [
         await user.activate(page.getByRole('link', { name: 'Course' }));
         const entry = page.getByRole('link', { name: new RegExp(`^${number}\\. `) });
         await user.activate(entry);
-        await expect(page.getByText(`Lesson ${number} of ${COURSE_LESSONS.length}`)).toBeVisible();
+        await expect(page.getByRole('main').getByText(`Lesson ${number} of ${COURSE_LESSONS.length}`)).toBeVisible();
 
         async function passTexts(texts: readonly SlideText[]): Promise<void> {
           for (const { heading } of texts) {
@@ -80,7 +80,7 @@ for (const [input, viewport, numbers] of [
             const option = page.getByRole('region', { name: /^Options/ }).getByRole('button');
             if (isTouch) await option.nth(ask.answer).tap();
             else await page.keyboard.press('abc'[ask.answer]);
-            await expect(option.nth(ask.answer)).toHaveAttribute('aria-pressed', 'true');
+            await expect(user.panel('Answer')).toContainText(/^Right/);
           }
 
           const exercise = user.panel('Exercise');

@@ -21,7 +21,7 @@ test('a first visit starts lesson 1, whose recap leads to lesson 2 and counts as
   const scope = new Paxoscope(page);
   await page.goto('./');
   await scope.button('Start the course').click();
-  await expect(page.getByText(/^Lesson 1 of/)).toBeVisible();
+  await expect(page.getByRole('main').getByText(/^Lesson 1 of/)).toBeVisible();
   await scope.button('Next').click();
   await expect(page.locator('.presentation-caption')).toContainText('replicated state machine');
   await scope.button('Next').click();
@@ -42,12 +42,12 @@ test('a first visit starts lesson 1, whose recap leads to lesson 2 and counts as
   await page.keyboard.press('End');
   await expect(heading(page, 'Recap')).toBeVisible();
   await page.getByRole('button', { name: /^Next lesson/ }).click();
-  await expect(page.getByText(/^Lesson 2 of/)).toBeVisible();
+  await expect(page.getByRole('main').getByText(/^Lesson 2 of/)).toBeVisible();
   await page.goBack();
   await expect(heading(page, 'Recap')).toBeVisible();
 
   await page.getByRole('link', { name: 'Course' }).click();
-  const first = course(page).getByRole('link').first();
+  const first = course(page).getByRole('link', { name: /^1\. / });
   await expect(first).toContainText('Finished');
   await scope.button('Reset progress').click();
   await scope.button('Press again to erase your progress').click();

@@ -494,7 +494,7 @@ test('an edited playlist is listed as a draft, and Continue resumes it', async (
   await page.getByRole('button', { name: 'Close', exact: true }).click();
   await page.getByRole('link', { name: 'Course', exact: true }).click();
   await page.reload();
-  const resume = page.getByRole('button', { name: 'Continue' });
+  const resume = page.getByRole('button', { name: 'Continue', exact: true });
   await expect(resume).toHaveAccessibleDescription('Playlist, slide 7: Week 5');
   await resume.click();
   await expect(page.getByRole('list', { name: 'Slide 7 of' })).toBeVisible();

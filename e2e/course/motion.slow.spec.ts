@@ -1,3 +1,4 @@
+import { chooseLargeSlides } from '../support/largeSlides';
 import { COURSE_LESSONS } from '../../src/scenario/course/course';
 import { listDeck } from '../support/courseDeck';
 import { createHighlightCheck } from '../support/highlightCheck';
@@ -65,6 +66,7 @@ for (const screen of SCREENS)
       page,
     }) => {
       await page.setViewportSize({ width: screen.width, height: screen.height });
+      await chooseLargeSlides(page);
       await page.addInitScript(installFrameClock);
       await page.goto(`./#view=stage&scenario=${lesson.id}`);
       await expect(page.getByRole('list', { name: /^Slide 1 of/ })).toBeVisible();

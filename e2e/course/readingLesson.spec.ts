@@ -8,14 +8,17 @@ const LESSON = './#view=stage&scenario=course/01-first-customer';
 /** A question follows it, whose answer is B. */
 const BEFORE_QUESTION = `${LESSON}&slide=11`;
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
 const options = (page: Page) => page.getByRole('region', { name: /^Options/ }).getByRole('button');
 const verdict = (page: Page) => page.getByRole('region', { name: 'Answer', exact: true });
 const note = (page: Page) => page.locator('.slide-note');
 const caption = (page: Page) => page.locator('.presentation-caption');
-const expectSlide = (page: Page, slide: number) => expect(page.getByRole('list', { name: `Slide ${slide} of` })).toBeVisible();
-const expectLayout = (page: Page, layout: string) => expect(page.locator('.presentation')).toHaveAttribute('data-layout', layout);
+const expectSlide = (page: Page, slide: number) =>
+  expect(page.getByRole('list', { name: `Slide ${slide} of` })).toBeVisible();
+const expectLayout = (page: Page, layout: string) =>
+  expect(page.locator('.presentation')).toHaveAttribute('data-layout', layout);
 
 test('a student takes a lesson from its title to its recap', { tag: '@ci' }, async ({ page }) => {
   const next = button(page, 'Next');
@@ -45,7 +48,7 @@ test('a student takes a lesson from its title to its recap', { tag: '@ci' }, asy
   await expect(note(page)).toBeVisible();
   await expect(verdict(page)).toHaveCount(0);
 
-  await page.locator('.cluster-server').last().click();
+  await button(page, 'S3: crash it').click();
   await expect(caption(page)).toContainText('What if S3 crashes');
   await expect(note(page)).toHaveCount(0);
   await button(page, 'Back to the lesson').click();
@@ -69,8 +72,13 @@ test('a student takes a lesson from its title to its recap', { tag: '@ci' }, asy
   await expectAccessible(page);
 });
 
-for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 664 }])
-  test(`at ${viewport.width} px, a skipped question is repeated with its answer`, async ({ page }) => {
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 664 },
+])
+  test(`at ${viewport.width} px, a skipped question is repeated with its answer`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport);
     await page.goto(BEFORE_QUESTION);
     await button(page, 'Next').click();
@@ -120,11 +128,13 @@ test('closing the speaker window ends the lecture', async ({ page }) => {
   await expectLayout(page, 'reading');
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
   await expectLayout(page, 'lecture');
-  await speaker.close({ runBeforeUnload: true });
+  await speaker.close();
   await expectLayout(page, 'reading');
 });
 
-test('the map survives a reload, and resumes each lesson and the tour, but a link does not', async ({ page }) => {
+test('the map survives a reload, and resumes each lesson and the tour, but a link does not', async ({
+  page,
+}) => {
   const map = page.getByRole('region', { name: 'Course' });
   await page.goto(BEFORE_QUESTION);
   await link(page, 'All lessons').click();

@@ -122,6 +122,8 @@ async function checkEverySlide(page: Page, tour: typeof CURRENT): Promise<void> 
     await expectWhole(page, slide);
     expect.soft(await nextButton.boundingBox(), slide).toEqual(nextBox);
   }
+  const outline = page.getByRole('list', { name: 'Sections' });
+  const hasOutline = await outline.isVisible();
   const places = new Map<string, string>();
   for (const [i, drawn] of tour.drawn.entries()) {
     const { text, picture } = tour.slides[i];
@@ -130,12 +132,13 @@ async function checkEverySlide(page: Page, tour: typeof CURRENT): Promise<void> 
       await expect(page.locator('.slide-body')).not.toContainText(/adopts|no-op/);
       await checkLayout(`the question before slide ${i + 1}`);
       await page.getByRole('button', { name: drawn.answer }).click();
+      await checkLayout(`the verdict before slide ${i + 1}`);
       await next(page);
     }
     await expect(caption(page)).toHaveText(text);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-      `${drawn.chapter} of ${tour.chapters.length} · ${tour.chapters[drawn.chapter - 1]}`,
-    );
+    const chapter = tour.chapters[drawn.chapter - 1];
+    if (hasOutline) await expect(outline.locator('[aria-current]')).toHaveAccessibleName(chapter);
+    else await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${drawn.chapter} of ${tour.chapters.length} · ${chapter}`);
     await test.step(text, () => expectDrawn(page, drawn, isPhone));
     // Where a phone shows the machines in place of the log, the timeline has more room.
     const showsMachines = isPhone && drawn.machines !== undefined && drawn.rows === undefined;
@@ -264,7 +267,7 @@ test('the recap leads to lesson 1, and the tour is no progress in the course', a
   await openSlide(page, 'Min is the lowest Done');
   await next(page);
   await page.getByRole('button', { name: 'Start lesson 1' }).click();
-  await expect(page.getByText(/^Lesson 1 of/)).toBeVisible();
+  await expect(page.getByRole('main').getByText(/^Lesson 1 of/)).toBeVisible();
   await page.getByRole('link', { name: 'Course', exact: true }).click();
   await expect(page.getByText('Start the course')).toBeVisible();
 });
@@ -297,7 +300,7 @@ test('a term links to its lesson, and Back returns to the slide', async ({ page 
   await openSlide(page, 'the undecided hole');
   await caption(page).getByRole('button', { name: 'hole' }).click();
   await page.getByRole('link', { name: /^Lesson\s6$/ }).click();
-  await expect(page.getByText(/^Lesson 6 of/)).toBeVisible();
+  await expect(page.getByRole('main').getByText(/^Lesson 6 of/)).toBeVisible();
   await page.goBack();
   await expect(caption(page)).toContainText('the undecided hole');
 });

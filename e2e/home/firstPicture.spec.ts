@@ -96,7 +96,7 @@ test('every lesson shows its title early, also under a former id and in a subfol
   const host = new StaticHost('/course/paxos/');
   const address = await host.start();
   const start = await openEarly(page, address);
-  await expect(picture(page).locator('.lesson-card')).toHaveCount(COURSE_LESSONS.length);
+  await expect(picture(page).locator('li > .lesson-card')).toHaveCount(COURSE_LESSONS.length);
   const former = { id: 'course/01-why-consensus', title: COURSE_LESSONS[0].title };
   for (const { id, title } of [...COURSE_LESSONS, former]) {
     await page.evaluate((hash) => location.assign(hash), `#view=stage&scenario=${id}`);

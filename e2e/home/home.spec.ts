@@ -69,7 +69,7 @@ test('the run goes along to the sandbox, which the Sandbox tab returns to after 
   await lesson.click();
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await page.getByRole('link', { name: 'Course', exact: true }).click();
-  await expect(lesson).toContainText('Started');
+  await expect(lesson).toContainText('At slide 2');
   await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Put', exact: true })).toBeVisible();
   await expect(crashed).toBeVisible();

@@ -1,5 +1,5 @@
 import type { NumberedLesson } from '../../scenario/course/course';
-import type { PlaylistStore } from '../../session/lesson/playlistPlayer';
+import type { ActivePlaylist, PlaylistStore } from '../../session/lesson/playlistPlayer';
 import type { Session } from '../../session/session';
 import { layoutLocalStorage } from '../browser';
 import type { LayoutStore } from '../layout';
@@ -75,10 +75,16 @@ export function trackLessonProgress(
     const { scenarioId } = store.getState();
     if (scenarioId !== null) recordMilestone('solved', scenarioId);
   });
-  playlist.subscribe((deck) => {
+  playlist.subscribe((deck) => recordSlide(deck, layout.getState().view === 'stage'));
+  // The slide that the page started on counts once the reader leaves it for the map.
+  layout.subscribe(({ view }, before) => {
+    if (view === 'home' && before.view === 'stage') recordSlide(playlist.getState(), true);
+  });
+}
+
+function recordSlide(deck: ActivePlaylist | null, isPresented: boolean): void {
     if (!deck || deck.at === 0) return;
     const isAtRecap = deck.at === deck.slides.length - 1;
-    const isPresented = layout.getState().view === 'stage';
     if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);
     if (!deck.lesson) return;
     recordMilestone('started', deck.lesson);
@@ -87,5 +93,4 @@ export function trackLessonProgress(
     const prefix = `at:${deck.lesson}:`;
     const others = parseProgress().filter((word) => !word.startsWith(prefix));
     save([...others, prefix + (isAtRecap ? 'end' : deck.at)]);
-  });
 }

@@ -136,7 +136,8 @@ function ProposerFigure({ size, own, promises }: ProposerProblem): ReactElement 
         {promises.map(({ from, ballot, vote }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a duplicated promise differs only in its place
           <li key={index}>
-            <b className="role-sender">{formatAcceptor(from)}</b> promise({ballot}, {formatOptionalVote(vote)})
+            <b className="role-sender">{formatAcceptor(from)}</b> promise({ballot},{' '}
+            {formatOptionalVote(vote)})
           </li>
         ))}
       </ol>

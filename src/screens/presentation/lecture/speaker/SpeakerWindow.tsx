@@ -53,10 +53,7 @@ export function SpeakerWindow({ pairId, preferences }: SpeakerWindowProps) {
     channelRef.current = channel;
     ping();
     const timer = setInterval(ping, PING_INTERVAL_MS);
-    const sayClosing = (): void => channel.send({ to: latest.current.stage, closes: true });
-    window.addEventListener('pagehide', sayClosing);
     return () => {
-      window.removeEventListener('pagehide', sayClosing);
       clearInterval(timer);
       channel.close();
     };

@@ -34,8 +34,6 @@ export type MessageFromPresentation = { readonly stage: string } & (
 /** Sent by the speaker window to one presentation, or to any if `to` is null. */
 export interface MessageFromSpeaker {
   readonly to: string | null;
-  /** The window is being closed or reloaded. */
-  readonly closes?: true;
   readonly asks?: 'programme';
   readonly does?: SpeakerCommandId | { readonly goTo: number };
 }

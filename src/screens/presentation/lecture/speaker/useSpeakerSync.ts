@@ -55,12 +55,12 @@ function connectToSpeaker(
   let lastSent = '';
   let isConnected = false;
   let latestRequest = 0;
-  let absenceTimer = awaitSpeaker();
-
-  /** A window that only reloads is back in time. Silence alone proves nothing, since a hidden window's timers are slowed. */
-  function awaitSpeaker(): number {
-    return window.setTimeout(() => speaker.setConnected(false), CONNECTION_TIMEOUT_MS);
-  }
+  let hasHeardSpeaker = false;
+  // A hidden window's pings are slowed, so silence alone does not end the lecture.
+  const presenceTimer = window.setInterval(() => {
+    if (!hasHeardSpeaker && !channel.isPartnerOpen()) speaker.setConnected(false);
+    hasHeardSpeaker = false;
+  }, CONNECTION_TIMEOUT_MS);
 
   function onMessage(message: MessageFromSpeaker | MessageFromPresentation): void {
     if ('stage' in message) {
@@ -68,12 +68,8 @@ function connectToSpeaker(
     } else if (message.to === null || message.to === ownId) handleRequest(message);
   }
 
-  function handleRequest({ to, asks, does, closes }: MessageFromSpeaker): void {
-    window.clearTimeout(absenceTimer);
-    if (closes) {
-      absenceTimer = awaitSpeaker();
-      return;
-    }
+  function handleRequest({ to, asks, does }: MessageFromSpeaker): void {
+    hasHeardSpeaker = true;
     speaker.setConnected(true);
     isConnected ||= to === ownId;
     if (does && typeof does === 'object') {
@@ -122,7 +118,7 @@ function connectToSpeaker(
   ];
   void sendPlaylist();
   return () => {
-    window.clearTimeout(absenceTimer);
+    window.clearInterval(presenceTimer);
     for (const unsubscribe of unsubscribers) unsubscribe();
     window.removeEventListener('pagehide', leave);
     document.removeEventListener('visibilitychange', finishTransitionIfHidden);

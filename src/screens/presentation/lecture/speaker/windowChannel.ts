@@ -2,6 +2,8 @@
 export interface WindowChannel<Message> {
   /** Does nothing once the line is closed: a message may still be in preparation at that point. */
   send(message: Message): void;
+  /** False also if the other window can be reached only by broadcast. */
+  isPartnerOpen(): boolean;
   close(): void;
 }
 
@@ -69,6 +71,7 @@ export function openWindowChannel<Outgoing, Incoming>(
       // "null" is not a valid target origin.
       other?.postMessage(packet, self.origin === 'null' ? '*' : self.origin);
     },
+    isPartnerOpen: () => (partner() ?? caller)?.closed === false,
     close() {
       isClosed = true;
       window.removeEventListener('message', onMessage);
