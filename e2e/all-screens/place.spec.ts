@@ -1,5 +1,5 @@
-import { chooseLargeSlides } from '../support/largeSlides';
 import type { Page } from '@playwright/test';
+import { chooseLargeSlides } from '../support/largeSlides';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 

@@ -61,7 +61,9 @@ for (const [input, viewport, numbers] of [
         await user.activate(page.getByRole('link', { name: 'Course' }));
         const entry = page.getByRole('link', { name: new RegExp(`^${number}\\. `) });
         await user.activate(entry);
-        await expect(page.getByRole('main').getByText(`Lesson ${number} of ${COURSE_LESSONS.length}`)).toBeVisible();
+        await expect(
+          page.getByRole('main').getByText(`Lesson ${number} of ${COURSE_LESSONS.length}`),
+        ).toBeVisible();
 
         async function passTexts(texts: readonly SlideText[]): Promise<void> {
           for (const { heading } of texts) {

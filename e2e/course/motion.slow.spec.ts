@@ -1,7 +1,7 @@
-import { chooseLargeSlides } from '../support/largeSlides';
 import { COURSE_LESSONS } from '../../src/scenario/course/course';
 import { listDeck } from '../support/courseDeck';
 import { createHighlightCheck } from '../support/highlightCheck';
+import { chooseLargeSlides } from '../support/largeSlides';
 import {
   type Frame,
   installFrameClock,

@@ -138,7 +138,10 @@ async function checkEverySlide(page: Page, tour: typeof CURRENT): Promise<void> 
     await expect(caption(page)).toHaveText(text);
     const chapter = tour.chapters[drawn.chapter - 1];
     if (hasOutline) await expect(outline.locator('[aria-current]')).toHaveAccessibleName(chapter);
-    else await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${drawn.chapter} of ${tour.chapters.length} · ${chapter}`);
+    else
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+        `${drawn.chapter} of ${tour.chapters.length} · ${chapter}`,
+      );
     await test.step(text, () => expectDrawn(page, drawn, isPhone));
     // Where a phone shows the machines in place of the log, the timeline has more room.
     const showsMachines = isPhone && drawn.machines !== undefined && drawn.rows === undefined;

@@ -83,14 +83,14 @@ export function trackLessonProgress(
 }
 
 function recordSlide(deck: ActivePlaylist | null, isPresented: boolean): void {
-    if (!deck || deck.at === 0) return;
-    const isAtRecap = deck.at === deck.slides.length - 1;
-    if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);
-    if (!deck.lesson) return;
-    recordMilestone('started', deck.lesson);
-    if (isAtRecap) recordMilestone('finished', deck.lesson);
-    if (!isPresented) return;
-    const prefix = `at:${deck.lesson}:`;
-    const others = parseProgress().filter((word) => !word.startsWith(prefix));
-    save([...others, prefix + (isAtRecap ? 'end' : deck.at)]);
+  if (!deck || deck.at === 0) return;
+  const isAtRecap = deck.at === deck.slides.length - 1;
+  if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);
+  if (!deck.lesson) return;
+  recordMilestone('started', deck.lesson);
+  if (isAtRecap) recordMilestone('finished', deck.lesson);
+  if (!isPresented) return;
+  const prefix = `at:${deck.lesson}:`;
+  const others = parseProgress().filter((word) => !word.startsWith(prefix));
+  save([...others, prefix + (isAtRecap ? 'end' : deck.at)]);
 }

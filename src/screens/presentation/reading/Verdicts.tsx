@@ -15,9 +15,9 @@ export function ChoiceVerdict({ question, chosen }: ChoiceVerdictProps): ReactNo
     <section className="presentation-question" aria-label="Answer">
       <VerdictBox kind={isRight ? 'right' : 'wrong'}>
         <p>
-          <b>{isRight ? 'Right:' : 'Not quite:'}</b>{' '}
-          <RichText text={question.options[chosen] as string} />.{' '}
-          {!isRight && <RightAnswer question={question} />}
+          <b>{isRight ? 'Right.' : 'Not quite.'}</b> You chose “
+          <RichText text={question.options[chosen] as string} />
+          ”. {!isRight && <RightAnswer question={question} />}
         </p>
         <p>
           <RichText text={explainAnswer(question, chosen)} />
