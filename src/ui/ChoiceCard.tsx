@@ -25,8 +25,7 @@ export function ChoiceCard(props: ChoiceCardProps): ReactNode {
       disabled={isDisabled}
       onClick={onChoose}
     >
-      <b>{badge}</b>
-      {children}
+      <b>{badge}</b> {children}
     </button>
   );
 }

@@ -62,6 +62,7 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
   );
   return (
     <section className="exercise-panel" aria-label="Exercise">
+      <h2 className="visually-hidden">Your moves</h2>
       <header>
         <ExerciseButton isDisabled={!hasBegun} onClick={undo}>
           Undo
