@@ -24,6 +24,8 @@ export interface TimelineStory {
   readonly faultStep: number;
   /** Without a leader, each round needs room for two phases. */
   readonly hasBothPhases: boolean;
+  /** The open band draws one round in thick arrows for many, each with a long label. */
+  readonly hasBundledRound?: boolean;
   /** The faults and repairs throughout the story. */
   readonly notes: readonly TimelineNote[];
   readonly markers: readonly TimelineMarker[];
@@ -56,6 +58,6 @@ export interface ClosedBand extends TimelineBand {
 export const joinRows = (rows: readonly Label[]): Label =>
   rows.length > 0 ? [{ ...rows[0]?.[0], text: getText(rows) }] : [];
 
-/** The accessible name, such as "instance 0 a=x: unfinished". */
+/** The accessible name, such as "instance 0 tried a=x: unfinished". */
 export const getBandName = ({ titles, result }: TimelineBand): string =>
   [getText(titles.slice(0, 1)), getText(result)].filter(Boolean).join(': ');

@@ -93,7 +93,11 @@ export function findPosition(
   const past = arrows.filter(({ arrow }) => arrow.focus === 'past');
   const rivals = obstacles.avoidsNeighbours ? getRivals(request, strong) : [];
   // One label serves all the copies of a broadcast, or all the replies to it.
-  const own = arrows.filter(({ arrow }) => arrow.category === request.arrow?.category);
+  const own = arrows.filter(
+    ({ arrow: { category, from } }) =>
+      category === request.arrow?.category &&
+      (category !== 'request' || from === request.arrow.from),
+  );
   for (let candidate = 0; candidate < candidates.length && toBeat > 0; candidate++) {
     const box = candidates[candidate] as LabelBox;
     if (box.x < 0 || box.x + box.width > obstacles.width) continue;
@@ -190,6 +194,7 @@ const MISLEADING_COST = 10;
 /** What it costs that a label lies on an arrow; 0 if it does not. */
 export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: PlacedArrow): number {
   const { arrow } = placed;
+  if (kind === 'fixed') return 0;
   if (placed.x2 < box.x - 1 || placed.x1 > box.x + box.width + 1) return 0;
   if (own?.id === arrow.id && kind === 'arrow') return 0;
   if (!segmentCrossesBox(placed, box) && (own === arrow || !coversTip(box, placed))) return 0;
