@@ -25,6 +25,7 @@ import { findColumnStepAt } from '../columns/layout/findColumnTarget';
 import { type ColumnsLayout, layoutColumns } from '../columns/layout/layoutColumns';
 import type { StepScale } from '../labels/labelCandidates';
 import { getArrowRequest, getLabelRequests } from '../labels/labelRequests';
+import { placeLeftovers } from '../labels/placeLeftovers';
 import {
   findPosition,
   type PlacedArrow,
@@ -33,6 +34,7 @@ import {
   placeLabels,
   widen,
 } from '../labels/placement';
+import { placeRounds } from '../rounds/placeRounds';
 import type { TimelineModel } from '../types';
 import { fitToPlan } from './fitToPlan';
 import {
@@ -106,6 +108,7 @@ interface Tick {
 /** With more steps than this, labels of messages would be unreadable. */
 const MAX_LABELLED_STEPS = 250;
 const DOT_ROOM = 0.5;
+const SMALL_PLOT = { width: 36, gap: 3 };
 /** What a band adds for its brackets and tallies, as long as its lanes keep the gap. */
 const ROUND_ROOM = { above: 2.3, below: 1.7, minGap: 4.2 };
 
@@ -120,7 +123,9 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const { model, xOf } = fit;
   const drawnXOf = options.spacing === 'even' ? moveCrosses(fit, lanes, options.width) : xOf;
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, drawnXOf, lanes));
-  const { bands, phases, brackets } = placeBands(storyFit, lanes);
+  const { bands, phases, brackets } = model.rounds
+    ? placeRounds(fit, lanes, options.width)
+    : placeBands(storyFit, lanes);
   const texts = [
     ...phases.flatMap(({ heading, tally }) => [widen(heading), tally]),
     ...brackets.map(getBracketBox),
@@ -141,14 +146,19 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     phases.map(({ phase }) => phase),
     lanes,
   );
-  const outsideBand = bands.length > 0 ? [getBoxLeftOf(left, lanes)] : [];
+  const outsideBand = model.story ? [getBoxLeftOf(left, lanes)] : [];
   const stubs = (bands.length > 0 && model.stubs) || [];
   const openArea = {
     ...area,
     stubs: stubs.map((stub) => placeStub({ lanes, xOf }, stub)),
     blocked: [...texts, ...outsideBand],
   };
-  const openLabels = placeLabels(requests, reserved, drawnXOf, openArea);
+  const usualLabels = placeLabels(requests, reserved, drawnXOf, openArea);
+  const isSmall = options.width < SMALL_PLOT.width || lanes.gap < SMALL_PLOT.gap;
+  const openLabels =
+    isSmall && phases.length > 0
+      ? placeLeftovers(requests, lanes, drawnXOf, { ...openArea, labels: usualLabels })
+      : usualLabels;
   const closedLabels = placeClosedLabels(closed, model, lanes, drawnXOf, {
     ...area,
     labels: openLabels,
