@@ -14,6 +14,7 @@ Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
 /** happy-dom has no layout, so elements report these sizes. */
 const SIZES: readonly (readonly [selector: string, width: number, height: number])[] = [
+  ['.cluster-ruler', 140, 0],
   ['.log-probe', 120, 20],
   ['.log', 930, 240],
   ['.timeline-probe', 120, 1],
@@ -51,8 +52,7 @@ export async function renderWithSession(
     offsetWidth: {
       configurable: true,
       get: function (this: Element) {
-        // The cluster learns its font size from a ruler that is 10 em wide.
-        return this.matches('.cluster-ruler') ? 140 : sizeOf(this, size)[0];
+        return sizeOf(this, size)[0];
       },
     },
     offsetHeight: {

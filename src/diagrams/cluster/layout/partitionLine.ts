@@ -35,7 +35,7 @@ const MIN_GAP = 0.4;
 /** A level or upright line is calmer, and is worth this much of the gap between the sides. */
 const STRAIGHT_BONUS = 4;
 /** Leaves a client's pill room to say what it waits for. */
-const CLIENT_ROOM = 12.5;
+const CLIENT_ROOM = 13.4;
 
 /** Null unless the cuts split the servers in two, and a line can pass between them. */
 export function getPartition(

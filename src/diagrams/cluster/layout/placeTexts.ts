@@ -1,6 +1,7 @@
 /* Clients and discs keep their places, and say as much as the room around them allows. */
 
 import { range } from 'd3-array';
+import { clamp } from '../../../lib/geometry';
 import type { CardRow, ClientModel, ClusterModel, ServerModel, TextLine } from '../types';
 import {
   type CenteredBox,
@@ -38,7 +39,9 @@ export function placeClients(model: ClusterModel, layout: NodeLayout): readonly 
   const { bounds, clients, servers, groups, lines = [] } = layout;
   function widen(box: ClientBox, width: number): CenteredBox {
     if (width <= box.width) return box;
-    return { ...fitBox(box, { ...box, width }, bounds, MARGIN), y: box.y };
+    // In a corner it grows inwards, and stays in line with the card below it.
+    const margin = clamp(Math.min(box.x, bounds.width - box.x) - box.width / 2, 0, 2 * MARGIN);
+    return { ...fitBox(box, { ...box, width }, bounds, margin), y: box.y };
   }
   function hasRoom(home: ClientBox, width: number): boolean {
     const box = widen(home, width);
