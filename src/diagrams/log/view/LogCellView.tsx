@@ -29,7 +29,7 @@ function renderWithBreak(text: string): ReactNode {
   return (
     <>
       {key}
-      <wbr />
+      <br />
       {value}
     </>
   );
