@@ -1,5 +1,5 @@
 import { describeMessage } from '../cluster/presenters';
-import type { Column, ColumnMark } from '../diagrams/timeline/columns/types';
+import { type Column, type ColumnMark, LOST_MARK } from '../diagrams/timeline/columns/types';
 import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
 import {
   buildBallotsTimeline,
@@ -91,7 +91,7 @@ function pointAtInstances(
     const crosses = own
       .filter(({ to }) => !marks.some(({ lane }) => lane === to))
       .filter((message) => getMessageFateAt(message, source.eventIndex) === 'dropped')
-      .map(({ to }): ColumnMark => ({ lane: to, kind: 'lost', isEmphasized: true }));
+      .map(({ to }): ColumnMark => ({ ...LOST_MARK, lane: to, isEmphasized: true }));
     const isPointed = own.length > 0 || (column.slot !== undefined && column.slot === seq);
     return {
       ...column,
@@ -148,9 +148,7 @@ function pointAtMarks(
       (servers) => all.findLast((one) => hasAgreed(one, servers)) === column,
     );
     const isPointed = quorum !== undefined || marks.some(({ isEmphasized }) => isEmphasized);
-    if (isPointed) return { ...column, marks, quorum, importance: 'pointed' };
-    // The tint of a phase in progress would draw the eye away from what the caption is about.
-    return { ...column, tally: column.tally && { ...column.tally, isInProgress: false } };
+    return isPointed ? { ...column, marks, quorum, importance: 'pointed' } : column;
   });
 }
 

@@ -47,15 +47,6 @@ export interface TimelineModel {
     | undefined;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
-  /** Columns draw no messages of clients, so each client's latest request stands in their room. */
-  readonly clientRequests?: readonly {
-    readonly lane: TimelineLane;
-    readonly label: Label;
-    /** The events at which it was sent and answered. */
-    readonly sentStep: number;
-    readonly answerStep: number | null;
-    readonly status: Label;
-  }[];
   /** Missing if a picture of columns has none yet. */
   readonly columns?: ColumnsModel | undefined;
   /** The picture is *Ballots* or *Instances*, which have no arrows. */

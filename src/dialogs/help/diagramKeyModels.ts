@@ -7,7 +7,7 @@ import type {
   LogRow,
 } from '../../diagrams/log/types';
 import type { TimelineStory } from '../../diagrams/timeline/bands/types';
-import type { Column, ColumnMark } from '../../diagrams/timeline/columns/types';
+import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/columns/types';
 import type {
   Label,
   TimelineArrow,
@@ -156,7 +156,7 @@ const toColumnsTimeline = (unit: string, columns: readonly Column[]): TimelineMo
   firstStep: 4,
   currentStep: 3,
   hasOnlyColumns: true,
-  columns: { columns, stretches: [], unit, earlierCount: 0, key: [] },
+  columns: { columns, stretches: [], unit, earlierCount: 0, headingRows: 2, key: [] },
 });
 
 type Mark = Omit<ColumnMark, 'lane'>;
@@ -179,14 +179,18 @@ const createColumn = (
   marks: NAMES.map((_, lane) => ({ lane, ...(lane === CRASHED ? crashed : running) })),
 });
 
-const LOST: Mark = { kind: 'lost' };
-
 export function getKeyBallots({ promised }: Terms): TimelineModel {
   const promise: Mark = { kind: 'promised', label: [{ text: promised }] };
   const vote: Mark = { kind: 'accepted', label: [{ text: VALUE.text }] };
   return toColumnsTimeline('ballot', [
-    createColumn('prepare', [[{ text: `prepare ${BALLOT}` }]], promise, LOST),
-    createColumn('accept', [[{ text: `accept ${BALLOT}` }, CHIP]], vote, LOST, VALUE.styleIndex),
+    createColumn('prepare', [[{ text: `prepare ${BALLOT}` }]], promise, LOST_MARK),
+    createColumn(
+      'accept',
+      [[{ text: `accept ${BALLOT}` }, CHIP]],
+      vote,
+      LOST_MARK,
+      VALUE.styleIndex,
+    ),
   ]);
 }
 
@@ -196,7 +200,7 @@ export function getKeyInstances({ accepted }: Terms): TimelineModel {
     const chip = { ...value, kind: 'value' } as const;
     const decided: Mark = { kind: 'decided', label: [{ ...chip, text: String(slot) }] };
     const running = value === VALUE ? vote : decided;
-    const crashed = [decided, vote][slot] ?? LOST;
+    const crashed = [decided, vote][slot] ?? LOST_MARK;
     return createColumn(value.text, [[chip]], running, crashed, value.styleIndex);
   });
   return toColumnsTimeline('instance', columns);

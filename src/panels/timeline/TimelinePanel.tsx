@@ -264,14 +264,28 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     isBusy,
     openSlot,
   ]);
-  const slot = openedRound?.slot ?? column;
+  // Events that are played one by one pass too quickly for the columns to follow each.
+  const isRushing = useSession(({ playing, captionTopic }) => playing && captionTopic === 'event');
   const describedEvent =
     useSession((state) =>
-      state.playing ? null : getSubject(state, session.record).describedEvent,
+      isRushing || picture === 'messages' ? null : getSubject(state, session.record).describedEvent,
     ) ?? undefined;
+  const hasPickedEvent = useSession(
+    ({ selection }) => selection?.kind === 'event' || selection?.kind === 'message',
+  );
+  const pickedSlot = useSession((state) => (hasPickedEvent ? state.getCurrentSlot() : null));
+  const followsCaption = !isRushing && !hasPickedEvent;
   const model = useTimelineModel(
     source,
-    { picture, slot, pannedBy, isBusy, describedEvent },
+    {
+      picture,
+      slot: openedRound?.slot ?? column ?? pickedSlot,
+      pannedBy,
+      isBusy,
+      describedEvent,
+      followsScript,
+      evidence: followsCaption ? evidence : undefined,
+    },
     options,
   );
   useEffect(() => {

@@ -1,33 +1,22 @@
 import { useMemo } from 'react';
 import { isRoutineMessage } from '../../cluster/presenters';
 import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
-import { withCitedColumns } from '../../diagrams/timeline/model/citedColumns';
-import { withClientRequests } from '../../diagrams/timeline/model/clientRequests';
 import {
-  buildBallotsTimeline,
-  buildInstancesTimeline,
-} from '../../diagrams/timeline/model/columnTimeline';
+  buildCaptionedColumns,
+  type CaptionedOptions,
+} from '../../diagrams/timeline/model/captionedColumns';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagrams/timeline/model/focusedTimeline';
 import type { TimelineModel } from '../../diagrams/timeline/types';
-import { findCurrentSlot } from '../../narration/facts/currentSlot';
 import type { PictureName } from '../../narration/facts/pictures';
-import { isManualExperiment } from '../../run/history/slides';
 import { useForecast } from './useForecast';
 import { useTimelinePlan } from './useTimelinePlan';
 
 /** What the timeline draws, besides the options of *Messages*. */
-export interface PictureOptions {
+export interface PictureOptions extends CaptionedOptions {
   readonly picture: PictureName;
-  /** The slot that the user has picked for *Ballots*. */
-  readonly slot: number | null;
-  readonly pannedBy: number;
-  /** The event that the user has stepped to or selected. */
-  readonly describedEvent?: number | undefined;
-  /** Whether Keep sending is on. */
-  readonly isBusy?: boolean;
 }
 
 /**
@@ -36,7 +25,7 @@ export interface PictureOptions {
  */
 export function useTimelineModel(
   present: TimelineSource,
-  { picture, slot, pannedBy, isBusy, describedEvent }: PictureOptions,
+  { picture, slot, pannedBy, isBusy, describedEvent, evidence, followsScript }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const forecast = useForecast(present);
@@ -45,28 +34,21 @@ export function useTimelineModel(
     [present, forecast],
   );
   const model = useMemo(() => {
-    const finishColumns = (columns: TimelineModel): TimelineModel =>
-      withCitedColumns(withClientRequests(columns, source), messageOptions.evidence);
-    if (picture === 'instances')
-      return finishColumns(
-        buildInstancesTimeline(source, {
-          pannedBy,
-          isBusy,
-          showsMessages: true,
-          explainsWaiting: true,
-        }),
-      );
-    if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
-    return finishColumns(
-      buildBallotsTimeline(source, slot ?? findCurrentSlot(source, picture), {
-        pannedBy,
-        describedEvent,
-        followsLosers: true,
-        marksBrokenRule: true,
-        showsElections: isManualExperiment(source.scenario),
-      }),
-    );
-  }, [source, picture, slot, pannedBy, isBusy, describedEvent, messageOptions]);
+    if (picture !== 'ballots' && picture !== 'instances')
+      return buildFocusedTimeline(source, messageOptions);
+    const options = { slot, pannedBy, isBusy, describedEvent, evidence, followsScript };
+    return buildCaptionedColumns(source, picture, options);
+  }, [
+    source,
+    picture,
+    slot,
+    pannedBy,
+    isBusy,
+    describedEvent,
+    evidence,
+    followsScript,
+    messageOptions,
+  ]);
   const plan = useTimelinePlan(source, model, messageOptions, forecast);
   return useMemo(
     () => (plan ? { ...addPlannedArrows(source, model, plan, messageOptions), plan } : model),

@@ -19,7 +19,7 @@ export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 /** The joined timeline and log on a low laptop without the sidebar. `citations.testkit.ts` has narrower pictures. */
 const PICTURE = { width: 1232, height: 263, em: 14 };
 
-export function layOut(model, source, picture = PICTURE) {
+export function layOut(model, source, picture = PICTURE, undrawnLanes = []) {
   const { snapshot, scenario } = source;
   const log = {
     snapshot,
@@ -30,7 +30,7 @@ export function layOut(model, source, picture = PICTURE) {
   const rows = layoutSharedRows(
     picture,
     picture.em,
-    model.lanes.map(({ id }) => id),
+    [...undrawnLanes, ...model.lanes.map(({ id }) => id)],
     snapshot.world.nodes.length,
     measureRunningLog(log, source),
     SANDBOX_ROOM,
@@ -40,7 +40,6 @@ export function layOut(model, source, picture = PICTURE) {
     width: measurePlot(box, model.lanes, 'compact', rows.fontSize).plotWidth,
     height: picture.height / rows.fontSize,
     laneScale: rows.scale,
-    isSwitchable: true,
     nameWidth: measurePlot(box, model.lanes, 'compact', rows.fontSize).nameWidth,
     zoom: 1,
     maxStretch: 4,
@@ -57,7 +56,7 @@ export function buildPicture(source, picture) {
     return buildBallotsTimeline(
       source,
       choosePicture(source).contestedSlot ?? getHighestSlot(source.snapshot),
-      { followsLosers: true },
+      { isWholeStory: true },
     );
   return buildFocusedTimeline(source, { filter: FILTER, drawsBands: true });
 }

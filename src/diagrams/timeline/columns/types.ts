@@ -15,10 +15,21 @@ export interface ColumnsModel {
   readonly earlierCount: number;
   /** This many of the last columns are out of view, because the user has panned back. */
   readonly pannedBy?: number | undefined;
-  /** The columns have their short wording, so a fold has only its count as well. */
-  readonly isAbbreviated?: boolean;
+  /** The rows of its fullest headings, for which room is kept from the start. */
+  readonly headingRows: number;
+  /** A bar above the columns gives their `slotName`. */
+  readonly namesSlots?: boolean;
+  /** Says how safety was violated, in place of the slot's name. */
+  readonly violation?: Label | undefined;
+  /** Columns draw no messages of clients, so each client's latest request stands above them. */
+  readonly clients?: readonly ClientRequest[] | undefined;
   /** Explains the symbols. Where there is no room for all parts, the last ones are left out. */
   readonly key: readonly string[];
+}
+
+export interface ClientRequest {
+  readonly label: Label;
+  readonly isCited: boolean;
 }
 
 export interface Column {
@@ -35,14 +46,21 @@ export interface Column {
   readonly lastStep: number;
   /** At most two rows. */
   readonly heading: readonly Label[];
+  /** Replaces the heading where there is room. An empty row keeps the next level with its neighbours. */
+  readonly fullHeading?: readonly Label[] | undefined;
+  readonly slotName?: Label | undefined;
   /** Explains the heading to whoever points at it. */
   readonly reason?: string | undefined;
   readonly marks: readonly ColumnMark[];
   readonly footer?: Label | undefined;
   /** Its dots stand above the footer, where there is room. */
   readonly tally?: Tally | undefined;
-  /** By default, a phase is tinted while it is in progress. */
-  readonly isTinted?: boolean;
+  /** A value is chosen in it, which tints it. */
+  readonly isChoice?: boolean;
+  /** Its ballot has ended in phase 1. */
+  readonly hasFailed?: boolean;
+  /** The caption is about it. */
+  readonly isOutlined?: boolean;
   /** For a picture in which not all columns fit. This heading may have three rows. */
   readonly brief?: Pick<Column, 'heading' | 'footer'> | undefined;
   readonly line?: ColumnLine | undefined;
@@ -85,12 +103,14 @@ export type MarkKind =
   | 'lost'
   | 'fault'
   | 'repair'
-  | 'leader';
+  | 'leader'
+  | 'preempted';
 
 export interface ColumnMark {
   readonly lane: number;
   readonly kind: MarkKind;
-  /** Inside the mark. Without it, the mark is a symbol. */
+  /** Inside the mark, which takes the first of these that fits. Only the full label may have two lines. */
+  readonly fullLabel?: readonly Label[] | undefined;
   readonly label?: Label | undefined;
   readonly briefLabel?: Label | undefined;
   /** Just above a symbol. */
@@ -105,6 +125,10 @@ export interface ColumnMark {
   /** For what a proposer did without a message: the accessible name, and the event. */
   readonly own?: { readonly name: string; readonly step: number } | undefined;
   readonly isEmphasized?: boolean | undefined;
+  /** It is a promise that reports a vote. */
+  readonly isReport?: boolean;
+  /** Says how its server departed from the protocol here. */
+  readonly brokenRule?: string;
 }
 
 export interface ColumnMessage {
@@ -138,4 +162,35 @@ export interface ValueRow {
   readonly values: readonly { readonly position: number; readonly text: string }[];
   /** Where it stands still, and why. */
   readonly holds: readonly Pick<Stretch, 'from' | 'to' | 'label'>[];
+}
+
+export const LOST_MARK: Pick<ColumnMark, 'kind' | 'label'> = {
+  kind: 'lost',
+  label: [{ text: '✕ dropped', narrowText: '✕' }],
+};
+
+const SYMBOLS: readonly MarkKind[] = ['fault', 'repair', 'leader', 'preempted'];
+
+/** What happens to a server is a dot on its lane. All other marks are boxes. */
+export const isSymbol = ({ kind, label }: ColumnMark): boolean => SYMBOLS.includes(kind) && !label;
+
+/** A fault or a repair stands between the panels. */
+export const hasPanel = ({ line }: Column): boolean =>
+  line !== undefined && line.kind !== 'divider';
+
+/** A part whose narrow text is empty is left out. */
+export const shorten = (label: Label): Label =>
+  label
+    .map((part) => (part.narrowText === undefined ? part : { ...part, text: part.narrowText }))
+    .filter(({ text }) => text !== '');
+
+export function getColumnLook(column: Column | undefined): number | 'none' | undefined {
+  const styleIndex = column?.line?.styleIndex;
+  return styleIndex === null ? 'none' : styleIndex;
+}
+
+/** The step that brings about what the footer says. */
+export function getResultStep({ tally, firstStep, lastStep }: Column): number {
+  if (!tally) return firstStep;
+  return tally.steps[tally.majority - 1] ?? Math.max(lastStep, ...tally.steps);
 }

@@ -19,7 +19,6 @@ import {
   placeClosedLabels,
   TITLE_ROW,
 } from '../bands/layout/placeBands';
-import { abbreviateColumns, THREE_ROW_PLOT } from '../columns/layout/abbreviateColumns';
 import { createColumnLaneScale } from '../columns/layout/columnLanes';
 import { findColumnStepAt } from '../columns/layout/findColumnTarget';
 import { type ColumnsLayout, layoutColumns } from '../columns/layout/layoutColumns';
@@ -55,8 +54,6 @@ export interface LayoutOptions {
   readonly maxStretch: number;
   /** Puts the lanes where another diagram has its rows. */
   readonly laneScale?: ScaleBand<number> | undefined;
-  /** A switch leads to the other pictures, so columns fill the width and use a round's rows. */
-  readonly isSwitchable?: boolean;
   /** The room left of the plot, where the lanes have their names. */
   readonly nameWidth?: number;
   /** Fixes the axis of `time` spacing. */
@@ -99,7 +96,7 @@ const MAX_LABELLED_STEPS = 250;
 const DOT_ROOM = 0.5;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const worded = abbreviateIfCrowded(openCitedBandIfNarrow(given, options.width), options.width);
+  const worded = openCitedBandIfNarrow(given, options.width);
   const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
   const scale = options.laneScale ?? createOwnLaneScale(whole, options);
   const lanes = layoutLanes(whole.lanes, options.height, scale);
@@ -190,21 +187,15 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   };
 }
 
-function abbreviateIfCrowded(model: TimelineModel, width: number): TimelineModel {
-  const { columns } = model;
-  return columns ? { ...model, columns: abbreviateColumns(columns, width) } : model;
-}
-
 function createOwnLaneScale(
   { columns, lanes, hasOnlyColumns, story }: TimelineModel,
-  { width, height }: LayoutOptions,
+  { height }: LayoutOptions,
 ): ScaleBand<number> {
   if (hasOnlyColumns)
     return createColumnLaneScale(
       lanes.map(({ id }) => id),
       height,
       columns,
-      width < THREE_ROW_PLOT,
     );
   // A band's title may stand above a client's lane, but a server needs that room for its notes.
   const needsTitleRow = story !== undefined && !lanes.some(({ isClient }) => isClient);
@@ -217,15 +208,8 @@ function placeColumns(
   options: LayoutOptions,
 ): ColumnsLayout | null {
   if (!model.columns) return null;
-  const { width, height, nameWidth = 0, isSwitchable = false } = options;
-  const servers = model.lanes.flatMap(({ id, isClient }) => (isClient ? [] : id));
-  return layoutColumns(model.columns, lanes, {
-    width,
-    height,
-    nameWidth,
-    servers,
-    fillsPlot: isSwitchable,
-  });
+  const { width, height, nameWidth = 0 } = options;
+  return layoutColumns(model.columns, lanes, { width, height, nameWidth });
 }
 
 type ArrowsFit = StoryFit['fit'];

@@ -18,5 +18,10 @@ test('no fold hides the column of a cited message', () => {
   );
   expect(marks.length).toBeGreaterThan(0);
   for (const { key, id } of marks)
-    expect(listShown(withCitedColumns(model, { citations: [{ ids: [id] }] }))).toContain(key);
+    expect(
+      listShown({
+        ...model,
+        columns: withCitedColumns(model.columns, { citations: [{ ids: [id] }] }),
+      }),
+    ).toContain(key);
 });

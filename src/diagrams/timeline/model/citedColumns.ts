@@ -1,19 +1,37 @@
 import type { Evidence } from '../../../narration/facts/evidence';
-import type { Column, ColumnMark } from '../columns/types';
-import type { TimelineModel } from '../types';
+import { listMessageIds } from '../columns/model/columnParts';
+import type { Column, ColumnMark, ColumnsModel } from '../columns/types';
 
-/** A column with a message that the caption cites is folded last. */
+/**
+ * Outlines the one column that the caption is about. That and any other with a cited message are folded last.
+ * @param describedEvent decides if it begins a column, or if no cited message has a mark
+ */
 export function withCitedColumns(
-  model: TimelineModel,
-  evidence: Evidence | undefined,
-): TimelineModel {
-  const ids = new Set<number | undefined>(evidence?.citations.flatMap((citation) => citation.ids));
-  if (!model.columns || ids.size === 0) return model;
-  const isCited = ({ message, request, answer }: ColumnMark): boolean =>
-    [message, request, answer].some((one) => ids.has(one?.id));
-  const columns = model.columns.columns.map(
-    (column): Column =>
-      column.marks.some(isCited) ? { ...column, importance: 'pointed' } : column,
-  );
-  return { ...model, columns: { ...model.columns, columns } };
+  model: ColumnsModel,
+  { citations, slot }: Evidence,
+  describedEvent?: number,
+): ColumnsModel {
+  const ids = citations.flatMap((citation) => citation.ids);
+  const isCited = (mark: ColumnMark): boolean =>
+    listMessageIds(mark).some((id) => ids.includes(id));
+  const cited = model.columns.filter(({ marks }) => marks.some(isCited));
+  const isInSlot = (column: Column): boolean => slot === null || (column.slot ?? slot) === slot;
+  const ofSlot = describedEvent === undefined ? [] : model.columns.filter(isInSlot);
+  const isDescribed = ({ own, request, answer }: ColumnMark): boolean =>
+    own?.step === describedEvent ||
+    [request, answer].some((one) => one?.status !== 'pending' && one?.end.step === describedEvent);
+  const outlined =
+    ofSlot.findLast(({ firstStep }) => firstStep === describedEvent) ??
+    cited.at(-1) ??
+    ofSlot.findLast(({ marks }) => marks.some(isDescribed)) ??
+    ofSlot.findLast((column) => column.slot === slot);
+  const columns = model.columns.map((column): Column => {
+    if (column !== outlined && !cited.includes(column)) return column;
+    // A reported vote is the reason for all that follows it.
+    const marks = column.marks.map((mark) =>
+      mark.isReport && isCited(mark) ? { ...mark, isEmphasized: true } : mark,
+    );
+    return { ...column, marks, importance: 'pointed', isOutlined: column === outlined };
+  });
+  return { ...model, columns };
 }

@@ -9,9 +9,11 @@ import { getHighestSlot } from '../../../run/snapshot/logCells';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import { formatAddress } from '../../../sim/address';
 import { type BallotOptions, buildBallotColumns } from '../columns/model/ballotColumns';
+import { markBrokenRule } from '../columns/model/brokenRules';
 import { type ColumnSource, goBackTo } from '../columns/model/columnParts';
 import { buildInstanceColumns, type InstanceOptions } from '../columns/model/instanceColumns';
 import { addMovedColumns } from '../columns/model/movedColumns';
+import { addPreemptions } from '../columns/model/preemptions';
 import type { ColumnsModel } from '../columns/types';
 import type { TimelineModel } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
@@ -40,8 +42,8 @@ export function buildInstancesTimeline(
 }
 
 interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
-  /** Adds a column for each request that lost this slot and moved to another. */
-  readonly followsLosers?: boolean;
+  /** Adds what a slide leaves to its caption: the slot, where its losers went, preemptions and broken rules. */
+  readonly isWholeStory?: boolean;
   /** Begins with the run's first election, instead of the first that the slot had to wait for. */
   readonly showsElections?: boolean;
 }
@@ -64,13 +66,12 @@ export function buildBallotsTimeline(
   const contest = options.showsElections
     ? findContestWithElections(seen, Math.max(slot, seen.terms.first))
     : findContest(seen, slot, 1);
-  const namesSlot = getHighestSlot(source.snapshot) > seen.terms.first;
+  const namesSlot = options.isWholeStory || getHighestSlot(source.snapshot) > seen.terms.first;
   if (!contest) return toTimeline(source, undefined);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
-  return toTimeline(
-    source,
-    options.followsLosers ? addMovedColumns(seen, contest, columns) : columns,
-  );
+  if (!options.isWholeStory) return toTimeline(source, columns);
+  const whole = addMovedColumns(seen, contest, addPreemptions(seen, columns));
+  return toTimeline(source, markBrokenRule(seen, contest, whole));
 }
 
 /** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */

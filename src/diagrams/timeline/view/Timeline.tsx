@@ -7,7 +7,7 @@ import type { SharedRows } from '../../rowScale';
 import { useDiagramSize } from '../../useDiagramSize';
 import { BandView } from '../bands/view/BandView';
 import { holdBackColumns } from '../columns/layout/holdBackColumns';
-import { ClientRequests } from '../columns/view/ClientRequests';
+import { ColumnPanels } from '../columns/view/ColumnPanels';
 import { Columns, type GetTargetProps } from '../columns/view/Columns';
 import type { LabelRequest } from '../labels/labelRequests';
 import { liesOnNothing } from '../labels/placement';
@@ -117,7 +117,6 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     props.rows?.pictureWidth,
   );
   const laneScale = props.rows?.scale;
-  const isSwitchable = density === 'compact' && laneScale !== undefined;
   const target = useMemo(
     () =>
       layoutTimeline(model, {
@@ -128,21 +127,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         zoom,
         timeRange,
         laneScale,
-        isSwitchable,
         nameWidth,
       }),
-    [
-      model,
-      plotWidth,
-      nameWidth,
-      height,
-      fontSize,
-      spacing,
-      zoom,
-      timeRange,
-      laneScale,
-      isSwitchable,
-    ],
+    [model, plotWidth, nameWidth, height, fontSize, spacing, zoom, timeRange, laneScale],
   );
   const { motion, hidesTokens } = props;
   const hop = motion?.hop ?? null;
@@ -264,6 +251,13 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               {...{ placed, shownStep, fontSize }}
             />
           ))}
+          {layout.columns && (
+            <ColumnPanels
+              layout={layout.columns}
+              isMoving={isWatched}
+              {...{ shownStep, fontSize }}
+            />
+          )}
           <Lanes
             layout={layout}
             width={plotWidth}
@@ -271,7 +265,6 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             shownStep={shownStep}
             fontSize={fontSize}
           />
-          {isSwitchable && <ClientRequests {...{ layout, nameWidth, fontSize }} />}
           {motion && isWatched && !hop && <TimerProgress {...{ layout, motion, px }} />}
           <Tokens ref={tokensRef} {...{ tokens, layout, motion, px }}>
             {layout.columns && (

@@ -3,7 +3,7 @@ import { type Box, boxesOverlap, type Point } from '../../../../lib/geometry';
 import { isJsonEqual } from '../../../../lib/json';
 import type { Pointer, TimelineTarget } from '../../layout/findTarget';
 import type { Column, ColumnMark } from '../types';
-import type { ColumnsLayout, PlacedColumn } from './layoutColumns';
+import type { ColumnsLayout } from './layoutColumns';
 
 /** A small symbol can be hit a little beyond its edge. In em. */
 const MARGIN = 0.15;
@@ -41,7 +41,7 @@ export function findColumnTarget(layout: ColumnsLayout, pointer: Pointer): Timel
 /** The event after which a click on a lane acts: the last that the column to its left shows. */
 export function findColumnStepAt({ columns }: ColumnsLayout, x: number): number {
   const left = columns.findLast((placed) => placed.x <= x);
-  return left ? left.column.lastStep : (columns[0] as PlacedColumn).column.firstStep - 1;
+  return left ? left.column.lastStep : (columns[0]?.column.firstStep ?? 1) - 1;
 }
 
 /** Where a target that the keyboard has reached gets its label. */

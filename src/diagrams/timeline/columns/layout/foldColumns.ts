@@ -62,6 +62,20 @@ export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly Sh
   return neighbours ?? foldUntilFitting(model, room, end, order);
 }
 
+/** Folds the minor columns that pass a test. The last column stays in any case. */
+export function foldMinorColumns(
+  model: ColumnsModel,
+  isFolded: (column: Column, index: number) => boolean = () => true,
+): readonly ShownColumn[] {
+  const { columns } = model;
+  const minor = columns
+    .slice(0, -1)
+    .flatMap((column, index) =>
+      column.importance === 'minor' && isFolded(column, index) ? index : [],
+    );
+  return listShown(model, new Set(minor), columns.length);
+}
+
 /**
  * @param end the columns from this one on are folded in any case
  * @param order the steps of folding, each with the indexes of its columns
@@ -139,22 +153,31 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
   while (first < columns.length) {
     let last = first;
     while (isFolded(first) && folded.has(last + 1)) last++;
-    const hidden = columns
-      .slice(Math.max(0, first), last + 1)
-      .flatMap(({ group }) => (group === undefined || inView.has(group) ? [] : group));
+    const covered = columns.slice(Math.max(0, first), last + 1);
+    const hidden = covered.flatMap(({ group }) =>
+      group === undefined || inView.has(group) ? [] : group,
+    );
     const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
     const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
+    const hasOnlyFailures =
+      count > 0 && first < end && covered.length > 0 && covered.every(({ hasFailed }) => hasFailed);
     shown.push({
       first,
       last,
-      fold: isFolded(first) ? describeFold(count, place, model.unit) : null,
+      fold: isFolded(first)
+        ? describeFold(count, hasOnlyFailures ? 'failed' : place, model.unit)
+        : null,
     });
     first = last + 1;
   }
   return shown;
 }
 
-function describeFold(count: number, place: 'earlier' | 'more' | 'later', unit: string): Fold {
+function describeFold(
+  count: number,
+  place: 'earlier' | 'more' | 'failed' | 'later',
+  unit: string,
+): Fold {
   const direction = place === 'later' ? 1 : -1;
   if (count === 0) return { direction, count, rows: [place, 'events'] };
   return { direction, count, rows: [`${count} ${place}`, count === 1 ? unit : `${unit}s`] };

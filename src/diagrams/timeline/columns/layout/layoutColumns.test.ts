@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { layoutColumns } from './layoutColumns';
 
 const LANES = { gap: 5, ys: [5, 10, 15], bottom: 18, yOf: (lane) => 5 * lane };
-const ROOM = { width: 60, height: 20, nameWidth: 3, servers: [1, 2, 3], fillsPlot: false };
+const ROOM = { width: 60, height: 20, nameWidth: 3 };
 
 test.each([1, 2, 3])('delays to S%i share a track only if they do not overlap', (lane) => {
   const columns = range(7).map((key) => ({ key, heading: [], marks: [] }));

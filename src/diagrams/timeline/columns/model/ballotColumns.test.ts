@@ -90,7 +90,7 @@ function checkFooters({ state, session }, columns, slot) {
     chosen.map(({ ballot }) => formatBallot(ballot)).sort(),
   );
   expect(stars.map((column) => getFooter(column).split(':')[0])).toEqual(
-    chosen.map((_, i) => (i === 0 ? '★ chosen' : '★ again')),
+    chosen.map((_, i) => (i === 0 ? '★ chosen' : '★ chosen again')),
   );
   if (chosen[0]) expect(stars[0].group).toBe(formatBallot(chosen[0].ballot));
   for (const [i, column] of columns.entries()) {
@@ -232,22 +232,22 @@ test('the reply to a late accept travels back to its proposer', () => {
 });
 
 test.each([
-  ['keep-own-value', ['accept 1.S3']],
-  ['ignore-P1B', ['accept 1.S3']],
-  ['wish-beats-accepted', ['accept 0.S2']],
-  ['amnesia-vote', []],
-  ['multi-amnesia-vote', []],
-  ['no-promise-check', []],
-  ['lower-ballot-accepted', []],
-  ['scout-needs-one', []],
-])('with the bug %s, only a proposer that breaks the first rule is blamed', (id, expected) => {
+  ['keep-own-value', ['S3 ⚠ sends B should adopt A']],
+  ['ignore-P1B', ['S3 ⚠ sends no-op should adopt A']],
+  ['wish-beats-accepted', ['S2 ⚠ sends d should adopt c']],
+  ['amnesia-vote', ['S2 ⚠ forgot A should keep it']],
+  ['multi-amnesia-vote', ['S2 ⚠ forgot A should keep it']],
+  ['no-promise-check', ['S2 ⚠ accepted should reject']],
+  ['lower-ballot-accepted', ['S2 ⚠ accepted should reject']],
+  ['scout-needs-one', ['S1 ⚠ 1 promised should await 2', 'S2 ⚠ 1 promised should await 2']],
+])('with the bug %s, only a server that breaks the first rule is blamed', (id, expected) => {
   const { session, state } = createTestSession(loadBundled(`bugs/${id}`));
   session.lesson.goToSlide(state().lesson.slides - 1);
   const source = { ...state(), records: session.record, vocabulary: state().preferences.words };
   const slot = state().snapshot.protocol === 'basic' ? 0 : 1;
-  const { columns } = buildBallotsTimeline(source, slot, { marksBrokenRule: true }).columns;
-  const blamed = columns.filter(({ heading }) => getText(heading).includes('rule broken'));
-  expect(blamed.map(({ heading }) => getText([heading[0]]))).toEqual(expected);
+  const { columns } = buildBallotsTimeline(source, slot, { isWholeStory: true }).columns;
+  const blamed = columns.flatMap(({ marks }) => marks).filter(({ brokenRule }) => brokenRule);
+  expect(blamed.map(({ lane, fullLabel }) => `S${lane} ${getText(fullLabel)}`)).toEqual(expected);
 });
 
 test('a rejection that stands before the promise which caused it names that ballot', () => {
@@ -259,7 +259,7 @@ test('a rejection that stands before the promise which caused it names that ball
   expect(prepare.marks.map(({ label }) => getText([label]))).toEqual([
     'promised',
     'promised',
-    'rejects after 1.S3',
+    'rejected, after 1.S3',
   ]);
 });
 
@@ -303,7 +303,7 @@ test('a fold shows which servers decide in it', () => {
     { ...model, columns: { ...model.columns, pannedBy: 1 } },
     { width: 60, height: 20, zoom: 1, maxStretch: 1, spacing: 'even' },
   );
-  const checks = columns.folds[0].texts.filter(({ label }) => getText([label]) === '✓ decided');
+  const checks = columns.folds[0].texts.filter(({ label }) => getText([label]) === 'decided');
   expect(checks.map(({ box }) => box.y + box.height / 2)).toEqual(
     [1, 2].map((lane) => expect.closeTo(lanes.yOf(lane))),
   );
@@ -465,7 +465,7 @@ test.each(['multi', 'pmmc'])(
       footers.add(getFooter(accept));
       wasRejected ||= accept.marks.some(
         ({ kind, lane, label }) =>
-          kind === 'rejected' && lane === uninformed && label[0].text === 'rejects: not promised',
+          kind === 'rejected' && lane === uninformed && label[0].text === 'rejected, not promised',
       );
     }
     expect(wasRejected).toBe(true);

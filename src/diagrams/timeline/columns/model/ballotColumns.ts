@@ -14,12 +14,22 @@ import { formatAddress } from '../../../../sim/address';
 import { countMissing, describeBriefShortfall, describeShortfall } from '../../layout/tally';
 import { getJourney } from '../../model/timelineArrows';
 import { getText, type Label, type LabelPart, type Tally, type Tone } from '../../types';
-import type { Column, ColumnMark, ColumnsModel, Delay, Stretch } from '../types';
+import {
+  type Column,
+  type ColumnMark,
+  type ColumnsModel,
+  type Delay,
+  LOST_MARK,
+  type Stretch,
+  shorten,
+} from '../types';
 import {
   announcesDecision,
   type ColumnSource,
   getChip,
   getColumnMessage,
+  getDecidedLabel,
+  getSlotName,
   getStatusColumn,
   getStatusStretches,
   listAnnouncements,
@@ -41,16 +51,12 @@ import { wasIgnored } from './rejections';
 
 export interface BallotOptions {
   readonly pannedBy?: number | undefined;
-  /** The slot is one of several, so the key names it. */
+  /** The slot is one of several, so a bar names it. */
   readonly namesSlot: boolean;
   /** A slide that asks whether a value is chosen must not give the answer away. */
   readonly hidesChosen?: boolean;
   /** Leaves out where each value comes from. */
   readonly hidesOrigins?: boolean;
-  /** Marks a proposal that is the first departure from the protocol. A slide's caption tells that itself. */
-  readonly marksBrokenRule?: boolean;
-  /** The phase that this event belongs to is tinted, instead of those in progress. */
-  readonly describedEvent?: number | undefined;
   isHidden?(message: TracedMessage): boolean;
 }
 
@@ -63,8 +69,6 @@ const TONES: Readonly<Record<BallotPhase['kind'], Tone>> = {
   prepare: 'phase-1',
   accept: 'phase-2',
 };
-/** The widest footer, "needs 2 more", fits in this, so a column keeps its width as it fills. */
-const PHASE_WIDTH = 6.92;
 
 /** A column for each phase of each ballot in one slot, for its decision, and for each fault. */
 export function buildBallotColumns(
@@ -87,10 +91,7 @@ export function buildBallotColumns(
       ? getPhaseColumn(context, entry, position)
       : getDecisionColumn(context, entry);
   });
-  const described = all[entries.findLastIndex((entry) => hasEvent(entry, options.describedEvent))];
-  const columns = all
-    .filter((column) => column !== null)
-    .map((column) => (described ? { ...column, isTinted: column === described } : column));
+  const columns = all.filter((column) => column !== null);
   /** A slide may hide a whole column, which moves those after it. */
   const move = (position: number): number =>
     position - all.filter((column, at) => column === null && at <= position).length;
@@ -109,6 +110,8 @@ export function buildBallotColumns(
     columns,
     stretches,
     delays,
+    headingRows: 3,
+    namesSlots: options.namesSlot,
     unit: 'ballot',
     earlierCount: 0,
     pannedBy: options.pannedBy,
@@ -116,20 +119,9 @@ export function buildBallotColumns(
   };
 }
 
-function hasEvent(entry: PhaseHistoryEntry, at: number | undefined): boolean {
-  if (entry.kind !== 'phase' || at === undefined) return false;
-  const isStart = entry.origin === null && entry.phase.startedAt === at;
-  return (
-    isStart ||
-    entry.responses.some(
-      ({ eventIndex, reply }) => eventIndex === at || reply?.endEventIndex === at,
-    )
-  );
-}
-
 /** Names only the symbols that are in the picture. */
 function getKey(
-  { terms, contest, namesSlot }: Context,
+  { contest }: Context,
   columns: readonly Column[],
   stretches: readonly Stretch[],
 ): string[] {
@@ -140,17 +132,9 @@ function getKey(
     ? `${formatBallot(ballot)}: round ${ballot.round} of ${formatAddress(ballot.server)}`
     : '';
   const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
-    [namesSlot, `${terms.position} ${contest.slot}`],
     [true, '▸ proposer'],
     [meaning !== '', meaning],
-    [marks.some(({ kind }) => kind === 'accepted'), `outlined value: ${terms.accepted}`],
     [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
-    [marks.some(({ kind }) => kind === 'lost'), '✕ lost'],
-    [marks.some(({ reply }) => reply === 'lost'), 'small ✕: only the reply was lost'],
-    [
-      marks.some(({ kind, reply }) => kind === 'pending' || reply === 'inFlight'),
-      'dotted: in flight',
-    ],
     [stretches.some(({ kind }) => kind === 'leading'), 'thick lane: thinks it leads'],
   ];
   return parts.flatMap(([isNeeded, text]) => (isNeeded ? text : []));
@@ -178,13 +162,6 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
       ? describeValue(context, phase)
       : { ...describeArrival(context, responses), value };
   const detailLabel = formatDetail(detail);
-  const [violation] = context.snapshot.violations;
-  const isBlamed =
-    context.marksBrokenRule &&
-    origin === null &&
-    kind === 'accept' &&
-    ignoresVote(ballot) &&
-    violation?.step === startedAt;
   const responsesSoFar = context.entries
     .slice(0, position + 1)
     .flatMap((one) => (one.kind === 'phase' && one.phase === phase ? one.responses : []));
@@ -208,15 +185,18 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   return {
     key: `${kind} ${ballotName} ${firstStep}`,
     name: [title, detailLabel, footer]
-      .map((label) => getText([label]))
+      .map((label) => getText([shorten(label)]))
       .filter(Boolean)
       .join(', '),
     firstStep,
     lastStep: Math.max(firstStep, ...steps),
-    heading: [
-      title,
-      isBlamed ? [{ text: '⚠ rule broken', tone: 'warning' }, ...value] : detailLabel,
+    heading: [title, detailLabel],
+    fullHeading: [
+      [{ text: kind, tone }],
+      [{ text: `ballot ${ballotName}`, narrowText: ballotName }],
+      detailLabel,
     ],
+    slotName: getSlotName(context, context.contest.slot),
     reason: explainBallotName(ballot.ballot),
     marks: marks.sort((a, b) => a.lane - b.lane),
     footer: footer.length > 0 ? footer : undefined,
@@ -228,7 +208,9 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     isLate: origin !== null,
     group: ballotName,
     importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase),
-    minWidth: PHASE_WIDTH,
+    isChoice: footer.some((part) => part.tone === 'chosen'),
+    hasFailed:
+      !tally.isInProgress && countMissing(tally) > 0 && hasEndedInPhase1(context.contest, ballot),
   };
 }
 
@@ -245,10 +227,8 @@ function describeArrival(
   return isLate ? { word: 'late', isKeyWord: true } : { word: 'arrives' };
 }
 
-function ignoresVote({ proposal }: ContestBallot): boolean {
-  const reported = proposal?.highest?.value;
-  return reported !== undefined && reported !== proposal?.value;
-}
+const hasEndedInPhase1 = ({ choices }: Contest, ballot: ContestBallot): boolean =>
+  ballot.proposal === null && (ballot.supersededAt !== null || choices.length > 0);
 
 /** The second row of a heading. */
 interface Detail {
@@ -262,6 +242,7 @@ interface Detail {
 
 function formatDetail({ word, isKeyWord, value }: Detail): Label {
   if (!word) return value;
+  if (word === 'own') return [{ text: 'its own', narrowText: word }, ...value];
   return [isKeyWord ? { text: word, tone: 'strong' } : { text: word }, ...value];
 }
 
@@ -297,8 +278,7 @@ function getImportance(
     value !== NO_OP && contest.ballots.find(({ proposal }) => proposal?.value === value) === ballot;
   if (hasPendingAccept || hasFirstVotes || isDecisive(contest, ballot)) return 'kept';
   // A ballot that ended in phase 1 has left no vote that anyone could adopt.
-  const hasEnded = ballot.supersededAt !== null || contest.choices.length > 0;
-  if (!hasEnded || ballot.proposal) return undefined;
+  if (!hasEndedInPhase1(contest, ballot)) return undefined;
   if (!isUnansweredFirstTry(contest, ballot)) return 'minor';
   // The closing caption says why a value has lost.
   return contest.choices.some(({ value }) => value !== ballot.ownValue) ? 'cited' : 'kept';
@@ -381,9 +361,15 @@ function describeResult(
     const isCited = isChoice && phase.ballot !== ballots[0] && !hasRejection;
     if (kind === 'prepare') return { ...describeMajority(context, tally), isCited };
     if (context.hidesChosen) return { footer: count };
-    const star = isChoice ? `★ ${context.terms.chosen}` : '★ again';
-    const footer = describeChoice(star, agreedBefore > 0 ? agreed : []);
-    return { footer, briefFooter: [{ text: '★', tone: 'chosen' }], isCited: isChoice };
+    const star = `★ ${context.terms.chosen}`;
+    const voters = agreedBefore > 0 ? `: ${formatVoters(agreed)}` : '';
+    const wording = isChoice
+      ? { text: star + voters }
+      : { text: `${star} again${voters}`, narrowText: `★ again${voters}` };
+    const briefFooter: Label = [
+      { text: isChoice ? star : '★ again', narrowText: '★', tone: 'chosen' },
+    ];
+    return { footer: [{ ...wording, tone: 'chosen' }], briefFooter, isCited: isChoice };
   }
   if (tally.isInProgress && !context.hidesChosen) {
     const missing = countMissing(tally);
@@ -414,14 +400,13 @@ function describeMajority(
   };
 }
 
-/** @param voters are named if their votes are spread over several columns */
-function describeChoice(star: string, voters: readonly AcceptorResponse[]): Label {
-  const names = voters
+/** The footer names the voters if their votes are spread over several columns. */
+const formatVoters = (votes: readonly AcceptorResponse[]): string =>
+  votes
     .map(({ acceptor }) => acceptor)
     .sort((a, b) => a - b)
-    .map(formatAddress);
-  return [{ text: names.length > 0 ? `${star}: ${names.join(' ')}` : star, tone: 'chosen' }];
-}
+    .map(formatAddress)
+    .join(' ');
 
 function getMark(
   context: Context,
@@ -463,7 +448,7 @@ function getLook(
   context: Context,
   { phase, origin, laterRejections }: PhaseEntry,
   response: AcceptorResponse,
-): Pick<ColumnMark, 'kind' | 'label' | 'briefLabel' | 'reply'> | null {
+): Omit<ColumnMark, 'lane'> | null {
   const { request, result, vote, replyFate, keptValue } = response;
   const { proposal } = phase.ballot;
   const reply = replyFate === 'counted' ? undefined : replyFate;
@@ -484,28 +469,37 @@ function getLook(
       const label = wasMissed
         ? [chip, { text: 'too late' }]
         : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
-      return { kind: 'promised', label, briefLabel: [{ text: 'has' }, chip], reply: fate };
+      const fullLabel = [
+        [{ text: 'reports' }],
+        [chip, { text: wasMissed ? 'too late' : formatBallot(vote.ballot) }],
+      ];
+      const briefLabel = [{ text: 'has' }, chip];
+      return { kind: 'promised', fullLabel, label, briefLabel, reply: fate, isReport: true };
     }
     case 'accepted': {
       const chip = getChip(context, keptValue ?? proposal?.value ?? '');
-      const label = keptValue === undefined ? [chip] : [{ text: 'keeps' }, chip];
-      return { kind: 'accepted', label, reply };
+      if (keptValue !== undefined)
+        return { kind: 'accepted', label: [{ text: 'keeps' }, chip], reply };
+      return {
+        kind: 'accepted',
+        fullLabel: [[{ text: context.terms.accepted }]],
+        label: [chip],
+        reply,
+      };
     }
     case 'rejected': {
       // A column of its own is there to show that the acceptor refused, whoever still listened.
       const isPale = origin === null && response.reply && wasIgnored(context, response.reply);
       // Its cause stands further right, so the lane alone does not explain it.
       const cause = laterRejections.includes(response) ? response.higherBallot : null;
+      const reason = cause
+        ? `after ${formatBallot(cause)}`
+        : explainRejection(context, phase, response);
       return {
         kind: 'rejected',
-        label: [
-          {
-            text: cause
-              ? `rejects after ${formatBallot(cause)}`
-              : describeRejection(context, phase, response),
-          },
-        ],
-        briefLabel: [{ text: cause ? 'late' : 'no' }],
+        fullLabel: reason ? [[{ text: 'rejected' }], [{ text: reason }]] : undefined,
+        label: [{ text: reason ? `rejected, ${reason}` : 'rejected', narrowText: 'rejected' }],
+        briefLabel: [{ text: 'no' }],
         reply: isPale ? 'late' : reply,
       };
     }
@@ -514,7 +508,7 @@ function getLook(
     case 'inFlight':
       return { kind: 'pending' };
     case 'lost':
-      return { kind: 'lost' };
+      return LOST_MARK;
     case 'unreachable': {
       // The user can still restart the server in time. A script leaves such messages undelivered.
       const isInFlight = request && getMessageFateAt(request, context.eventIndex) === 'underWay';
@@ -524,14 +518,14 @@ function getLook(
 }
 
 /** A leader's acceptors vote only in the ballot that they have promised, so they reject even a higher one. */
-function describeRejection(
+function explainRejection(
   { snapshot, terms }: Context,
   { kind, ballot }: BallotPhase,
   { higherBallot: promised = null }: AcceptorResponse,
-): string {
+): string | null {
   const needsPromise = kind === 'accept' && getProtocol(snapshot.protocol).hasLeader;
   const lacksPromise = needsPromise && compareBallots(promised, ballot.ballot) < 0;
-  return lacksPromise ? `rejects: not ${terms.promised}` : 'rejects';
+  return lacksPromise ? `not ${terms.promised}` : null;
 }
 
 /** What a request leaves in the column of its phase when it takes effect in a later one. */
@@ -539,8 +533,8 @@ function getDelayedMark(
   context: Context,
   { acceptor: lane, lostRequest }: AcceptorResponse,
 ): ColumnMark {
-  if (!lostRequest) return { lane, kind: 'pending' };
-  return { lane, kind: 'lost', message: getColumnMessage(context, lostRequest) };
+  if (!lostRequest) return { lane, kind: 'pending', label: [{ text: 'delayed', narrowText: '…' }] };
+  return { ...LOST_MARK, lane, message: getColumnMessage(context, lostRequest) };
 }
 
 function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | null {
@@ -551,7 +545,9 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
   if (announcements.length > 0 && announcements.every((one) => context.isHidden?.(one)))
     return null;
 
-  const label = [{ text: '✓' }];
+  const label = getDecidedLabel(context, first.value);
+  const chip = getChip(context, first.value);
+  const title: Label = [{ text: terms.decided, tone: 'decided' }];
   const learned = decisions.map(({ server: lane, causeId, eventIndex: step }): ColumnMark => {
     const cause = trace.messages[(causeId ?? 0) - 1];
     if (cause && announcesDecision(cause, contest.slot))
@@ -576,7 +572,7 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
     if (hasMark || isDown || fate === 'received' || fate === 'crashed') return [];
     return {
       lane: one.to,
-      kind: fate === 'underWay' ? 'pending' : 'lost',
+      ...(fate === 'underWay' ? { kind: 'pending' } : LOST_MARK),
       message: getColumnMessage(context, one),
       request: getJourney(one, context),
     };
@@ -591,12 +587,15 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
     name: `${terms.decided} ${formatValueLabel(first.value)}`,
     firstStep: first.eventIndex,
     lastStep: decisions.at(-1)?.eventIndex ?? first.eventIndex,
-    heading: [[{ text: terms.decided, tone: 'decided' }], [getChip(context, first.value)]],
+    heading: [title, [chip]],
+    fullHeading: [title, [], [chip]],
+    brief: { heading: [[{ text: '✓', tone: 'decided' }]] },
+    slotName: getSlotName(context, contest.slot),
     marks: marks.sort((a, b) => a.lane - b.lane),
     line: {
       kind: 'solid',
       tone: 'decided',
-      styleIndex: getChip(context, first.value).styleIndex ?? null,
+      styleIndex: chip.styleIndex ?? null,
     },
     importance: isFirst ? 'kept' : 'minor',
     proposer: announcements[0]?.from,

@@ -38,12 +38,12 @@ export function checkLayouts(model, state) {
     if (model.hasOnlyColumns && model.columns?.columns.length > 0)
       expect(layout.columns).not.toBeNull();
     if (!layout.columns) continue;
-    const { columns, folds, texts } = layout.columns;
+    const { columns, folds, bars, texts } = layout.columns;
     const marks = columns.flatMap((placed) => placed.marks);
     const parts = [
       ...[
         ...columns.flatMap((one) => one.texts),
-        ...folds.flatMap((one) => one.texts),
+        ...[...folds, ...bars].flatMap((one) => one.texts),
         ...texts,
       ].map(({ label, box }) => ({ name: getText([label]), box })),
       ...marks.map(({ mark, box }) => ({ name: `${mark.kind} mark on S${mark.lane}`, box })),

@@ -16,8 +16,8 @@ import type { TimelineSource } from '../../model/buildTimelineModel';
 import { getValuePart } from '../../model/labelParts';
 import { getArrowName } from '../../model/timelineArrows';
 import { describeNetworkChange } from '../../model/timelineSpans';
-import type { LabelPart } from '../../types';
-import type { Column, ColumnMark, ColumnMessage, Stretch } from '../types';
+import type { Label, LabelPart } from '../../types';
+import type { Column, ColumnMark, ColumnMessage, ColumnsModel, Stretch } from '../types';
 
 // What the columns of instances and those of ballots have in common.
 
@@ -33,6 +33,37 @@ export function goBackTo<T extends TimelineSource>(source: T, eventIndex: number
 
 export const getChip = (source: ColumnSource, value: Value): LabelPart =>
   getValuePart(value, source);
+
+export const getSlotName = ({ terms }: ColumnSource, slot: number): Label => [
+  { text: `${terms.position} ${slot}`, narrowText: String(slot), tone: 'strong' },
+];
+
+/** The text of a solid mark, which has its value's fill. */
+export function getDecidedLabel(source: ColumnSource, value: Value): Label {
+  const { text } = getChip(source, value);
+  return [{ text: `✓ ${text}`, narrowText: text }];
+}
+
+/** The messages that a mark stands for. */
+export const listMessageIds = ({ message, request, answer }: ColumnMark): readonly number[] =>
+  [message, request, answer].flatMap((one) => one?.id ?? []);
+
+/** Puts a column among the others in the order of events, which moves the positions after it. */
+export function insertColumn(model: ColumnsModel, column: Column): ColumnsModel {
+  const { columns, stretches, delays = [] } = model;
+  const index = columns.findLastIndex(({ firstStep }) => firstStep <= column.firstStep) + 1;
+  const move = (position: number): number => (position >= index ? position + 1 : position);
+  return {
+    ...model,
+    columns: columns.toSpliced(index, 0, column),
+    stretches: stretches.map((one) => ({
+      ...one,
+      from: move(one.from),
+      to: one.to === null ? null : move(one.to),
+    })),
+    delays: delays.map((one) => ({ ...one, from: move(one.from), to: move(one.to) })),
+  };
+}
 
 /** A mark has the name of its message's arrow. */
 export function getColumnMessage(
@@ -75,8 +106,12 @@ export function getStatusColumn(
     const text = describeNetworkChange(change);
     const isRepair = change === undefined || ['heal', 'mend', 'hear'].includes(change.type);
     const tone = isRepair ? 'strong' : 'fault';
-    const rows =
-      change?.type === 'partition' ? ['partition', text.slice('partition '.length)] : [text];
+    const cutOff = event.after.servers.flatMap(({ isCutOff }, index) =>
+      isCutOff ? formatAddress(index + 1) : [],
+    );
+    const hasMinority = cutOff.length > 0 && cutOff.length < event.after.servers.length;
+    const sides = hasMinority ? `cuts off ${cutOff.join(' ')}` : text.slice('partition '.length);
+    const rows = change?.type === 'partition' ? ['partition', sides] : [text];
     const heading = rows.map((row) => [{ text: row, tone } as const]);
     return {
       ...about,

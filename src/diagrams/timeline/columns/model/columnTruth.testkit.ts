@@ -155,7 +155,7 @@ function checkBallotOrder({ trace }, marks) {
   });
   for (const [index, { at, lane, label = [], column }] of timed.entries())
     expect(
-      getText([label]).startsWith('rejects after '),
+      getText([label]).startsWith('rejected, after '),
       `the order on S${lane} at ${column.name}`,
     ).toBe(timed.slice(index + 1).some((other) => other.at < at));
 }

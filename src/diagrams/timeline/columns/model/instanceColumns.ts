@@ -41,13 +41,21 @@ import { findLostSlot } from '../../../../run/snapshot/missingSlots';
 import { type Address, formatAddress } from '../../../../sim/address';
 import { getJourney } from '../../model/timelineArrows';
 import type { Label, LabelPart } from '../../types';
-import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../types';
+import {
+  type Column,
+  type ColumnMark,
+  type ColumnsModel,
+  LOST_MARK,
+  type ValueRow,
+} from '../types';
 import { getImportance } from './columnImportance';
 import {
   type ColumnSource,
   getChip,
   getColumnMessage,
+  getDecidedLabel,
   getPeriods,
+  getSlotName,
   getStatusColumn,
   getStatusStretches,
   getStretches,
@@ -110,17 +118,16 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   ];
   const hasLeader = stretches.some(({ kind }) => kind === 'leading');
   const hasSquares = columns.some(({ group }) => group !== undefined);
-  const hasLosses = columns.some(({ marks }) => marks.some(({ kind }) => kind === 'lost'));
   const key = [
     ...(columns.some(({ proposer }) => proposer !== undefined) ? ['▸ proposer'] : []),
-    ...(hasSquares ? [`■ ${terms.decided}`] : []),
+    ...(hasSquares ? [`solid: ${terms.decided}`] : []),
     ...(hasLeader ? ['thick lane: leader'] : []),
-    ...(hasLosses ? ['✕ lost'] : []),
   ];
   return {
     columns,
     stretches,
     row: getMinRow(source, history, options),
+    headingRows: 2,
     unit: terms.position,
     earlierCount: start.decidedCount,
     pannedBy: options.pannedBy,
@@ -247,7 +254,12 @@ function getDecidedColumn(
   const waiting = options.explainsWaiting ? describeWaiting(source, entry) : undefined;
   const what = `${formatValueLabel(value)}${remark ? `, a ${remark.text}` : ''}`;
   const squares = decisions.map(
-    (one): ColumnMark => ({ lane: one.server, kind: 'decided', label: [getSquare(source, one)] }),
+    (one): ColumnMark => ({
+      lane: one.server,
+      kind: 'decided',
+      fullLabel: [getDecidedLabel(source, one.value)],
+      label: [getSquare(source, one)],
+    }),
   );
   return {
     key: isConflict ? `decided ${slot} ${firstStep}` : `decided ${slot}`,
@@ -256,6 +268,7 @@ function getDecidedColumn(
     firstStep,
     lastStep: decisions.at(-1)?.eventIndex ?? 0,
     heading: [[chip]],
+    fullHeading: [getSlotName(source, slot), [chip]],
     marks: options.showsMessages ? addAnnouncements(source, entry, squares) : squares,
     footer: remark ? [remark] : (retry ?? waiting),
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
@@ -439,6 +452,7 @@ function getUnfinishedColumn(
   const own: ColumnMark = {
     lane: server,
     kind: hasVoted ? 'accepted' : 'proposed',
+    fullLabel: [[{ text: hasVoted ? terms.accepted : 'proposes' }]],
     label: [{ text: String(slot) }],
   };
   const others = responses.flatMap((one): ColumnMark | [] => {
@@ -468,6 +482,8 @@ function getUnfinishedColumn(
     firstStep: eventIndex,
     lastStep: Math.min(lastResponse, overtakenAt - 1),
     heading: [[chip]],
+    fullHeading: [getSlotName(source, slot), [chip]],
+    isChoice: isChosen,
     marks: [own, ...others],
     footer: isChosen ? [{ text: `★ ${state}`, tone: 'chosen' }] : [{ text: state }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
@@ -488,7 +504,7 @@ function getLateMark(source: ColumnSource, response: AcceptorResponse): ColumnMa
   const request = refresh(source, response.request as TracedMessage);
   if (request.fate === 'crashed') return null;
   const mark = { lane: request.to, message: getColumnMessage(source, request) };
-  if (request.fate !== 'received') return { ...mark, kind: 'lost' };
+  if (request.fate !== 'received') return { ...mark, ...LOST_MARK };
   const reply = findReply(source, request);
   const isRejected = reply !== undefined && getMessageCategory(reply.message) === 'reject';
   return isRejected
@@ -511,13 +527,15 @@ function getResponseMark(source: ColumnSource, response: AcceptorResponse): Colu
       return {
         lane,
         kind: 'rejected',
-        label: [{ text: 'rejects' }],
+        label: [{ text: 'rejected' }],
         reply: reply && wasIgnored(source, refresh(source, reply)) ? 'late' : undefined,
       };
     case 'inFlight':
     case 'lost': {
       const message = request ? getColumnMessage(source, request) : undefined;
-      return { lane, kind: result === 'lost' ? 'lost' : 'pending', message };
+      return result === 'lost'
+        ? { ...LOST_MARK, lane, message }
+        : { kind: 'pending', lane, message };
     }
     case 'ignored':
     case 'unreachable':

@@ -1,7 +1,8 @@
 import { type Contest, listLosers } from '../../../../narration/facts/contest';
 import { getSlotHistory, type HistoryEntry } from '../../../../narration/facts/slotHistory';
+import { getProtocol } from '../../../../protocols/registry';
 import type { Column, ColumnsModel } from '../types';
-import type { ColumnSource } from './columnParts';
+import { type ColumnSource, getSlotName, insertColumn } from './columnParts';
 import { getColumn } from './instanceColumns';
 
 /** A loser moves on at once, so its next slot is among so many of the latest entries. */
@@ -27,29 +28,15 @@ export function addMovedColumns(
 
 function getMovedColumn(source: ColumnSource, entry: HistoryEntry): Column {
   const column = getColumn(source, entry, { ...RECENT_ENTRIES, showsMessages: true });
-  const place = [{ text: `${source.terms.position} ${column.slot}`, tone: 'strong' } as const];
+  const slotName = getSlotName(source, column.slot as number);
+  const phases = getProtocol(source.snapshot.protocol).hasLeader ? 'phase 2' : 'all phases';
   return {
     ...column,
-    heading: [place, ...column.heading],
-    footer: column.footer ?? [{ text: source.terms.decided }],
+    heading: [slotName, ...column.heading],
+    fullHeading: [[{ text: phases, narrowText: 'round', tone: 'strong' }], [], ...column.heading],
+    slotName,
+    footer: column.footer ?? [{ text: source.terms.decided, narrowText: '✓' }],
     group: undefined,
     importance: 'kept',
-  };
-}
-
-/** Puts a column among the others in the order of events, which moves the positions after it. */
-function insertColumn(model: ColumnsModel, column: Column): ColumnsModel {
-  const { columns, stretches, delays = [] } = model;
-  const index = columns.findLastIndex(({ firstStep }) => firstStep <= column.firstStep) + 1;
-  const move = (position: number): number => (position >= index ? position + 1 : position);
-  return {
-    ...model,
-    columns: columns.toSpliced(index, 0, column),
-    stretches: stretches.map((one) => ({
-      ...one,
-      from: move(one.from),
-      to: one.to === null ? null : move(one.to),
-    })),
-    delays: delays.map((one) => ({ ...one, from: move(one.from), to: move(one.to) })),
   };
 }

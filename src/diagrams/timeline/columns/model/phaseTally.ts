@@ -9,7 +9,7 @@ import {
 } from '../../../../narration/facts/phases';
 import { type Ballot, compareBallots, formatBallot } from '../../../../paxos/ballot';
 import { getProtocol } from '../../../../protocols/registry';
-import { isUnscripted } from '../../../../run/history/slides';
+import { isExperiment, isUnscripted } from '../../../../run/history/slides';
 import { countSlotEvents, getStanding } from '../../../../run/history/traceQueries';
 import { formatAddress } from '../../../../sim/address';
 import type { TimelineSource } from '../../model/buildTimelineModel';
@@ -56,7 +56,8 @@ function isInMinority(
 ): boolean {
   const wasCutOff = getStanding(source, startedAt).servers[ballot.proposer - 1]?.isCutOff === true;
   const reached = responses.filter(({ result }) => result !== 'lost' && result !== 'unreachable');
-  return isUnscripted(source.scenario) && wasCutOff && reached.length < majority;
+  const isLesson = !isUnscripted(source.scenario) && !isExperiment(source.scenario);
+  return !isLesson && wasCutOff && reached.length < majority;
 }
 
 /** The result of a phase that has ended without a majority, and without a rejection. */

@@ -6,21 +6,20 @@ import { memoByValue } from '../../../../ui/memoByValue';
 import { useRecycledKeys } from '../../../../ui/useRecycledKeys';
 import { useSlidingColumns } from '../../../useSlidingColumns';
 import type { TimelineTarget } from '../../layout/findTarget';
-import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../../layout/geometry';
-import { getCrossPoints } from '../../layout/paths';
+import type { LaneLayout } from '../../layout/geometry';
 import { DOT_SPACING, getTallyAt } from '../../layout/tally';
-import { getLook, getText, type Tally } from '../../types';
-import { BASELINE, createToPixels, LabelText, type ToPixels } from '../../view/LabelText';
+import { getText, type Tally } from '../../types';
+import { BASELINE, createToPixels, type ToPixels } from '../../view/LabelText';
 import { TallyDots } from '../../view/TallyDots';
+import { BAR_HEIGHT } from '../layout/columnRows';
 import { getColumnTarget, getMarkTarget } from '../layout/findColumnTarget';
-import {
-  ARROWHEAD_WIDTH,
-  type ColumnsLayout,
-  type PlacedColumn,
-  type PlacedMark,
-  type PlacedText,
-} from '../layout/layoutColumns';
-import type { Column } from '../types';
+import type { ColumnsLayout } from '../layout/layoutColumns';
+import type { PlacedColumn, PlacedMark } from '../layout/placeColumn';
+import type { PlacedDelay } from '../layout/placeDelays';
+import { getColumnLook, getResultStep } from '../types';
+import { PANEL_RADIUS } from './ColumnPanels';
+import { ColumnTexts } from './ColumnTexts';
+import { MarkShape } from './MarkShape';
 import './columns.css';
 
 /** The role, the name and the tab stop of a part that may take clicks. */
@@ -58,18 +57,18 @@ export function Columns(props: ColumnsProps): ReactElement {
   );
   return (
     <>
-      {layout.delays.map(({ lane, from, x1, x2, y, detourY, tone, to }) => {
+      {layout.delays.map((delay) => {
+        const { lane, from, x2, tone, to } = delay;
         const arrival = layout.columns.find(({ x }) => x === x2);
-        const end = arrival?.marks.find(({ mark }) => mark.lane === lane);
         return (
           <g
             key={`${lane} ${from} ${to}`}
             className="column-delay"
             data-tone={tone}
-            data-look={getLineLook(arrival?.column)}
+            data-look={getColumnLook(arrival?.column)}
             data-waiting={(arrival && arrival.column.firstStep > shownStep) || undefined}
           >
-            {renderDelay(x1, (end?.box.x ?? x2) + 0.1, y, detourY, px)}
+            {renderDelay(delay, layout.markHeight, px)}
           </g>
         );
       })}
@@ -80,8 +79,14 @@ export function Columns(props: ColumnsProps): ReactElement {
           className="column-fold"
           {...getTargetProps({ kind: 'fold', direction, pannedBy }, rows.join(' '))}
         >
-          <rect x={px(x1)} y={px(top)} width={px(x2 - x1)} height={px(bottom - top)} rx={px(0.4)} />
-          <Texts texts={texts} fontSize={fontSize} />
+          <rect
+            x={px(x1)}
+            y={px(top)}
+            width={px(x2 - x1)}
+            height={px(bottom - top)}
+            rx={px(PANEL_RADIUS)}
+          />
+          <ColumnTexts texts={texts} fontSize={fontSize} />
         </g>
       ))}
       <g ref={group}>
@@ -89,6 +94,10 @@ export function Columns(props: ColumnsProps): ReactElement {
           <g
             key={recycledKeys[i]}
             className="column"
+            data-look={getColumnLook(placed.column)}
+            data-tinted={
+              (placed.column.isChoice && getResultStep(placed.column) <= shownStep) || undefined
+            }
             data-waiting={placed.column.firstStep > shownStep || undefined}
           >
             <g transform={`translate(${px(placed.x)})`}>
@@ -108,12 +117,12 @@ export function Columns(props: ColumnsProps): ReactElement {
       <g className="column-notes">
         {row && (
           <rect
-            className="column-row"
+            className="column-panel"
             x={px(row.x1)}
-            y={px(row.y - LINE_HEIGHT / 2)}
+            y={px(row.y - BAR_HEIGHT / 2)}
             width={px(row.x2 - row.x1)}
-            height={px(LINE_HEIGHT)}
-            rx={px(0.3)}
+            height={px(BAR_HEIGHT)}
+            rx={px(PANEL_RADIUS)}
           />
         )}
         {row && (
@@ -122,7 +131,10 @@ export function Columns(props: ColumnsProps): ReactElement {
             d={row.holds.map(({ x1, x2 }) => `M${px(x1)} ${px(row.y)}H${px(x2)}`).join('')}
           />
         )}
-        <Texts texts={layout.texts.filter(({ kind }) => kind !== 'key')} fontSize={fontSize} />
+        <ColumnTexts
+          texts={layout.texts.filter(({ kind }) => kind !== 'key')}
+          fontSize={fontSize}
+        />
         {key && (
           <text className="timeline-axis" y={px(key.box.y + key.box.height / 2 + BASELINE)}>
             {getText([key.label])}
@@ -135,7 +147,7 @@ export function Columns(props: ColumnsProps): ReactElement {
 
 /** A column is drawn around its own axis, so that moving it changes one attribute and renders none of its parts. */
 function centreOnAxis(placed: PlacedColumn): PlacedColumn {
-  const { x, x1, x2, marks, texts, dots } = placed;
+  const { x, x1, x2, marks, texts, dots, disc } = placed;
   // Without rounding, equal distances would differ in their last digits.
   const move = (position: number): number => Math.round(1000 * (position - x)) / 1000;
   const moveBox = (box: Box): Box => ({ ...box, x: move(box.x) });
@@ -147,51 +159,22 @@ function centreOnAxis(placed: PlacedColumn): PlacedColumn {
     marks: marks.map((mark) => ({ ...mark, box: moveBox(mark.box) })),
     texts: texts.map((text) => ({ ...text, box: moveBox(text.box) })),
     dots: dots && { ...dots, x: move(dots.x) },
+    disc: disc && { ...disc, x: move(disc.x) },
   };
-}
-
-function getLineLook(column: Column | undefined): number | 'none' | undefined {
-  const styleIndex = column?.line?.styleIndex;
-  return styleIndex === null ? 'none' : styleIndex;
 }
 
 /** In em. Dots that are closer together could not be counted. */
 const MIN_DOT_SPACING = 0.5;
-const TINT_PADDING = 0.3;
+const DISC_RADIUS = 0.8;
 
-/** The dots of a phase, and its tint while it is in progress. */
-function renderTally(placed: PlacedColumn, tally: Tally, px: ToPixels): ReactNode {
-  const { x1, x2, texts, dots, bottom } = placed;
+function renderTally({ x1, x2, dots }: PlacedColumn, tally: Tally, px: ToPixels): ReactNode {
   const spacing = Math.min(DOT_SPACING, (x2 - x1) / tally.size);
-  const dotsLeft = dots ? dots.x - (tally.size * spacing) / 2 : x1;
-  const left = Math.min(x1, dotsLeft);
-  const right = Math.max(x2, ...texts.map(({ box }) => box.x + box.width));
-  const top = Math.max(0, Math.min(...texts.map(({ box }) => box.y)) - TINT_PADDING);
-  const end = Math.max(bottom, ...texts.map(({ box }) => box.y + box.height));
-  return (
-    <>
-      {(placed.column.isTinted ?? tally.isInProgress) && (
-        <rect
-          className="timeline-tint"
-          data-look={getLook(tally.value)}
-          x={px(left - TINT_PADDING)}
-          y={px(top)}
-          width={px(right - left + 2 * TINT_PADDING)}
-          height={px(end - top)}
-          rx={px(0.6)}
-        />
-      )}
-      {dots && spacing >= MIN_DOT_SPACING && <TallyDots {...{ tally, spacing, px }} {...dots} />}
-    </>
-  );
+  return dots && spacing >= MIN_DOT_SPACING && <TallyDots {...{ tally, spacing, px }} {...dots} />;
 }
 
 /** A footer states the result, so it waits for the replies that bring it about. */
 function holdBackFooter(placed: PlacedColumn, shownStep: number): PlacedColumn {
-  const { tally, lastStep } = placed.column;
-  if (!tally) return placed;
-  const resultStep = tally.steps[tally.majority - 1] ?? Math.max(lastStep, ...tally.steps);
-  if (resultStep <= shownStep) return placed;
+  if (getResultStep(placed.column) <= shownStep) return placed;
   return { ...placed, texts: placed.texts.filter(({ kind }) => kind !== 'footer') };
 }
 
@@ -203,7 +186,11 @@ interface Roles {
 
 function getRoles({ column, marks }: PlacedColumn, getTargetProps: GetTargetProps): Roles {
   return {
-    column: getTargetProps(getColumnTarget(column), column.name),
+    column: getTargetProps(
+      getColumnTarget(column),
+      column.name,
+      column.marks.find((mark) => mark.brokenRule)?.brokenRule,
+    ),
     marks: marks.map(({ mark }) => {
       const name = mark.message?.name ?? mark.own?.name;
       return name ? getTargetProps(getMarkTarget(mark), name, mark.message?.description) : {};
@@ -222,34 +209,33 @@ interface ColumnViewProps {
 /** Most columns stay as they are from one step to the next, and are then not rendered again. */
 const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): ReactElement {
   const { placed, tally, proposerY, fontSize, roles } = props;
-  const { column, x, top, bottom, marks, texts } = placed;
+  const { column, x, top, bottom, marks, texts, disc } = placed;
   const { line } = column;
   const px = createToPixels(fontSize);
   const proposerLeft = marks.find(({ mark }) => mark.lane === column.proposer)?.box.x ?? x;
-  const renderMark = ({ mark, box }: PlacedMark, i: number): ReactElement => (
+  const renderMark = ({ mark, box, lines }: PlacedMark, i: number): ReactElement => (
     <g
       key={mark.lane}
       className="column-mark"
       data-kind={mark.kind}
       data-lane={mark.lane}
-      data-look={getLineLook(column)}
+      data-broken={mark.brokenRule ? true : undefined}
       data-reply={mark.reply}
       data-emphasized={mark.isEmphasized || undefined}
       transform={`translate(${px(box.x)} ${px(box.y)})`}
       {...roles.marks[i]}
     >
-      {renderMarkShape({ mark, box }, fontSize)}
+      <MarkShape {...{ mark, box, lines, fontSize }} />
     </g>
   );
-  // The line is solid as far as the broadcast has come, and dotted where it is still to go.
-  const isAhead = ({ mark }: PlacedMark): boolean =>
-    mark.kind === 'pending' && mark.request !== undefined;
+  // The line is solid as far as the broadcast has come, and dashed where it has not.
+  const isUnreached = ({ mark }: PlacedMark): boolean =>
+    mark.kind === 'pending' || mark.kind === 'lost';
   const getMiddle = ({ box }: PlacedMark): number => box.y + box.height / 2;
-  const hasFlights = proposerY !== null && marks.some(isAhead);
-  const reached = marks.filter((one) => !isAhead(one)).map(getMiddle);
-  const lineTop = column.isLate ? Math.min(bottom, ...marks.map(getMiddle)) : top;
-  const solidYs = hasFlights ? [proposerY, ...reached] : [lineTop, bottom];
-  const lineProps = { 'data-tone': line?.tone, 'data-look': getLineLook(column) };
+  const hasUnreached = proposerY !== null && marks.some(isUnreached);
+  const reached = marks.filter((one) => !isUnreached(one)).map(getMiddle);
+  const solidYs = hasUnreached ? [proposerY, ...reached] : [top, bottom];
+  const lineProps = { 'data-tone': line?.tone, 'data-look': getColumnLook(column) };
   const isNamed = (_: PlacedMark, i: number): boolean => roles.marks[i]?.role !== undefined;
   return (
     <>
@@ -264,20 +250,27 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
             d={`M${px(x)} ${px(Math.min(...solidYs))}V${px(Math.max(...solidYs))}`}
           />
         )}
-        {hasFlights && (
+        {hasUnreached && (
           <path
-            className="column-way"
+            className="column-line"
+            data-kind="dashed"
             {...lineProps}
-            d={`M${px(x)} ${px(getMiddle(marks[0] as PlacedMark))}V${px(bottom)}`}
+            d={`M${px(x)} ${px(top)}V${px(bottom)}`}
           />
         )}
         {proposerY !== null && (
           <polyline
             className="column-proposer"
-            points={getArrowhead(proposerLeft - 0.08, proposerY, px)}
+            points={getArrowhead(proposerLeft, proposerY, px)}
           />
         )}
-        <Texts texts={texts} fontSize={fontSize} reason={column.reason} />
+        {disc && (
+          <g className="column-sender" transform={`translate(${px(disc.x)} ${px(disc.y)})`}>
+            <circle r={px(DISC_RADIUS)} />
+            <text y={px(BASELINE)}>{formatAddress(disc.server)}</text>
+          </g>
+        )}
+        <ColumnTexts texts={texts} fontSize={fontSize} reason={column.reason} />
         {marks.map((one, i) => !isNamed(one, i) && renderMark(one, i))}
       </g>
       {marks.map((one, i) => isNamed(one, i) && renderMark(one, i))}
@@ -285,110 +278,26 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   );
 });
 
-interface TextsProps {
-  readonly texts: readonly PlacedText[];
-  readonly fontSize: number;
-  /** Explains the heading. */
-  readonly reason?: string | undefined;
-}
-
-const Texts = memoByValue(function Texts({ texts, fontSize, reason }: TextsProps): ReactNode {
-  const px = createToPixels(fontSize);
-  return texts.map(({ kind, label, box }, i) => (
-    <g
-      // biome-ignore lint/suspicious/noArrayIndexKey: texts have no identity
-      key={i}
-      className="column-text"
-      data-kind={kind}
-      data-reason={kind === 'heading' ? reason : undefined}
-      data-tone="plain"
-      transform={`translate(${px(box.x)} ${px(box.y)})`}
-    >
-      <LabelText rows={[label]} align={0.5} fontSize={fontSize} />
-    </g>
-  ));
-});
-
-/** Squares are filled with their value's colour, so their outline stands apart from them. In em. */
-const OUTLINE_GAP = 0.1;
-
-/** Relative to the mark's top left corner. */
-function renderMarkShape({ mark, box }: PlacedMark, fontSize: number): ReactElement {
-  const px = createToPixels(fontSize);
-  const { kind, label, reply } = mark;
-  const { width, height } = box;
-  const x = px(width / 2);
-  const y = px(height / 2);
-  if (label)
-    return (
-      <>
-        {kind !== 'decided' && (
-          <rect className="column-box" width={px(width)} height={px(height)} rx={px(0.45)} />
-        )}
-        {kind === 'decided' && mark.isEmphasized && (
-          <rect
-            className="column-outline"
-            x={px(-OUTLINE_GAP)}
-            y={px(-OUTLINE_GAP)}
-            width={px(width + 2 * OUTLINE_GAP)}
-            height={px(height + 2 * OUTLINE_GAP)}
-            rx={px(0.5)}
-          />
-        )}
-        <g
-          className="column-text"
-          transform={`translate(${px((width - getLabelWidth(label)) / 2)})`}
-        >
-          <LabelText rows={[label]} align={0.5} height={height} fontSize={fontSize} />
-        </g>
-        {reply === 'lost' && (
-          <polyline
-            className="timeline-cross"
-            points={getCrossPoints(px(width), px(0.1), px(0.22))}
-          />
-        )}
-      </>
-    );
-  return (
-    <>
-      <circle
-        className="column-symbol"
-        cx={x}
-        cy={y}
-        r={px(kind === 'fault' || kind === 'lost' ? width / 2 : 0.36)}
-      />
-      {kind === 'lost' && (
-        <polyline className="timeline-cross" points={getCrossPoints(x, y, px(0.32))} />
-      )}
-      {kind === 'fault' && <path className="column-bar" d={`M${x - px(0.28)} ${y}h${px(0.56)}`} />}
-    </>
-  );
-}
-
 /** A triangle that points right, at this point. */
 function getArrowhead(x: number, y: number, px: ToPixels): string {
-  const base = px(x - ARROWHEAD_WIDTH + 0.08);
+  const base = px(x - 0.5);
   return [base, px(y - 0.38), px(x), px(y), base, px(y + 0.38), base, px(y - 0.38)].join(' ');
 }
 
 /** From the place where the request was sent, past the marks in between, to where it arrived. */
-function renderDelay(
-  x1: number,
-  x2: number,
-  y: number,
-  detourY: number,
-  px: ToPixels,
-): ReactElement {
+function renderDelay(delay: PlacedDelay, markHeight: number, px: ToPixels): ReactElement {
+  const { y, detourY } = delay;
+  // Both ends stay clear of their columns' lines.
+  const x1 = delay.x1 + 0.8;
+  const x2 = delay.x2 - 0.8;
   const side = Math.sign(detourY - y);
-  const startY = y + side * 0.4;
-  const tipY = y + side * 0.75;
-  const bend = Math.abs(detourY - startY);
+  const tipY = y + (side * markHeight) / 2;
   const drop = Math.max(0.2, Math.abs(detourY - tipY));
   const toPoints = (points: readonly (readonly [number, number])[]): string =>
     points.flat().map(px).join(' ');
   const line = toPoints([
-    [x1 + 0.3, startY],
-    [x1 + 0.3 + bend, detourY],
+    [x1, tipY],
+    [x1 + drop, detourY],
     [x2 - drop, detourY],
     [x2, tipY],
   ]);
@@ -425,7 +334,7 @@ function renderQuorum({ column, marks }: PlacedColumn, px: ToPixels): ReactNode 
         key={mark.lane}
         className="column-quorum"
         data-tone={column.line?.tone}
-        data-look={getLineLook(column)}
+        data-look={getColumnLook(column)}
         x={px(left)}
         y={px(box.y - margin)}
         width={px(right - left)}

@@ -1,0 +1,45 @@
+import { getLabelWidth } from '../../layout/geometry';
+import { getText, type Label } from '../../types';
+import type { ColumnsModel } from '../types';
+import type { Rows } from './columnRows';
+import { LOST_REPLY } from './columnWordings';
+import type { PlacedColumn } from './placeColumn';
+import { type PlacedText, placeText } from './placeTexts';
+
+/** The line below the panels. It explains the marks that have no word, and stands in for a missing bar. */
+export function placeKey(
+  model: ColumnsModel,
+  columns: readonly PlacedColumn[],
+  { keyTop, slotsTop, tallyY }: Rows,
+  width: number,
+): PlacedText[] {
+  if (keyTop === null) return [];
+  const lacksBar = model.namesSlots === true && slotsTop === null;
+  if (lacksBar && model.violation) return [];
+  const slotName = model.columns.find((column) => column.slotName)?.slotName;
+  const marks = columns.flatMap((placed) =>
+    placed.marks.map(({ mark, lines }) => ({ ...mark, text: getText(lines) })),
+  );
+  const lostReply = getText([LOST_REPLY]);
+  const symbols: readonly (readonly [isNeeded: boolean, text: string])[] = [
+    [
+      marks.some(({ kind, text, reply }) => (kind === 'pending' && !text) || reply === 'inFlight'),
+      'dotted: in flight',
+    ],
+    [
+      marks.some(({ reply, text }) => reply === 'lost' && !text.includes(lostReply)),
+      'small ✕: only the reply was lost',
+    ],
+    [marks.some(({ text }) => text === '✕'), '✕ dropped'],
+    [tallyY !== null && columns.some(({ column }) => column.tally), '● said yes'],
+  ];
+  const parts = [
+    ...(lacksBar && slotName ? [getText([slotName])] : []),
+    ...model.key,
+    ...symbols.flatMap(([isNeeded, text]) => (isNeeded ? text : [])),
+  ];
+  const label = parts
+    .map((_, i): Label => [{ text: parts.slice(0, i + 1).join(' · ') }])
+    .findLast((one) => getLabelWidth(one) <= width);
+  return label ? [placeText('key', label, 0, keyTop)] : [];
+}

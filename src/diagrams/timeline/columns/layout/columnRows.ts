@@ -1,0 +1,126 @@
+/*
+ * The heights of a picture of columns, in em. They follow from the lanes and not from the columns,
+ * so they stay the same throughout a run.
+ */
+
+import { clamp } from '../../../../lib/geometry';
+import { type LaneLayout, LINE_HEIGHT } from '../../layout/geometry';
+import type { ColumnsModel } from '../types';
+
+export interface Rows {
+  readonly lanes: LaneLayout;
+  /** The tops of the bars above the columns. Null for one that is left out. */
+  readonly clientsTop: number | null;
+  readonly slotsTop: number | null;
+  readonly barHeight: number;
+  /** The edges of the columns' panels. */
+  readonly top: number;
+  readonly bottom: number;
+  readonly headingTop: number;
+  readonly headingCount: number;
+  readonly headingPitch: number;
+  readonly markHeight: number;
+  readonly markLines: number;
+  readonly firstLane: number;
+  readonly lastLane: number;
+  /** The middle of the tallies' dots. */
+  readonly tallyY: number | null;
+  readonly footerTop: number;
+  readonly valuesTop: number | null;
+  readonly keyTop: number | null;
+}
+
+export const PANEL_GAP = 0.3;
+export const TEXT_OFFSET = 0.2;
+export const BAR_HEIGHT = 1.5;
+export const TALLY_HEIGHT = 0.9;
+export const MARK_HEIGHT = { least: 1.5, oneLine: 2.1, twoLines: 2.7, most: 3.1 };
+/** Between marks of two lines, a message must still be seen to travel. */
+const TWO_LINE_GAP = 4.1;
+const MAX_HEADING_PITCH = 1.8;
+const MAX_BAR_HEIGHT = 2.1;
+const MAX_PADDING = 0.7;
+/** Absorbs rounding errors where something fits exactly. */
+export const TOLERANCE = 0.01;
+
+export function getRows(model: ColumnsModel, lanes: LaneLayout, height: number): Rows {
+  const firstLane = lanes.ys[0] ?? 0;
+  const lastLane = lanes.ys.at(-1) ?? 0;
+  const roomAbove = firstLane - 2 * LINE_HEIGHT;
+  const roomBelow = height - lastLane - (model.row ? 2 : 1) * LINE_HEIGHT;
+  const highest = Math.max(MARK_HEIGHT.least, 2 * (Math.min(roomAbove, roomBelow) - TEXT_OFFSET));
+  const markHeight = Math.min(getMarkHeight(lanes.gap), highest);
+  return {
+    lanes,
+    firstLane,
+    lastLane,
+    markHeight,
+    markLines: markHeight + TOLERANCE >= MARK_HEIGHT.twoLines ? 2 : 1,
+    ...divideHead(model, firstLane - markHeight / 2 - TEXT_OFFSET),
+    ...divideFoot(model, lastLane + markHeight / 2 + TEXT_OFFSET, lanes.bottom, height),
+  };
+}
+
+function getMarkHeight(gap: number): number {
+  if (gap >= TWO_LINE_GAP) return clamp(0.45 * gap, MARK_HEIGHT.twoLines, MARK_HEIGHT.most);
+  return Math.min(gap - 0.15, clamp(0.6 * gap, MARK_HEIGHT.least, MARK_HEIGHT.oneLine));
+}
+
+type Head = Pick<
+  Rows,
+  'clientsTop' | 'slotsTop' | 'barHeight' | 'top' | 'headingTop' | 'headingCount' | 'headingPitch'
+>;
+
+/** Two rows of heading come first, then the slots' bar, the third row, the clients' own bar, and padding. */
+function divideHead({ namesSlots, clients, headingRows }: ColumnsModel, room: number): Head {
+  let spare = room - LINE_HEIGHT;
+  function take(height: number, margin = 0): boolean {
+    const fits = height + margin <= spare + TOLERANCE;
+    if (fits) spare -= height;
+    return fits;
+  }
+  const hasSecondRow = take(LINE_HEIGHT);
+  const hasSlots = namesSlots === true && take(BAR_HEIGHT + PANEL_GAP);
+  const hasThirdRow = headingRows > 2 && take(LINE_HEIGHT);
+  const hasClients = clients !== undefined && take(BAR_HEIGHT + PANEL_GAP, hasSlots ? 1.8 : 0);
+  const headingCount = 1 + Number(hasSecondRow) + Number(hasThirdRow);
+  const barCount = Number(hasSlots) + Number(hasClients);
+  // Each row and bar gets one share of what is left, and the heading's margins get three.
+  const share = Math.max(0, spare) / (headingCount + barCount + 3);
+  const barHeight = Math.min(MAX_BAR_HEIGHT, BAR_HEIGHT + share);
+  const top = barCount * (barHeight + PANEL_GAP);
+  return {
+    clientsTop: hasClients ? 0 : null,
+    slotsTop: hasSlots ? top - PANEL_GAP - barHeight : null,
+    barHeight,
+    top,
+    headingTop: top + Math.min(MAX_PADDING, 2 * share),
+    headingCount,
+    headingPitch: Math.min(MAX_HEADING_PITCH, LINE_HEIGHT + share),
+  };
+}
+
+type Foot = Pick<Rows, 'bottom' | 'tallyY' | 'footerTop' | 'valuesTop' | 'keyTop'>;
+
+/**
+ * The footers come first, then the value row, the key, and the tallies.
+ * @param panelsEnd where the picture's other panels end, above the key's line
+ */
+function divideFoot({ row }: ColumnsModel, start: number, panelsEnd: number, height: number): Foot {
+  const fitsAbove = (y: number): boolean => start + LINE_HEIGHT <= y + TOLERANCE;
+  const hasValues = row !== undefined && fitsAbove(height - LINE_HEIGHT);
+  const valuesHeight = hasValues ? BAR_HEIGHT + PANEL_GAP : 0;
+  const hasKey = fitsAbove(panelsEnd - valuesHeight);
+  const bottom = hasKey ? panelsEnd - valuesHeight : height - (hasValues ? LINE_HEIGHT : 0);
+  const hasTallies = fitsAbove(bottom - TALLY_HEIGHT);
+  const spare = bottom - start - LINE_HEIGHT - (hasTallies ? TALLY_HEIGHT : 0);
+  const footerTop = Math.max(start, bottom - LINE_HEIGHT - Math.min(MAX_PADDING, spare / 2));
+  const valuesGap = hasKey ? PANEL_GAP + (BAR_HEIGHT - LINE_HEIGHT) / 2 : 0;
+  return {
+    bottom,
+    tallyY: hasTallies ? footerTop - TALLY_HEIGHT / 2 : null,
+    footerTop,
+    valuesTop: hasValues ? bottom + valuesGap : null,
+    keyTop: hasKey ? Math.max(panelsEnd, height - LINE_HEIGHT) : null,
+  };
+}

@@ -1,0 +1,112 @@
+/* Decides which columns are in view, and how wide each is. All lengths are in em. */
+
+import { sum } from 'd3-array';
+import { clamp } from '../../../../lib/geometry';
+import { type Column, type ColumnsModel, hasPanel } from '../types';
+import { PANEL_GAP, type Rows, TOLERANCE } from './columnRows';
+import { type Fullness, measureColumn, UPRIGHT_WIDTH } from './columnWordings';
+import { foldColumns, foldMinorColumns, type ShownColumn } from './foldColumns';
+
+export interface FittedColumn extends ShownColumn {
+  readonly width: number;
+}
+
+/** How much each kind of column says. */
+type Form = Readonly<Record<'phase' | 'routine' | 'fault', Fullness>>;
+
+/** Repeated failures keep their columns while all fit in this form. */
+const UNCROWDED: Form = { phase: 'plain', routine: 'plain', fault: 'full' };
+const WORDED: Form = { phase: 'plain', routine: 'brief', fault: 'plain' };
+const BRIEF: Form = { phase: 'brief', routine: 'brief', fault: 'brief' };
+/** From the widest to the narrowest. */
+const FORMS: readonly Form[] = [
+  { phase: 'full', routine: 'full', fault: 'full' },
+  { phase: 'full', routine: 'full', fault: 'plain' },
+  { phase: 'full', routine: 'plain', fault: 'plain' },
+  { phase: 'plain', routine: 'plain', fault: 'plain' },
+  WORDED,
+  { phase: 'brief', routine: 'brief', fault: 'plain' },
+  BRIEF,
+];
+
+export const FOLD_WIDTH = 5;
+/** Phones have narrower plots than this. */
+const NARROW_PLOT = 30;
+/** The plot keeps room for so many columns, which is a race of two with its outcome. */
+const USUAL_COLUMNS = 6;
+const USUAL_WIDTH = { least: 7.4, most: 11 };
+/** A narrower rest of the plot would look like a column, so the columns share it. */
+const MIN_REST = 4;
+
+function getFullness(column: Column, form: Form): Fullness {
+  if (column.repliesTo !== undefined) return form.phase;
+  return hasPanel(column) ? form.routine : form.fault;
+}
+
+export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): FittedColumn[] {
+  const { columns } = model;
+  const room = plotWidth + PANEL_GAP + TOLERANCE;
+  function measureAt(index: number, form: Form): number {
+    const column = columns[index] as Column;
+    return measureColumn(column, rows, getFullness(column, form));
+  }
+  function measure(shown: readonly ShownColumn[], form: Form): FittedColumn[] {
+    const foldWidth = form.fault === 'full' ? FOLD_WIDTH : UPRIGHT_WIDTH;
+    return shown.map((one) => ({
+      ...one,
+      width: one.fold ? foldWidth : measureAt(one.first, form),
+    }));
+  }
+  const fits = (shown: readonly ShownColumn[], form: Form): boolean =>
+    getTotal(measure(shown, form)) <= room;
+
+  const repeatsFailure = ({ hasFailed, proposer }: Column, index: number): boolean =>
+    hasFailed === true &&
+    columns.slice(0, index).some((one) => one.hasFailed && one.proposer === proposer);
+
+  function chooseShown(): readonly ShownColumn[] {
+    const isNarrow = plotWidth < NARROW_PLOT;
+    const isCrowded =
+      !model.pannedBy &&
+      !fits(
+        foldMinorColumns(model, () => false),
+        UNCROWDED,
+      );
+    const withoutRepeats = foldMinorColumns(model, repeatsFailure);
+    if (isCrowded && !isNarrow && fits(withoutRepeats, WORDED)) return withoutRepeats;
+    // Minor columns explain nothing, so a wide plot folds them before a mark loses its word.
+    const keepsWords = !isNarrow && fits(foldMinorColumns(model), WORDED);
+    const form = keepsWords ? WORDED : BRIEF;
+    const widths = columns.map((_, index) => measureAt(index, form) + PANEL_GAP);
+    const foldWidth = UPRIGHT_WIDTH + PANEL_GAP;
+    const folded = foldColumns(model, { widths, foldWidth, width: room, isNarrow });
+    // The last column is shown even if that leaves no room for a fold.
+    const last = Math.max(0, columns.length - 1 - (model.pannedBy ?? 0));
+    return folded.length > 0 ? folded : [{ first: last, last, fold: null }];
+  }
+
+  if (columns.length === 0) return [];
+  const shown = chooseShown();
+  const form = FORMS.find((one) => fits(shown, one)) ?? BRIEF;
+  return widen(columns, measure(shown, form), plotWidth + PANEL_GAP);
+}
+
+const getTotal = (fitted: readonly FittedColumn[]): number =>
+  sum(fitted, ({ width }) => width + PANEL_GAP);
+
+/** Brings all panels equally far towards the usual width, at which they keep their places as more come in. */
+function widen(columns: readonly Column[], fitted: FittedColumn[], room: number): FittedColumn[] {
+  const isPanel = ({ first, fold }: FittedColumn): boolean =>
+    !fold && hasPanel(columns[first] as Column);
+  const usual = clamp(room / USUAL_COLUMNS - PANEL_GAP, USUAL_WIDTH.least, USUAL_WIDTH.most);
+  const getLack = (one: FittedColumn): number =>
+    isPanel(one) ? Math.max(0, usual - one.width) : 0;
+  const spare = Math.max(0, room - getTotal(fitted));
+  const lack = sum(fitted, getLack);
+  const share = lack > spare ? spare / lack : 1;
+  const rest = spare - share * lack;
+  const extra = rest < MIN_REST ? rest / fitted.filter(isPanel).length : 0;
+  return fitted.map((one) =>
+    isPanel(one) ? { ...one, width: one.width + share * getLack(one) + extra } : one,
+  );
+}

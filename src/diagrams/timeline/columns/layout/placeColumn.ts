@@ -1,0 +1,137 @@
+import { type Box, clamp, type Point } from '../../../../lib/geometry';
+import { getLabelWidth, LINE_HEIGHT } from '../../layout/geometry';
+import type { Label } from '../../types';
+import { type Column, type ColumnMark, isSymbol } from '../types';
+import { type Rows, TOLERANCE } from './columnRows';
+import {
+  chooseWording,
+  DISC_WIDTH,
+  getDiscServer,
+  listFooters,
+  listHeadings,
+  listMarkWordings,
+  MARK_INSET,
+  MARK_PADDING,
+  measureLines,
+  SYMBOL_SIZE,
+} from './columnWordings';
+import {
+  centreText,
+  type Extent,
+  type PlacedText,
+  placeHeading,
+  placeUprightHeading,
+} from './placeTexts';
+
+export interface PlacedColumn extends Extent {
+  readonly column: Column;
+  /** Its axis. */
+  readonly x: number;
+  readonly marks: readonly PlacedMark[];
+  readonly texts: readonly PlacedText[];
+  /** The ends of its line. */
+  readonly top: number;
+  readonly bottom: number;
+  /** The middle of its tally's dots. Null if the picture is too low for them. */
+  readonly dots: Point | null;
+  /** The middle of the sender's disc, if the heading has room for it. */
+  readonly disc: (Point & { readonly server: number }) | null;
+}
+
+export interface PlacedMark {
+  readonly mark: ColumnMark;
+  readonly box: Box;
+  readonly lines: readonly Label[];
+}
+
+/** The share of its panel's width that a mark takes, unless its text needs more. */
+const MARK_SHARE = 0.77;
+const ROOMY_MARK_PADDING = 0.35;
+
+export function placeColumn(column: Column, { x1, x2 }: Extent, rows: Rows): PlacedColumn {
+  const width = x2 - x1;
+  const x = (x1 + x2) / 2;
+  const marks = placeMarks(column, x, width, rows);
+  const { heading, disc } = placeHead(column, x, width, rows);
+  const footer = chooseWording(listFooters(column), width).map((label) =>
+    centreText('footer', label, x, rows.footerTop),
+  );
+  const words = marks.flatMap((placed) => placeWord(placed, x, width, rows) ?? []);
+  const ys = [...column.marks.map(({ lane }) => lane), column.proposer ?? []]
+    .flat()
+    .map(rows.lanes.yOf);
+  const headingBottom = Math.max(rows.top, ...heading.map(({ box }) => box.y + box.height));
+  const isDivider = column.line?.kind === 'divider';
+  const top = isDivider ? headingBottom : Math.min(rows.lastLane, ...ys);
+  const bottom = isDivider ? rows.bottom : Math.max(top, ...ys);
+  const dots = rows.tallyY === null ? null : { x, y: rows.tallyY };
+  const texts = [...heading, ...words, ...footer];
+  return { column, x, x1, x2, marks, texts, top, bottom, dots, disc };
+}
+
+function placeHead(
+  column: Column,
+  x: number,
+  width: number,
+  rows: Rows,
+): { readonly heading: readonly PlacedText[]; readonly disc: PlacedColumn['disc'] } {
+  const lines = chooseWording(listHeadings(column, rows), width);
+  const isNarrowDivider =
+    column.line?.kind === 'divider' && measureLines(lines) > width + TOLERANCE;
+  if (isNarrowDivider) {
+    const wordings = [[column.heading.flat()], column.heading.slice(0, 1)];
+    const [label = []] = chooseWording(wordings, rows.bottom - rows.headingTop);
+    return { heading: [placeUprightHeading(label, x, rows)], disc: null };
+  }
+  const heading = placeHeading(lines, x, rows);
+  const [title, ...rest] = heading;
+  const server = getDiscServer(column, rows);
+  if (!title || server === undefined || title.box.width + DISC_WIDTH > width)
+    return { heading, disc: null };
+  const { box } = title;
+  return {
+    heading: [{ ...title, box: { ...box, x: box.x + DISC_WIDTH / 2 } }, ...rest],
+    disc: { server, x: box.x, y: box.y + box.height / 2 },
+  };
+}
+
+/** All marks of a column are of one size. */
+function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows): PlacedMark[] {
+  const textRoom = panelWidth - 2 * (MARK_INSET.brief + MARK_PADDING);
+  const worded = marks.map((mark) => ({
+    mark,
+    lines: chooseWording(listMarkWordings(mark, rows), textRoom),
+  }));
+  const textWidth = measureLines(worded.flatMap(({ lines }) => lines));
+  const padding = clamp(
+    (panelWidth - textWidth) / 2 - MARK_INSET.plain,
+    MARK_PADDING,
+    ROOMY_MARK_PADDING,
+  );
+  const boxWidth = Math.max(MARK_SHARE * panelWidth, textWidth + 2 * padding);
+  return worded.map(({ mark, lines }) => {
+    const width = isSymbol(mark) ? SYMBOL_SIZE : boxWidth;
+    const height = isSymbol(mark) ? SYMBOL_SIZE : rows.markHeight;
+    const y = rows.lanes.yOf(mark.lane) - height / 2;
+    return { mark, lines, box: { x: x - width / 2, y, width, height } };
+  });
+}
+
+/** A word stands above its symbol. In a narrow column it is upright, on the side that has room. */
+function placeWord(
+  { mark, box }: PlacedMark,
+  x: number,
+  width: number,
+  rows: Rows,
+): PlacedText | null {
+  if (!mark.word) return null;
+  const word: Label = [{ text: mark.word, ...(mark.kind === 'fault' && { tone: 'fault' }) }];
+  const length = getLabelWidth(word);
+  if (length <= width + TOLERANCE) return centreText('word', word, x, box.y - LINE_HEIGHT);
+  const upright = placeUprightHeading(word, x, rows);
+  const fitsAbove = box.y - length >= rows.top;
+  const y = fitsAbove ? box.y - length : box.y + box.height;
+  return y + length <= rows.bottom
+    ? { ...upright, kind: 'word', box: { ...upright.box, y } }
+    : null;
+}

@@ -1,0 +1,40 @@
+import { listBetween } from '../../../../run/history/traceQueries';
+import { formatAddress } from '../../../../sim/address';
+import type { Column, ColumnsModel } from '../types';
+import { type ColumnSource, getColumnMessage, insertColumn, listMessageIds } from './columnParts';
+
+/** Adds a column where a leader steps down because of a message that has no mark, such as a heartbeat. */
+export function addPreemptions(source: ColumnSource, model: ColumnsModel): ColumnsModel {
+  const { trace, records, eventIndex } = source;
+  const drawn = new Set(model.columns.flatMap(({ marks }) => marks.flatMap(listMessageIds)));
+  const notables = listBetween(
+    trace.notables,
+    model.columns[0]?.firstStep ?? eventIndex,
+    eventIndex,
+  );
+  return notables.reduce((current, { kind, server, eventIndex: step }) => {
+    const event = kind === 'stepDown' ? records.eventAt(step) : undefined;
+    const cause = event?.type === 'deliver' ? trace.messages[event.wire - 1] : undefined;
+    if (!cause || drawn.has(cause.id)) return current;
+    const index = current.columns.findLastIndex(({ firstStep }) => firstStep <= step) + 1;
+    const reign = current.stretches.findIndex(
+      (one) => one.kind === 'leading' && one.lane === server && one.to === index - 0.5,
+    );
+    if (reign < 0) return current;
+    const message = getColumnMessage(source, cause);
+    const column: Column = {
+      key: `preempted ${step}`,
+      name: `${formatAddress(server)} is preempted`,
+      firstStep: step,
+      lastStep: step,
+      heading: [],
+      marks: [{ lane: server, kind: 'preempted', word: 'preempted', message }],
+      importance: 'minor',
+    };
+    const added = insertColumn(current, column);
+    const stretches = added.stretches.map((one, at) =>
+      at === reign ? { ...one, to: index } : one,
+    );
+    return { ...added, stretches };
+  }, model);
+}

@@ -1,0 +1,81 @@
+/* *Ballots* and *Instances* as they stand under a run's caption. */
+
+import { findContest } from '../../../narration/facts/contest';
+import { findCurrentSlot } from '../../../narration/facts/currentSlot';
+import { type Evidence, NO_EVIDENCE } from '../../../narration/facts/evidence';
+import { isManualExperiment } from '../../../run/history/slides';
+import type { ColumnMark, ColumnsModel } from '../columns/types';
+import type { Journey, TimelineModel } from '../types';
+import type { TimelineSource } from './buildTimelineModel';
+import { withCitedColumns } from './citedColumns';
+import { listClientRequests } from './clientRequests';
+import { buildBallotsTimeline, buildInstancesTimeline } from './columnTimeline';
+
+export interface CaptionedOptions {
+  /** The slot that the user has picked for *Ballots*. */
+  readonly slot?: number | null | undefined;
+  readonly pannedBy?: number | undefined;
+  readonly evidence?: Evidence | undefined;
+  /** The event that the caption describes, or that the user has selected. */
+  readonly describedEvent?: number | undefined;
+  /** Whether Keep sending is on. */
+  readonly isBusy?: boolean | undefined;
+  readonly followsScript?: boolean | undefined;
+}
+
+const NO_COLUMNS: ColumnsModel = {
+  columns: [],
+  stretches: [],
+  unit: '',
+  earlierCount: 0,
+  headingRows: 2,
+  key: [],
+};
+
+export function buildCaptionedColumns(
+  source: TimelineSource,
+  picture: 'ballots' | 'instances',
+  options: CaptionedOptions,
+): TimelineModel {
+  const { pannedBy, isBusy, evidence = NO_EVIDENCE, describedEvent, followsScript } = options;
+  const model =
+    picture === 'ballots'
+      ? buildCitedBallots(source, options)
+      : buildInstancesTimeline(source, {
+          pannedBy,
+          isBusy,
+          showsMessages: true,
+          explainsWaiting: true,
+        });
+  const all = model.columns ?? NO_COLUMNS;
+  const drawn = followsScript && isManualExperiment(source.scenario) ? omitStragglers(all) : all;
+  const cited = withCitedColumns(drawn, evidence, describedEvent);
+  return { ...model, columns: { ...cited, clients: listClientRequests(source, evidence) } };
+}
+
+/** The picture follows the caption to another slot, unless that is only a loser's undisputed round, which has a column. */
+function buildCitedBallots(source: TimelineSource, options: CaptionedOptions): TimelineModel {
+  const { slot: picked = null, pannedBy, evidence } = options;
+  const showsElections = isManualExperiment(source.scenario);
+  const build = (slot: number): TimelineModel =>
+    buildBallotsTimeline(source, slot, { pannedBy, showsElections, isWholeStory: true });
+  if (picked !== null) return build(picked);
+  const contested = findCurrentSlot(source, 'ballots');
+  const cited = evidence?.slot ?? contested;
+  const model = build(contested);
+  if (cited === contested) return model;
+  const hasColumn = model.columns?.columns.some(({ slot }) => slot === cited);
+  return hasColumn && !findContest(source, cited) ? model : build(cited);
+}
+
+/** What a script never delivers would hang in the picture to the end. */
+function omitStragglers(model: ColumnsModel): ColumnsModel {
+  const isStraggler = (journey?: Journey): boolean =>
+    journey?.status === 'pending' && journey.isHeld === true;
+  function omit(mark: ColumnMark): ColumnMark | [] {
+    if (isStraggler(mark.request)) return [];
+    return isStraggler(mark.answer) ? { ...mark, answer: undefined } : mark;
+  }
+  const columns = model.columns.map((column) => ({ ...column, marks: column.marks.flatMap(omit) }));
+  return { ...model, columns };
+}
