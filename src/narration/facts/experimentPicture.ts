@@ -1,4 +1,5 @@
 import { createBranch } from '../../run/history/branch';
+import { isManualExperiment } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { choosePicture } from './choosePicture';
@@ -17,6 +18,8 @@ export function getExperimentPicture(scenario: Scenario): TimelinePicture {
 }
 
 function simulatePicture(scenario: Scenario): TimelinePicture {
+  // Without clients, a script that delivers each message itself can only be about ballots.
+  if (isManualExperiment(scenario) && scenario.cluster.clerks === 0) return 'ballots';
   const branch = createBranch(createRun(scenario, { lenient: true }));
   while (!branch.run.isFinished(branch.snapshot) && branch.eventIndex < MAX_EVENTS)
     if (!branch.forward()) break;

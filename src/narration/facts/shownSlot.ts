@@ -29,13 +29,9 @@ export function getShownSlot(
       ? getFirstChosenSlot(snapshot.facts, selection)
       : (selectedInstance(selection, snapshot, trace, eventAt) ?? -1);
   if (selected >= 0) return selected;
-  // A finished race is about the contested slot, although its outcome also says where the loser went.
-  const isClientWaiting = snapshot.world.clerks.some(({ state }) => state?.context.operation);
-  const followsCaption = picture !== 'ballots' || isClientWaiting;
   const slot = isFollowingLesson(branch)
     ? getNewestActiveSlot(snapshot)
-    : ((followsCaption ? getCitedSlot() : null) ??
-      findCurrentSlot({ ...branch, records: branch }, picture));
+    : (getCitedSlot() ?? findCurrentSlot({ ...branch, records: branch }, picture));
   return Math.max(getProtocolLabels(snapshot.protocol).first, slot ?? getHighestSlot(snapshot));
 }
 

@@ -1,5 +1,5 @@
 import { getMessageCategory, getMessageSlots } from '../../cluster/messages';
-import { getPresenter } from '../../cluster/presenters';
+import { describeMessage, getPresenter } from '../../cluster/presenters';
 import { getTouchedSlots, isHole } from '../../cluster/serverQueries';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -17,6 +17,7 @@ import {
 } from '../../run/history/visibleChanges';
 import { getHighestMin, getLogProgress } from '../../run/snapshot/logMarkers';
 import { isHeartbeat } from '../../run/snapshot/messageTitles';
+import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
@@ -107,8 +108,14 @@ function findSends({
   const parts: Omit<MilestonePart, 'step'>[] = [];
   if (rules.some((rule) => getNotableKind(rule) === 'lead')) parts.push({ kind: 'elected' });
   const { promised, voted } = getProtocol(after.protocol).phaseMessageKinds;
+  // A leader goes on asking for the promises that it lacks, but nothing depends on them.
+  const isLeader = [before, after].every(({ world }) =>
+    getLeaders(world).includes(outcome.node ?? 0),
+  );
+  const prepare = findSent(promised[0]);
+  const isNeedless = isLeader && prepare && describeMessage(prepare.message).routine === 'retry';
   for (const [kind, sent] of [
-    ['prepare', findSent(promised[0])],
+    ['prepare', isNeedless ? undefined : prepare],
     ['accept', findSent(voted[0])],
   ] as const)
     if (sent) parts.push({ kind, sent, slot: getMessageSlots(sent.message)?.[0] });

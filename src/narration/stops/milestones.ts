@@ -10,6 +10,7 @@ import {
   type RunCursor,
   showsNewCaption,
 } from '../../run/history/visibleChanges';
+import { getCutOffServers } from '../../run/snapshot/obstacles';
 import { findEnvelope } from '../../sim/world';
 import { createCatchUpFolder, createRoutineRoundFolder } from './foldRounds';
 import { followLags } from './followLags';
@@ -143,6 +144,10 @@ const getRank = ({ kind }: MilestonePart): number => MILESTONE_KINDS.indexOf(kin
 
 /** A part repeats an earlier one if both have the same key. The ballot is no part of it. */
 function getRepeatKey({ kind, step, slot, sent }: MilestonePart): string {
+  // A lost majority is told once, however many servers try in vain.
+  const isAttempt = kind === 'prepare' || kind === 'accept';
+  if (isAttempt && getCutOffServers(step.after, [step.outcome.node ?? 0]).length > 0)
+    return 'in vain';
   const key: unknown[] = [kind];
   if (SHOWN_PER_SERVER.includes(kind)) key.push(step.outcome.node);
   // A server that catches up on many slots does so only once.
