@@ -2,6 +2,7 @@ import { formatQuotedBugTitles } from '../../narration/sentences/bugLabels';
 import { phrase } from '../../paxos/phrase';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
+import { isExperiment } from '../../run/history/slides';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
 import type { Session } from '../session';
@@ -114,12 +115,15 @@ export function playExperiment(session: Session, scenario: Scenario, onPlaying?:
   const { step: _step, ...playback } = scenario.playback ?? {
     speed: session.store.getState().speed,
   };
-  const { protocol, world } = session.store.getState().snapshot;
+  const { snapshot, scenario: previous } = session.store.getState();
+  const { protocol, world } = snapshot;
+  // A bug that came with the previous experiment is expected to go with it.
+  const scripted = isExperiment(previous) ? previous.cluster.broken : [];
   session.open({ ...scenario, playback: { ...playback, slideButtons: false } }, null);
   session.lesson.goToSlide(0, () => {
     // A script's captions hold only for its own rules, so it cannot inherit the user's bugs.
     const { broken = [] } = session.store.getState().snapshot.world;
-    const disabled = world.broken?.filter((id) => !broken.includes(id)) ?? [];
+    const disabled = world.broken?.filter((id) => ![...broken, ...scripted].includes(id)) ?? [];
     if (disabled.length > 0)
       session.notices.showToast(
         phrase`Bug disabled for this experiment: ${formatQuotedBugTitles(protocol, disabled)}.`,

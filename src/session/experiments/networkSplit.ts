@@ -54,7 +54,7 @@ export function writeNetworkSplit(script: ScriptBuilder): void {
     isChosen(first, PUT_B),
     isChosen(first + 1, PUT_A),
   );
-  script.point(...decidingRound(script, first, { except: alone }));
+  script.point(...decidingRound(script, first, { withElection: false, except: alone }));
 }
 
 /** C1 retries once only one server leads, and has its answer before the contested slot is cleared. */

@@ -16,7 +16,7 @@ export const callTo = (server: PeerName): ScriptHighlightTarget[] => [
 ];
 
 interface RoundOptions {
-  /** Adds the leader's phase 1. Without a leader, every round has one. */
+  /** Adds phase 1, which is the default only without a leader. */
   readonly withElection?: boolean;
   /** Leaves out the messages to this server. */
   readonly except?: PeerName;
@@ -26,7 +26,7 @@ interface RoundOptions {
 export function decidingRound(
   script: ScriptBuilder,
   seq: number,
-  { withElection = false, except }: RoundOptions = {},
+  { withElection, except }: RoundOptions = {},
 ): ScriptHighlightTarget[] {
   const { hasLeader, phaseMessageKinds } = getProtocol(script.cluster.protocol);
   const [choice] = getSlotFacts(script.simulate().facts, seq).chosen;
@@ -44,7 +44,7 @@ export function decidingRound(
   }
   return [
     { chosen: seq },
-    ...(withElection || !hasLeader ? getPhase('promised') : []),
+    ...((withElection ?? !hasLeader) ? getPhase('promised') : []),
     ...getPhase('voted'),
   ];
 }

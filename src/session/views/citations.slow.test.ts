@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { findEvidenceProblems } from '../../testing/claims/evidence.testkit';
 import { findUnlabelled, layOutCaptioned, SCREENS } from '../../testing/diagrams/citations.testkit';
+import { findColumnProblems } from '../../testing/diagrams/citedColumns.testkit';
 import { scaleCount } from '../../testing/lib/scale.testkit';
 import { openRun } from '../../testing/narration/clicks.testkit';
 import { PROTOCOLS } from '../../testing/run/faultyRuns.testkit';
@@ -28,7 +29,7 @@ function findProblems(run, caption) {
   const hidden = Object.entries(SCREENS).flatMap(([name, screen]) =>
     findUnlabelled(layOutCaptioned(run, screen), caption.evidence).map((one) => `${name}: ${one}`),
   );
-  return [...findEvidenceProblems(caption, run.state()), ...hidden];
+  return [...findEvidenceProblems(caption, run.state()), ...hidden, ...findColumnProblems(run)];
 }
 
 test.each(PROTOCOLS)(

@@ -4,6 +4,7 @@ import { usePageSession, useSession } from '../../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../../page/hooks/useVocabulary';
 import { showDetailsTab } from '../../../page/layout';
 import { toPhrase } from '../../../paxos/phrase';
+import { RunWithoutBugButton } from './RunWithoutBugButton';
 import { disableAllBugs, setBugEnabled } from './toggleBugs';
 import './activeBugsBanner.css';
 
@@ -60,6 +61,7 @@ export function ActiveBugsBanner() {
           </li>
         ))}
       </ul>
+      <RunWithoutBugButton />
       {broken.length > 1 && (
         <button
           type="button"

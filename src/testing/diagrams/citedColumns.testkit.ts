@@ -1,0 +1,51 @@
+import { listMessageIds } from '../../diagrams/timeline/columns/model/columnParts';
+import { buildCaptionedColumns } from '../../diagrams/timeline/model/captionedColumns';
+import { getText } from '../../diagrams/timeline/types';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { getMessageSlot } from '../../run/snapshot/messageTitles';
+import { getShownPicture } from '../../session/state/lookBack';
+import { resolveCaption } from '../../session/views/caption';
+import { getForecast } from '../../session/views/forecast';
+import { getSubject } from '../../session/views/subject';
+import { formatAddress } from '../../sim/address';
+import { layOut } from '../narration/clicks.testkit';
+import { SCREENS } from './citations.testkit';
+
+/** The picture that the sandbox chooses, as it stands under the run's caption. Null if that is *Messages*. */
+export function layOutShownColumns({ state, source, session: { record } }) {
+  const picture = getShownPicture(state(), false);
+  if (picture !== 'ballots' && picture !== 'instances') return null;
+  const followsScript = state().lesson.slides > 0;
+  const futureTrace = followsScript ? getForecast(record, source(), true)?.trace : undefined;
+  const model = buildCaptionedColumns({ ...source(), futureTrace }, picture, {
+    evidence: resolveCaption(state(), record).evidence,
+    describedEvent: getSubject(state(), record).describedEvent ?? undefined,
+    followsScript,
+  });
+  // The sandbox keeps the clients' room in every picture.
+  const clients = state().snapshot.world.clerks.map(({ address }) => address);
+  return layOut(model, state(), SCREENS.laptop, clients).columns;
+}
+
+/** The citations that have neither a mark, nor a column for their whole round, nor a place in the clients' line. */
+export function findColumnProblems(run) {
+  const layout = layOutShownColumns(run);
+  const { citations, state } = resolveCaption(run.state(), run.session.record).evidence;
+  // The log shows how Min moves.
+  if (!layout || state === 'min') return [];
+  const columns = layout.columns.map(({ column }) => column);
+  const drawn = columns.flatMap(({ marks }) => marks.flatMap(listMessageIds));
+  const bars = getText(layout.bars.flatMap(({ texts }) => texts.map(({ label }) => label)));
+  return citations.flatMap(({ ids }) => {
+    const { message, from, to } = run.state().trace.messages[ids[0] - 1];
+    const client = [from, to].find(isClerk);
+    if (client) return bars.includes(formatAddress(client)) ? [] : 'the client is not drawn';
+    const hasRound = columns.some(({ slot }) => slot === getMessageSlot(message));
+    const isDrawn = hasRound || ids.some((id) => drawn.includes(id));
+    if (!isDrawn)
+      return `${message.kind} ${ids} has no column in ${getShownPicture(run.state(), false)}`;
+    return columns.filter(({ isOutlined }) => isOutlined).length === 1
+      ? []
+      : 'no column is outlined';
+  });
+}
