@@ -1,5 +1,6 @@
 import { type ReactElement, useRef } from 'react';
 import type { Box } from '../../../../lib/geometry';
+import { PANEL_RADIUS } from '../../../panelSizes';
 import { useSlidingColumns } from '../../../useSlidingColumns';
 import { createToPixels } from '../../view/LabelText';
 import type { ColumnsLayout } from '../layout/layoutColumns';
@@ -13,8 +14,6 @@ interface ColumnPanelsProps {
   readonly shownStep: number;
   readonly isMoving: boolean;
 }
-
-export const PANEL_RADIUS = 0.6;
 
 /** What lies behind the lanes: each column's panel, and the bars above them. */
 export function ColumnPanels({

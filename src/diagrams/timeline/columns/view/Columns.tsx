@@ -17,7 +17,7 @@ import type { ColumnsLayout } from '../layout/layoutColumns';
 import type { PlacedColumn, PlacedMark } from '../layout/placeColumn';
 import type { PlacedDelay } from '../layout/placeDelays';
 import { getColumnLook, getResultStep } from '../types';
-import { PANEL_RADIUS } from './ColumnPanels';
+import { PANEL_RADIUS } from '../../../panelSizes';
 import { ColumnTexts } from './ColumnTexts';
 import { MarkShape } from './MarkShape';
 import './columns.css';
