@@ -45,7 +45,7 @@ function checkStops(scenario) {
     const found = layout ? findColumnProblems(run) : findUnlabelled(layOutCaptioned(run), evidence);
     const picture = layout && describePicture(layout);
     const isStill = picture !== null && picture === previous?.picture && text !== previous.text;
-    if (isStill && evidence.state !== 'min') found.push('the picture has not changed');
+    if (isStill && evidence.state !== 'min') found.push(`has the picture of “${previous.text}”`);
     problems.push(...found.map((one) => `${text} ${one}`));
     previous = { picture, text };
   });

@@ -2,13 +2,11 @@ import { getPresenter } from '../../cluster/presenters';
 import { getRequestedAt } from '../../narration/facts/openRound';
 import { isForgottenByAll } from '../../narration/facts/slotFacts';
 import { isClerk } from '../../protocol-api/clerkCalls';
-import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import { getRoleInstance } from '../../run/history/branchRecords';
 import { getMessageFateAt } from '../../run/history/runTrace';
 import { getFollowedProposer } from '../../run/snapshot/followedProposer';
 import { getHighestSlot } from '../../run/snapshot/logCells';
-import { getLogProgress } from '../../run/snapshot/logMarkers';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
@@ -93,10 +91,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const evidence = stepped ?? resolveCaption(state, records).evidence;
   const seq =
     stepped?.slot ?? getCitedSlot(state, records) ?? getKeptSlot(snapshot, getCurrentSlot());
-  const named = evidence.server ?? getFollowedProposer(snapshot, seq);
-  // A script's caption names no server, so it need not stay with one that has no machines left.
-  const isFree = !stepped && evidence.state !== 'min' && isScriptCaption(state, records);
-  const server = isFree ? findKeeper(snapshot, seq, named) : named;
+  const server = evidence.server ?? getFollowedProposer(snapshot, seq);
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   // A routine request of Keep sending is one stop, so all of its transitions count as just taken.
   const stopStart =
@@ -117,13 +112,6 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
 /** A slot that all servers have forgotten has no machines, so the newest stands in for it. */
 const getKeptSlot = (snapshot: Snapshot, slot: number): number =>
   isForgottenByAll(snapshot, slot) ? Math.max(slot, getHighestSlot(snapshot)) : slot;
-
-/** The preferred server, or, if that has forgotten the slot, the one whose ballot chose it. */
-function findKeeper(snapshot: Snapshot, slot: number, preferred: Address): Address {
-  const choosers = getSlotFacts(snapshot.facts, slot).chosen.map(({ ballot }) => ballot.server);
-  const keeps = (server: Address): boolean => getLogProgress(snapshot, server).firstKept <= slot;
-  return [preferred, ...choosers].find(keeps) ?? preferred;
-}
 
 /** An event that the user has stepped onto keeps its own code, also under an outcome or a lesson's text. */
 function findSteppedEvidence(

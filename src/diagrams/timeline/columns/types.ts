@@ -57,7 +57,7 @@ export interface Column {
   readonly tally?: Tally | undefined;
   /** A value is chosen in it, which tints it. */
   readonly isChoice?: boolean;
-  /** Its ballot has ended in phase 1. */
+  /** It is a try that has ended without a majority. */
   readonly hasFailed?: boolean;
   /** The caption is about it. */
   readonly isOutlined?: boolean;
@@ -98,6 +98,7 @@ export type MarkKind =
   | 'accepted'
   | 'rejected'
   | 'ignored'
+  | 'received'
   | 'learned'
   | 'pending' // The request has not arrived, or it arrives in a later column.
   | 'lost'

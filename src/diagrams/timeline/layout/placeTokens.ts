@@ -69,7 +69,7 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
     for (const { lane, request, answer } of column.marks) {
       const y = lanes.yOf(lane);
       // A token sets out from the edge of its sender's mark, so that it hides no word while it waits there.
-      const offset = Math.sign(y - proposerY) * Math.min(clearance, lanes.gap / 3);
+      const offset = Math.sign(y - proposerY) * Math.min(clearance, lanes.gap / 4);
       const line = { x1: x, x2: x, isPale: false, isPointed: false };
       if (request && !column.isLate)
         routes.push({

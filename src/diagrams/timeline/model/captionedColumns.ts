@@ -4,12 +4,13 @@ import { findContest } from '../../../narration/facts/contest';
 import { findCurrentSlot } from '../../../narration/facts/currentSlot';
 import { type Evidence, NO_EVIDENCE } from '../../../narration/facts/evidence';
 import { isManualExperiment } from '../../../run/history/slides';
+import { addMessageColumns } from '../columns/model/messageColumns';
 import type { ColumnMark, ColumnsModel } from '../columns/types';
 import type { Journey, TimelineModel } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
 import { withCitedColumns } from './citedColumns';
 import { listClientRequests } from './clientRequests';
-import { buildBallotsTimeline, buildInstancesTimeline } from './columnTimeline';
+import { buildBallotsTimeline, buildInstancesTimeline, toColumnSource } from './columnTimeline';
 
 export interface CaptionedOptions {
   /** The slot that the user has picked for *Ballots*. */
@@ -49,7 +50,9 @@ export function buildCaptionedColumns(
         });
   const all = model.columns ?? NO_COLUMNS;
   const drawn = followsScript && isManualExperiment(source.scenario) ? omitStragglers(all) : all;
-  const cited = withCitedColumns(drawn, evidence, describedEvent);
+  // Under Keep sending, a column that comes and goes would keep all others moving.
+  const whole = isBusy ? drawn : addMessageColumns(toColumnSource(source), drawn, evidence);
+  const cited = withCitedColumns(whole, evidence, describedEvent);
   return { ...model, columns: { ...cited, clients: listClientRequests(source, evidence) } };
 }
 

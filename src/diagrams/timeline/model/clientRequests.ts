@@ -10,14 +10,14 @@ import type { TimelineSource } from './buildTimelineModel';
 /** The store shows a longer result. */
 const MAX_RESULT_LENGTH = 8;
 
-/** What each client has last asked for, and whether it has its answer. Undefined in a cluster without clients. */
+/** What each client has last asked for, and whether it has its answer. Undefined before the first request. */
 export function listClientRequests(
   source: TimelineSource,
   { citations }: Evidence,
 ): readonly ClientRequest[] | undefined {
   const { snapshot, scenario, trace } = source;
   const { clerks } = snapshot.world;
-  if (clerks.length === 0) return undefined;
+  if (snapshot.facts.calls.length === 0) return undefined;
   const cited = citations.flatMap(({ ids }) => ids.flatMap((id) => trace.messages[id - 1] ?? []));
   return clerks.flatMap(({ address }) => {
     const call = snapshot.facts.calls.findLast(({ clerk }) => clerk === address);

@@ -39,6 +39,8 @@ export const MARK_HEIGHT = { least: 1.5, oneLine: 2.1, twoLines: 2.7, most: 3.1 
 const TWO_LINE_GAP = 4.1;
 const MAX_HEADING_PITCH = 1.8;
 const MAX_BAR_HEIGHT = 2.1;
+/** Clients that can share the slots' bar get their own only if so much is left for padding. */
+const PADDING_BEFORE_CLIENTS = 2.4;
 const MAX_PADDING = 0.7;
 /** Absorbs rounding errors where something fits exactly. */
 export const TOLERANCE = 0.01;
@@ -50,14 +52,27 @@ export function getRows(model: ColumnsModel, lanes: LaneLayout, height: number):
   const roomBelow = height - lastLane - (model.row ? 2 : 1) * LINE_HEIGHT;
   const highest = Math.max(MARK_HEIGHT.least, 2 * (Math.min(roomAbove, roomBelow) - TEXT_OFFSET));
   const markHeight = Math.min(getMarkHeight(lanes.gap), highest);
+  const headRoom = firstLane - markHeight / 2 - TEXT_OFFSET;
+  const footStart = lastLane + markHeight / 2 + TEXT_OFFSET;
+  // A value row that has no room under the footers takes the place of the slots' bar.
+  const isRowCrowded =
+    model.row !== undefined &&
+    footStart + LINE_HEIGHT + BAR_HEIGHT + PANEL_GAP > lanes.bottom + TOLERANCE;
+  const head = divideHead(model, headRoom, model.namesSlots === true || isRowCrowded);
+  const rowBarTop = isRowCrowded ? head.slotsTop : null;
+  const hasRowBelow = model.row !== undefined && rowBarTop === null;
   return {
     lanes,
     firstLane,
     lastLane,
     markHeight,
     markLines: markHeight + TOLERANCE >= MARK_HEIGHT.twoLines ? 2 : 1,
-    ...divideHead(model, firstLane - markHeight / 2 - TEXT_OFFSET),
-    ...divideFoot(model, lastLane + markHeight / 2 + TEXT_OFFSET, lanes.bottom, height),
+    ...head,
+    ...divideFoot(hasRowBelow, footStart, lanes.bottom, height),
+    ...(rowBarTop !== null && {
+      slotsTop: null,
+      valuesTop: rowBarTop + (head.barHeight - LINE_HEIGHT) / 2,
+    }),
   };
 }
 
@@ -72,7 +87,11 @@ type Head = Pick<
 >;
 
 /** Two rows of heading come first, then the slots' bar, the third row, the clients' own bar, and padding. */
-function divideHead({ namesSlots, clients, headingRows }: ColumnsModel, room: number): Head {
+function divideHead(
+  { clients, headingRows, namesSlots }: ColumnsModel,
+  room: number,
+  needsBar: boolean,
+): Head {
   let spare = room - LINE_HEIGHT;
   function take(height: number, margin = 0): boolean {
     const fits = height + margin <= spare + TOLERANCE;
@@ -80,9 +99,11 @@ function divideHead({ namesSlots, clients, headingRows }: ColumnsModel, room: nu
     return fits;
   }
   const hasSecondRow = take(LINE_HEIGHT);
-  const hasSlots = namesSlots === true && take(BAR_HEIGHT + PANEL_GAP);
+  const hasSlots = needsBar && take(BAR_HEIGHT + PANEL_GAP);
   const hasThirdRow = headingRows > 2 && take(LINE_HEIGHT);
-  const hasClients = clients !== undefined && take(BAR_HEIGHT + PANEL_GAP, hasSlots ? 1.8 : 0);
+  const mayShareBar = hasSlots && namesSlots;
+  const hasClients =
+    clients !== undefined && take(BAR_HEIGHT + PANEL_GAP, mayShareBar ? PADDING_BEFORE_CLIENTS : 0);
   const headingCount = 1 + Number(hasSecondRow) + Number(hasThirdRow);
   const barCount = Number(hasSlots) + Number(hasClients);
   // Each row and bar gets one share of what is left, and the heading's margins get three.
@@ -106,9 +127,9 @@ type Foot = Pick<Rows, 'bottom' | 'tallyY' | 'footerTop' | 'valuesTop' | 'keyTop
  * The footers come first, then the value row, the key, and the tallies.
  * @param panelsEnd where the picture's other panels end, above the key's line
  */
-function divideFoot({ row }: ColumnsModel, start: number, panelsEnd: number, height: number): Foot {
+function divideFoot(hasRow: boolean, start: number, panelsEnd: number, height: number): Foot {
   const fitsAbove = (y: number): boolean => start + LINE_HEIGHT <= y + TOLERANCE;
-  const hasValues = row !== undefined && fitsAbove(height - LINE_HEIGHT);
+  const hasValues = hasRow && fitsAbove(height - LINE_HEIGHT);
   const valuesHeight = hasValues ? BAR_HEIGHT + PANEL_GAP : 0;
   const hasKey = fitsAbove(panelsEnd - valuesHeight);
   const bottom = hasKey ? panelsEnd - valuesHeight : height - (hasValues ? LINE_HEIGHT : 0);

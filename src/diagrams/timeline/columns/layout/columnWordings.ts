@@ -89,7 +89,8 @@ export function measureColumn(column: Column, rows: Rows, fullness: Fullness): n
   const isOwnSlot = column.slot !== undefined && fullness !== 'brief';
   const texts = Math.max(
     measureWordings(headings, fullness),
-    measureWordings(listFooters(column), fullness),
+    // A late column's footer lists the voters, which is long enough in its shorter words.
+    measureWordings(listFooters(column), column.isLate && fullness === 'full' ? 'plain' : fullness),
     hasDisc ? DISC_WIDTH + getLabelWidth(headings[0]?.[0] ?? []) : 0,
     isOwnSlot ? getLabelWidth(column.slotName ?? []) : 0,
   );

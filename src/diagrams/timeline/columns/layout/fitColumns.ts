@@ -1,6 +1,6 @@
 /* Decides which columns are in view, and how wide each is. All lengths are in em. */
 
-import { sum } from 'd3-array';
+import { range, sum } from 'd3-array';
 import { clamp } from '../../../../lib/geometry';
 import { type Column, type ColumnsModel, hasPanel } from '../types';
 import { PANEL_GAP, type Rows, TOLERANCE } from './columnRows';
@@ -14,8 +14,8 @@ export interface FittedColumn extends ShownColumn {
 /** How much each kind of column says. */
 type Form = Readonly<Record<'phase' | 'routine' | 'fault', Fullness>>;
 
-/** Repeated failures keep their columns while all fit in this form. */
-const UNCROWDED: Form = { phase: 'plain', routine: 'plain', fault: 'full' };
+/** Failed tries keep their columns while all fit in this form. */
+const UNCROWDED: Form = { phase: 'plain', routine: 'full', fault: 'full' };
 const WORDED: Form = { phase: 'plain', routine: 'brief', fault: 'plain' };
 const BRIEF: Form = { phase: 'brief', routine: 'brief', fault: 'brief' };
 /** From the widest to the narrowest. */
@@ -35,8 +35,9 @@ const NARROW_PLOT = 30;
 /** The plot keeps room for so many columns, which is a race of two with its outcome. */
 const USUAL_COLUMNS = 6;
 const USUAL_WIDTH = { least: 7.4, most: 11 };
-/** A narrower rest of the plot would look like a column, so the columns share it. */
-const MIN_REST = 4;
+
+const isFailedTry = (column: Column | undefined): boolean =>
+  column?.hasFailed === true && column.importance === 'minor';
 
 function getFullness(column: Column, form: Form): Fullness {
   if (column.repliesTo !== undefined) return form.phase;
@@ -57,23 +58,27 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
       width: one.fold ? foldWidth : measureAt(one.first, form),
     }));
   }
+  // A long run has more columns than could ever fit, and those need not be measured.
   const fits = (shown: readonly ShownColumn[], form: Form): boolean =>
-    getTotal(measure(shown, form)) <= room;
+    shown.length * UPRIGHT_WIDTH <= room && getTotal(measure(shown, form)) <= room;
 
-  const repeatsFailure = ({ hasFailed, proposer }: Column, index: number): boolean =>
-    hasFailed === true &&
-    columns.slice(0, index).some((one) => one.hasFailed && one.proposer === proposer);
+  /** Folds each series of failed tries, from the oldest, until the rest has room. Null if that is not enough. */
+  function foldFailures(): readonly ShownColumn[] | null {
+    const ends = range(columns.length).filter(
+      (index) => isFailedTry(columns[index - 1]) && !isFailedTry(columns[index]),
+    );
+    const foldings = [0, ...ends, columns.length].map((end) =>
+      foldMinorColumns(model, (column, index) => index < end && isFailedTry(column)),
+    );
+    const fewest = foldings.at(-1) ?? [];
+    if (!fits(fewest, WORDED)) return null;
+    return foldings.find((shown) => fits(shown, UNCROWDED)) ?? fewest;
+  }
 
   function chooseShown(): readonly ShownColumn[] {
     const isNarrow = plotWidth < NARROW_PLOT;
-    const isCrowded =
-      !model.pannedBy &&
-      !fits(
-        foldMinorColumns(model, () => false),
-        UNCROWDED,
-      );
-    const withoutRepeats = foldMinorColumns(model, repeatsFailure);
-    if (isCrowded && !isNarrow && fits(withoutRepeats, WORDED)) return withoutRepeats;
+    const withoutFailures = isNarrow || model.pannedBy ? null : foldFailures();
+    if (withoutFailures) return withoutFailures;
     // Minor columns explain nothing, so a wide plot folds them before a mark loses its word.
     const keepsWords = !isNarrow && fits(foldMinorColumns(model), WORDED);
     const form = keepsWords ? WORDED : BRIEF;
@@ -105,7 +110,8 @@ function widen(columns: readonly Column[], fitted: FittedColumn[], room: number)
   const lack = sum(fitted, getLack);
   const share = lack > spare ? spare / lack : 1;
   const rest = spare - share * lack;
-  const extra = rest < MIN_REST ? rest / fitted.filter(isPanel).length : 0;
+  // A rest that has no room for another column is shared out.
+  const extra = rest < usual ? rest / fitted.filter(isPanel).length : 0;
   return fitted.map((one) =>
     isPanel(one) ? { ...one, width: one.width + share * getLack(one) + extra } : one,
   );

@@ -160,24 +160,25 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
     const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
     const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
     const hasOnlyFailures =
-      count > 0 && first < end && covered.length > 0 && covered.every(({ hasFailed }) => hasFailed);
+      first >= 0 && first < end && covered.every(({ hasFailed }) => hasFailed);
+    const describe = (): Fold =>
+      hasOnlyFailures ? describeFailures(covered) : describeFold(count, place, model.unit);
     shown.push({
       first,
       last,
-      fold: isFolded(first)
-        ? describeFold(count, hasOnlyFailures ? 'failed' : place, model.unit)
-        : null,
+      fold: isFolded(first) ? describe() : null,
     });
     first = last + 1;
   }
   return shown;
 }
 
-function describeFold(
-  count: number,
-  place: 'earlier' | 'more' | 'failed' | 'later',
-  unit: string,
-): Fold {
+function describeFailures(columns: readonly Column[]): Fold {
+  const count = new Set(columns.map(({ group, key }) => group ?? key)).size;
+  return { direction: -1, count, rows: [`${count} failed`, count === 1 ? 'try' : 'tries'] };
+}
+
+function describeFold(count: number, place: 'earlier' | 'more' | 'later', unit: string): Fold {
   const direction = place === 'later' ? 1 : -1;
   if (count === 0) return { direction, count, rows: [place, 'events'] };
   return { direction, count, rows: [`${count} ${place}`, count === 1 ? unit : `${unit}s`] };

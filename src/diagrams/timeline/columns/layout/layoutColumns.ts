@@ -46,6 +46,8 @@ export interface ColumnsLayout {
   /** The empty panel after the last column. */
   readonly rest: Box | null;
   readonly markHeight: number;
+  /** From the picture's left edge to the end of the key. */
+  readonly keyEnd: number;
 }
 
 export interface ColumnsRoom {
@@ -86,6 +88,7 @@ export function layoutColumns(
     .filter(({ from, to }) => scale.isInView(from) && scale.isInView(to))
     .map((delay) => ({ ...delay, ...scale.getExtent(delay) }));
   const row = placeRow(model, scale, rows, room, right - PANEL_GAP);
+  const key = placeKey(model, columns, rows, width);
   const labelled = stretches.filter(({ label, from }) => label && scale.isInView(from));
   const parts = [
     ...columns.flatMap(({ marks }) => marks),
@@ -109,12 +112,13 @@ export function layoutColumns(
         width,
       ),
       ...(row?.texts ?? []),
-      ...placeKey(model, columns, rows, width),
+      ...key,
     ],
     top,
     bottom,
     rest: right < width ? { x: right, y: top, width: width - right, height: bottom - top } : null,
     markHeight,
+    keyEnd: room.nameWidth + (key[0]?.box.width ?? 0),
   };
 }
 

@@ -46,6 +46,7 @@ export interface PlacedMark {
 
 /** The share of its panel's width that a mark takes, unless its text needs more. */
 const MARK_SHARE = 0.77;
+const MAX_MARK_WIDTH = 7.5;
 const ROOMY_MARK_PADDING = 0.35;
 
 export function placeColumn(column: Column, { x1, x2 }: Extent, rows: Rows): PlacedColumn {
@@ -108,7 +109,10 @@ function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows
     MARK_PADDING,
     ROOMY_MARK_PADDING,
   );
-  const boxWidth = Math.max(MARK_SHARE * panelWidth, textWidth + 2 * padding);
+  const boxWidth = Math.max(
+    Math.min(MAX_MARK_WIDTH, MARK_SHARE * panelWidth),
+    textWidth + 2 * padding,
+  );
   return worded.map(({ mark, lines }) => {
     const width = isSymbol(mark) ? SYMBOL_SIZE : boxWidth;
     const height = isSymbol(mark) ? SYMBOL_SIZE : rows.markHeight;

@@ -63,7 +63,13 @@ const listLearners = (columns: readonly Column[]): readonly number[] =>
     ),
   );
 
-const getTitle = ({ heading, name }: Column): string => getText(heading.slice(0, 1)) || name;
+function getTitle({ heading, fullHeading = heading, name, slot }: Column): string {
+  return (
+    getText(
+      slot === undefined ? heading.slice(0, 1) : fullHeading.filter((row) => row.length > 0),
+    ) || name
+  );
+}
 
 /** A server whose decision is folded would seem never to have learned it. */
 function placeDecisions(hidden: readonly Column[], x: number, { lanes }: Rows): PlacedText[] {
@@ -84,7 +90,9 @@ function summarize({ rows, count }: Fold, hidden: readonly Column[], room: numbe
       : getTitle(column);
   }
   const counted = rows.join(' ');
-  const uncounted = hidden.filter(({ group }) => count === 0 || group === undefined).map(getName);
+  const uncounted = hidden
+    .filter(({ group, hasFailed }) => count === 0 || (group === undefined && !hasFailed))
+    .map(getName);
   const whole = [...(count > 0 ? [counted] : []), ...uncounted].join(', ');
   const labels = [whole, counted].map((text): Label => [{ text }]);
   return labels.find((label) => getLabelWidth(label) <= room) ?? [{ text: 'more' }];

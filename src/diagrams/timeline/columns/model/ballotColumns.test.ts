@@ -354,7 +354,7 @@ test('ballots that do not fit are folded, but not the one that chose or the one 
   run.goByPhase();
   const layout = run.layout('ballots');
   expect(layout.columns.folds.map(({ rows }) => rows.join(' '))).toEqual([
-    expect.stringMatching(/^\d+ more ballots$/),
+    expect.stringMatching(/^\d+ failed tries$/),
   ]);
   expect(listNames(layout)).toEqual(
     expect.arrayContaining([

@@ -533,7 +533,8 @@ function getDelayedMark(
   context: Context,
   { acceptor: lane, lostRequest }: AcceptorResponse,
 ): ColumnMark {
-  if (!lostRequest) return { lane, kind: 'pending', label: [{ text: 'delayed', narrowText: '…' }] };
+  if (!lostRequest)
+    return { lane, kind: 'pending', label: [{ text: 'in flight', narrowText: '…' }] };
   return { ...LOST_MARK, lane, message: getColumnMessage(context, lostRequest) };
 }
 

@@ -48,20 +48,33 @@ export function getDecidedLabel(source: ColumnSource, value: Value): Label {
 export const listMessageIds = ({ message, request, answer }: ColumnMark): readonly number[] =>
   [message, request, answer].flatMap((one) => one?.id ?? []);
 
-/** Puts a column among the others in the order of events, which moves the positions after it. */
-export function insertColumn(model: ColumnsModel, column: Column): ColumnsModel {
-  const { columns, stretches, delays = [] } = model;
-  const index = columns.findLastIndex(({ firstStep }) => firstStep <= column.firstStep) + 1;
+/** How many columns have begun by this step. */
+export const countBegun = ({ columns }: ColumnsModel, step: number): number =>
+  columns.findLastIndex(({ firstStep }) => firstStep <= step) + 1;
+
+/** Puts a column among the others in the order of events. */
+export const insertColumn = (model: ColumnsModel, column: Column): ColumnsModel =>
+  insertColumnAt(model, column, countBegun(model, column.firstStep));
+
+/** Moves the positions after the new column. */
+export function insertColumnAt(model: ColumnsModel, column: Column, index: number): ColumnsModel {
+  const { columns, stretches, delays = [], row } = model;
   const move = (position: number): number => (position >= index ? position + 1 : position);
+  const movePeriod = <T extends Pick<Stretch, 'from' | 'to'>>(period: T): T => ({
+    ...period,
+    from: move(period.from),
+    to: period.to === null ? null : move(period.to),
+  });
   return {
     ...model,
     columns: columns.toSpliced(index, 0, column),
-    stretches: stretches.map((one) => ({
-      ...one,
-      from: move(one.from),
-      to: one.to === null ? null : move(one.to),
-    })),
-    delays: delays.map((one) => ({ ...one, from: move(one.from), to: move(one.to) })),
+    stretches: stretches.map(movePeriod),
+    row: row && {
+      ...row,
+      values: row.values.map((one) => ({ ...one, position: move(one.position) })),
+      holds: row.holds.map(movePeriod),
+    },
+    delays: delays.map(movePeriod),
   };
 }
 

@@ -202,7 +202,7 @@ function withElection({ trace }: ColumnSource, column: Column, event: SlotEvent)
     ...column,
     name: `${column.name} in ballot ${text}`,
     heading: [[{ text: 'leader', tone: 'strong' }], [{ text }]],
-    marks: [{ kind: 'leader', lane: event.server }],
+    marks: [{ kind: 'leader', lane: event.server, label: [{ text: 'elected', narrowText: '✓' }] }],
     footer: [{ text: 'phase 1', tone: 'phase-1' }],
     line: { kind: 'dashed', tone: 'phase-1' },
   };
@@ -342,6 +342,7 @@ function getCatchUpColumn(
   const from = others.length > 0 ? [`from ${origin}`] : [];
   const wasBehind = lags.some((lag) => lag !== null);
   const isCatchUp = wasBehind && findLostSlot(source.snapshot, server) === null;
+  const isSingle = decisions.length === 1;
   const verb = isCatchUp ? 'catches up' : 'learns';
   const column: Column = {
     key: `catch-up ${server} ${first.eventIndex}`,
@@ -349,8 +350,20 @@ function getCatchUpColumn(
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
     heading: [verb, ...from].map((text) => [{ text }]),
-    marks: [{ lane: server, kind: 'decided', label }],
-    line: { kind: 'dashed', tone: 'plain' },
+    marks: [
+      {
+        lane: server,
+        kind: 'decided',
+        label,
+        fullLabel: isSingle ? [getDecidedLabel(source, first.value)] : undefined,
+      },
+    ],
+    line: {
+      kind: 'dashed',
+      tone: 'plain',
+      ...(isSingle && { styleIndex: squares[0]?.styleIndex ?? null }),
+    },
+    footer: isSingle ? [{ text: slots, narrowText: String(first.slot) }] : undefined,
     slot: last.slot,
   };
   if (decisions.every((one) => isProposedAgain(source, one)))
@@ -384,6 +397,7 @@ function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
     firstStep: eventIndex,
     lastStep: eventIndex,
     heading: [[chip]],
+    fullHeading: [getSlotName(source, slot), [chip]],
     marks: [{ lane: server, kind: 'proposed', label: [{ text: state }] }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
@@ -484,6 +498,7 @@ function getUnfinishedColumn(
     heading: [[chip]],
     fullHeading: [getSlotName(source, slot), [chip]],
     isChoice: isChosen,
+    hasFailed: !isChosen && !isRunning,
     marks: [own, ...others],
     footer: isChosen ? [{ text: `★ ${state}`, tone: 'chosen' }] : [{ text: state }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },

@@ -84,8 +84,8 @@ test.each([
     /^accept 1\.S1, own/.test(name),
   );
   expect(accepts.map(({ heading, proposer }) => [getText(heading), proposer])).toEqual([
-    ['accept 1.S1 own A', 1],
-    ['accept 1.S1 own B', secondProposer],
+    ['accept 1.S1 its own A', 1],
+    ['accept 1.S1 its own B', secondProposer],
   ]);
 });
 
@@ -105,13 +105,13 @@ test('a vote stands after the rejection that came before it', () => {
   const source = playLesson('course/02-two-phases-promise');
   const marks = buildBallotsTimeline(source, 0)
     .columns.columns.flatMap((column) => column.marks)
-    .filter(({ lane, label }) => lane === 2 && label);
+    .filter(({ lane, kind }) => lane === 2 && kind !== 'pending' && kind !== 'lost');
   expect(marks.map(({ label }) => getText([label]))).toEqual([
     'promised',
     'promised',
-    'rejects',
+    'rejected',
     'banana',
-    '✓',
+    '✓ banana',
   ]);
 });
 

@@ -4,6 +4,7 @@ import { formatList } from '../../../../paxos/ruleText';
 import { formatAddress } from '../../../../sim/address';
 import { memoByValue } from '../../../../ui/memoByValue';
 import { useRecycledKeys } from '../../../../ui/useRecycledKeys';
+import { PANEL_RADIUS, USUAL_KEY_WIDTH } from '../../../panelSizes';
 import { useSlidingColumns } from '../../../useSlidingColumns';
 import type { TimelineTarget } from '../../layout/findTarget';
 import type { LaneLayout } from '../../layout/geometry';
@@ -17,7 +18,6 @@ import type { ColumnsLayout } from '../layout/layoutColumns';
 import type { PlacedColumn, PlacedMark } from '../layout/placeColumn';
 import type { PlacedDelay } from '../layout/placeDelays';
 import { getColumnLook, getResultStep } from '../types';
-import { PANEL_RADIUS } from '../../../panelSizes';
 import { ColumnTexts } from './ColumnTexts';
 import { MarkShape } from './MarkShape';
 import './columns.css';
@@ -136,7 +136,11 @@ export function Columns(props: ColumnsProps): ReactElement {
           fontSize={fontSize}
         />
         {key && (
-          <text className="timeline-axis" y={px(key.box.y + key.box.height / 2 + BASELINE)}>
+          <text
+            className="timeline-axis"
+            data-long={layout.keyEnd > USUAL_KEY_WIDTH || undefined}
+            y={px(key.box.y + key.box.height / 2 + BASELINE)}
+          >
             {getText([key.label])}
           </text>
         )}
