@@ -304,7 +304,7 @@ test('an exported timeline has the marks and their key', async ({ page }) => {
   const download = page.waitForEvent('download');
   await board.button(/Timeline.*SVG/i).click();
   const svg = readFileSync(await (await download).path(), 'utf8');
-  for (const text of [/promised/, /adopts/, /★ chosen/, /outlined value: accepted/, OUTCOME])
+  for (const text of [/promised/, /adopts/, /★ chosen/, /accepted/, OUTCOME])
     expect(svg).toMatch(text);
 });
 

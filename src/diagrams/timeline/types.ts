@@ -168,6 +168,7 @@ export type Tone =
   | 'chosen'
   | 'warning'
   | 'fault'
+  | 'violation'
   | 'cursor';
 
 export interface LabelPart extends Partial<MessageLabelPart> {

@@ -182,7 +182,7 @@ const MARKER_TONES: Readonly<Record<TimelineMarker['kind'], Tone>> = {
   network: 'fault',
   bug: 'fault',
   rule: 'warning',
-  violation: 'fault',
+  violation: 'violation',
 };
 
 function getMarkerRequest(

@@ -4,6 +4,7 @@ import { findContest } from '../../../narration/facts/contest';
 import { findCurrentSlot } from '../../../narration/facts/currentSlot';
 import { type Evidence, NO_EVIDENCE } from '../../../narration/facts/evidence';
 import { isManualExperiment } from '../../../run/history/slides';
+import { getMessageSlot } from '../../../run/snapshot/messageTitles';
 import { addMessageColumns } from '../columns/model/messageColumns';
 import type { ColumnMark, ColumnsModel } from '../columns/types';
 import type { Journey, TimelineModel } from '../types';
@@ -52,19 +53,33 @@ export function buildCaptionedColumns(
   const drawn = followsScript && isManualExperiment(source.scenario) ? omitStragglers(all) : all;
   // Under Keep sending, a column that comes and goes would keep all others moving.
   const whole = isBusy ? drawn : addMessageColumns(toColumnSource(source), drawn, evidence);
-  const cited = withCitedColumns(whole, evidence, describedEvent);
+  const cited = withCitedColumns(
+    whole,
+    { ...evidence, slot: findCitedSlot(source, evidence) },
+    describedEvent,
+  );
   return { ...model, columns: { ...cited, clients: listClientRequests(source, evidence) } };
+}
+
+/** A sentence that begins with a client has no slot of its own, but its second half may. */
+function findCitedSlot(
+  { trace }: TimelineSource,
+  { slot, citations, state }: Evidence,
+): number | null {
+  if (slot !== null || state === 'min') return slot;
+  const cited = citations.flatMap(({ ids: [id = 0] }) => trace.messages[id - 1] ?? []);
+  return cited.flatMap(({ message }) => getMessageSlot(message) ?? [])[0] ?? null;
 }
 
 /** The picture follows the caption to another slot, unless that is only a loser's undisputed round, which has a column. */
 function buildCitedBallots(source: TimelineSource, options: CaptionedOptions): TimelineModel {
-  const { slot: picked = null, pannedBy, evidence } = options;
+  const { slot: picked = null, pannedBy, evidence = NO_EVIDENCE } = options;
   const showsElections = isManualExperiment(source.scenario);
   const build = (slot: number): TimelineModel =>
     buildBallotsTimeline(source, slot, { pannedBy, showsElections, isWholeStory: true });
   if (picked !== null) return build(picked);
   const contested = findCurrentSlot(source, 'ballots');
-  const cited = evidence?.slot ?? contested;
+  const cited = findCitedSlot(source, evidence) ?? contested;
   const model = build(contested);
   if (cited === contested) return model;
   const hasColumn = model.columns?.columns.some(({ slot }) => slot === cited);

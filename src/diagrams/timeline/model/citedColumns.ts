@@ -24,7 +24,7 @@ export function withCitedColumns(
     ofSlot.findLast(({ firstStep }) => firstStep === describedEvent) ??
     cited.at(-1) ??
     ofSlot.findLast(({ marks }) => marks.some(isDescribed)) ??
-    ofSlot.findLast((column) => column.slot === slot);
+    (ids.length > 0 ? model.columns : ofSlot).findLast((column) => column.slot === slot);
   const columns = model.columns.map((column): Column => {
     if (column !== outlined && !cited.includes(column)) return column;
     // A reported vote is the reason for all that follows it.
