@@ -208,3 +208,24 @@ test('arrows slide when their room changes during play', async ({ page }) => {
   }
   expect(places.size).toBe(4);
 });
+
+test('a bug marks its broken rule, and the same run without it is safe', async ({ page }) => {
+  const user = new Visitor(page, 'mouse');
+  const timeline = page.getByRole('region', { name: 'Timeline' });
+  await page.goto('./#view=sandbox');
+  await user.button('See a bug').click();
+  await page.getByRole('menuitem', { name: 'The acceptor ignores its promise' }).click();
+  await expect(user.button('Run without the bug')).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(timeline.locator('[data-broken]')).toContainText('should reject');
+  await expect(timeline).toContainText('Safety violated: both A and B are chosen');
+
+  await user.button('Run without the bug').click();
+  await expect(user.button('Run without the bug')).toBeHidden();
+  await page.keyboard.press('End');
+  await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
+  await expect(timeline.locator('.column-mark[data-kind="rejected"]')).toHaveCount(1);
+  await expect(timeline).not.toContainText('Safety violated');
+  await page.reload();
+  await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
+});

@@ -126,7 +126,7 @@ const DRAWN: readonly Drawn[] = [
 
 const CHOSEN = /^accept 1.S1, own a=x, ★ chosen/;
 /** A phone shows only the value of a reported vote. */
-const REPORT_MARK = /^has a=x 1.S1$|^a=x$/;
+const REPORT_MARK = /^(reports|has) a=x 1.S1$|^(has )?a=x$/;
 
 const FORMER_DRAWN: readonly Drawn[] = [
   ...THE_PROBLEM,
@@ -163,7 +163,7 @@ const FORMER_DRAWN: readonly Drawn[] = [
   { chapter: 3, columns: [/^prepare 1.S1, .*majority/, CHOSEN], majorities: ['S1 and S2'] },
   { chapter: 3, columns: [CHOSEN, /^S1 crashed/] },
   { chapter: 3, columns: [/^prepare 1.S3, wants a=y/] },
-  { chapter: 3, columns: [/^accept 1.S1, late/], labels: [/^(rejects|no)$/] },
+  { chapter: 3, columns: [/^accept 1.S1, late/], labels: [/^(rejected|no)$/] },
   { chapter: 3, columns: [/^prepare 1.S3, .*needs 1 more/], labels: [REPORT_MARK] },
   {
     chapter: 3,

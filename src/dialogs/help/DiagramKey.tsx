@@ -27,7 +27,7 @@ const LABELS = {
   Ballots:
     'One instance, with a column for each phase and each server’s answer. Ballot 1.S1 is round 1 of S1.',
   Instances:
-    'The whole run, with a column for each instance, or slot. A solid number means that the server knows the decision.',
+    'The whole run, with a column for each instance, or slot. A solid mark means that the server knows the decision.',
   Cluster: 'Who is up, and which messages are in flight. A dashed server has crashed.',
   Votes:
     '“Why this value?” shows a row for each ballot. The outline marks a majority that voted in one ballot.',

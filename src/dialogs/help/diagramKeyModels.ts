@@ -179,7 +179,7 @@ const createColumn = (
   marks: NAMES.map((_, lane) => ({ lane, ...(lane === CRASHED ? crashed : running) })),
 });
 
-export function getKeyBallots({ promised }: Terms): TimelineModel {
+export function getKeyBallots({ promised, accepted }: Terms): TimelineModel {
   const promise: Mark = { kind: 'promised', label: [{ text: promised }] };
   const vote: Mark = { kind: 'accepted', label: [{ text: VALUE.text }] };
   return toColumnsTimeline('ballot', [
@@ -198,10 +198,16 @@ export function getKeyInstances({ accepted }: Terms): TimelineModel {
   const vote: Mark = { kind: 'accepted', label: [{ text: accepted }] };
   const columns = [FORGOTTEN_VALUE, APPLIED_VALUE, VALUE].map((value, slot) => {
     const chip = { ...value, kind: 'value' } as const;
-    const decided: Mark = { kind: 'decided', label: [{ ...chip, text: String(slot) }] };
+    const decided: Mark = { kind: 'decided', label: [{ text: `✓ ${value.text}` }] };
     const running = value === VALUE ? vote : decided;
     const crashed = [decided, vote][slot] ?? LOST_MARK;
-    return createColumn(value.text, [[chip]], running, crashed, value.styleIndex);
+    return createColumn(
+      value.text,
+      [[{ text: String(slot) }, chip]],
+      running,
+      crashed,
+      value.styleIndex,
+    );
   });
   return toColumnsTimeline('instance', columns);
 }

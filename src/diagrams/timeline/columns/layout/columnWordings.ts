@@ -24,7 +24,7 @@ export const SYMBOL_SIZE = 1.2;
 /** The width of a text that reads upwards, with its margins. */
 export const UPRIGHT_WIDTH = 1.5;
 /** The sender's disc before a heading, with the gap after it. */
-export const DISC_WIDTH = 1.75;
+export const DISC_WIDTH = 1.9;
 export const MARK_PADDING = 0.1;
 /** From a panel's edge to its marks. The sender's arrowhead stands there. */
 export const MARK_INSET = { full: 0.6, plain: 0.45, brief: 0.3 };

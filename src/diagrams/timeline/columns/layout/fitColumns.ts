@@ -35,6 +35,8 @@ const NARROW_PLOT = 30;
 /** The plot keeps room for so many columns, which is a race of two with its outcome. */
 const USUAL_COLUMNS = 6;
 const USUAL_WIDTH = { least: 7.4, most: 11 };
+/** A narrower rest of the plot would look like a fold, so the columns share it. */
+const MIN_REST = 2.5;
 
 const isFailedTry = (column: Column | undefined): boolean =>
   column?.hasFailed === true && column.importance === 'minor';
@@ -110,8 +112,7 @@ function widen(columns: readonly Column[], fitted: FittedColumn[], room: number)
   const lack = sum(fitted, getLack);
   const share = lack > spare ? spare / lack : 1;
   const rest = spare - share * lack;
-  // A rest that has no room for another column is shared out.
-  const extra = rest < usual ? rest / fitted.filter(isPanel).length : 0;
+  const extra = rest < MIN_REST ? rest / fitted.filter(isPanel).length : 0;
   return fitted.map((one) =>
     isPanel(one) ? { ...one, width: one.width + share * getLack(one) + extra } : one,
   );

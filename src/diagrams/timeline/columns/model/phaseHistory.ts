@@ -174,7 +174,12 @@ function createBuilder() {
     const { server } = decision;
     const position = entries.findLastIndex(({ kind }) => kind === 'decisions');
     const entry = entries[position];
+    // A proposer that is no acceptor has no mark in its phases, but its decision still follows them.
+    const hasProposedSince = [...firstPositions].some(
+      ([{ kind, ballot }, at]) => kind === 'accept' && ballot.proposer === server && at > position,
+    );
     const fits =
+      !hasProposedSince &&
       entry?.kind === 'decisions' &&
       lanes.allows(server, position) &&
       latestNetworkChange < position &&

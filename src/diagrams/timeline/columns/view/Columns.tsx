@@ -169,7 +169,7 @@ function centreOnAxis(placed: PlacedColumn): PlacedColumn {
 
 /** In em. Dots that are closer together could not be counted. */
 const MIN_DOT_SPACING = 0.5;
-const DISC_RADIUS = 0.8;
+const DISC_RADIUS = 0.84;
 
 function renderTally({ x1, x2, dots }: PlacedColumn, tally: Tally, px: ToPixels): ReactNode {
   const spacing = Math.min(DOT_SPACING, (x2 - x1) / tally.size);
@@ -239,6 +239,8 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   const hasUnreached = proposerY !== null && marks.some(isUnreached);
   const reached = marks.filter((one) => !isUnreached(one)).map(getMiddle);
   const solidYs = hasUnreached ? [proposerY, ...reached] : [top, bottom];
+  const solidTop = Math.min(...solidYs);
+  const solidBottom = Math.max(...solidYs);
   const lineProps = { 'data-tone': line?.tone, 'data-look': getColumnLook(column) };
   const isNamed = (_: PlacedMark, i: number): boolean => roles.marks[i]?.role !== undefined;
   return (
@@ -251,7 +253,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
             className="column-line"
             data-kind={line.kind}
             {...lineProps}
-            d={`M${px(x)} ${px(Math.min(...solidYs))}V${px(Math.max(...solidYs))}`}
+            d={`M${px(x)} ${px(solidTop)}V${px(solidBottom)}`}
           />
         )}
         {hasUnreached && (
@@ -259,7 +261,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
             className="column-line"
             data-kind="dashed"
             {...lineProps}
-            d={`M${px(x)} ${px(top)}V${px(bottom)}`}
+            d={`M${px(x)} ${px(top)}V${px(solidTop)}M${px(x)} ${px(bottom)}V${px(solidBottom)}`}
           />
         )}
         {proposerY !== null && (
