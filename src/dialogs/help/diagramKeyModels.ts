@@ -7,7 +7,7 @@ import type {
   LogRow,
 } from '../../diagrams/log/types';
 import type { TimelineStory } from '../../diagrams/timeline/bands/types';
-import type { Column, ColumnMark } from '../../diagrams/timeline/columns/types';
+import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/columns/types';
 import type {
   Label,
   TimelineArrow,
@@ -159,7 +159,7 @@ const toColumnsTimeline = (unit: string, columns: readonly Column[]): TimelineMo
   firstStep: 4,
   currentStep: 3,
   hasOnlyColumns: true,
-  columns: { columns, stretches: [], unit, earlierCount: 0, key: [] },
+  columns: { columns, stretches: [], unit, earlierCount: 0, headingRows: 2, key: [] },
 });
 
 type Mark = Omit<ColumnMark, 'lane'>;
@@ -182,14 +182,18 @@ const createColumn = (
   marks: NAMES.map((_, lane) => ({ lane, ...(lane === CRASHED ? crashed : running) })),
 });
 
-const LOST: Mark = { kind: 'lost' };
-
-export function getKeyBallots({ promised }: Terms): TimelineModel {
+export function getKeyBallots({ promised, accepted }: Terms): TimelineModel {
   const promise: Mark = { kind: 'promised', label: [{ text: promised }] };
   const vote: Mark = { kind: 'accepted', label: [{ text: VALUE.text }] };
   return toColumnsTimeline('ballot', [
-    createColumn('prepare', [[{ text: `prepare ${BALLOT}` }]], promise, LOST),
-    createColumn('accept', [[{ text: `accept ${BALLOT}` }, CHIP]], vote, LOST, VALUE.styleIndex),
+    createColumn('prepare', [[{ text: `prepare ${BALLOT}` }]], promise, LOST_MARK),
+    createColumn(
+      'accept',
+      [[{ text: `accept ${BALLOT}` }, CHIP]],
+      vote,
+      LOST_MARK,
+      VALUE.styleIndex,
+    ),
   ]);
 }
 
@@ -197,10 +201,16 @@ export function getKeyInstances({ accepted }: Terms): TimelineModel {
   const vote: Mark = { kind: 'accepted', label: [{ text: accepted }] };
   const columns = [FORGOTTEN_VALUE, APPLIED_VALUE, VALUE].map((value, slot) => {
     const chip = { ...value, kind: 'value' } as const;
-    const decided: Mark = { kind: 'decided', label: [{ ...chip, text: String(slot) }] };
+    const decided: Mark = { kind: 'decided', label: [{ text: `✓ ${value.text}` }] };
     const running = value === VALUE ? vote : decided;
-    const crashed = [decided, vote][slot] ?? LOST;
-    return createColumn(value.text, [[chip]], running, crashed, value.styleIndex);
+    const crashed = [decided, vote][slot] ?? LOST_MARK;
+    return createColumn(
+      value.text,
+      [[{ text: String(slot) }, chip]],
+      running,
+      crashed,
+      value.styleIndex,
+    );
   });
   return toColumnsTimeline('instance', columns);
 }
