@@ -26,6 +26,7 @@ import safetyInFront from '../../../fixtures/releases/dafb3ba7/local-storage.jso
 import tourPlace from '../../../fixtures/releases/dafb3ba7/tour-place.json';
 import visitTab from '../../../fixtures/releases/dafb3ba7/visit-tab.json';
 import laterItems from '../../../fixtures/releases/db9fe73e/items.json';
+import foldedSidebar from '../../../fixtures/releases/dcdeb41b/local-storage.json';
 import machineKeys from '../../../fixtures/releases/ed311fb5/commands/slide-keys-6.json';
 import undoHistory from '../../../fixtures/releases/ed311fb5/undo-history.json';
 import places from '../../../fixtures/releases/lesson-links.json';
@@ -613,6 +614,16 @@ describe('local storage', () => {
     expect(state()).toMatchObject({ eventIndex: storedVisit.event, problem: null });
     session.visits.goBack();
     expect(state().eventIndex).toBe(storedVisit.eventAfterBackToTheLatest);
+  });
+
+  test('from dcdeb41b keeps the sidebar folded, and its Undo history', async () => {
+    const { session, state } = await openWithStorage('', foldedSidebar.localStorage);
+    expect(state()).toMatchObject({ eventIndex: foldedSidebar.event, problem: null });
+    expect(session.layout.getState().isSidebarFolded).toBe(true);
+    for (const event of foldedSidebar.eventsAfterEachUndo) {
+      session.actions.undo();
+      expect(state().eventIndex).toBe(event);
+    }
   });
 
   test('opens the draft', async () => {

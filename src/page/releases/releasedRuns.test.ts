@@ -13,8 +13,11 @@ import fromD9b1070a from '../../../fixtures/releases/d9b1070a/links.json';
 import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
 import detailsLinks from '../../../fixtures/releases/dafb3ba7/details-links.json';
 import fromDafb3ba7 from '../../../fixtures/releases/dafb3ba7/links.json';
+import experimentLinks from '../../../fixtures/releases/dcdeb41b/experiments.json';
+import fromDcdeb41b from '../../../fixtures/releases/dcdeb41b/links.json';
 import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
+import { getNodeKvState } from '../../cluster/serverQueries';
 import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { getShownPicture } from '../../session/state/lookBack';
 import { getCaption } from '../../session/views/caption';
@@ -33,6 +36,7 @@ const released = [
   ...fromD9b1070a,
   ...fromDafb3ba7,
   ...from4c2039ca,
+  ...fromDcdeb41b,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
@@ -138,6 +142,21 @@ test.each(resumeLinks)('a link resumes at event $event', async (link) => {
   expect(state().isPlayedByHand).toBe(link.byHand ?? false);
   expect(state().visitOrigin?.eventIndex).toBe(link.eventAfterBackToTheLatest);
 });
+
+test.each(experimentLinks)(
+  'a link keeps the run of $experiment in $protocol',
+  { tags: ['slow'] },
+  async ({ hash, event, picture, stores }) => {
+    const { state } = await openTestPage(hash.slice(1));
+    expect(state()).toMatchObject({ eventIndex: event, problem: null });
+    expect(getShownPicture(state(), false)).toBe(picture.toLowerCase());
+    const shown = state().snapshot.world.nodes.map((node) => {
+      const entries = getNodeKvState(node).database.map((entry) => entry.join(': '));
+      return `S${node.address}, key/value store: ${entries.join(', ') || 'empty'}`;
+    });
+    expect(shown).toEqual(stores);
+  },
+);
 
 test.each(SESSIONS)('a session: $about', async ({ session, ...kept }) => {
   const lastSession = { load: () => session, save() {}, onIdle() {} };
