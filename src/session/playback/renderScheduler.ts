@@ -6,14 +6,12 @@ import { getApparentSpeed } from './pace';
 /**
  * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.
  * The log and the machines show the same facts, so they have a diagram's pace in one shared turn.
- * Only while the slider is dragged in leaps do the machines wait for the caption, whose slot they show.
  */
-export type RenderPace = 'close' | 'log' | 'machines' | 'legible';
+export type RenderPace = 'close' | 'log' | 'legible';
 
 const FRAMES_BETWEEN_RENDERS: Readonly<Record<RenderPace, number>> = {
   close: 4,
   log: 4,
-  machines: 4,
   legible: 18,
 };
 
@@ -106,7 +104,7 @@ interface Subscriber extends SessionToRender {
   shown: SessionState | null;
 }
 
-const isJoint = ({ pace }: Subscriber): boolean => pace === 'log' || pace === 'machines';
+const isJoint = ({ pace }: Subscriber): boolean => pace === 'log';
 
 export function createRenderScheduler(
   session: SessionToRender,
@@ -172,9 +170,7 @@ export function createRenderScheduler(
     const due = stale.filter(({ due }) => due <= frameCount).sort((a, b) => a.due - b.due);
     if (isDragged) {
       const isTextDue = due.some(({ pace }) => pace === 'legible');
-      const isText = ({ pace }: Subscriber): boolean =>
-        pace === 'legible' || (pace === 'machines' && isFastForwarding);
-      stale.filter((one) => isTextDue || !isText(one)).forEach(draw);
+      stale.filter(({ pace }) => isTextDue || pace !== 'legible').forEach(draw);
       return;
     }
     const close = isPlaying() ? [] : due.filter(({ pace }) => pace !== 'legible');

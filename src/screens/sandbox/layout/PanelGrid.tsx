@@ -54,7 +54,7 @@ function SafetyGridPanel(): ReactElement {
 /** Adds the panels that are downloaded only with Details. */
 export const ALL_PANELS: Readonly<Record<PanelName, ComponentType>> = {
   ...PANEL_COMPONENTS,
-  'State machines': throttled('machines', MachinesPanel),
+  'State machines': throttled('log', MachinesPanel),
   Inspector: throttled('legible', InspectorPanel),
   Events: throttled('legible', EventsPanel),
   Safety: throttled('legible', SafetyGridPanel),

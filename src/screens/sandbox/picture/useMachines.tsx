@@ -67,7 +67,7 @@ export function useMachines(size: Size, hasDetails: boolean): Machines {
   return {
     fit,
     below: (
-      <ThrottledRender pace="machines">
+      <ThrottledRender pace="log">
         {showsAll && charts ? (
           <charts.AllCharts
             hasRoomForAll={fit.hasRoomForAllCharts}
@@ -84,7 +84,7 @@ export function useMachines(size: Size, hasDetails: boolean): Machines {
       </ThrottledRender>
     ),
     side: shown && (
-      <ThrottledRender pace="machines">
+      <ThrottledRender pace="log">
         {charts && <charts.SideChart {...shown} onClose={() => open(null)} />}
       </ThrottledRender>
     ),
