@@ -1,5 +1,6 @@
-import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useCallback, useState } from 'react';
 import type { Size } from '../lib/geometry';
+import { useResizeObserver } from '../ui/useElementSize';
 import type { SharedRows } from './rowScale';
 
 interface Measurement extends Size {
@@ -19,26 +20,16 @@ export function useDiagramSize(
   const logShare = rows?.logShare ?? 0;
   const share = diagram === 'log' ? logShare : 1 - logShare;
   const pictureWidth = rows ? rows.pictureWidth * rows.fontSize : 0;
-  const ref = useRef<HTMLDivElement>(null);
-  const isMounted = useRef(false);
   const [measured, setMeasured] = useState<Measurement>({ width: 0, height: 0, share });
   const growth = measured.width > 0 ? Math.round((share - measured.share) * pictureWidth) : 0;
   const width = measured.width + growth;
   const { height } = measured;
 
-  useLayoutEffect(() => {
-    const element = ref.current;
-    if (!element) return;
-    const measure = (): void => {
-      const actual = { width: element.offsetWidth, height: element.offsetHeight };
+  const correct = useCallback(
+    (actual: Size): void => {
       if (actual.width !== width || actual.height !== height) setMeasured({ ...actual, share });
-    };
-    // Later measurements wait for the observer, which costs the browser no extra layout.
-    if (!isMounted.current) measure();
-    isMounted.current = true;
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [share, width, height]);
-  return [ref, { width, height }];
+    },
+    [share, width, height],
+  );
+  return [useResizeObserver<HTMLDivElement>(correct), { width, height }];
 }
