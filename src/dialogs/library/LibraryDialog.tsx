@@ -24,7 +24,7 @@ import { LibraryItem, LibraryOption } from './LibraryItem';
 import { ResetProgressButton } from './ResetProgressButton';
 import { addRecentScenario, getRecentScenarioIds } from './recentScenarios';
 import type { FoundCommand } from './searchCommands';
-import { searchCommands } from './searchCommands';
+import { isNamedBy, searchCommands } from './searchCommands';
 import { useFullCatalogue } from './useFullCatalogue';
 import './libraryDialog.css';
 
@@ -55,12 +55,14 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   }, [catalogue, text, recent, isWaiting]);
   const entries = useMemo(() => groups.flatMap((group) => group.entries), [groups]);
   const { scenarioId } = useSessionPart('store').getState();
-  const [activeIndex, setActiveIndex] = useState(() => getFirstIndex(groups, from, scenarioId));
+  const [activeIndex, setActiveIndex] = useState<number | null>(() =>
+    getFirstIndex(groups, from, scenarioId),
+  );
   const session = usePageSession();
   const commands = isWaiting ? [] : searchCommands(session, text);
   const progress = useCourseProgress();
-  // Commands stand above the entries, at negative indexes. Enter runs one only if it was chosen, or if nothing else matches.
-  const shownIndex = entries.length === 0 && activeIndex >= 0 ? -commands.length : activeIndex;
+  // Commands stand above the entries, at negative indexes.
+  const shownIndex = activeIndex ?? findBestMatch(commands, entries.length > 0, text);
   const list = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
   // On a touch screen, focusing the search field would cover the list with the keyboard.
@@ -133,7 +135,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
           value={text}
           onChange={(event) => {
             setText(event.target.value);
-            setActiveIndex(0);
+            setActiveIndex(null);
             list.current?.scrollTo({ top: 0 });
           }}
           onKeyDown={onKeyDown}
@@ -219,7 +221,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
                     id={`${name}-${index}`}
                     entry={entry}
                     progress={progress}
-                    isActive={index === activeIndex}
+                    isActive={index === shownIndex}
                     onChoose={() => choose(entry)}
                   />
                 );
@@ -236,6 +238,17 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
       </div>
     </Dialog>
   );
+}
+
+/** A command comes before the entries only if the query names it. */
+function findBestMatch(
+  commands: readonly FoundCommand[],
+  hasEntries: boolean,
+  query: string,
+): number {
+  const named = commands.findIndex((command) => isNamedBy(command, query));
+  if (named >= 0) return named - commands.length;
+  return hasEntries ? 0 : -commands.length;
 }
 
 function getFirstIndex(

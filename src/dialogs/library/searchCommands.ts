@@ -2,6 +2,7 @@ import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
 import { getCommand } from '../../page/commands/command';
 import { NETWORK_COMMANDS } from '../../page/commands/networkCommands';
+import { offerExperiments } from '../../page/commands/offeredExperiments';
 import type { PageCommandId } from '../../page/commands/pageCommands';
 import { getPageCommand } from '../../page/commands/pageCommands';
 import { splitWords } from '../../page/course/searchQuery';
@@ -9,6 +10,8 @@ import { getCommandContext } from '../../page/hooks/useCommand';
 import { showDetailsTab, updateDetails } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
 import { getProtocol } from '../../protocols/registry';
+import { isCrashed } from '../../run/history/visibleChanges';
+import { getSubject } from '../../session/views/subject';
 import { formatAddress } from '../../sim/address';
 
 /** A command that Search offers beside the lessons. */
@@ -28,14 +31,24 @@ const MAX_RESULTS = 9;
 export function searchCommands(session: PageSession, query: string): readonly FoundCommand[] {
   if (query.trim().length < MIN_QUERY_LENGTH) return [];
   const wanted = splitWords(query);
-  function matches({ label, keywords }: FoundCommand): boolean {
-    const words = splitWords(`${label} ${keywords}`);
-    return wanted.every((start) => words.some((word) => word.startsWith(start)));
-  }
   return [...listThemeCommands(session), ...listSandboxCommands(session)]
-    .filter(matches)
+    .filter(({ label, keywords }) => beginsWords(wanted, splitWords(`${label} ${keywords}`)))
     .slice(0, MAX_RESULTS);
 }
+
+/**
+ * Whether the query is the command's name, of which it may leave out inner words: "crash s3".
+ * One word of a longer name, or its ending, is more likely a topic of the course.
+ */
+export function isNamedBy({ label }: FoundCommand, query: string): boolean {
+  const wanted = splitWords(query);
+  const words = splitWords(label);
+  const isLongEnough = wanted.length >= Math.min(2, words.length);
+  return isLongEnough && wanted[0] === words[0] && beginsWords(wanted, words);
+}
+
+const beginsWords = (starts: readonly string[], words: readonly string[]): boolean =>
+  starts.every((start) => words.some((word) => word.startsWith(start)));
 
 const THEMES = [
   { theme: 'dark', hint: 'Light text on a dark sheet' },
@@ -78,13 +91,22 @@ function listSandboxCommands(session: PageSession): readonly FoundCommand[] {
       label: 'Show a statechart',
       hint: 'The XState machine that runs a role, in Details',
       keywords: 'statecharts xstate',
-      perform: inSandbox(() => {
-        session.select({ kind: 'server', server: 1 });
-        session.pickRole(getProtocol(store.getState().snapshot.protocol).commandRole);
-        showDetailsTab(layout, 'inspector');
-        updateDetails(layout, { showsChart: true });
-      }),
+      perform: inSandbox(() => showStatechart(session)),
     },
+    {
+      label: 'Details',
+      hint: 'The code that a server runs, its variables and the messages in flight',
+      keywords: 'inspector debugger',
+      perform: inSandbox(() => showDetailsTab(layout, 'inspector')),
+    },
+    ...offerExperiments(session, store.getState().scenario.cluster).map(
+      ({ title, summary, play }) => ({
+        label: title,
+        hint: summary,
+        keywords: 'experiments',
+        perform: inSandbox(play),
+      }),
+    ),
     {
       label: 'New run…',
       hint: 'Choose the protocol, the servers and the clients',
@@ -101,7 +123,7 @@ function listSandboxCommands(session: PageSession): readonly FoundCommand[] {
       {
         label,
         hint,
-        keywords: 'kill crash restart drop partition network',
+        keywords: 'kill crash restart drop partition network keep sending',
         perform: inSandbox(() => {}),
       },
     ];
@@ -124,7 +146,29 @@ function listSandboxCommands(session: PageSession): readonly FoundCommand[] {
         label: `${command.label} server ${formatAddress(address)}`,
       })),
   );
-  return [...general, ...ofPage, ...ofNetwork, ...ofServers];
+  return [...ofServers, ...general, ...listSendingCommands(session), ...ofPage, ...ofNetwork];
+}
+
+function listSendingCommands({ store, visits, playback }: PageSession): readonly FoundCommand[] {
+  const { snapshot, keepsSending } = store.getState();
+  if (snapshot.world.clerks.length === 0) return [];
+  function toggle(): void {
+    if (!keepsSending) visits.goBack();
+    playback.setKeepSending(!keepsSending);
+  }
+  const hint = keepsSending ? 'Switch it off' : 'Keep the cluster busy with requests';
+  return [{ label: 'Keep sending', hint, keywords: 'workload', perform: toggle }];
+}
+
+/** A crashed server runs no machine, so a running one stands in for it. */
+function showStatechart({ store, record, layout, select, pickRole }: PageSession): void {
+  const { world, protocol } = store.getState().snapshot;
+  const { server } = getSubject(store.getState(), record);
+  const candidates = [server, ...world.nodes.map(({ address }) => address)];
+  select({ kind: 'server', server: candidates.find((one) => !isCrashed(world, one)) ?? server });
+  pickRole(getProtocol(protocol).commandRole);
+  showDetailsTab(layout, 'inspector');
+  updateDetails(layout, { showsChart: true });
 }
 
 function bind<Target>(
