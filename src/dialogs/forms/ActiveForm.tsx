@@ -4,6 +4,7 @@ import { useSessionPart } from '../../page/hooks/useSession';
 import type { OpenDialog } from '../../session/state/state';
 import { BreakpointForm } from './BreakpointForm';
 import { DoneForm } from './DoneForm';
+import { LinkForm } from './LinkForm';
 import { NetworkConditionsForm } from './NetworkConditionsForm';
 import { PartitionForm } from './PartitionForm';
 import { ProposeForm } from './ProposeForm';
@@ -24,6 +25,8 @@ export function ActiveForm({ form }: { readonly form: OpenDialog }): ReactNode {
       return <ReconfigureForm server={form.server} />;
     case 'partition':
       return <PartitionForm />;
+    case 'link':
+      return <LinkForm />;
     case 'newRun':
       return <DownloadedNewRunForm />;
     case 'breakpoint':

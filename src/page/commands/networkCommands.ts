@@ -10,6 +10,13 @@ export const NETWORK_COMMANDS: readonly Command<null>[] = [
     perform: (session) => session.openForm({ kind: 'partition' }),
   },
   {
+    id: 'link',
+    label: 'Cut one link…',
+    hint: 'Drop what one server sends to another, in that direction only.',
+    isEnabled: ({ world }) => world.nodes.length > 1,
+    perform: (session) => session.openForm({ kind: 'link' }),
+  },
+  {
     id: 'heal',
     label: 'Heal the network',
     hint: 'Restores all links and deaf servers. Network conditions are unchanged.',

@@ -13,7 +13,7 @@ import type { NetworkConditions } from '../../sim/world';
 import { Menu, MenuGroup, MenuItem } from '../../ui/Menu';
 
 const GROUPS = [
-  { title: 'Who can reach whom', ids: ['partition', 'heal'] },
+  { title: 'Who can reach whom', ids: ['partition', 'link', 'heal'] },
   { title: 'Loss, delay and duplicates', ids: ['networkConditions'] },
 ];
 

@@ -30,11 +30,22 @@ function offerProposal(
   });
 }
 
+/** A server's commands, with a proposal that is for the cell's instance. */
+function getCellCommands(slot: number | null): typeof SERVER_COMMANDS {
+  if (slot === null) return SERVER_COMMANDS;
+  return SERVER_COMMANDS.map((command) =>
+    command.id === 'start'
+      ? { ...command, perform: ({ openForm }, server) => openForm({ kind: 'start', server, slot }) }
+      : command,
+  );
+}
+
 /** The commands of the server whose row is right-clicked, and what a click on a cell or a store offers. */
 export function LogMenus({ children }: { readonly children: ReactNode }): ReactElement {
   const session = usePageSession();
   const hasDetails = useHasDetails();
   const [server, setServer] = useState(1);
+  const [menuSlot, setMenuSlot] = useState<number | null>(null);
   const [opened, setOpened] = useState<(LogTarget & { row: Address; cell: HTMLElement }) | null>(
     null,
   );
@@ -61,14 +72,19 @@ export function LogMenus({ children }: { readonly children: ReactNode }): ReactE
   }
   function prepare(event: SyntheticEvent): void {
     isFirstTap.current = isTouch(event) && !(event.target as Element).closest('[data-seq]:focus');
-    const row = getLogTargetOfElement(event.target)?.row ?? null;
+    const { row = null, slot = null } = getLogTargetOfElement(event.target) ?? {};
+    setMenuSlot(slot);
     if (row !== null) setServer(row);
     // Elsewhere, neither a right click nor a long press opens the menu.
     else if (event.type === 'contextmenu' || isTouch(event)) event.preventDefault();
   }
   return (
     <>
-      <CommandContextMenu title={formatAddress(server)} actions={SERVER_COMMANDS} target={server}>
+      <CommandContextMenu
+        title={formatAddress(server)}
+        actions={getCellCommands(menuSlot)}
+        target={server}
+      >
         <div
           className="log-panel"
           onContextMenuCapture={prepare}

@@ -49,7 +49,7 @@ export type OpenDialog =
   | ProposalDialog
   | { readonly kind: 'done' | 'reconfigure'; readonly server: number }
   | { readonly kind: 'votes'; readonly slot: number }
-  | { readonly kind: 'partition' }
+  | { readonly kind: 'partition' | 'link' }
   | { readonly kind: 'goTo' }
   | { readonly kind: 'newRun' }
   | { readonly kind: 'breakpoint' }
