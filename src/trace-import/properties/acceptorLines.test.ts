@@ -380,3 +380,15 @@ test.each([
   });
   expect(findings([...lines, accepted(1, low, 'pear')])).toEqual(['SD-accept-guard@10']);
 });
+
+test('an ignored vote is not put down to an unlogged promise if a complete log has a majority’s', () => {
+  const ignoring = [
+    promise(1, 5, { ballot: 3, value: 'fig' }),
+    promise(2, 5),
+    accepted(2, 5, 'lime'),
+  ];
+  const { message } = check([...CHOSEN, ...ignoring]).violations.find(
+    ({ property }) => property === 'SD-P2c',
+  );
+  expect(message).toMatch(/S2 reported that it accepted fig at 3 \(line 6\)\.$/);
+});

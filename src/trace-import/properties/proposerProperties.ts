@@ -215,9 +215,11 @@ function describeMissedVote(
   const evidence = phrase`${getPeerName(trace, highest.acceptor)} ${report} ${citeLines(trace, highest.line)}`;
   const lacksOne =
     reached < trace.voters.acceptors.length && reached - conflicts.length + 1 === ledger.majority;
-  const hint = lacksOne ? hintAtOwnPromise(context, proposal) : '';
   const shortfall = describeShortfall(context, early);
   const hasQuorum = early.promises.length >= ledger.majority;
+  // A majority's promises in a log that is declared complete leave no reason to suspect a missing one.
+  const isAccountedFor = hasQuorum && trace.shows === 'all';
+  const hint = lacksOne && !isAccountedFor ? hintAtOwnPromise(context, proposal) : '';
   const objection =
     timely.length === 0
       ? phrase`it ${shortfall}. Only afterwards, ${evidence}.`
