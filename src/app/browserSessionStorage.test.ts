@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { browserSessionStorage } from './browserSessionStorage';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { browserHistory, browserSessionStorage } from './browserSessionStorage';
 
 const visitBy = (type: string) =>
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
@@ -71,5 +71,88 @@ describe('the session of a tab', () => {
     browserSessionStorage.save('mine');
     expect(browserSessionStorage.load(false)).toBe('mine');
     vi.unstubAllGlobals();
+  });
+});
+
+describe('each of two tabs', () => {
+  const { load, save, loadSandbox, saveSandbox, loadDetails, getLifetime } = browserSessionStorage;
+  const createDetails = (slide, picture) => ({
+    position: { slide, caption: 'outcome', resume: `visit-${slide}` },
+    drawing: { picture, round: null },
+    memory: { id: `run ${slide}`, earlierRuns: `history ${slide}` },
+  });
+  const DETAILS = { first: createDetails(1, 'ballots'), second: createDetails(2, 'cluster') };
+  const TABS = ['first', 'second'];
+  let storages: Record<string, Storage>;
+
+  function enter(tab) {
+    storages[tab] ??= new Storage();
+    vi.stubGlobal('sessionStorage', storages[tab]);
+    location.hash = `#scenario=${tab}`;
+  }
+  function inEachTab(act) {
+    for (const tab of TABS) {
+      enter(tab);
+      act(tab);
+    }
+  }
+
+  beforeEach(() => {
+    storages = {};
+    localStorage.clear();
+    visitBy('reload');
+  });
+  afterEach(() => vi.unstubAllGlobals());
+
+  test('restores its own session and sandbox, and a third tab the latest', () => {
+    inEachTab((tab) => {
+      save(`${tab} lesson`);
+      saveSandbox(`${tab} sandbox`);
+    });
+    inEachTab((tab) =>
+      expect([load(true), loadSandbox()]).toEqual([`${tab} lesson`, `${tab} sandbox`]),
+    );
+    enter('third');
+    expect([load(true), load(false), loadSandbox()]).toEqual([
+      null,
+      'second lesson',
+      'second sandbox',
+    ]);
+  });
+
+  test.each([
+    ['session', save],
+    ['sandbox', saveSandbox],
+  ])('keeps its own place, picture and Undo history in the same %s', (_, keep) => {
+    inEachTab((tab) => keep('same run', DETAILS[tab]));
+    inEachTab((tab) => expect(loadDetails('same run')).toEqual(DETAILS[tab]));
+    enter('third');
+    expect(loadDetails('same run')).toEqual(DETAILS.second);
+  });
+
+  test('takes no details from the other’s run', () => {
+    inEachTab((tab) => save(`${tab} run`, tab === 'second' ? DETAILS.second : undefined));
+    enter('first');
+    expect(loadDetails('first run')).toMatchObject({
+      position: null,
+      drawing: { picture: null },
+      memory: { earlierRuns: null },
+    });
+  });
+
+  test('keeps its session when the other discards its own', () => {
+    inEachTab((tab) => save(tab === 'first' ? 'kept' : null));
+    expect([load(false), getLifetime()]).toEqual([null, 'page']);
+    enter('first');
+    expect(load(true)).toBe('kept');
+  });
+
+  test('restores its session at an address that was rewritten, but not at the other’s', () => {
+    inEachTab((tab) => save(`${tab} run`));
+    browserHistory.replace('#view=sandbox', { key: 'a' });
+    expect(load(true)).toBe('second run');
+    location.hash = '#scenario=first';
+    browserHistory.replace('#view=bench', { key: 'b' });
+    expect(load(true)).toBeNull();
   });
 });
