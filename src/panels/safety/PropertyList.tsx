@@ -4,6 +4,7 @@ import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
 import { getSafetyView, type ReachabilityView } from '../../session/views/safety';
 import { EventLink } from './EventLink';
+import { FoldedEntry } from './FoldedEntry';
 import { PropertyRow } from './PropertyRow';
 import { PropertyStatusIcon } from './PropertyStatusIcon';
 import { SafetySummary } from './SafetySummary';
@@ -17,8 +18,7 @@ export function PropertyList() {
   const text = usePhraseFormatter();
   const view = useMemo(() => getSafetyView(snapshot), [snapshot]);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and initially contains nothing focusable
-    <div className="safety-scroll" tabIndex={0}>
+    <div className="safety-scroll">
       <SafetySummary view={view} />
       {view.groups.map(({ name, properties }) => (
         <section key={name} className="safety-group" aria-label={text(toPhrase(name))}>
@@ -52,10 +52,11 @@ function ReachabilityRow({ sometimes: { says, at } }: { sometimes: ReachabilityV
   return (
     <li className="safety-row">
       <PropertyStatusIcon state={at === null ? 'untested' : 'holds'} />
-      <p className="safety-statement">{usePhraseFormatter()(says)}</p>
-      <div className="safety-state">
-        {at === null ? 'not yet' : <EventLink at={at}>reached at</EventLink>}
-      </div>
+      <FoldedEntry title={usePhraseFormatter()(says)}>
+        <div className="safety-state">
+          {at === null ? 'not yet' : <EventLink at={at}>reached at</EventLink>}
+        </div>
+      </FoldedEntry>
     </li>
   );
 }

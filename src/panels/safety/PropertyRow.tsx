@@ -3,10 +3,13 @@ import { memo, useEffect, useId, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import { VIOLATION_TITLES } from '../../protocol-api/properties/property';
 import type { PropertyView } from '../../session/views/safety';
 import { EventLink } from './EventLink';
+import { FoldedEntry } from './FoldedEntry';
 import { PropertyStatusIcon } from './PropertyStatusIcon';
+import { PROPERTY_TITLES } from './propertyTitles';
 import { ViolationProofDetails } from './ViolationProofDetails';
 
 interface PropertyRowProps {
@@ -22,24 +25,32 @@ export const PropertyRow = memo(function PropertyRow({ property }: PropertyRowPr
   const { id, says, kind, state, at } = property;
   const text = usePhraseFormatter();
   const isBroken = state === 'broken';
+  const statement = (
+    <p className="safety-statement">
+      {text(says)} <span className="safety-id mono">{id}</span>
+    </p>
+  );
   return (
     <li className="safety-row" data-state={state} data-kind={kind} data-property={id}>
       <PropertyStatusIcon state={state} kind={kind} />
-      <p className="safety-statement">
-        {text(says)} <span className="safety-id mono">{id}</span>
-      </p>
       {isBroken ? (
-        <ViolationDetails property={property} />
+        <>
+          {statement}
+          <ViolationDetails property={property} />
+        </>
       ) : (
-        <div className="safety-state">
-          {at === null ? (
-            'not exercised yet'
-          ) : (
-            <>
-              holds · <EventLink at={at}>last at</EventLink>
-            </>
-          )}
-        </div>
+        <FoldedEntry title={text(toPhrase(PROPERTY_TITLES[id] ?? id))}>
+          {statement}
+          <div className="safety-state">
+            {at === null ? (
+              'not exercised yet'
+            ) : (
+              <>
+                holds · <EventLink at={at}>last at</EventLink>
+              </>
+            )}
+          </div>
+        </FoldedEntry>
       )}
     </li>
   );

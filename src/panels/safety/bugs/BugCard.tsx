@@ -8,7 +8,7 @@ import { openBugLesson } from './openBugLesson';
 import { setBugEnabled } from './toggleBugs';
 
 /**
- * A bug's switch and description. When expanded or enabled, it also shows what the bug breaks and
+ * A bug's switch and name. When expanded or enabled, it also shows what the bug does and breaks, and
  * how to reproduce that.
  */
 export const BugCard = memo(function BugCard({
@@ -23,7 +23,7 @@ export const BugCard = memo(function BugCard({
   const [expanded, setExpanded] = useState(false);
   const open = expanded || wrong;
   return (
-    <li className="bug-list-card" data-wrong={wrong || undefined}>
+    <li className="bug-list-card" data-wrong={wrong || undefined} data-open={open}>
       <div className="bug-list-head">
         <Switch.Root
           id={`${id}-switch`}
@@ -34,12 +34,9 @@ export const BugCard = memo(function BugCard({
         >
           <Switch.Thumb className="switch-thumb" />
         </Switch.Root>
-        <label htmlFor={`${id}-switch`} className="bug-list-title">
+        <label htmlFor={`${id}-switch`} className="bug-list-title" title={card.summary}>
           {card.title}
         </label>
-        <span className="bug-list-number" title={`Its id in a scenario file: ${card.id}`}>
-          {card.number}
-        </span>
         <button
           type="button"
           className="bug-list-more"
@@ -52,10 +49,13 @@ export const BugCard = memo(function BugCard({
           <ChevronDown size={16} aria-hidden="true" />
         </button>
       </div>
-      <p id={`${id}-wrong`} className="bug-list-summary">
-        {card.summary}
-      </p>
       <div id={`${id}-more`} className="bug-list-details" hidden={!open}>
+        <p className="bug-list-summary">
+          <span id={`${id}-wrong`}>{card.summary}</span>{' '}
+          <span className="bug-list-number" title={`Its id in a scenario file: ${card.id}`}>
+            {card.number}
+          </span>
+        </p>
         <BrokenProperty card={card} />
         <p>
           <b>To trigger it:</b> {card.hint}
