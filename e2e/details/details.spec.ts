@@ -330,6 +330,36 @@ test('with room for it, the proposer’s whole handler stands around its marked 
   await scope.step();
   await scope.select('Inspected role', 'Proposer');
   await expect(markedLines(scope)).toContainText(['send prepare']);
-  for (const line of ['to propose my own value', 'decide, and send', 'back off for a random time'])
+  for (const line of ['to propose my own value', 'decide, and send', 'adopt the one'])
     await expect(scope.panel('Inspector').getByText(line)).toBeInViewport({ ratio: 1 });
+});
+
+test('each role’s last step is one click away, and the next step follows the caption again', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const scope = await openDetails(page);
+  await scope.toEnd();
+  const end = await scope.position.inputValue();
+  const inspector = scope.panel('Inspector');
+  const lastLine = inspector.locator('[data-ran="true"]').last();
+  for (const [name, code] of [
+    ['Learner', 'on decided'],
+    ['Proposer', 'send decided'],
+    ['Acceptor', 'reply accepted'],
+  ]) {
+    await inspector.getByRole('button', { name }).click();
+    await expect(lastLine).toContainText(code);
+    await expect(lastLine).toBeInViewport({ ratio: 1 });
+    await expect(inspector).toContainText(/Earlier, at event \d+/);
+    await expect(scope.position).toHaveValue(end);
+  }
+  await expect(lastLine).toHaveCSS('font-family', /JetBrains Mono/);
+  await inspector.getByRole('button', { name: 'on prepare' }).click();
+  await expect(inspector).toContainText('reply promise');
+  await scope.button('Step back').click();
+  await expect(inspector.getByRole('button', { name: 'Acceptor' })).toHaveAttribute(
+    'aria-pressed',
+    'false',
+  );
 });

@@ -64,11 +64,13 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
   return (
     <table className="server-variables">
       <caption>
-        <h3 className="details-title">Servers</h3> what each one holds
+        <h3 className="details-title">Servers</h3> {`in ${terms.position} ${subject.seq}`}
       </caption>
       <thead>
         <tr>
-          <th scope="col">{`${terms.position} ${subject.seq}`}</th>
+          <th scope="col">
+            <span className="visually-hidden">server</span>
+          </th>
           <th scope="col" title={hasLeader ? 'One promise covers all slots' : undefined}>
             {terms.promised}
             {!hasLeader && (

@@ -102,7 +102,7 @@ function MessageRow({ envelope, shownSlot, hasNames }: MessageRowProps): ReactEl
       >
         <span className="muted">{`${formatAddress(from)} → ${formatAddress(to)}`}</span>{' '}
         {isHeld && <b>held </b>}
-        <span id={labelId}>
+        <span id={labelId} className="in-flight-message">
           <MessageText message={message} />
         </span>
         {slot !== shownSlot && <span className="muted">{` ${position} ${slot}`}</span>}

@@ -5,9 +5,10 @@ import { Panel } from '../../page/components/Panel';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useSubject } from '../../page/hooks/useSubject';
 import { getStatecharts } from '../../session/views/statecharts';
-import { useElementSize } from '../../ui/useElementSize';
+import { useSizeInEm } from '../../ui/useSizeInEm';
 import { EventInspector } from './EventInspector';
 import { MessageInspector } from './MessageInspector';
+import { RoleButtons } from './RoleButtons';
 import { RoleStepView } from './RoleStepView';
 import { SlotInspector } from './SlotInspector';
 import { SubjectBar } from './SubjectBar';
@@ -21,7 +22,7 @@ export function InspectorPanel(): ReactElement {
   const trace = useSession((state) => state.trace);
   const wantsChart = useStore(useSessionPart('layout'), ({ details }) => details.showsChart);
   const protocol = useSession(({ snapshot }) => snapshot.protocol);
-  const [scroller, { height }] = useElementSize<HTMLDivElement>();
+  const [scroller, size] = useSizeInEm<HTMLDivElement>();
   const { server, seq, role, describedEvent } = subject;
   const message = selection?.kind === 'message' ? trace.messages[selection.id - 1] : undefined;
   const showsSlot = selection?.kind === 'instance';
@@ -37,7 +38,7 @@ export function InspectorPanel(): ReactElement {
   }, [server, seq, role, selection, subject.isPinned || describedEvent]);
 
   const roleStep = !showsSlot && role !== null && (
-    <RoleStepView subject={subject} role={role} showsChart={showsChart} height={height} />
+    <RoleStepView subject={subject} role={role} showsChart={showsChart} size={size} />
   );
   return (
     <Panel name="Inspector">
@@ -55,7 +56,7 @@ export function InspectorPanel(): ReactElement {
           isPinned={subject.isPinned}
           hasChart={hasChart}
         />
-        {showsSlot && <SlotInspector seq={seq} />}
+        {showsSlot ? <SlotInspector seq={seq} /> : <RoleButtons subject={subject} />}
         {message ? (
           <MessageInspector key={message.id} message={message}>
             {roleStep}

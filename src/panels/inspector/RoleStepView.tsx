@@ -1,59 +1,55 @@
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { useState } from 'react';
+import type { Size } from '../../lib/geometry';
 import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
 import type { BranchRecords } from '../../run/history/branchRecords';
 import { isCrashed } from '../../run/history/visibleChanges';
 import { formatTimer } from '../../run/snapshot/pendingEvents';
-import { hasOnlyLearned } from '../../session/views/actingRoles';
+import { getForgettingRole, hasOnlyLearned } from '../../session/views/actingRoles';
 import type { RoleStep } from '../../session/views/roleStep';
-import { foldLines, getRoleStep } from '../../session/views/roleStep';
+import { getRoleStep } from '../../session/views/roleStep';
 import type { RoleView } from '../../session/views/roleViews';
 import { getRoleViews } from '../../session/views/roleViews';
 import type { Subject } from '../../session/views/subject';
 import { formatAddress } from '../../sim/address';
-import { useElementSize } from '../../ui/useElementSize';
+import { CodeListing } from './CodeListing';
+import { fitCode } from './fitCode';
 import { MessageText } from './MessageText';
 import { RoleData } from './RoleData';
 import { RoleChart } from './roles/RoleChart';
-import { formatMove, formatRole, formatTakenTransition } from './roles/statechartLabels';
+import { formatMove, formatTakenTransition } from './roles/statechartLabels';
 import { useChartText } from './roles/useChartText';
-import { StepCode } from './StepCode';
 
 interface RoleStepViewProps {
   readonly subject: Subject;
   readonly role: string;
   readonly showsChart: boolean;
-  /** The Inspector's height in pixels. */
-  readonly height: number;
+  /** The Inspector's size. All lengths are in em. */
+  readonly size: Size;
 }
 
-/** An acceptor's handler has seven lines, and is always shown whole. */
-const MIN_LINES = 7;
-/** The Inspector's bar, the cause, the links and a line that wraps take this many lines. */
-const LINES_AROUND_CODE = 5.8;
-const DATA_LINES = 4;
+/** The code for Min is read together with the table of what the server has heard. */
+const PROGRESS_TABLE_HEIGHT = 3;
+/** The Inspector's bar, the roles, the cause and the transition. */
+const HEIGHT_ABOVE_CHART = 10.5;
 
 /** What arrived, the code or the transition that handled it, and the role's data. */
-export function RoleStepView({ subject, role, showsChart, height }: RoleStepViewProps): ReactNode {
-  const { record, pickRole } = usePageSession();
+export function RoleStepView({ subject, role, showsChart, size }: RoleStepViewProps): ReactNode {
+  const record = useSessionPart('record');
   const snapshot = useSession((state) => state.snapshot);
   const cluster = useSession(({ scenario }) => scenario.cluster);
   const [isUnfolded, setUnfolded] = useState(false);
   const text = useChartText();
-  // The title is as high as a line of code, whose size grows with the window.
-  const [title, { height: lineHeight }] = useElementSize<HTMLHeadingElement>();
   const step = getRoleStep(subject, role, record, cluster);
   if (!step) return null;
-  const room = lineHeight > 0 ? height / lineHeight - LINES_AROUND_CODE : 0;
-  const folded = fitLines(step.lines, room);
-  const canUnfold = !showsChart && folded.length < step.lines.length;
+  const dataHeight = role === getForgettingRole(snapshot.protocol) ? PROGRESS_TABLE_HEIGHT : 0;
+  const { lines, lineGap } = fitCode(step.lines, size, dataHeight);
+  const canUnfold = !showsChart && lines.length < step.lines.length;
   const isIdleProposer = role === 'proposer' && hasOnlyLearned(snapshot, subject);
   return (
     <>
       <div className="step-cause">
-        <h3 ref={title} className="details-title">
-          {showsChart ? 'Machine' : 'Code'}
-        </h3>{' '}
+        <h3 className="visually-hidden">{showsChart ? 'Machine' : 'Code'}</h3>{' '}
         {isIdleProposer ? (
           <span>{text('It did not propose here, and only learned the decision.')}</span>
         ) : (
@@ -64,40 +60,27 @@ export function RoleStepView({ subject, role, showsChart, height }: RoleStepView
         <p className="step-warning">This run has a bug enabled that the code does not show.</p>
       )}
       {showsChart ? (
-        <StepChart subject={subject} role={role} eventIndex={step.eventIndex} />
+        <StepChart subject={subject} role={role} eventIndex={step.eventIndex} size={size} />
       ) : (
-        <StepCode role={role} lines={isUnfolded ? step.lines : folded} isEarlier={step.isEarlier} />
+        <div style={{ '--line-gap': `${lineGap}em` } as CSSProperties}>
+          <CodeListing
+            role={role}
+            lines={isUnfolded ? step.lines : lines}
+            isEarlier={step.isEarlier}
+            changeLabel="bug"
+            onUnfold={() => setUnfolded(true)}
+          />
+        </div>
       )}
-      <div className="step-links">
-        {step.otherRoles.length > 0 && (
-          <span className="muted">{step.isEarlier ? 'Just ran:' : 'Also ran:'}</span>
-        )}
-        {step.otherRoles.map((other) => (
-          <button key={other} type="button" className="link" onClick={() => pickRole(other)}>
-            {formatRole(other)}
-          </button>
-        ))}
-        {canUnfold && (
-          <button
-            type="button"
-            className="link step-unfold"
-            onClick={() => setUnfolded(!isUnfolded)}
-          >
-            {isUnfolded ? 'Fewer lines' : 'All lines'}
-          </button>
-        )}
-      </div>
+      {canUnfold && (
+        <button type="button" className="link step-unfold" onClick={() => setUnfolded(!isUnfolded)}>
+          {isUnfolded ? 'Fewer lines' : 'All lines'}
+        </button>
+      )}
       {isUnfolded && step.legend && <p className="muted">{text(step.legend)}</p>}
       <RoleData subject={subject} role={role} />
     </>
   );
-}
-
-/** A handler that cannot be whole anyway leaves room for the role's data. */
-function fitLines(lines: RoleStep['lines'], room: number): RoleStep['lines'] {
-  const handlers = foldLines(lines, lines.length - 1);
-  const maxLines = Math.max(MIN_LINES, room);
-  return foldLines(lines, handlers.length <= maxLines ? maxLines : room - DATA_LINES);
 }
 
 function StepCause({
@@ -114,6 +97,7 @@ function StepCause({
     return (
       <span>{isDown ? 'It is down: only its disk is left.' : 'It did not run in this step.'}</span>
     );
+  const isPast = isEarlier && eventIndex < subject.lastEvent;
   const isElsewhere =
     isEarlier || eventIndex < subject.firstEvent || eventIndex > subject.lastEvent;
   return (
@@ -125,7 +109,7 @@ function StepCause({
             className="link"
             title="Go to that event"
             onClick={() => playback.seek(eventIndex)}
-          >{`${isEarlier ? 'Earlier, at' : 'At'} event ${eventIndex}`}</button>
+          >{`${isPast ? 'Earlier, at' : 'At'} event ${eventIndex}`}</button>
           <span>: </span>
         </>
       )}
@@ -143,18 +127,22 @@ function describeArrival(records: BranchRecords, eventIndex: number): ReactNode 
   if (envelope)
     return (
       <>
-        received <MessageText message={envelope.message} /> from {formatAddress(envelope.from)}
+        received{' '}
+        <b>
+          <MessageText message={envelope.message} />
+        </b>{' '}
+        from {formatAddress(envelope.from)}
       </>
     );
   if (event?.type === 'fire') return `the ${formatTimer(event.timer)} fired`;
   return event?.type === 'restart' ? 'restarted' : 'was called by the application';
 }
 
-interface StepChartProps extends Pick<RoleStepViewProps, 'subject' | 'role'> {
+interface StepChartProps extends Pick<RoleStepViewProps, 'subject' | 'role' | 'size'> {
   readonly eventIndex: number | null;
 }
 
-function StepChart({ subject, role, eventIndex }: StepChartProps): ReactNode {
+function StepChart({ subject, role, eventIndex, size }: StepChartProps): ReactNode {
   const records = useSessionPart('record');
   const text = useChartText();
   const findView = (at: number): RoleView | undefined =>
@@ -172,7 +160,14 @@ function StepChart({ subject, role, eventIndex }: StepChartProps): ReactNode {
       <p className="step-transition">
         {view.main && text(`${formatMove(view.main)}, ${formatTakenTransition(view.main)}`)}
       </p>
-      <RoleChart key={role} view={view} direction="down" variables={null} subject={subject} />
+      <RoleChart
+        key={role}
+        view={view}
+        direction="down"
+        variables={null}
+        room={{ ...size, height: size.height - HEIGHT_ABOVE_CHART }}
+        subject={subject}
+      />
     </>
   );
 }

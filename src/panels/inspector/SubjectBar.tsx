@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import { Pin } from 'lucide-react';
+import { PinOff } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { memo } from 'react';
 import { useStore } from 'zustand';
@@ -45,7 +45,9 @@ export const SubjectBar = memo(function SubjectBar({
   return (
     <div className="subject-bar">
       <select
-        className="select"
+        className="select subject-server"
+        title="Choose another server"
+        data-down={isDown}
         aria-label="Inspected server"
         value={server}
         onChange={({ target }) => pin(Number(target.value), role)}
@@ -72,12 +74,12 @@ export const SubjectBar = memo(function SubjectBar({
       {isPinned && (
         <button
           type="button"
-          className="button subject-pin"
+          className="button button-icon subject-pin"
+          aria-label="Unpin"
           title="Your selection stays while the run moves. Unpin it to follow the caption again (Escape)."
           onClick={() => session.select(null)}
         >
-          <Pin size={12} aria-hidden="true" />
-          Unpin
+          <PinOff aria-hidden="true" />
         </button>
       )}
       <ClusterContextMenu>
@@ -85,7 +87,7 @@ export const SubjectBar = memo(function SubjectBar({
           {hasChart && (
             <button
               type="button"
-              className="button button-link"
+              className="button"
               onClick={() => updateDetails(session.layout, { showsChart: !showsChart })}
             >
               {showsChart ? 'Code' : 'Statechart'}

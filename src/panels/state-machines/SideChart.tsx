@@ -1,7 +1,9 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useEffect } from 'react';
 import { formatAddress } from '../../sim/address';
 import { POPUP } from '../../ui/popups';
+import { useSizeInEm } from '../../ui/useSizeInEm';
 import { useWindowKeys } from '../../ui/useWindowKeys';
 import { RoleChart } from '../inspector/roles/RoleChart';
 import { LiveChart } from './LiveChart';
@@ -14,9 +16,8 @@ interface SideChartProps extends ServerRoleChoice {
   onClose(): void;
 }
 
-/** On a phone the chart opens above the log, and so far from the strip. */
-const bringIntoView = (element: HTMLElement | null): void =>
-  void element?.scrollIntoView({ block: 'nearest' });
+/** In em: the heading and its sentence, and the notes and the button below the chart. */
+const HEIGHT_AROUND_CHART = 15;
 
 /** One role's statechart in the panel's place. */
 export function SideChart({ server, role, onClose }: SideChartProps): ReactNode {
@@ -24,6 +25,9 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
   const subject = { ...followed, server };
   const view = useChartRoles(subject).find(({ machine }) => machine.chart.role === role);
   const showRole = useShowRole();
+  const [panel, size] = useSizeInEm<HTMLElement>();
+  // On a phone the chart opens above the log, and so far from the strip.
+  useEffect(() => void panel.current?.scrollIntoView({ block: 'nearest' }), [panel]);
 
   function closeOnEscape(event: KeyboardEvent): void {
     if (event.key !== 'Escape' || document.querySelector(POPUP)) return;
@@ -35,7 +39,7 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
   if (!view) return null;
   const name = `${formatAddress(server)}’s ${role}`;
   return (
-    <section ref={bringIntoView} className="side-chart" aria-label={name}>
+    <section ref={panel} className="side-chart" aria-label={name}>
       <LiveChart
         view={view}
         subject={subject}
@@ -65,6 +69,7 @@ export function SideChart({ server, role, onClose }: SideChartProps): ReactNode 
           view={{ ...view, note: null }}
           direction="down"
           variables={null}
+          room={{ ...size, height: size.height - HEIGHT_AROUND_CHART }}
           listsOnRequest
           subject={subject}
           onPick={onPick}

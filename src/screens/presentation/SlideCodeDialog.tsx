@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useId, useRef, useState } from 'react';
 import { RichText } from '../../page/components/RichText';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { CodeListing } from '../../panels/inspector/roles/CodeListing';
+import { CodeListing } from '../../panels/inspector/CodeListing';
 import { useChartText } from '../../panels/inspector/roles/useChartText';
 import { capitalize } from '../../paxos/protocolLabels';
 import { getRoleInstance } from '../../run/history/branchRecords';
@@ -10,7 +10,14 @@ import { useSlideDisplay } from '../../slides/useSlideDisplay';
 import { Dialog } from '../../ui/Dialog';
 import { getTabPanelProps, TabBar } from '../../ui/TabBar';
 import { useWindowKeys } from '../../ui/useWindowKeys';
-import { type CodePage, findLatestStep, getSlideCode, isRoutineStep } from './slideCode';
+import {
+  type CodePage,
+  type CodeStep,
+  findLatestStep,
+  getSlideCode,
+  isRoutineStep,
+  markLines,
+} from './slideCode';
 import './slideCodeDialog.css';
 
 /** The lesson's pseudo-code, with the latest step of the server that the slide is about. */
@@ -86,11 +93,7 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
           className="slide-code-page"
           {...(pages.length > 1 && getTabPanelProps(prefix, page.title))}
         >
-          <PageContent
-            page={page}
-            rules={(!hidesBug && step?.rules) || []}
-            effects={step?.effects ?? []}
-          />
+          <PageContent page={page} step={hidesBug ? null : step} seq={seq} />
         </div>
       )}
     </Dialog>
@@ -99,15 +102,17 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
 
 interface PageContentProps {
   readonly page: CodePage;
-  readonly rules: readonly string[];
-  readonly effects: readonly string[];
+  readonly step: CodeStep | null;
+  readonly seq: number;
 }
 
-function PageContent({ page: { title, roles }, rules, effects }: PageContentProps): ReactElement {
+function PageContent({ page: { title, roles }, step, seq }: PageContentProps): ReactElement {
+  const record = useSessionPart('record');
+  const scenario = useSession((state) => state.scenario);
   const text = useChartText();
   const legend = roles.find((role) => role.legend)?.legend;
   const columns = useRef<HTMLDivElement>(null);
-  const marked = `${title} ${rules}`;
+  const marked = `${title} ${step?.rules}`;
   // On a phone the roles are stacked, and may not all fit.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever other lines are marked
   useEffect(() => {
@@ -119,7 +124,11 @@ function PageContent({ page: { title, roles }, rules, effects }: PageContentProp
         {roles.map((group) => (
           <section key={group.role}>
             {roles.length > 1 && <h3>{capitalize(group.role)}</h3>}
-            <CodeListing group={group} rules={rules} effects={effects} changeLabel="idea" />
+            <CodeListing
+              role={group.role}
+              lines={markLines(group, step, seq, record, scenario)}
+              changeLabel="idea"
+            />
           </section>
         ))}
       </div>

@@ -16,6 +16,7 @@ import type { Snapshot } from '../../scenario/run';
 import { type LogPart, resolveSlideOptions } from '../../session/lesson/slideOptions';
 import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
 import { listEffects } from '../../session/views/actingRoles';
+import { getRoleStep, type StepLine } from '../../session/views/roleStep';
 import type { Address } from '../../sim/address';
 
 /** The roles that are shown together. */
@@ -108,4 +109,33 @@ export function findLatestStep(
     if (page) return { eventIndex, server, rules, effects, page: page.title };
   }
   return null;
+}
+
+/** The lines that a slide teaches, with the marks and the values that the Inspector has for a step. */
+export function markLines(
+  { role, lines }: RolePseudocode,
+  step: CodeStep | null,
+  seq: number,
+  record: CurrentBranchReader,
+  { cluster }: Scenario,
+): readonly StepLine[] {
+  const plain = lines.map((line, index) => ({ ...line, index, hasRun: false, value: null }));
+  if (!step) return plain;
+  const { server, eventIndex, rules, effects } = step;
+  const subject = {
+    server,
+    seq,
+    role,
+    firstEvent: eventIndex,
+    lastEvent: eventIndex,
+    describedEvent: eventIndex,
+    isPinned: true,
+  };
+  const inspected = getRoleStep(subject, role, record, cluster)?.lines ?? [];
+  const executed = getExecutedLines(plain, rules, effects);
+  return plain.map((line) => {
+    if (!executed.has(line)) return line;
+    const same = inspected.find(({ text, hasRun }) => hasRun && text === line.text);
+    return { ...line, hasRun: true, value: same?.value ?? null };
+  });
 }

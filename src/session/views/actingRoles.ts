@@ -10,6 +10,7 @@ import {
   type BranchRecords,
   getFiredRules,
   getRuleRole,
+  getScopeExplanations,
   type RoleScope,
 } from '../../run/history/branchRecords';
 import { getNotableKind, isNewsworthy } from '../../run/history/visibleChanges';
@@ -45,21 +46,23 @@ export function findLastActiveRole(
 const MAX_ROLE_LOOKBACK = 300;
 
 /**
- * This event if the role ran in it, or else the latest in which it did more than a routine chore.
+ * The latest event in which the role did more than a routine chore, other than for another slot.
  * Null if that is long ago or before a crash.
  */
-export function findRoleEvent(
+export function findLastRoleEvent(
   scope: RoleScope,
-  { role, lines }: RolePseudocode,
+  slot: number,
+  { lines }: RolePseudocode,
   eventIndex: number,
   records: BranchRecords,
 ): number | null {
-  if (getFiredRules(scope, eventIndex, records).map(getRuleRole).includes(role)) return eventIndex;
   const mainRules = lines.flatMap(({ topic, rules }) => (topic === 'detail' ? [] : rules));
   for (let at = eventIndex; at > Math.max(0, eventIndex - MAX_ROLE_LOOKBACK); at--) {
     const event = records.eventAt(at);
     if (event?.type === 'crash' && event.node === scope.server) break;
-    const hasRun = getFiredRules(scope, at, records).some((rule) => mainRules.includes(rule));
+    const hasRun = getScopeExplanations(scope, records.recordAt(at)).some(
+      ({ rule, because }) => mainRules.includes(rule) && (because.slot ?? slot) === slot,
+    );
     if (hasRun && !isChore(records.recordAt(at) as ClusterOutcome)) return at;
   }
   return null;

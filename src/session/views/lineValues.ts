@@ -67,7 +67,7 @@ function compareWithPromise(sign: string, isMet: (order: number) => boolean): De
     if (context.hasOnlyOperands)
       return { text: `ballot ${nameBallot(ballot)}, promised ${nameBallot(promised)}` };
     return {
-      text: `${nameBallot(ballot)} ${sign} ${nameBallot(promised)}?`,
+      text: `${nameBallot(ballot)} ${sign} ${nameBallot(promised)}`,
       holds: isMet(compareBallots(ballot, promised)),
     };
   };
@@ -90,7 +90,7 @@ function describeMajority(
 ): LineValue | null {
   if (count === undefined || majority === undefined) return null;
   if (hasOnlyOperands) return { text: `has ${count}, needs ${majority}` };
-  return { text: `${count} ≥ ${majority}?`, holds: count >= majority };
+  return { text: `${count} ≥ ${majority}`, holds: count >= majority };
 }
 
 function describeMin(

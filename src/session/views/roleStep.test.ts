@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { describeMessage } from '../../cluster/presenters';
 import { getAt } from '../../lib/intMap';
+import { foldLines } from '../../panels/inspector/foldLines';
 import { formatBallot } from '../../paxos/ballot';
 import { getProtocol } from '../../protocols/registry';
 import { getRuleRole } from '../../run/history/branchRecords';
@@ -17,7 +18,7 @@ import {
 } from '../../testing/random/randomRun.testkit';
 import { openTestSandbox } from '../../testing/session/sandbox.testkit';
 import { getCaption } from './caption';
-import { foldLines, getRoleCode, getRoleStep } from './roleStep';
+import { findRoleServer, getRoleCode, getRoleStep } from './roleStep';
 import { getServerRows } from './serverRows';
 import { getSubject } from './subject';
 
@@ -162,7 +163,7 @@ function checkValues({ session, state }, subject, votes, checked) {
             sent.map((one) => one.category),
             text,
           ).toContain(category);
-    const folded = foldLines(lines, 7);
+    const folded = foldLines(lines, 7, () => 1);
     expect(lines.every((line) => !line.hasRun || folded.includes(line))).toBe(true);
     for (const line of lines.filter(({ value }) => value)) {
       const isExact = !hidesBug && !line.isChanged;
@@ -291,15 +292,36 @@ describe.each(['basic', 'multi', 'pmmc'])(
 );
 
 test.each([
-  [8, 'abcdefgh'],
-  [7, 'abcdef'],
-  [5, 'abcdf'],
-  [4, 'abcd'],
-  [1, 'acd'],
-])('with room for %d lines, a handler folds only what does not fit', (maxLines, expected) => {
-  const lines = [0, 1, 1, 2, 1, 1, 0, 1].map((indent, index) => {
-    const text = 'abcdefgh'[index];
-    return { text, indent, index, hasRun: text === 'd', topic: text === 'e' && 'detail' };
-  });
-  expect(foldLines(lines, maxLines).map(({ text }) => text)).toEqual([...expected]);
+  ['basic', ['acceptor', 'proposer']],
+  ['multi', ['acceptor']],
+  ['pmmc', ['acceptor', 'commander']],
+])('in %s, the last steps of %j are those in the subject’s slot', (protocol, roles) => {
+  const { session, state, put, playOut } = openTestSandbox({ protocol });
+  put();
+  playOut();
+  const between = state().eventIndex;
+  put();
+  playOut();
+  const { cluster } = state().scenario;
+  const { first } = getProtocol(protocol);
+  for (const role of roles)
+    for (const asked of [1, 2, 3])
+      for (const seq of [first, first + 1]) {
+        const subject = {
+          ...getSubject(state(), session.record),
+          server: asked,
+          seq,
+          describedEvent: null,
+        };
+        const server = findRoleServer(subject, role, session.record, cluster);
+        const { eventIndex, lines } = getRoleStep(
+          { ...subject, server },
+          role,
+          session.record,
+          cluster,
+        );
+        expect(eventIndex <= between).toBe(seq === first);
+        expect(lines.some(({ value }) => value?.value)).toBe(true);
+        if (role === 'acceptor') expect(server).toBe(asked);
+      }
 });

@@ -1,4 +1,4 @@
-import { sort } from 'd3-array';
+import { greatest, range } from 'd3-array';
 import { getPresenter } from '../../cluster/presenters';
 import { getPseudocode } from '../../cluster/pseudocode';
 import type { PseudocodeLine, RolePseudocode } from '../../paxos/pseudocode';
@@ -18,7 +18,8 @@ import {
   getScopeExplanations,
 } from '../../run/history/branchRecords';
 import type { Explanation } from '../../sim/actor';
-import { findRoleEvent, listEffects } from './actingRoles';
+import type { Address } from '../../sim/address';
+import { findLastRoleEvent, hasOnlyLearned, listEffects } from './actingRoles';
 import type { LineFacts, LineValue } from './lineValues';
 import { getLineValue } from './lineValues';
 import type { Subject } from './subject';
@@ -31,15 +32,13 @@ export interface StepLine extends PseudocodeLine {
 
 /** One role's pseudo-code, with what it did in one event. */
 export interface RoleStep {
-  /** The subject's event or, if the role did not run in that, its latest before. Null if there is none. */
+  /** The subject's event or, if the role did not run in that, its last in the slot. Null if there is none. */
   readonly eventIndex: number | null;
   readonly isEarlier: boolean;
   /** The role has handled a message from another role of its own server. */
   readonly isLocal: boolean;
   readonly lines: readonly StepLine[];
   readonly legend: string | undefined;
-  /** The server's other roles that ran in the subject's event. */
-  readonly otherRoles: readonly string[];
   /** An enabled bug changes no line, so the code is not quite what the server runs. */
   readonly hidesBug: boolean;
 }
@@ -50,22 +49,54 @@ export function getRoleCode(cluster: ClusterSettings): readonly RolePseudocode[]
   return getPseudocode(cluster.protocol).filter(({ role }) => hasRole(role, cluster));
 }
 
+/** While the run plays, a caption may describe an event that is still to come. */
+function getSubjectEvent({ describedEvent, lastEvent, isPinned }: Subject): number {
+  const isReached = describedEvent !== null && (describedEvent <= lastEvent || isPinned);
+  return isReached ? describedEvent : lastEvent;
+}
+
+/** The roles of the subject's server that ran in its event. */
+export function listActingRoles(
+  subject: Subject,
+  records: BranchRecords,
+  { protocol }: ClusterSettings,
+): readonly string[] {
+  const scope = { server: subject.server, seq: getRoleInstance(protocol, subject.seq) };
+  return getFiredRules(scope, getSubjectEvent(subject), records).map(getRuleRole);
+}
+
+/** The subject's server if it has played the role in this slot, or else the server that did so last. */
+export function findRoleServer(
+  subject: Subject,
+  role: string,
+  records: BranchRecords,
+  settings: ClusterSettings,
+): Address {
+  const now = records.snapshotAt(subject.lastEvent);
+  function findStep(server: Address): number | undefined {
+    const other = { ...subject, server };
+    if (role === 'proposer' && now && hasOnlyLearned(now, other)) return undefined;
+    return getRoleStep(other, role, records, settings)?.eventIndex ?? undefined;
+  }
+  if (findStep(subject.server) !== undefined) return subject.server;
+  return greatest(range(1, settings.peers + 1), findStep) ?? subject.server;
+}
+
 export function getRoleStep(
   subject: Subject,
   role: string,
   records: BranchRecords,
   settings: ClusterSettings,
 ): RoleStep | null {
-  const { server, seq, describedEvent, lastEvent, isPinned } = subject;
+  const { server, seq, lastEvent } = subject;
   const allCode = getPseudocode(settings.protocol);
   const code = allCode.find((one) => one.role === role);
   if (!code) return null;
-  // While the run plays, a caption may describe an event that is still to come.
-  const isReached = describedEvent !== null && (describedEvent <= lastEvent || isPinned);
-  const subjectEvent = isReached ? describedEvent : lastEvent;
+  const subjectEvent = getSubjectEvent(subject);
   const scope = { server, seq: getRoleInstance(settings.protocol, seq) };
-  const ranAt = findRoleEvent(scope, code, subjectEvent, records);
-  const isEarlier = ranAt !== subjectEvent;
+  const hasJustRun = listActingRoles(subject, records, settings).includes(role);
+  const ranAt = hasJustRun ? subjectEvent : findLastRoleEvent(scope, seq, code, lastEvent, records);
+  const isEarlier = !hasJustRun;
   // How Min stands now says more than the last time that a Done rose.
   const showsMin = code.lines.some(({ shows }) => shows === 'min');
   const eventIndex = isEarlier && showsMin ? null : ranAt;
@@ -100,40 +131,12 @@ export function getRoleStep(
       : null;
     return { ...line, index, hasRun: runs.length > 0, value };
   });
-  const acted = new Set(getFiredRules(scope, subjectEvent, records).map(getRuleRole));
   return {
     eventIndex,
     isEarlier,
     isLocal: fired[0]?.because.from === server && outcome?.ended?.wire.from !== server,
     lines,
     legend: code.legend,
-    otherRoles: [...acted].filter((other) => other !== role),
     hidesBug,
   };
-}
-
-/**
- * The handlers that ran, as whole as `maxLines` allows. Details give way first, and then the lines
- * furthest from those that ran. A line that ran always stays, and so do those that enclose it.
- */
-export function foldLines(lines: readonly StepLine[], maxLines: number): readonly StepLine[] {
-  const needed = lines.filter(({ hasRun, value }) => hasRun || value);
-  if (needed.length === 0 || lines.length <= maxLines) return lines;
-
-  function withAncestors(line: StepLine): readonly StepLine[] {
-    const parent = lines.findLast(
-      ({ index, indent }) => index < line.index && indent < line.indent,
-    );
-    return parent ? [...withAncestors(parent), line] : [line];
-  }
-  const kept = new Set(needed.flatMap(withAncestors));
-  const handlers = lines.filter((line) => withAncestors(line).some((one) => kept.has(one)));
-  const getDistance = ({ index }: StepLine): number =>
-    Math.min(...needed.map((one) => Math.abs(one.index - index)));
-  for (const line of sort(handlers, ({ topic }) => topic === 'detail', getDistance)) {
-    const added = withAncestors(line).filter((one) => !kept.has(one));
-    if (kept.size + added.length > maxLines) break;
-    for (const one of added) kept.add(one);
-  }
-  return lines.filter((line) => kept.has(line));
 }

@@ -1,15 +1,19 @@
 import { type ReactElement, useState } from 'react';
+import type { Size } from '../../../lib/geometry';
 import type { ChartDirection } from '../../../protocols/chartPlan';
 import type { RoleView } from '../../../session/views/roleViews';
 import { ChartSource, Statechart } from './Statechart';
+import { layoutStatechart } from './statechartLayout';
 import { TransitionList } from './TransitionList';
 import type { DiscOptions } from './useDiscs';
-import './pseudocode.css';
+import '../codeListing.css';
 import './roleChart.css';
 
 interface RoleChartProps extends DiscOptions {
   readonly view: RoleView;
   readonly direction: ChartDirection;
+  /** The part of a panel that the chart should fill, in em. */
+  readonly room?: Size;
   /** The present values of the role's variables. */
   readonly variables: string | null;
   /** Beside a running picture, the list would distract, so it waits for a click. */
@@ -30,6 +34,7 @@ export function RoleChart({
       ? picked.state
       : (view.main?.from ?? view.state ?? view.machine.chart.initial);
   const isListed = !listsOnRequest || picked !== null;
+  const hasFrame = layoutStatechart(view.machine, chart.direction).frame !== undefined;
   return (
     <div className="role-chart">
       {view.note && <p className="role-chart-note muted">{view.note}</p>}
@@ -39,6 +44,9 @@ export function RoleChart({
         view={view}
         listing={{ state: isListed ? listed : null, onList: (state) => setPicked({ state, at }) }}
       />
+      {hasFrame && (
+        <p className="chart-source">An arrow from the frame can leave any state inside it.</p>
+      )}
       <ChartSource view={view} />
       {isListed ? (
         <TransitionList view={view} state={listed} />

@@ -1,6 +1,7 @@
 import type { CSSProperties, ReactElement } from 'react';
+import { useMemo } from 'react';
 import { getChartPlan } from '../../../cluster/chartPlans';
-import type { Point } from '../../../lib/geometry';
+import type { Point, Size } from '../../../lib/geometry';
 import type { ChartDirection } from '../../../protocols/chartPlan';
 import type { RoleView } from '../../../session/views/roleViews';
 import type { StatechartTransition } from '../../../session/views/statecharts';
@@ -13,7 +14,7 @@ import {
   formatTakenTransition,
   formatTransition,
 } from './statechartLabels';
-import { DISC_CAPACITY, getDiscRoom, layoutStatechart } from './statechartLayout';
+import { DISC_CAPACITY, fitStatechart, getDiscRoom } from './statechartLayout';
 import { useChartText } from './useChartText';
 import { type DiscOptions, getShownDiscs, useSubjectSnapshot } from './useDiscs';
 import './statechart.css';
@@ -21,15 +22,21 @@ import './statechart.css';
 interface StatechartProps extends DiscOptions {
   readonly direction: ChartDirection;
   readonly view: RoleView;
+  /** The part of a panel that the chart should fill, in em. */
+  readonly room?: Size;
   readonly listing?: StateListing;
 }
 
 /** A role's whole state machine, with the servers on its states and the transition just taken. */
-export function Statechart({ direction, ...drawing }: StatechartProps): ReactElement {
+export function Statechart({ direction, room, ...drawing }: StatechartProps): ReactElement {
   const { view, subject } = drawing;
   const { machine, state, main } = view;
   const text = useChartText();
-  const chart = layoutStatechart(machine, direction);
+  const { width = 0, height = 0 } = room ?? {};
+  const { chart, zoom } = useMemo(
+    () => fitStatechart(machine, direction, { width, height }),
+    [machine, direction, width, height],
+  );
   const discs = getShownDiscs(useSubjectSnapshot(subject), view, drawing);
   const hasMain = (all: readonly StatechartTransition[]): boolean =>
     all.some((one) => one === main);
@@ -61,7 +68,7 @@ export function Statechart({ direction, ...drawing }: StatechartProps): ReactEle
     }),
   };
   const now = state ? `, now ${formatState(state)}` : '';
-  const size = { '--chart-width': chart.width };
+  const size = { '--chart-width': chart.width, '--chart-zoom': zoom };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a diagram, and not a group of fields
     <div

@@ -24,13 +24,9 @@ export function TransitionList({ view, state }: TransitionListProps): ReactEleme
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
       <ul ref={scroller} className="code" aria-label={heading} tabIndex={0}>
-        {transitions.length === 0 && <li className="code-line">None: it has finished.</li>}
+        {transitions.length === 0 && <li>None: it has finished.</li>}
         {transitions.map((transition) => (
-          <li
-            key={transition.id}
-            className="code-line"
-            aria-current={view.taken.includes(transition) || undefined}
-          >
+          <li key={transition.id} aria-current={view.taken.includes(transition) || undefined}>
             {text(formatTransition(transition, used))}
             {transition.to !== state && <b>{text(` → ${formatState(transition.to)}`)}</b>}
           </li>

@@ -5,7 +5,7 @@ import { getChartPlan } from '../../../cluster/chartPlans';
 import { boxesOverlap } from '../../../lib/geometry';
 import { getReachableTransitions, getStatecharts } from '../../../session/views/statecharts';
 import { getDistanceFromPill } from './edgeGeometry';
-import { DISC_CAPACITY, getDiscRoom, layoutStatechart } from './statechartLayout';
+import { DISC_CAPACITY, fitStatechart, getDiscRoom, layoutStatechart } from './statechartLayout';
 
 const CHARTS = (['basic', 'multi', 'pmmc'] as const).flatMap(getStatecharts);
 const SETTINGS = cross(
@@ -118,6 +118,16 @@ describe.each(CHARTS)('the chart of $protocol, $role', (chart) => {
       findCollisions(layoutStatechart(machine, direction), machine),
     );
     expect([...new Set(collisions)]).toEqual([]);
+  });
+
+  test('grows into a tall panel, and still nothing overlaps', { tags: ['slow'] }, () => {
+    const room = { width: PANEL_WIDTH, height: 40 };
+    for (const machine of listMachines(chart)) {
+      const { chart: grown, zoom } = fitStatechart(machine, 'down', room);
+      expect(grown.height * zoom).toBeGreaterThan(layoutStatechart(machine, 'down').height);
+      expect(grown.height * zoom).toBeLessThanOrEqual(room.height);
+      expect(findCollisions(grown, machine)).toEqual([]);
+    }
   });
 
   test('names the file that has its states, and words only what the machine has', () => {

@@ -1,6 +1,13 @@
 import { groups } from 'd3-array';
 import { getChartPlan } from '../../../cluster/chartPlans';
-import { type Box, boxesOverlap, getBoxAround, type Point, type Size } from '../../../lib/geometry';
+import {
+  type Box,
+  boxesOverlap,
+  clamp,
+  getBoxAround,
+  type Point,
+  type Size,
+} from '../../../lib/geometry';
 import type {
   ChartDirection,
   ChartPlaces,
@@ -62,15 +69,33 @@ export function layoutStatechart(machine: RoleChart, direction: ChartDirection):
   return layout;
 }
 
-function buildLayout(machine: RoleChart, wanted: ChartDirection): StatechartLayout {
+const MAX_ZOOM = 1.3;
+const MAX_STRETCH = 1.8;
+
+/** Fills the room with larger text, as far as its width allows, and then with longer arrows. */
+export function fitStatechart(
+  machine: RoleChart,
+  direction: ChartDirection,
+  room: Size,
+): { readonly chart: StatechartLayout; readonly zoom: number } {
+  const natural = layoutStatechart(machine, direction);
+  const heightRatio = room.height / natural.height;
+  if (heightRatio <= 1) return { chart: natural, zoom: 1 };
+  const zoom = Math.min(room.width / natural.width, heightRatio, MAX_ZOOM);
+  const stretch = clamp(heightRatio / zoom, 1, MAX_STRETCH);
+  return { chart: buildLayout(machine, direction, stretch), zoom };
+}
+
+/** @param stretch multiplies the plan's vertical distances */
+function buildLayout(machine: RoleChart, wanted: ChartDirection, stretch = 1): StatechartLayout {
   const { protocol, role, initial } = machine.chart;
   const plan = getChartPlan(protocol, role);
   const places = plan[wanted] ?? plan.down;
   const runsDown = places === plan.down;
-  const states = machine.states.map((name) => placeState(name, places, runsDown));
+  const states = machine.states.map((name) => placeState(name, places, runsDown, stretch));
   const getState = (name: string): ChartState =>
     states.find((one) => one.name === name) as ChartState;
-  const frameBox = places.frame ? getBounds(parsePoints(places.frame)) : undefined;
+  const frameBox = places.frame ? getBounds(parsePoints(places.frame, stretch)) : undefined;
   const framed = states
     .filter((state) => frameBox && boxesOverlap(state, frameBox))
     .map(({ name }) => name);
@@ -89,9 +114,9 @@ function buildLayout(machine: RoleChart, wanted: ChartDirection): StatechartLayo
       };
       return { id, transitions, points, labels: placeEdgeLabels(transitions, points, route, plan) };
     }
-    const route = places.routes?.[id] ?? {};
+    const route = stretchLabel(places.routes?.[id] ?? {}, stretch);
     const corners = route.points
-      ? parsePoints(route.points)
+      ? parsePoints(route.points, stretch)
       : [getState(from), target].map(getCentre);
     const points = trimToPills(corners, source, target);
     return { id, transitions, points, labels: placeEdgeLabels(transitions, points, route, plan) };
@@ -132,11 +157,16 @@ function groupByEdge(
   return groups(drawn, (one) => `${isShared(one) ? FRAME : one.from} > ${one.to}`);
 }
 
-function placeState(name: string, places: ChartPlaces, runsDown: boolean): ChartState {
+function placeState(
+  name: string,
+  places: ChartPlaces,
+  runsDown: boolean,
+  stretch: number,
+): ChartState {
   const place = places.states[name];
   if (!place) throw new Error(`The state "${name}" has no place in its chart`);
   const [x, y] = place.at;
-  const pill = getBoxAround({ x, y }, PILL);
+  const pill = getBoxAround({ x, y: y * stretch }, PILL);
   const discSide = place.discs ?? (runsDown ? 'left' : 'below');
   const isRightTaken = discSide === 'right' || (runsDown && discSide === 'below');
   const upperCorner = isRightTaken ? 'left corner' : 'right corner';
@@ -150,10 +180,16 @@ function getEntry(initial: Box, runsDown: boolean): readonly Point[] {
   return trimToPills([{ ...centre, ...offset }, centre], null, initial);
 }
 
-function parsePoints(points: string): readonly Point[] {
+function stretchLabel(route: Route, stretch: number): Route {
+  if (!route.labelAt) return route;
+  const [x, y] = route.labelAt;
+  return { ...route, labelAt: [x, y * stretch] };
+}
+
+function parsePoints(points: string, stretch: number): readonly Point[] {
   return points.split(' ').map((pair) => {
     const [x, y] = pair.split(',');
-    return { x: Number(x), y: Number(y) };
+    return { x: Number(x), y: Number(y) * stretch };
   });
 }
 

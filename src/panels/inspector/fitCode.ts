@@ -1,0 +1,47 @@
+import { sum } from 'd3-array';
+import { getTextWidth } from '../../diagrams/textWidth';
+import { clamp, type Size } from '../../lib/geometry';
+import type { LineValue } from '../../session/views/lineValues';
+import type { StepLine } from '../../session/views/roleStep';
+import { foldLines, type ShownLine } from './foldLines';
+
+/** All lengths are in em of the Inspector's text, and follow codeListing.css. */
+const CHARACTER_WIDTH = 0.53;
+const ROW_HEIGHT = 1.25;
+const INDENT_CHARACTERS = 2;
+const MARGINS = 4;
+/** The Inspector's bar, the roles, the cause and the line below the code, whose gaps grow with it. */
+const AROUND_CODE = { fixed: 4.4, share: 0.25 };
+const VALUE_WIDTHS = { gap: 0.6, chip: 3, verdict: 1.2 };
+/** Lines that did not run are folded before the gap gets smaller than `usual`. */
+const LINE_GAPS = { usual: 0.3, most: 0.72 };
+
+interface FittedCode {
+  readonly lines: readonly ShownLine[];
+  readonly lineGap: number;
+}
+
+/** @param dataHeight the room to leave below the code */
+export function fitCode(
+  lines: readonly StepLine[],
+  inspector: Size,
+  dataHeight: number,
+): FittedCode {
+  function countRows({ text, indent, value, isFolded }: ShownLine): number {
+    if (isFolded) return 1;
+    const room = inspector.width - MARGINS - indent * INDENT_CHARACTERS * CHARACTER_WIDTH;
+    const width = text.length * CHARACTER_WIDTH + (value ? measureValue(value) : 0);
+    return Math.max(1, Math.ceil(width / room));
+  }
+  const room = inspector.height * (1 - AROUND_CODE.share) - AROUND_CODE.fixed - dataHeight;
+  const shown = foldLines(lines, room, (line) => countRows(line) * ROW_HEIGHT + LINE_GAPS.usual);
+  const spareHeight = room - sum(shown, countRows) * ROW_HEIGHT;
+  // The listing's own padding takes one more gap.
+  return { lines: shown, lineGap: clamp(spareHeight / (shown.length + 1), 0, LINE_GAPS.most) };
+}
+
+function measureValue({ text, value, holds }: LineValue): number {
+  const chip = value === undefined ? 0 : VALUE_WIDTHS.chip;
+  const verdict = holds === undefined ? 0 : VALUE_WIDTHS.verdict;
+  return VALUE_WIDTHS.gap + getTextWidth(text) + chip + verdict;
+}
