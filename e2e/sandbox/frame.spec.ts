@@ -133,3 +133,72 @@ test('a folded log keeps the forgotten instance that a script’s caption is abo
   await expect(page.locator('.narration')).toContainText('instances 0 to 4');
   await expect(page.getByRole('gridcell', { name: /^S1, instance 4, forgotten/ })).toBeVisible();
 });
+
+test('Enter in Search runs a command that is named, and opens the lesson on a topic', async ({
+  page,
+}) => {
+  const scope = await openSandbox(page);
+  async function enter(query) {
+    await scope.button('Search').click();
+    await page.getByRole('combobox', { name: 'Search' }).fill(query);
+    await page.keyboard.press('Enter');
+  }
+  await enter('crash s1');
+  await expect(scope.button('Restart server S1')).toBeVisible();
+  await enter('make a hole');
+  await expect(scope.button('Make a hole')).toHaveAttribute('aria-current', 'true');
+  await enter('garbage collection');
+  await expect(page).toHaveURL(/view=stage/);
+});
+
+test('a large window has 20 px diagrams, and Details, a bug and a pinch move no control', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  const scope = await openSandbox(page);
+  await expect(page.locator('.timeline')).toHaveCSS('font-size', '20px');
+  const place = await scope.button('Crash server S3').boundingBox();
+  await page.evaluate(() => {
+    window.innerWidth /= 2;
+    dispatchEvent(new Event('resize'));
+  });
+  await scope.openDetails();
+  await scope.tab('Events').click();
+  await scope.choose('See a bug', /ignores its promise/);
+  await expect(page.getByRole('complementary')).toContainText('This run has a bug');
+  expect(await scope.button('Crash server S3').boundingBox()).toEqual(place);
+});
+
+test('a narrow toolbar crashes a server from a menu, and Network cuts one direction', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1180, height: 820 });
+  const scope = await openSandbox(page);
+  await scope.choose('Crash', /^Crash server S3/);
+  await expect(scope.button('Crash')).toHaveAttribute('data-mark', 'down');
+  await scope.choose('Network', /^Cut one link/);
+  await scope.button('Cut').click();
+  await expect(scope.button('Network')).toHaveAccessibleDescription('links cut');
+  await scope.choose('Network', /^Cut one link/);
+  await expect(scope.button('Heal')).toBeVisible();
+  await page.getByRole('dialog').getByRole('combobox', { name: 'From' }).selectOption('S2');
+  await scope.button('Cut').click();
+  await expect(page.getByRole('dialog')).toContainText('Choose two different servers.');
+});
+
+test('a presented run has its controls in one row, and plays an experiment', async ({ page }) => {
+  await page.setViewportSize({ width: 1260, height: 720 });
+  const scope = await openSandbox(page);
+  await scope.button('Present').click();
+  await expect(scope.button('Exit')).toBeVisible();
+  await scope.choose('Experiments', /^Race two/);
+  await expect(page.getByRole('radio', { name: 'Ballots' })).toBeChecked();
+  await scope.button('Crash server S2').click();
+  const middles = [];
+  for (const name of ['Put', 'Next', 'Restart server S2', 'Experiments']) {
+    const { y, height } = await scope.button(name).boundingBox();
+    middles.push(Math.round(y + height / 2));
+  }
+  expect(new Set(middles).size).toBe(1);
+  expect((await page.getByRole('banner').boundingBox()).height).toBe(48);
+});

@@ -16,6 +16,7 @@ export const BREAKPOINTS = {
   laptop: `(min-width: ${WINDOW_SIZES.laptop}px)`,
   roomy: '(min-width: 1340px) and (min-height: 640px)',
   'very-wide': '(min-width: 1800px)',
+  huge: '(min-width: 2300px) and (min-height: 1200px)',
   low: '(max-height: 419px)',
   short: `(max-height: ${WINDOW_SIZES.short}px)`,
   tall: '(min-height: 841px)',

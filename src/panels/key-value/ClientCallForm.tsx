@@ -120,10 +120,15 @@ interface FieldProps {
   onChange(value: string): void;
 }
 
+/** Longer text takes the label's room. */
+const MAX_LENGTH_BESIDE_LABEL = 3;
+
 function Field({ label, value, onChange }: FieldProps): ReactElement {
   return (
-    <label className="key-value-field">
-      <span>{label}</span>
+    <label className="key-value-field" title={label}>
+      <span className={value.length > MAX_LENGTH_BESIDE_LABEL ? 'visually-hidden' : undefined}>
+        {label}
+      </span>
       <input
         name={label.toLowerCase()}
         value={value}

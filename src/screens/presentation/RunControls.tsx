@@ -1,5 +1,14 @@
-import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import {
+  ChevronDown,
+  ChevronFirst,
+  ChevronLast,
+  ChevronLeft,
+  ChevronRight,
+  Pause,
+  Play,
+} from 'lucide-react';
 import type { ReactElement } from 'react';
+import { offerExperiments } from '../../page/commands/offeredExperiments';
 import {
   formatPresentationTooltip,
   type PresentationContext,
@@ -7,25 +16,29 @@ import {
 import { ControlsToggle } from '../../page/components/ControlsToggle';
 import { Dock } from '../../page/components/Dock';
 import { DockButton } from '../../page/components/DockButton';
+import { HeaderTools } from '../../page/components/HeaderTools';
 import { BackToLatestButton } from '../../page/components/VisitButtons';
+import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../page/hooks/useIsRunOver';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { NetworkFaults, NetworkMenu } from '../../panels/cluster/NetworkMenu';
+import { ServerButtons } from '../../panels/cluster/ServerButtons';
 import { KeepSendingSwitch } from '../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../panels/key-value/RequestBar';
 import { PictureSwitch } from '../../panels/timeline/PictureSwitch';
 import { NOTHING_WILL_CHANGE } from '../../session/playback/playback';
 import { BREAKPOINTS } from '../../ui/breakpoints';
+import { Menu, MenuItem } from '../../ui/Menu';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { PresentationTools } from './PresentationTools';
 import { MachinesToggle } from './PresentedMachines';
 import { usePointerIdle } from './usePointerIdle';
 
-/** On a laptop, more servers than this need the height of the slider's row. */
-const MAX_ROOMY_LANES = 4;
+/** More servers than this are in a menu. */
+const MAX_SERVER_BUTTONS = 3;
 
-/** The sandbox's dock below a presented run, with the presenter's tools above it. */
+/** The controls of a presented run. A laptop has one row under the slider, and the view's tools in the header. */
 export function RunControls({
   presentation,
 }: {
@@ -37,25 +50,58 @@ export function RunControls({
   const canUndo = useSession(({ undoable }) => undoable > 0);
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const isShort = useMediaQuery(BREAKPOINTS.short);
-  const isTall = useMediaQuery(BREAKPOINTS.tall);
-  const hasManyLanes = useSession(({ scenario }) => scenario.cluster.peers > MAX_ROOMY_LANES);
-  const needsHeight = isShort || (hasManyLanes && !isTall);
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
+  // An embed has no header, and may not replace its run.
+  const isEmbedded = useEmbeddedIn() !== null;
+  const hasOneRow = useMediaQuery(BREAKPOINTS.laptop) && !isShort && !isEmbedded;
+  const hasManyServers = useSession(({ scenario }) => scenario.cluster.peers > MAX_SERVER_BUTTONS);
   const isIdle = usePointerIdle();
   // A new run's caption asks for a request, so its buttons have to show.
   const isNewRun = useIsNewRun();
+  // The way back from a visit takes the room of the servers' buttons.
+  const isVisiting = useSession(({ visitOrigin }) => visitOrigin !== null);
+  const keepSending = hasClients && <KeepSendingSwitch />;
+  const undoButton = (
+    <button
+      type="button"
+      className="button button-plain"
+      title={formatPresentationTooltip('undo')}
+      aria-disabled={!canUndo}
+      onClick={() => canUndo && undo()}
+    >
+      Undo
+    </button>
+  );
   return (
     <footer className="presentation-controls" data-quiet={isIdle && !isNewRun}>
       <h1 className="visually-hidden">{title}</h1>
-      <div className="presented-run-tools">
-        <PictureSwitch offersCluster />
-        <BackToLatestButton />
-        <NetworkFaults />
-        <PresentationTools presentation={presentation} />
-      </div>
+      {hasOneRow ? (
+        <HeaderTools>
+          <div className="presented-run-tools">
+            <PictureSwitch offersCluster />
+            <MachinesToggle ui={presentation.ui} />
+            {undoButton}
+            <PresentationTools presentation={presentation} />
+          </div>
+        </HeaderTools>
+      ) : (
+        <div className="presented-run-tools">
+          <PictureSwitch offersCluster />
+          {!isPhone && !isEmbedded && (
+            <>
+              <ServerButtons isMenu />
+              <ExperimentsMenu />
+            </>
+          )}
+          <BackToLatestButton />
+          <NetworkFaults />
+          <PresentationTools presentation={presentation} />
+        </div>
+      )}
       <Dock
-        layout={needsHeight ? 'compact' : 'tall'}
+        layout={hasOneRow ? 'tall' : 'compact'}
         requests={hasClients && <RequestBar />}
-        keepSending={hasClients && <KeepSendingSwitch />}
+        keepSending={!hasOneRow && keepSending}
         transport={<Transport />}
         toStart={
           <DockButton
@@ -80,23 +126,46 @@ export function RunControls({
           </DockButton>
         }
         extras={
-          <>
-            <NetworkMenu />
-            <MachinesToggle ui={presentation.ui} />
-            <ControlsToggle startsFolded />
-            <button
-              type="button"
-              className="button"
-              title={formatPresentationTooltip('undo')}
-              aria-disabled={!canUndo}
-              onClick={() => canUndo && undo()}
-            >
-              Undo
-            </button>
-          </>
+          hasOneRow ? (
+            <>
+              <BackToLatestButton />
+              <NetworkFaults />
+              {keepSending}
+              <ServerButtons isMenu={hasManyServers || isVisiting} />
+              <NetworkMenu />
+              <ExperimentsMenu />
+            </>
+          ) : (
+            <>
+              <NetworkMenu />
+              <MachinesToggle ui={presentation.ui} />
+              <ControlsToggle startsFolded />
+              {undoButton}
+            </>
+          )
         }
       />
     </footer>
+  );
+}
+
+function ExperimentsMenu(): ReactElement {
+  const session = usePageSession();
+  const cluster = useSession(({ scenario }) => scenario.cluster);
+  return (
+    <Menu
+      side="top"
+      trigger={
+        <button type="button" className="button">
+          Experiments
+          <ChevronDown size={14} aria-hidden="true" />
+        </button>
+      }
+    >
+      {offerExperiments(session, cluster).map(({ title, play }) => (
+        <MenuItem key={title} label={title} onSelect={play} />
+      ))}
+    </Menu>
   );
 }
 

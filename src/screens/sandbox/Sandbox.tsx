@@ -1,4 +1,4 @@
-import type { ReactElement } from 'react';
+import type { CSSProperties, ReactElement } from 'react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
@@ -58,6 +58,7 @@ export function Sandbox(): ReactElement {
       )}
       <main
         className="sandbox sheet-top"
+        style={{ '--side-width': `${arrangement.sideWidth}px` } as CSSProperties}
         data-arrangement={arrangement.name}
         data-tight={arrangement.isTight}
         data-spacious={arrangement.isSpacious}
@@ -104,7 +105,9 @@ export function Sandbox(): ReactElement {
                     hasSidebar={arrangement.name === 'sidebar'}
                     onSideChartChange={setHasSideChart}
                     panel={details && <details.DetailsPanel />}
-                    drawer={details && <details.Drawer />}
+                    drawer={
+                      details && <details.Drawer hasSidebar={arrangement.name === 'sidebar'} />
+                    }
                   />
                 </TitlesAboveContext>
               )

@@ -27,7 +27,7 @@ const TABS = [
 ];
 
 /** The row under the picture, which opens to the run's events or its clients' requests. */
-export function Drawer(): ReactElement {
+export function Drawer({ hasSidebar }: { readonly hasSidebar: boolean }): ReactElement {
   const layout = useSessionPart('layout');
   const drawer = useStore(layout, ({ details }) => details.drawer);
   const setDrawer = (next: DrawerState): void => updateDetails(layout, { drawer: next });
@@ -41,7 +41,7 @@ export function Drawer(): ReactElement {
   const tab = drawer === 'low' ? 'events' : drawer;
   return (
     <div className="drawer" data-state={drawer}>
-      <RunTools isBrief={!isOpen}>
+      <RunTools isBrief={!isOpen} hasSidebar={hasSidebar}>
         <button
           type="button"
           className="button button-plain button-icon"
@@ -87,11 +87,13 @@ export function Drawer(): ReactElement {
 interface RunToolsProps {
   /** Leaves out the experiments and the counters. */
   readonly isBrief?: boolean;
+  /** The sidebar has the experiments already. */
+  readonly hasSidebar?: boolean;
   readonly children?: ReactNode;
 }
 
 /** The clock, the counters and the controls for the whole run. */
-export function RunTools({ isBrief = false, children }: RunToolsProps): ReactElement {
+export function RunTools({ isBrief = false, hasSidebar, children }: RunToolsProps): ReactElement {
   // Neither an embed nor the editor may replace its run.
   const mayReplaceRun = useStore(
     useSessionPart('layout'),
@@ -108,7 +110,7 @@ export function RunTools({ isBrief = false, children }: RunToolsProps): ReactEle
         </div>
         {!isBrief && (
           <div className="details-row">
-            {mayReplaceRun && <ExperimentButtons />}
+            {mayReplaceRun && !hasSidebar && <ExperimentButtons />}
             <CountersBar />
           </div>
         )}

@@ -25,6 +25,10 @@ test.each([
   [1400, 800, { isSidebarFolded: true }, 'toolbar'],
   [1400, 800, { body: 'side panel' }, 'toolbar'],
   [1400, 800, { body: 'grid' }, 'toolbar'],
+  [1679, 1050, { body: 'side panel' }, 'toolbar'],
+  [1680, 1050, { body: 'side panel' }, 'sidebar'],
+  [1920, 1080, { body: 'grid' }, 'toolbar'],
+  [1400, 800, { isPrinted: true }, 'compact'],
   [1574, 900, { textScale: 1.25 }, 'toolbar'],
   [1575, 900, { textScale: 1.25 }, 'sidebar'],
 ])('%i by %i with %o has the %s arrangement', (width, height, contents, name) => {

@@ -7,7 +7,12 @@ export interface Arrangement {
   readonly name: 'sidebar' | 'toolbar' | 'compact';
   /** Only the user's fold decides between the sidebar and the toolbar. */
   readonly hasRoomForSidebar: boolean;
+  /** Otherwise a toolbar has the servers in a menu. */
   readonly hasServerButtons: boolean;
+  /** The requests have a row of the toolbar to themselves. */
+  readonly hasTwoRows: boolean;
+  /** The width of Details or a side chart, in pixels. */
+  readonly sideWidth: number;
   /** The titles' row joins the caption's, and the sheet has no margin. */
   readonly isTight: boolean;
   /** The lanes are high enough to leave some height to the gaps between the sheet's rows. */
@@ -17,6 +22,9 @@ export interface Arrangement {
 export interface SandboxContents {
   readonly isEmbedded: boolean;
   readonly isSidebarFolded: boolean;
+  readonly isPrinted: boolean;
+  /** Fields and pickers have larger text on a touch screen. */
+  readonly isTouchScreen: boolean;
   /** The picture alone, the picture with Details or a chart beside it, or a grid of panels. */
   readonly body: 'picture' | 'side panel' | 'grid';
   readonly hasOpenDrawer: boolean;
@@ -30,7 +38,10 @@ export interface SandboxContents {
 
 /** All sizes are in pixels, at the usual size of text. */
 const SHEET_MARGINS = 24;
-const TOOLBAR_WIDTHS = { menus: 560, requests: 550, server: 56 };
+const TOOLBAR_WIDTHS = { menus: 560, requests: 550, server: 56, touch: 100 };
+/** One row is packed in a narrow window, so only a low one puts up with it. */
+const PACKED_TOOLBAR = { upToWidth: 1099, belowHeight: 740 };
+const SIDE_WIDTH = { least: 360, ofWidth: 0.25, ofHeight: 0.47, mostOfWidth: 0.46 };
 /** `fixed` is the header, the sheet's other rows with one line of machines, and the picture's own text. */
 const HEIGHTS = {
   fixed: 335,
@@ -45,29 +56,46 @@ const LANE_HEIGHTS = { least: 42, spaciousWithPanel: 85, spacious: 97 };
 export function arrangeSandbox(window: Size, contents: SandboxContents): Arrangement {
   const { isEmbedded, isSidebarFolded, body, serverCount, clientCount, textScale } = contents;
   const isSmall = window.width <= WINDOW_SIZES.narrow || window.height <= WINDOW_SIZES.short;
-  if (isSmall || isEmbedded)
+  const sideWidth = getSideWidth(window, textScale);
+  if (isSmall || isEmbedded || contents.isPrinted)
     return {
       name: 'compact',
       hasRoomForSidebar: false,
       hasServerButtons: false,
+      hasTwoRows: false,
+      sideWidth,
       isTight: true,
       isSpacious: false,
     };
 
   const scaled = { width: window.width / textScale, height: window.height / textScale };
-  const hasRoomForSidebar = body === 'picture' && scaled.width >= WINDOW_SIZES.laptop;
+  const widthBesidePanel = window.width - (body === 'side panel' ? sideWidth : 0);
+  const hasRoomForSidebar = body !== 'grid' && widthBesidePanel / textScale >= WINDOW_SIZES.laptop;
   const hasSidebar = hasRoomForSidebar && !isSidebarFolded;
-  const { menus, requests, server } = TOOLBAR_WIDTHS;
-  const sharesRowWithRequests = clientCount > 0 && window.width > WINDOW_SIZES.twoRowToolbar;
+  const { menus, requests, server, touch } = TOOLBAR_WIDTHS;
+  const rowWidth = window.width - (contents.isTouchScreen ? touch : 0);
+  const canSpareRow = scaled.height >= PACKED_TOOLBAR.belowHeight;
+  const isCrowded =
+    rowWidth <= (canSpareRow ? PACKED_TOOLBAR.upToWidth : WINDOW_SIZES.twoRowToolbar);
+  const hasTwoRows = clientCount > 0 && isCrowded;
+  const sharesRowWithRequests = clientCount > 0 && !hasTwoRows;
   const toolbarWidth = menus + (sharesRowWithRequests ? requests : 0) + serverCount * server;
   const laneHeight = getLaneHeight(scaled, contents, hasSidebar);
   return {
     name: hasSidebar ? 'sidebar' : 'toolbar',
     hasRoomForSidebar,
-    hasServerButtons: hasSidebar || window.width >= toolbarWidth,
+    hasServerButtons: hasSidebar || rowWidth >= toolbarWidth,
+    hasTwoRows,
+    sideWidth,
     isTight: laneHeight < LANE_HEIGHTS.least,
     isSpacious: laneHeight >= LANE_HEIGHTS[body === 'picture' ? 'spacious' : 'spaciousWithPanel'],
   };
+}
+
+function getSideWidth({ width, height }: Size, textScale: number): number {
+  const { least, ofWidth, ofHeight, mostOfWidth } = SIDE_WIDTH;
+  const wanted = Math.max(least, Math.min(ofWidth * width, ofHeight * height));
+  return Math.min(wanted * textScale, mostOfWidth * width);
 }
 
 /** About what the window leaves for each lane, or 0 if panels need all of its height. */

@@ -1,17 +1,20 @@
-import { useLayoutEffect, useMemo, useSyncExternalStore } from 'react';
+import { useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import type { Size } from '../../../lib/geometry';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { hasDetails } from '../../../page/layout';
 import { restoreFocus } from '../../../ui/focusTracking';
+import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { useShowsOnePicture } from '../useShowsOnePicture';
 import { type Arrangement, arrangeSandbox } from './arrangement';
 import { useTextScale } from './useTextScale';
 
 /** The sandbox's arrangement in this window. */
 export function useArrangement(hasSidePanel: boolean): Arrangement {
-  const width = useSyncExternalStore(subscribeToResize, () => window.innerWidth);
-  const height = useSyncExternalStore(subscribeToResize, () => window.innerHeight);
+  const size = useViewportSize();
+  const isPrinted = useMediaQuery('print');
+  const isTouchScreen = useMediaQuery('(pointer: coarse)');
   const textScale = useTextScale();
   const picture = hasSidePanel ? 'side panel' : 'picture';
   const body = useShowsOnePicture() ? picture : 'grid';
@@ -30,14 +33,32 @@ export function useArrangement(hasSidePanel: boolean): Arrangement {
       hasBanner: lesson.stepping === 'beats' || Boolean(world.broken?.length),
     })),
   );
-  const arrangement = arrangeSandbox({ width, height }, { ...page, ...run, body, textScale });
+  const arrangement = arrangeSandbox(size, {
+    ...page,
+    ...run,
+    body,
+    textScale,
+    isPrinted,
+    isTouchScreen,
+  });
   useFocusOnMovedControl(arrangement.name);
   return arrangement;
 }
 
-function subscribeToResize(onResize: () => void): () => void {
-  window.addEventListener('resize', onResize);
-  return () => window.removeEventListener('resize', onResize);
+/** Safari shrinks `innerWidth` and `innerHeight` during a pinch, but not the root element. */
+function measureViewport(): Size {
+  const { clientWidth, clientHeight } = document.documentElement;
+  return { width: clientWidth, height: clientHeight };
+}
+
+function useViewportSize(): Size {
+  const [size, setSize] = useState(measureViewport);
+  useLayoutEffect(() => {
+    const update = (): void => setSize(measureViewport());
+    window.addEventListener('resize', update);
+    return () => window.removeEventListener('resize', update);
+  }, []);
+  return size;
 }
 
 const getControlName = (control: Element): string | null =>

@@ -23,11 +23,15 @@ const MIN_STACKED_HEIGHT = 372;
 /** The log's head and footer, and the whole strip. */
 const FIXED_HEIGHT = 215;
 const MIN_ROW_HEIGHT = 56;
+/** The least that stacked diagrams and the whole strip take. */
+const STACKED_HEIGHTS = { fixed: 295, perRow: 56 };
 /** What the statecharts take beyond the strip's height, and what keeps the lanes from being tight. */
 const CHARTS_HEIGHT = 345;
 const MIN_CHARTS_WIDTH = 1280;
 const MIN_ALL_CHARTS_WIDTH = 1600;
 
+/** Beside a panel, the lanes get this much more than their least before the strip is whole. */
+const SPARE_HEIGHT_WITH_PANEL = 230;
 const MIN_SIDE_PANEL_WIDTH = 660;
 /** About how much of a large window's width a panel leaves. */
 const SHARE_BESIDE_PANEL = 0.74;
@@ -41,10 +45,14 @@ export function fitPicture(size: Size, rowCount: number, hasPanel: boolean): Pic
   const isStacked = size.width < (hasPanel ? MIN_JOINED_WIDTH.withPanel : minWidthAlone);
   const isPanelBelow = size.width < MIN_SIDE_PANEL_WIDTH;
   const spareHeight = height - FIXED_HEIGHT - rowCount * MIN_ROW_HEIGHT;
+  const stackedHeight = STACKED_HEIGHTS.fixed + rowCount * STACKED_HEIGHTS.perRow;
+  // A phone's strip follows the diagrams out of view, so a brief one would gain nothing.
+  const lacksHeight = isStacked ? !isPanelBelow && height < stackedHeight : spareHeight < 0;
+  const isAmple = !isStacked && spareHeight >= SPARE_HEIGHT_WITH_PANEL;
   return {
     isStacked,
     isPanelBelow,
-    hasBriefStrip: hasPanel ? !isPanelBelow : !isStacked && spareHeight < 0,
+    hasBriefStrip: hasPanel ? !isPanelBelow && !isAmple : lacksHeight,
     hasRoomForCharts: width >= MIN_CHARTS_WIDTH && spareHeight >= CHARTS_HEIGHT,
     hasRoomForAllCharts: width >= MIN_ALL_CHARTS_WIDTH,
   };

@@ -45,6 +45,8 @@ export function useMachines(size: Size, hasDetails: boolean): Machines {
   const drawer = useStore(layout, ({ details }) => details.drawer);
   const hasTallDrawer = hasDetails && (drawer === 'events' || drawer === 'requests');
   const hasRoomForCharts = fit.hasRoomForCharts && !hasTallDrawer;
+  const sharesHeightWithDrawer = hasDetails && drawer !== 'closed' && !fit.isPanelBelow;
+  const isBrief = fit.hasBriefStrip || sharesHeightWithDrawer;
   const showsAll = hasRoomForCharts && !isFolded && !shown;
   const charts = useDownload(showsAll || shown ? loadLiveCharts : null, () => {
     open(null);
@@ -75,7 +77,7 @@ export function useMachines(size: Size, hasDetails: boolean): Machines {
           />
         ) : (
           <SandboxMachineStrip
-            isBrief={fit.hasBriefStrip && !isLow}
+            isBrief={isBrief && !isLow}
             openRole={shown}
             onOpen={toggleChart}
             onUnfold={hasRoomForCharts ? () => setFolded(false) : null}

@@ -19,7 +19,7 @@ export function ExperimentsMenu({ isTitle = false }: { readonly isTitle?: boolea
           aria-label="Experiments"
         >
           <span className={isTitle ? 'sidebar-title' : undefined}>Experiments</span>
-          {isTitle && 'more'}
+          {isTitle && 'all'}
           <ChevronDown size={14} aria-hidden="true" />
         </button>
       }
