@@ -93,7 +93,11 @@ export function findPosition(
   const past = arrows.filter(({ arrow }) => arrow.focus === 'past');
   const rivals = obstacles.avoidsNeighbours ? getRivals(request, strong) : [];
   // One label serves all the copies of a broadcast, or all the replies to it.
-  const own = arrows.filter(({ arrow }) => arrow.category === request.arrow?.category);
+  const own = arrows.filter(
+    ({ arrow: { category, from } }) =>
+      category === request.arrow?.category &&
+      (category !== 'request' || from === request.arrow.from),
+  );
   for (let candidate = 0; candidate < candidates.length && toBeat > 0; candidate++) {
     const box = candidates[candidate] as LabelBox;
     if (box.x < 0 || box.x + box.width > obstacles.width) continue;
@@ -157,15 +161,22 @@ function sumCosts(
 }
 
 /** Labels side by side need a gap, or they would read as one. */
-export function overlapsAny({ x, y, width, height }: Box, labels: readonly PlacedLabel[]): boolean {
-  const widened = { x: x - 0.4, y, width: width + 0.8, height };
+export const widen = ({ x, y, width, height }: Box): Box => ({
+  x: x - 0.4,
+  y,
+  width: width + 0.8,
+  height,
+});
+
+export function overlapsAny(own: Box, labels: readonly PlacedLabel[]): boolean {
+  const widened = widen(own);
   for (const { box } of labels) if (boxesOverlap(widened, box)) return true;
   return false;
 }
 
 /** Such a label needs no background, which would show as a patch on a band's tint. */
 export function liesOnNothing(
-  { box }: PlacedLabel,
+  box: Box,
   { arrows, lanes }: { readonly arrows: readonly PlacedArrow[]; readonly lanes: LaneLayout },
 ): boolean {
   const isOnLane = lanes.ys.some((y) => box.y < y && y < box.y + box.height);

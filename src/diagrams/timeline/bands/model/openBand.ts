@@ -108,6 +108,8 @@ export function buildOpenBand(
   const arrows = model.arrows
     .filter((arrow) => !stubs.includes(arrow))
     .map((arrow) => relabel(seen, arrow, open, messages));
+  const isOfSubject = ({ isBundle, from }: TimelineArrow): boolean =>
+    !isBundle && (subject.kind !== 'attempt' || from === subject.attempt.server);
   const namesCauses = isUnscripted(source.scenario);
   const ignored =
     namesCauses && !options.filter.showsRoutine ? noteIgnoredRequest(seen, arrows) : [];
@@ -120,11 +122,7 @@ export function buildOpenBand(
     phases:
       subject.kind === 'catchUp'
         ? []
-        : getRoundPhases(
-            seen,
-            slot,
-            arrows.filter(({ isBundle }) => !isBundle),
-          ),
+        : getRoundPhases(seen, slot, arrows.filter(isOfSubject), subject.start),
     stubs,
 
     namesPhases: true,
@@ -157,7 +155,9 @@ function createEmphasis(
     if (isCatchUp) return 'pale';
     if (snapshot.world.clerks.length < 2) return wanted;
     // Only its label tells whose request an arrow is, but several clients' copies to all servers would be a smear.
-    const isMainCopy = leader === undefined || [from, to].includes(leader);
+    const { servers } = getStanding(source, sentEventIndex);
+    const addressee = leader ?? servers.findIndex(({ isLeader }) => isLeader) + 1;
+    const isMainCopy = addressee === 0 || [from, to].includes(addressee);
     if (isMainCopy || isOnlyCopy(source, traced)) return 'strong';
     return isRoutine(traced) && wanted === 'pale' ? 'absent' : 'pale';
   }
