@@ -87,7 +87,7 @@ export function PositionSlider() {
         // The Branches button says the same to screen readers.
         <svg className="playback-fork" aria-hidden="true">
           <svg x={`${(100 * fork) / max}%`} aria-hidden="true">
-            <path d="M0 10C0 4 4 1 14 1" />
+            <path d="M0 14C0 20 4 23 14 23" />
           </svg>
         </svg>
       )}

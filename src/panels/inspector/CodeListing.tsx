@@ -47,7 +47,7 @@ export function CodeListing({
           ) : (
             <span translate="no">{markKeyword(text(line.text))}</span>
           )}{' '}
-          {line.isChanged && <span className="code-change">{changeLabel}</span>}{' '}
+          {line.isChanged && <span className="code-change">{changeLabel}</span>}
           {line.value && (
             <StepValue
               {...line.value}

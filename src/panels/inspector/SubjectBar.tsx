@@ -75,11 +75,10 @@ export const SubjectBar = memo(function SubjectBar({
         <button
           type="button"
           className="button button-icon subject-pin"
-          aria-label="Unpin"
           title="Your selection stays while the run moves. Unpin it to follow the caption again (Escape)."
           onClick={() => session.select(null)}
         >
-          <PinOff aria-hidden="true" />
+          <PinOff size={16} aria-hidden="true" /><span className="visually-hidden">Unpin</span>
         </button>
       )}
       <ClusterContextMenu>

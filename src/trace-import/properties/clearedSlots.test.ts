@@ -46,9 +46,9 @@ describe.each([0, 5])('after a vote in slot %i', (slot) => {
 
   test('a proposal over the omitted vote is noted, unless the promise has cleared its slot', () => {
     const proposal = { kind: 'p2a', peer: 1, to: 2, slot, ballot: 4, value: 'fig' };
-    const decision = { kind: 'decide', peer: 2, slot, value: 'fig' };
+    const decision = { kind: 'decide', peer: 2, slot };
     const getNotes = (...promises) =>
-      JSON.stringify(check([vote, ...promises, promise(4, below, [], 1), proposal, decision]));
+      JSON.stringify(check([vote, decision, ...promises, promise(4, below, [], 1), proposal]));
     expect(getNotes(promise(4))).toContain('that ballot proposes there');
     expect(getNotes(promise(4, slot))).not.toContain('that ballot proposes there');
     expect(getNotes(promise(4, slot), promise(4))).not.toContain('that ballot proposes there');

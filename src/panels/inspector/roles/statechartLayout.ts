@@ -86,11 +86,12 @@ export function fitStatechart(
   return { chart: buildLayout(machine, direction, stretch), zoom };
 }
 
-/** @param stretch multiplies the plan's vertical distances */
-function buildLayout(machine: RoleChart, wanted: ChartDirection, stretch = 1): StatechartLayout {
+/** @param factor multiplies the plan's vertical distances */
+function buildLayout(machine: RoleChart, wanted: ChartDirection, factor = 1): StatechartLayout {
   const { protocol, role, initial } = machine.chart;
   const plan = getChartPlan(protocol, role);
   const places = plan[wanted] ?? plan.down;
+  const stretch = createStretch(places, factor);
   const runsDown = places === plan.down;
   const states = machine.states.map((name) => placeState(name, places, runsDown, stretch));
   const getState = (name: string): ChartState =>
@@ -161,12 +162,12 @@ function placeState(
   name: string,
   places: ChartPlaces,
   runsDown: boolean,
-  stretch: number,
+  stretch: Stretch,
 ): ChartState {
   const place = places.states[name];
   if (!place) throw new Error(`The state "${name}" has no place in its chart`);
   const [x, y] = place.at;
-  const pill = getBoxAround({ x, y: y * stretch }, PILL);
+  const pill = getBoxAround({ x, y: stretch(y) }, PILL);
   const discSide = place.discs ?? (runsDown ? 'left' : 'below');
   const isRightTaken = discSide === 'right' || (runsDown && discSide === 'below');
   const upperCorner = isRightTaken ? 'left corner' : 'right corner';
@@ -180,16 +181,27 @@ function getEntry(initial: Box, runsDown: boolean): readonly Point[] {
   return trimToPills([{ ...centre, ...offset }, centre], null, initial);
 }
 
-function stretchLabel(route: Route, stretch: number): Route {
-  if (!route.labelAt) return route;
-  const [x, y] = route.labelAt;
-  return { ...route, labelAt: [x, y * stretch] };
+type Stretch = (y: number) => number;
+
+/** A pill keeps its height, so whatever is level with it moves with it. */
+function createStretch({ states }: ChartPlaces, factor: number): Stretch {
+  const rows = Object.values(states).map(({ at }) => at[1]);
+  return function stretch(y) {
+    const row = rows.find((one) => Math.abs(one - y) <= PILL_HEIGHT / 2) ?? y;
+    return y + row * (factor - 1);
+  };
 }
 
-function parsePoints(points: string, stretch: number): readonly Point[] {
+function stretchLabel(route: Route, stretch: Stretch): Route {
+  if (!route.labelAt) return route;
+  const [x, y] = route.labelAt;
+  return { ...route, labelAt: [x, stretch(y)] };
+}
+
+function parsePoints(points: string, stretch: Stretch): readonly Point[] {
   return points.split(' ').map((pair) => {
     const [x, y] = pair.split(',');
-    return { x: Number(x), y: Number(y) * stretch };
+    return { x: Number(x), y: stretch(Number(y)) };
   });
 }
 
