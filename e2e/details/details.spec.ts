@@ -355,7 +355,7 @@ test('each role’s last step is one click away, and the next step follows the c
     await expect(scope.position).toHaveValue(end);
   }
   await expect(lastLine).toHaveCSS('font-family', /JetBrains Mono/);
-  await inspector.getByRole('button', { name: 'on prepare' }).click();
+  await inspector.getByRole('button', { name: 'All lines' }).click();
   await expect(inspector).toContainText('reply promise');
   await scope.button('Step back').click();
   await expect(inspector.getByRole('button', { name: 'Acceptor' })).toHaveAttribute(

@@ -156,7 +156,7 @@ test('a large window has 20 px diagrams, and Details, a bug and a pinch move no 
 }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   const scope = await openSandbox(page);
-  await expect(page.locator('.timeline')).toHaveCSS('font-size', '20px');
+  await expect(page.locator('.timeline-with-log')).toHaveCSS('font-size', '20px');
   const place = await scope.button('Crash server S3').boundingBox();
   await page.evaluate(() => {
     window.innerWidth /= 2;
@@ -192,6 +192,7 @@ test('a presented run has its controls in one row, and plays an experiment', asy
   await scope.button('Present').click();
   await expect(scope.button('Exit')).toBeVisible();
   await scope.choose('Experiments', /^Race two/);
+  await scope.button('Go to end').click();
   await expect(page.getByRole('radio', { name: 'Ballots' })).toBeChecked();
   await scope.button('Crash server S2').click();
   const middles = [];

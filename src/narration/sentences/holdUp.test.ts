@@ -280,7 +280,7 @@ function expectTrue(text: string, sandbox): void {
         2 * +count <= +all,
     ],
     [
-      /^No server can reach a majority of \d: (.*)$/,
+      /^No server can reach the \d needed for a majority: (.*)$/,
       (why) => up.every(isCutOff) && why.split(', and ').every(holds),
     ],
     [

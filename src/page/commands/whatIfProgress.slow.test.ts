@@ -121,7 +121,10 @@ describe('a what-if ends with its outcome', () => {
 
   test.each([
     [5, 'S1 is cut off from a majority.'],
-    [3, 'No server can reach a majority of 2: S2 is down, and the network is partitioned.'],
+    [
+      3,
+      'No server can reach the 2 needed for a majority: S2 is down, and the network is partitioned.',
+    ],
   ])('a partition of %i servers stays as it was', (peers, reason) => {
     const others = ['S2', 'S3', 'S4', 'S5'].slice(0, peers - 1);
     const script = [{ partition: [['S1'], others] }, { say: 'A' }, start('S1', 'x')];

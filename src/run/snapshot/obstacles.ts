@@ -142,7 +142,7 @@ function describeSplit(snapshot: Snapshot): string {
     return `${sides} has ${largest} of ${acceptors.length} ${nameAcceptors(world, acceptors)}, and a majority is ${majority}`;
   }
   const faults = [down, describeNetworkFault(world)].filter(Boolean);
-  return `no server can reach a majority of ${majority}: ${faults.join(', and ')}`;
+  return `no server can reach the ${majority} needed for a majority: ${faults.join(', and ')}`;
 }
 
 /** Names those of the proposers that cannot reach a majority. */

@@ -781,7 +781,7 @@ const FAULT_CLAIMS = {
         (one) => isPromisedBy(run, promisers)(one) && isVotedBy(voters)(one),
       ),
     ),
-  'no server can reach a majority of (\\d): .+': (run, size) =>
+  'no server can reach the (\\d) needed for a majority: .+': (run, size) =>
     !hasMajority(run) && isMajoritySize(run, size),
   '(each|the largest) side has (\\d) of \\d servers, and a majority is (\\d)'(
     run,
