@@ -168,7 +168,7 @@ test('pointing says that a lane selects and that a disc crashes', async ({ page 
   const end = await scope.position.inputValue();
   const timeline = await scope.panel('Timeline').boundingBox();
   const name = await scope.panel('Timeline').locator('[data-lane="3"]').first().boundingBox();
-  const onLane = [timeline.x + 0.35 * timeline.width, name.y + name.height / 2];
+  const onLane = [timeline.x + 0.45 * timeline.width, name.y + name.height / 2];
   await page.mouse.move(...onLane);
   await expect(page.locator('.timeline-pointer')).toHaveText(/^inspect S3 at event \d+$/);
   await page.mouse.click(...onLane);

@@ -186,7 +186,9 @@ test('a narrow toolbar crashes a server from a menu, and Network cuts one direct
   await expect(page.getByRole('dialog')).toContainText('Choose two different servers.');
 });
 
-test('a presented run has its controls in one row, and plays an experiment', async ({ page }) => {
+test('a presented run has its controls in one row, and stays presented with an experiment', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1260, height: 720 });
   const scope = await openSandbox(page);
   await scope.button('Present').click();

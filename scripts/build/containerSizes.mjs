@@ -3,7 +3,7 @@ export const CONTAINER_SIZES = {
   /** The film keeps 71 em beside the sidebar. */
   'home-sidebar': '(width >= 90em)',
   'no-experiment-summaries': '(height < 276px)',
-  'main-experiments-only': '(height < 156px)',
+  'main-experiments-only': '(height < 144px)',
   'no-card-summaries': '((height < 5.2em) or (width < 80em))',
   'four-cards': '(width < 66em)',
   'three-cards': '(width < 43em)',

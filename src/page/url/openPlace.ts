@@ -1,5 +1,5 @@
 import { isJsonEqual } from '../../lib/json';
-import { isOwnRun } from '../../run/history/slides';
+import { isExperiment, isOwnRun } from '../../run/history/slides';
 import type { Run } from '../../scenario/run';
 import type { Session } from '../../session/session';
 import type { Preferences } from '../../session/state/preferences';
@@ -87,6 +87,8 @@ function showScenario({ session, layout, imported }: PageStores, place: Scenario
   const { view } = layout.getState();
   // An author who begins an empty run goes on writing.
   if (view === 'write' && place.scenario.script.length === 0) return;
+  // A lecturer who chooses an experiment goes on presenting.
+  if (view === 'stage' && isExperiment(place.scenario)) return;
   if (view === 'home' || view === 'practice')
     layout.setState({ view: isLesson ? 'stage' : 'sandbox' });
   else if (view === 'check' || (!isLesson && view !== 'sandbox'))

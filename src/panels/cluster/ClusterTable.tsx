@@ -1,4 +1,5 @@
 import { range } from 'd3-array';
+import { Pause } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { memo } from 'react';
 import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
@@ -125,9 +126,9 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
   );
 }
 
-function describeStatus({ status, deaf }: ServerRow): string {
+function describeStatus({ status, deaf }: ServerRow): ReactNode {
   if (status === 'crashed') return 'disk';
-  if (status === 'paused') return 'suspended';
+  if (status === 'paused') return <Pause size="1em" role="img" aria-label="suspended" />;
   return deaf ? 'deaf' : '';
 }
 

@@ -29,7 +29,7 @@ interface RoleStepViewProps {
 }
 
 /** The code for Min is read together with the table of what the server has heard. */
-const PROGRESS_TABLE_HEIGHT = 3;
+const PROGRESS_TABLE_HEIGHT = 4.5;
 /** The Inspector's bar, the roles, the cause and the transition. */
 const HEIGHT_ABOVE_CHART = 10.5;
 
