@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
 import { getMinLogHeight } from '../diagrams/log/layout/minHeight';
 import { measureLog } from '../diagrams/log/layout/sizes';
-import { SLIDE_ROUNDS_ROOM, withRoomForColumns } from '../diagrams/rowScale';
+import { SLIDE_ROOM, SLIDE_ROUNDS_ROOM, withRoomForColumns } from '../diagrams/rowScale';
 import { TimelineWithLog } from '../diagrams/TimelineWithLog';
 import { useSession } from '../page/hooks/useSession';
 import { useDiagramsFade } from '../page/hooks/useTransition';
@@ -32,6 +32,8 @@ export interface SlideDiagramsProps extends SlideDisplay {
   readonly isTall?: boolean;
   /** The stacked log is left out, and the timeline is drawn as it would be above it. */
   readonly omitsLog?: boolean;
+  /** Spare height does not enlarge the text of a timeline with a log, which would cost it width and so labels. */
+  readonly keepsTextSize?: boolean;
   /** Shown in place of the log. */
   readonly logReplacement?: ReactNode;
 }
@@ -46,7 +48,13 @@ const MIN_HEIGHTS = { cluster: 140, timeline: 150, log: 190, votes: 178 };
 
 /** The diagrams of a slide, on screen, in thumbnails and in exported images. */
 export function SlideDiagrams(props: SlideDiagramsProps) {
-  const { isTall = false, omitsLog = false, logReplacement, ...display } = props;
+  const {
+    isTall = false,
+    omitsLog = false,
+    keepsTextSize = false,
+    logReplacement,
+    ...display
+  } = props;
   const { options } = display;
   const scenario = useSession((state) => state.scenario);
   const isPortrait = useMediaQuery(BREAKPOINTS.portrait);
@@ -84,7 +92,7 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
     return (
       <>
         {diagrams.includes('cluster') && elements.cluster}
-        {isJoined && <SlideTimelineWithLog {...display} />}
+        {isJoined && <SlideTimelineWithLog {...display} keepsTextSize={keepsTextSize} />}
         {!isJoined && hasTimeline && elements.timeline}
         {!isJoined && hasLog && elements.log}
         {diagrams.includes('votes') && elements.votes}
@@ -153,20 +161,21 @@ function SlideLog(display: SlideDisplay): ReactNode {
   return <PresentationLog log={useSlideLog(display)} />;
 }
 
-function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
+function SlideTimelineWithLog({ keepsTextSize, ...display }: SlideDiagramsProps): ReactNode {
   const timeline = useSlideTimeline(display);
   const fullLog = useSlideLog(display);
   // Ballots need the room that the log keeps for the slots of later slides.
   const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
   const log =
     display.options.picture === 'ballots' ? { ...fullLog, columnCount: usedColumns } : fullLog;
+  const room = timeline.model.rounds ? SLIDE_ROUNDS_ROOM : SLIDE_ROOM;
   const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog
       lanes={timeline.model.lanes.map(({ id }) => id)}
       serverCount={log.model.rows.length}
       log={timeline.model.hasOnlyColumns ? withRoomForColumns(measures) : measures}
-      {...(timeline.model.rounds && { room: SLIDE_ROUNDS_ROOM })}
+      room={keepsTextSize ? { ...room, enlargingWidth: Infinity } : room}
       renderTimeline={(rows) => <PresentationTimeline {...timeline} rows={rows} />}
       // Mounted anew once the card is measured, the log knows its width before it is painted.
       renderLog={(rows) => <PresentationLog key={rows.scale.gap} log={log} rows={rows} />}

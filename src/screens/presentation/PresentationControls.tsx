@@ -33,7 +33,8 @@ export function PresentationControls({ presentation, options }: PresentationCont
   const isTour = useStore(useSessionPart('order'), isTourDeck);
   const isExercise = useAttempt() !== null;
   const { slide, slides } = useSlideProgress();
-  const isReading = useSlideMode().layout === 'reading';
+  const { layout, hasReader } = useSlideMode();
+  const isReading = layout === 'reading';
   const playLabel = isPlaying ? 'Pause' : 'Play';
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
   const { textSlide } = useDeckSlide();
@@ -45,7 +46,12 @@ export function PresentationControls({ presentation, options }: PresentationCont
     ({ lesson }) => slide <= 0 && (textSlide !== null || (isFirst && !lesson.question)),
   );
   return (
-    <footer className="presentation-controls" data-idle={isIdle} data-tour={isTour}>
+    <footer
+      className="presentation-controls"
+      data-idle={isIdle}
+      data-tour={isTour}
+      data-reader={hasReader}
+    >
       <button
         type="button"
         className="presentation-button"
