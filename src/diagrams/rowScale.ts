@@ -68,7 +68,7 @@ export interface TimelineRoom {
   readonly logShare?: number;
 }
 
-export const SLIDE_ROOM: TimelineRoom = {
+const SLIDE_ROOM: TimelineRoom = {
   enlargingWidth: SLIDE_TIMELINE_WIDTH,
   headers: [],
   requestHeight: Infinity,

@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
 import { getMinLogHeight } from '../diagrams/log/layout/minHeight';
 import { measureLog } from '../diagrams/log/layout/sizes';
-import { SLIDE_ROOM, SLIDE_ROUNDS_ROOM, withRoomForColumns } from '../diagrams/rowScale';
+import { SLIDE_ROUNDS_ROOM, withRoomForColumns } from '../diagrams/rowScale';
 import { TimelineWithLog } from '../diagrams/TimelineWithLog';
 import { useSession } from '../page/hooks/useSession';
 import { useDiagramsFade } from '../page/hooks/useTransition';
@@ -32,7 +32,7 @@ export interface SlideDiagramsProps extends SlideDisplay {
   readonly isTall?: boolean;
   /** The stacked log is left out, and the timeline is drawn as it would be above it. */
   readonly omitsLog?: boolean;
-  /** Spare height does not enlarge the text of a timeline with a log, which would cost it width and so labels. */
+  /** Spare height does not enlarge the text of named rounds, which would cost them the width for their phases. */
   readonly keepsTextSize?: boolean;
   /** Shown in place of the log. */
   readonly logReplacement?: ReactNode;
@@ -168,14 +168,14 @@ function SlideTimelineWithLog({ keepsTextSize, ...display }: SlideDiagramsProps)
   const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
   const log =
     display.options.picture === 'ballots' ? { ...fullLog, columnCount: usedColumns } : fullLog;
-  const room = timeline.model.rounds ? SLIDE_ROUNDS_ROOM : SLIDE_ROOM;
+  const room = keepsTextSize ? { ...SLIDE_ROUNDS_ROOM, enlargingWidth: Infinity } : SLIDE_ROUNDS_ROOM;
   const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog
       lanes={timeline.model.lanes.map(({ id }) => id)}
       serverCount={log.model.rows.length}
       log={timeline.model.hasOnlyColumns ? withRoomForColumns(measures) : measures}
-      room={keepsTextSize ? { ...room, enlargingWidth: Infinity } : room}
+      {...(timeline.model.rounds && { room })}
       renderTimeline={(rows) => <PresentationTimeline {...timeline} rows={rows} />}
       // Mounted anew once the card is measured, the log knows its width before it is painted.
       renderLog={(rows) => <PresentationLog key={rows.scale.gap} log={log} rows={rows} />}
