@@ -1,5 +1,6 @@
 /* Names the rounds on a slide as the sandbox names its bands, but tells no more than the slide does. */
 
+import { sort } from 'd3-array';
 import { hasSucceeded, isMessageOf } from '../diagrams/timeline/bands/model/activities';
 import { describeBand } from '../diagrams/timeline/bands/model/bandTexts';
 import {
@@ -34,10 +35,14 @@ export function withRounds(model: TimelineModel, slide: TimelineSlide): Timeline
     .bands.filter((band) => getArrows(band).length > 0)
     .map((band) => markIfRunning(band, slide));
   const latest = bands.findLast(({ subject }) => subject.kind === 'attempt');
+  const phases = latest ? listPhases(latest, getArrows(latest), slide) : [];
+  const worded = slide.options.namesSlots ? model : omitTitledSlots(model, bands, slide);
+  const stars = phases.flatMap((phase) => markChoosingVote(phase, model));
   return {
-    ...(slide.options.namesSlots ? model : omitTitledSlots(model, bands, slide)),
+    ...worded,
+    notes: sort([...worded.notes, ...stars], ({ at }) => at.step),
     rounds: bands.map((band) => describeRound(band, slide)),
-    phases: latest ? listPhases(latest, getArrows(latest), slide) : [],
+    phases,
   };
 }
 
@@ -88,6 +93,18 @@ function listPhases(
     keepsLabels: true,
     hidesTally: phase.kind === 'prepare' ? awaitsPromise(phase, arrows) : !showsResult(band, slide),
   }));
+}
+
+/** The vote that completes a tally has its star even if the slide does not point at it. The note has no words, so it shows only with that tally. */
+function markChoosingVote(
+  { kind, tally }: TimelinePhase,
+  { arrows, notes }: TimelineModel,
+): readonly TimelineNote[] {
+  const step = tally.steps[tally.majority - 1];
+  const accept = arrows.find(({ end }) => end.step === step);
+  const hasNote = notes.some(({ at }) => at.step === step);
+  if (kind !== 'accept' || !accept || hasNote) return [];
+  return [{ lane: accept.to, at: accept.end, lines: [], kinds: ['chosen'] }];
 }
 
 /** A caption counts a promise once it is made, and a tally only once it arrives. So the tally waits for the replies. */

@@ -212,7 +212,7 @@ function abbreviateIfCrowded(model: TimelineModel, width: number): TimelineModel
 }
 
 function createOwnLaneScale(
-  { columns, lanes, hasOnlyColumns, story }: TimelineModel,
+  { columns, lanes, hasOnlyColumns, story, rounds }: TimelineModel,
   { width, height }: LayoutOptions,
 ): LaneScale {
   if (hasOnlyColumns)
@@ -225,11 +225,12 @@ function createOwnLaneScale(
       ),
       height,
     );
+  const hasBands = story !== undefined || rounds !== undefined;
   // A band's title may stand above a client's lane, but a server needs that room for its notes.
-  const needsTitleRow = story !== undefined && !lanes.some(({ isClient }) => isClient);
+  const needsTitleRow = hasBands && !lanes.some(({ isClient }) => isClient);
   const topInset = needsTitleRow ? TITLE_ROW : 0;
   const framed = createLaneScale(lanes, height, topInset + ROUND_ROOM.above, ROUND_ROOM.below);
-  const isFramed = story !== undefined && framed.gap >= ROUND_ROOM.minGap;
+  const isFramed = hasBands && framed.gap >= ROUND_ROOM.minGap;
   return isFramed ? framed : createLaneScale(lanes, height, topInset);
 }
 

@@ -70,7 +70,7 @@ function repeatsStar(
   { result, firstStep, lastStep }: TimelineBand,
   { notes }: TimelineModel,
 ): boolean {
-  const stars = notes.filter(({ kinds }) => kinds.includes('chosen'));
+  const stars = notes.filter(({ kinds, lines }) => kinds.includes('chosen') && lines.length > 0);
   return result.length === 1 && stars.some(({ at }) => at.step >= firstStep && at.step <= lastStep);
 }
 
