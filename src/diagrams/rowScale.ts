@@ -79,6 +79,7 @@ const SLIDE_ROOM: TimelineRoom = {
 export const SLIDE_ROUNDS_ROOM: TimelineRoom = {
   ...SLIDE_ROOM,
   headers: [
+    { aboveLanes: 5.2, aboveGrid: 2.4, rowHeight: 4.8 },
     { aboveLanes: 4.3, aboveGrid: 1.9, rowHeight: 4.2 },
     { aboveLanes: 3.8, aboveGrid: 1.7, rowHeight: 3.3 },
     { aboveLanes: 3, aboveGrid: 0.15, rowHeight: 3 },
