@@ -1,6 +1,9 @@
 import { omitParts } from '../diagrams/timeline/labels/labelRequests';
 import type { Label, TimelineArrow, TimelineModel, TimelineNote } from '../diagrams/timeline/types';
 
+/** Between the lanes of more servers than this, a phone has no room for labels beside pale arrows. */
+const MAX_SERVERS_WITH_PAST = 4;
+
 /**
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its
  * arrow. It gives up what the picture says elsewhere.
@@ -34,11 +37,24 @@ export function shortenForPhone(
 
   const rank = (note: TimelineNote): TimelineNote =>
     stars.includes(note) ? { ...note, importance: 'evidence' } : note;
-  return {
+  const shortened = {
     ...model,
     arrows: model.arrows.filter((arrow) => !givesWay(arrow)).map(shorten),
     notes: model.notes.map(rank),
     keepsRoomForLastLabel: true,
+  };
+  const serverCount = model.lanes.filter(({ isClient }) => !isClient).length;
+  return serverCount > MAX_SERVERS_WITH_PAST ? omitPast(shortened) : shortened;
+}
+
+/** The lanes still show who has led or crashed. What precedes a run's first slide only sets the scene. */
+function omitPast(model: TimelineModel): TimelineModel {
+  const { arrows, notes, focusStep = 0 } = model;
+  return {
+    ...model,
+    arrows: arrows.filter(({ focus, status }) => focus !== 'past' || status === 'pending'),
+    notes: focusStep > 0 ? notes.filter(({ at }) => at.step >= focusStep) : [],
+    waits: [],
   };
 }
 

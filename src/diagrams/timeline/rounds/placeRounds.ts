@@ -10,7 +10,7 @@
 
 import { getTitleTop } from '../../panelSizes';
 import { BAND_GAP } from '../bands/layout/packClosedBands';
-import { indentTitle, type PlacedBand, placeBand } from '../bands/layout/placeBands';
+import { indentTitle, type PlacedBand, placeBand, TEXT_MARGIN } from '../bands/layout/placeBands';
 import type { TimelineBand } from '../bands/types';
 import type { Fit } from '../labels/fitToLabels';
 import type { LaneLayout } from '../layout/geometry';
@@ -48,7 +48,8 @@ export function placeRounds(fit: ArrowsFit, lanes: LaneLayout, width: number): P
     };
     const hasPhases = phaseStart >= round.step && phaseStart <= band.lastStep;
     const texts = indentTitle(placeBand(band, extent, lanes, titleY, hasPhases));
-    const marks = hasPhases ? placePhases(fit, lanes, extent, texts.title.box) : null;
+    const room = { x1: extent.x1 + TEXT_MARGIN, x2: extent.x2 - TEXT_MARGIN };
+    const marks = hasPhases ? placePhases(fit, lanes, room, texts.title.box) : null;
     const hasTallies = marks !== null && marks.phases.length > 0;
     const ground = isLatest ? { ...texts.ground, width: width - extent.x1 } : texts.ground;
     const result = hasTallies || repeatsStar(band, model) ? null : texts.result;

@@ -33,7 +33,7 @@ export interface PlacedBand {
   readonly result: PlacedText | null;
 }
 
-const TEXT_MARGIN = 0.2;
+export const TEXT_MARGIN = 0.2;
 export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
 const MIN_TITLE_INDENT = 0.45;
 
