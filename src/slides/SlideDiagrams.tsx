@@ -168,7 +168,9 @@ function SlideTimelineWithLog({ keepsTextSize, ...display }: SlideDiagramsProps)
   const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
   const log =
     display.options.picture === 'ballots' ? { ...fullLog, columnCount: usedColumns } : fullLog;
-  const room = keepsTextSize ? { ...SLIDE_ROUNDS_ROOM, enlargingWidth: Infinity } : SLIDE_ROUNDS_ROOM;
+  const room = keepsTextSize
+    ? { ...SLIDE_ROUNDS_ROOM, enlargingWidth: Infinity }
+    : SLIDE_ROUNDS_ROOM;
   const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog

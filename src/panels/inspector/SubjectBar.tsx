@@ -78,7 +78,8 @@ export const SubjectBar = memo(function SubjectBar({
           title="Your selection stays while the run moves. Unpin it to follow the caption again (Escape)."
           onClick={() => session.select(null)}
         >
-          <PinOff size={16} aria-hidden="true" /><span className="visually-hidden">Unpin</span>
+          <PinOff size={16} aria-hidden="true" />
+          <span className="visually-hidden">Unpin</span>
         </button>
       )}
       <ClusterContextMenu>

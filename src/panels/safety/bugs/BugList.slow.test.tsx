@@ -74,7 +74,9 @@ test('a card expands on request', async () => {
   await act(() => more.click());
   expect(more.getAttribute('aria-expanded')).toBe('true');
   expect(details?.hasAttribute('hidden')).toBe(false);
-  expect(details?.textContent).toMatch(/^An acceptor accepts every .*Breaks a rule: .*To trigger it: /s);
+  expect(details?.textContent).toMatch(
+    /^An acceptor accepts every .*Breaks a rule: .*To trigger it: /s,
+  );
 });
 
 test('the filter keeps the matching bugs and shows their count', async () => {
