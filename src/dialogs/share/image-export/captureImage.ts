@@ -120,13 +120,14 @@ function captureLog(
   panel: Element,
   part: (element: Element, area: DOMRect) => SvgFragment,
 ): SvgFragment | null {
-  const sheet = panel.querySelector('.log-sheet');
+  const sheet = panel.querySelector('.log[data-panels], .log-sheet');
   if (!sheet) return null;
   // Beside the timeline, the rows have no names of their own.
   sheet.toggleAttribute('data-exporting', true);
   const { x, y, right, height } = sheet.getBoundingClientRect();
   const name = sheet.querySelector('.log-hidden-name')?.getBoundingClientRect();
-  const left = name ? name.x - name.width / 2 : x;
+  const noteLeft = sheet.querySelector('.log-footer')?.getBoundingClientRect().x ?? x;
+  const left = Math.min(x, noteLeft, name ? name.x - name.width / 2 : x);
   const fragment = part(sheet, new DOMRect(left, y, right - left, height));
   sheet.removeAttribute('data-exporting');
   return fragment;
