@@ -35,10 +35,10 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     () => latest.scale,
     [JSON.stringify([lanes, laneYs, latest.scale.gap, latest.scale.bottom])],
   );
-  const { fontSize, pictureWidth, logShare } = latest;
+  const { fontSize, pictureWidth, logShare, panelPadding } = latest;
   const rows = useMemo(
-    () => ({ scale, fontSize, pictureWidth, logShare }),
-    [scale, fontSize, pictureWidth, logShare],
+    () => ({ scale, fontSize, pictureWidth, logShare, panelPadding }),
+    [scale, fontSize, pictureWidth, logShare, panelPadding],
   );
   const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
   // What a new run offers lies between the last client's lane and the next.

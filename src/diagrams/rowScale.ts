@@ -24,6 +24,8 @@ export interface SharedRows {
   /** The width of both diagrams together, in em. */
   readonly pictureWidth: number;
   readonly logShare: number;
+  /** From the sides of the log's panels to their cells, in em. */
+  readonly panelPadding: number;
 }
 
 /** The least width of the timeline with its names, in em. */
@@ -64,6 +66,8 @@ export interface TimelineRoom {
   /** From the last lane to the end of the panels, and from there to the end of the picture. */
   readonly tallyHeight: number;
   readonly keyHeight: number;
+  /** In a narrower picture, the log's panels would cost the timeline labels. */
+  readonly minWidthForPanels: number;
   /** Fixes the log's share of the width, apart from its panels' padding. */
   readonly logShare?: number;
 }
@@ -74,6 +78,7 @@ const SLIDE_ROOM: TimelineRoom = {
   requestHeight: Infinity,
   tallyHeight: 0,
   keyHeight: AXIS_HEIGHT,
+  minWidthForPanels: 44,
 };
 /** A slide whose rounds have titles, brackets and tallies. Its log has no sum, and so needs less room than the sandbox's. */
 export const SLIDE_ROUNDS_ROOM: TimelineRoom = {
@@ -93,6 +98,7 @@ export const SANDBOX_ROOM: TimelineRoom = {
   requestHeight: 4.4,
   tallyHeight: 3.1,
   keyHeight: 1.6,
+  minWidthForPanels: 54,
 };
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
@@ -203,7 +209,8 @@ export function layoutSharedRows(
   const width = box.width / fontSize;
   const { minWidth, compactWidth = minWidth, timelineWidth = SLIDE_TIMELINE_WIDTH } = log;
   const forLowRows = scale.gap < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
-  const forPanels = getPanelsWidth(getPanelPadding(width), log.storeGap);
+  const panelPadding = getPanelPadding(width, room.minWidthForPanels);
+  const forPanels = getPanelsWidth(panelPadding, log.storeGap);
   const added = forLowRows + forPanels;
   const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
   const gridWidth = Math.min(log.width + forLowRows, width - timelineWidth, width / 2);
@@ -212,5 +219,5 @@ export function layoutSharedRows(
   const usedWidth = logShare === undefined ? logWidth : logShare * width + forPanels;
   // With the edge on a whole pixel, each diagram can tell its width without measuring it.
   const share = Math.round((usedWidth / width) * box.width) / box.width;
-  return { fontSize, scale, pictureWidth: width, logShare: share };
+  return { fontSize, scale, pictureWidth: width, logShare: share, panelPadding };
 }

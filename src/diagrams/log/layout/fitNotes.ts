@@ -1,4 +1,3 @@
-import { USUAL_KEY_WIDTH } from '../../panelSizes';
 import { countLines, getTextWidth } from '../../textWidth';
 import type { LogNote } from '../types';
 
@@ -43,7 +42,7 @@ const CHIP_WIDTH = 3.5;
 export function fitNotesOnLine(
   notes: readonly LogNote[],
   logWidth: number,
-  pictureWidth: number,
+  widthBesideKey: number,
   neededCount: number,
 ): FittedNotes {
   const measure = (texts: readonly string[]): number =>
@@ -54,7 +53,7 @@ export function fitNotesOnLine(
   const whole = notes.map(({ text }) => text);
   const brief = notes.map(({ text, briefText = text }) => briefText);
   const needed = brief.slice(0, neededCount);
-  const besideKey = Math.max(logWidth, pictureWidth - USUAL_KEY_WIDTH);
+  const besideKey = Math.max(logWidth, widthBesideKey);
   const texts = [whole, whole.slice(0, neededCount), needed].find(
     (one) => measure(one) <= besideKey,
   );

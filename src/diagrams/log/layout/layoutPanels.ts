@@ -10,7 +10,7 @@
 
 import { sum } from 'd3-array';
 import { clamp, type Size } from '../../../lib/geometry';
-import { getPanelPadding, getTitleTop, PANEL_GAP } from '../../panelSizes';
+import { getTitleTop, PANEL_GAP } from '../../panelSizes';
 import type { SharedRows } from '../../rowScale';
 import type { LogDensity, LogGridModel } from '../types';
 import { type LogLayout, layoutSharedLog } from './layout';
@@ -63,14 +63,15 @@ function arrange(model: LogGridModel, options: Options, frame: Frame): LogPanels
   const { firstRowY, rowHeight, height, padding, nameWidth } = frame;
   const gap = GAP[options.density];
   const namesRoom = nameWidth > 0 ? nameWidth + gap : 0;
-  const addedWidth = getPanelsWidth(padding, getStoreGap(model, gap));
+  const hasOnlyStore = options.maxColumns === 0;
+  const addedWidth = getPanelsWidth(padding, hasOnlyStore ? undefined : getStoreGap(model, gap));
   const grid = layoutSharedLog(
     model,
     { ...options, width: options.width - addedWidth - namesRoom },
     rowHeight,
   );
   const storeIndex = grid.fields.findIndex(({ role }) => role === 'store');
-  const hasStorePanel = padding > 0 && storeIndex >= 0;
+  const hasStorePanel = padding > 0 && storeIndex >= 0 && !hasOnlyStore;
   const storeWidth =
     sum(grid.fields.slice(storeIndex), ({ width }) => width + gap) - gap + 2 * padding;
   const gridTop = firstRowY - rowHeight / 2 - grid.headHeight;
@@ -91,13 +92,13 @@ function arrange(model: LogGridModel, options: Options, frame: Frame): LogPanels
 export function layoutPanelsBesideLanes(
   model: LogGridModel,
   options: Options,
-  { scale, pictureWidth }: SharedRows,
+  { scale, panelPadding }: SharedRows,
 ): LogPanels {
   return arrange(model, options, {
     firstRowY: scale.yOf(model.rows[0]?.id ?? 0),
     rowHeight: scale.gap,
     height: scale.bottom,
-    padding: getPanelPadding(pictureWidth),
+    padding: panelPadding,
     nameWidth: 0,
   });
 }

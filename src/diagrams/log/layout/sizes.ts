@@ -154,7 +154,7 @@ export function measureLog(
     minWidth,
     width: minWidth + (isSlide ? columnCount * CELL_COMFORT : 0),
     lowRowsWidth: measureFields(TWO_LINE_ROW) - measureFields(LABELLED_ROW),
-    storeGap: getStoreGap(model, gap),
+    storeGap: columnCount > 0 ? getStoreGap(model, gap) : undefined,
     headHeight: getHeadHeight(model),
     footerHeight: LINE + labelRoom,
   };

@@ -6,6 +6,7 @@ import { useElementSize } from '../../../ui/useElementSize';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { useRecycledKeys } from '../../../ui/useRecycledKeys';
 import type { Pace } from '../../pace';
+import { SLIDE_KEY_WIDTH, USUAL_KEY_WIDTH } from '../../panelSizes';
 import type { SharedRows } from '../../rowScale';
 import { getTextWidth } from '../../textWidth';
 import { useDiagramSize } from '../../useDiagramSize';
@@ -152,11 +153,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const notes = model.minSum && !sumForm ? withSumNote(model.notes, model.minSum) : model.notes;
   function renderFooter(): ReactNode {
     if (rows) {
-      const neededCount = density === 'presentation' ? notes.length : 1;
+      const isSlide = density === 'presentation';
+      const neededCount = isSlide ? notes.length : 1;
+      const keyWidth = isSlide ? SLIDE_KEY_WIDTH : USUAL_KEY_WIDTH;
       return (
         <LogFooter
           notes={notes}
-          {...fitNotesOnLine(notes, layout.gridWidth, rows.pictureWidth, neededCount)}
+          {...fitNotesOnLine(notes, layout.gridWidth, rows.pictureWidth - keyWidth, neededCount)}
         />
       );
     }
@@ -195,7 +198,9 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     >
       <i className="log-probe" ref={probe} />
       {panels && panels.padding > 0 && <LogGrounds panels={panels} />}
-      {panels && hasTitle && <LogHeader {...{ model, panels, sumForm, earlierButton }} />}
+      {panels && hasTitle && maxColumns !== 0 && (
+        <LogHeader {...{ model, panels, sumForm, earlierButton }} />
+      )}
       <div
         ref={view.scroller}
         className="log-scroller"

@@ -1,4 +1,4 @@
-import { USUAL_KEY_WIDTH } from '../../panelSizes';
+import { SLIDE_KEY_WIDTH, USUAL_KEY_WIDTH } from '../../panelSizes';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from '../layout/layout';
 import { getCrossPoints } from '../layout/paths';
@@ -78,6 +78,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
   }
   const markerTop = bands.length > 0 ? (lanes.ys[0] ?? 0) - 0.3 : 0;
   const stubLabel = placeStubLabel(layout);
+  const usualKeyWidth = model.story ? USUAL_KEY_WIDTH : SLIDE_KEY_WIDTH;
   const axisEnd = width - getTextWidth(caption) - 1;
   return (
     <>
@@ -213,7 +214,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
       })}
       <g
         className="timeline-axis"
-        data-long={hasTicks || nameWidth + getTextWidth(caption) > USUAL_KEY_WIDTH || undefined}
+        data-long={hasTicks || nameWidth + getTextWidth(caption) > usualKeyWidth || undefined}
       >
         {ticks
           .filter(({ x, text }) => x + getTextWidth(text) < axisEnd)
