@@ -353,7 +353,7 @@ for (const [width, height] of [
 test('the second tour shows a phone no bare value under a prepare', async ({ page }) => {
   await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
   await page.goto('./#view=stage&scenario=ten-minutes&slide=20');
-  await expectVisible(page.locator('.column-text'), /^has a=x$/);
+  await expectVisible(page.locator('.column-text'), /^reports a=x 1.S1$/);
   // S3 only wants this value, and its prepare does not carry it.
   expect((await readVisible(page.locator('.column-text'))).join()).not.toContain('a=y');
   expect((await axe(page).analyze()).violations).toEqual([]);

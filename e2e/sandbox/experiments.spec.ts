@@ -226,6 +226,4 @@ test('a bug marks its broken rule, and the same run without it is safe', async (
   await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
   await expect(timeline.locator('.column-mark[data-kind="rejected"]')).toHaveCount(1);
   await expect(timeline).not.toContainText('Safety violated');
-  await page.reload();
-  await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
 });

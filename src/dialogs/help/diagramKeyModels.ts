@@ -181,7 +181,7 @@ const createColumn = (
 
 export function getKeyBallots({ promised, accepted }: Terms): TimelineModel {
   const promise: Mark = { kind: 'promised', label: [{ text: promised }] };
-  const vote: Mark = { kind: 'accepted', label: [{ text: VALUE.text }] };
+  const vote: Mark = { kind: 'accepted', label: [{ text: accepted }] };
   return toColumnsTimeline('ballot', [
     createColumn('prepare', [[{ text: `prepare ${BALLOT}` }]], promise, LOST_MARK),
     createColumn(

@@ -93,16 +93,13 @@ function listSlotSpans(columns: readonly PlacedColumn[], width: number): SlotSpa
 const measureClients = (labels: readonly Label[]): number =>
   sum(labels, getLabelWidth) + CLIENT_GAP * (labels.length - 1);
 
-/** If not all clients fit in short words, those that the caption is not about are left out, from the right. */
+/** If not all clients fit in short words, only those that the caption is about are listed. */
 function wordClients(clients: readonly ClientRequest[], room: number): readonly Label[] {
-  const labels = clients.map(({ label }) => label);
-  const fitting = [labels, labels.map(shorten)].find((one) => measureClients(one) <= room);
-  if (fitting || clients.length === 0) return fitting ?? [];
-  const omitted = clients.findLast(({ isCited }) => !isCited) ?? clients.at(-1);
-  return wordClients(
-    clients.filter((one) => one !== omitted),
-    room,
-  );
+  const wordings = [clients, clients.filter(({ isCited }) => isCited)].flatMap((listed) => {
+    const labels = listed.map(({ label }) => label);
+    return [labels, labels.map(shorten)];
+  });
+  return wordings.find((labels) => measureClients(labels) <= room) ?? [];
 }
 
 const placeClients = (labels: readonly Label[], left: number, y: number): PlacedText[] =>
