@@ -14,6 +14,7 @@ Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
 /** happy-dom has no layout, so elements report these sizes. */
 const SIZES: readonly (readonly [selector: string, width: number, height: number])[] = [
+  ['.cluster-ruler', 140, 0],
   ['.log-probe', 120, 20],
   ['.log', 930, 240],
   ['.timeline-probe', 120, 1],

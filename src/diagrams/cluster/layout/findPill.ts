@@ -1,0 +1,185 @@
+/* The search for the place of one message's pill. Costs are those of lanes.ts. */
+
+import type { Point, Size } from '../../../lib/geometry';
+import type { MessageModel, TextLine } from '../types';
+import {
+  type CenteredBox,
+  centeredBoxesOverlap,
+  containsPoint,
+  distance,
+  findCrossing,
+  fitBox,
+  getDirection,
+  getPathLength,
+  getPointOnPath,
+  growBox,
+  movePoint,
+  type Path,
+  pathCrossesBox,
+} from './geometry';
+import {
+  type Arrow,
+  type Drawing,
+  getHeadBox,
+  getObstacleCost,
+  listArrowLanes,
+} from './routeArrows';
+import { getLabelSize, wrapLine } from './textLayout';
+
+interface PillForm {
+  /** The lines that have room. The others show on hover or focus. */
+  readonly visibleLines: number;
+  /** The message's lines, joined or wrapped. */
+  readonly lines: readonly TextLine[];
+  readonly size: Size;
+  readonly cost: number;
+}
+
+export interface Pill extends PillForm {
+  readonly label: CenteredBox;
+  /** The pill's position along the path, from 0 to 1. */
+  readonly rest: number;
+  /** The lane that its arrow has to take. */
+  readonly path: Path;
+}
+
+/** Positions along an arrow, best first. */
+export const POSITIONS = [0.5, 0.44, 0.56, 0.37, 0.63, 0.3, 0.7, 0.2, 0.8];
+/** From the arrow to the pill's middle, as a share of the distance at which they just touch. */
+const OFFSETS = [
+  { share: 0, cost: 0 },
+  { share: 0.3, cost: 1 },
+  { share: 0.55, cost: 2.5 },
+  { share: 1, cost: 5 },
+].flatMap(({ share, cost }) => [...new Set([share, -share])].map((one) => ({ share: one, cost })));
+/** Where its arrow is too short, a pill may stand this far from it. */
+const DETACHED = [0, 1, -1].flatMap((x) =>
+  [1, -1].flatMap((y) => [0.5, 1.2, 2].map((gap) => ({ x, y, gap }))),
+);
+const GAP = 0.25;
+/** Leaves room for the dot between an arrow and a pill beside it. */
+const BESIDE_GAP = 0.45;
+const MAX_INLINE_WIDTH = { withFate: 17, other: 7.5 };
+const WRAP_WIDTHS = [7, 4];
+/** An arrow should show this much of itself beside its pill. */
+const VISIBLE_LENGTH = 6;
+const COST = {
+  offCenter: 6,
+  stacked: 1.5,
+  shortened: 52,
+  shortenedContext: 1,
+  wrapped: 9,
+  nameOnly: 58,
+  detached: 7,
+  displaced: 2,
+  overArrow: 9,
+  overEdge: 0.5,
+  hiddenLength: 0.45,
+} as const;
+
+function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[] {
+  function createForm(all: readonly TextLine[], cost: number, visibleLines = all.length): PillForm {
+    return { lines: all, visibleLines, cost, size: getLabelSize(all.slice(0, visibleLines)) };
+  }
+  // Only a fate or a short word joins a message's name. What it reports would read as part of that name.
+  const hasOnlyFate = lines.length === 2 && (state === 'dropped' || state === 'held');
+  const inline = createForm([lines.flat()], 0);
+  const forms =
+    lines.length > 1 && inline.size.width <= MAX_INLINE_WIDTH[hasOnlyFate ? 'withFate' : 'other']
+      ? [inline, createForm(lines, COST.stacked)]
+      : [createForm(lines, 0)];
+
+  const isContext = isFaint && state === 'delivered';
+  if (lines.length > 1)
+    forms.push(createForm(lines, isContext ? COST.shortenedContext : COST.shortened, 1));
+  let wrapped = lines;
+  for (const [i, width] of WRAP_WIDTHS.entries()) {
+    const narrower = lines.flatMap((line) => wrapLine(line, width));
+    if (narrower.length > wrapped.length) forms.push(createForm(narrower, (i + 1) * COST.wrapped));
+    wrapped = narrower;
+  }
+  forms.push(createForm(wrapped, isContext ? COST.wrapped : COST.nameOnly, 1));
+  return forms.sort((a, b) => a.cost - b.cost);
+}
+
+/** The cheapest pill that covers no node, text or arrowhead. Null if each costs `maxCost` or more. */
+export function findPill(arrow: Arrow, drawing: Drawing, maxCost: number): Pill | null {
+  const others = drawing.arrows.filter((other) => other !== arrow);
+  const taken = [...drawing.nodes, ...drawing.labels].map((box) => growBox(box, GAP));
+  taken.push(...others.map(getHeadBox));
+
+  function getCoverCost(label: CenteredBox): number {
+    let cost = drawing.edges.some((edge) => pathCrossesBox(edge, label)) ? COST.overEdge : 0;
+    // Beyond a partition's line, a message would seem to have got through.
+    const isBeyond = (edge: Path): boolean =>
+      pathCrossesBox(edge, label) || findCrossing([arrow.ends[0], label], edge) !== null;
+    if (arrow.isBlocked && drawing.edges.some(isBeyond)) cost += COST.overArrow;
+    const surroundings = growBox(label, GAP);
+    const crossed = others.filter(
+      ({ message, path }) => !message.isMinor && pathCrossesBox(path, surroundings),
+    ).length;
+    // In a crowd every place covers some arrows, and each further one matters little.
+    return crossed === 0 ? cost : cost + COST.overArrow + crossed * COST.overEdge;
+  }
+
+  let best: Pill | null = null;
+  let limit = maxCost;
+  const forms = listForms(arrow.message);
+  for (const { path, cost: detour } of listArrowLanes(arrow, drawing)) {
+    if (detour >= limit) break;
+    const laneCost = detour + getObstacleCost(arrow, path, drawing);
+    const head = getHeadBox({ path, isBlocked: arrow.isBlocked });
+    for (const form of forms) {
+      const baseCost = laneCost + form.cost;
+      if (baseCost >= limit) break;
+      visitPlaces(path, form.size, (center, rest, placeCost) => {
+        if (baseCost + placeCost >= limit) return;
+        const label = fitBox(center, form.size, drawing.bounds, GAP);
+        for (const box of taken) if (centeredBoxesOverlap(label, box)) return;
+        if (centeredBoxesOverlap(label, head) || containsPoint(label, path[0] as Point, GAP))
+          return;
+        const cost =
+          baseCost + placeCost + COST.displaced * distance(center, label) + getCoverCost(label);
+        if (cost >= limit) return;
+        best = { ...form, label, rest, path, cost };
+        limit = cost;
+      });
+    }
+  }
+  return best;
+}
+
+function visitPlaces(
+  path: Path,
+  size: Size,
+  visit: (center: Point, rest: number, cost: number) => void,
+): void {
+  const length = getPathLength(path);
+  for (const rest of POSITIONS) {
+    const point = getPointOnPath(path, rest);
+    const { x: dx, y: dy } = getDirection(point, getPointOnPath(path, rest + 0.01));
+    const reach = (Math.abs(dy) * size.width + Math.abs(dx) * size.height) / 2;
+    const hidden = Math.min(size.width / Math.abs(dx), size.height / Math.abs(dy));
+    const hidingCost = COST.hiddenLength * Math.max(0, VISIBLE_LENGTH - (length - hidden)) ** 2;
+    for (const { share, cost } of OFFSETS) {
+      const isBeside = Math.abs(share) === 1;
+      // A pill slides along its own length, so that the arrow still passes through it.
+      const center = isBeside
+        ? movePoint(point, { x: -dy, y: dx }, share * (reach + BESIDE_GAP))
+        : { x: point.x + (share * size.width) / 2, y: point.y };
+      visit(
+        center,
+        rest,
+        cost + COST.offCenter * Math.abs(rest - 0.5) + (isBeside ? 0 : hidingCost),
+      );
+    }
+  }
+  const middle = getPointOnPath(path, 0.5);
+  for (const { x, y, gap } of DETACHED) {
+    const center = {
+      x: middle.x + x * (size.width / 2 - 1),
+      y: middle.y + y * (size.height / 2 + gap),
+    };
+    visit(center, 0.5, COST.detached + 2 * gap);
+  }
+}
