@@ -50,9 +50,13 @@ export function shortenForPhone(
 /** The lanes still show who has led or crashed. What precedes a run's first slide only sets the scene. */
 function omitPast(model: TimelineModel): TimelineModel {
   const { arrows, notes, focusStep = 0 } = model;
+  const current = arrows.filter(({ focus, status }) => focus !== 'past' || status === 'pending');
+  const isAnswered = ({ category, end }: TimelineArrow): boolean =>
+    (category === 'prepare' || category === 'accept') &&
+    current.some(({ sent }) => sent.step === end.step);
   return {
     ...model,
-    arrows: arrows.filter(({ focus, status }) => focus !== 'past' || status === 'pending'),
+    arrows: arrows.filter((arrow) => current.includes(arrow) || isAnswered(arrow)),
     notes: focusStep > 0 ? notes.filter(({ at }) => at.step >= focusStep) : [],
     waits: [],
   };
