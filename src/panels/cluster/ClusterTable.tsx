@@ -1,4 +1,5 @@
 import { range } from 'd3-array';
+import { Pause } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { memo } from 'react';
 import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
@@ -64,11 +65,13 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
   return (
     <table className="server-variables">
       <caption>
-        <h3 className="details-title">Servers</h3> what each one holds
+        <h3 className="details-title">Servers</h3> {`in ${terms.position} ${subject.seq}`}
       </caption>
       <thead>
         <tr>
-          <th scope="col">{`${terms.position} ${subject.seq}`}</th>
+          <th scope="col">
+            <span className="visually-hidden">server</span>
+          </th>
           <th scope="col" title={hasLeader ? 'One promise covers all slots' : undefined}>
             {terms.promised}
             {!hasLeader && (
@@ -123,9 +126,9 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
   );
 }
 
-function describeStatus({ status, deaf }: ServerRow): string {
+function describeStatus({ status, deaf }: ServerRow): ReactNode {
   if (status === 'crashed') return 'disk';
-  if (status === 'paused') return 'suspended';
+  if (status === 'paused') return <Pause size="1em" role="img" aria-label="suspended" />;
   return deaf ? 'deaf' : '';
 }
 

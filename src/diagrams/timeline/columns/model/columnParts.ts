@@ -16,8 +16,8 @@ import type { TimelineSource } from '../../model/buildTimelineModel';
 import { getValuePart } from '../../model/labelParts';
 import { getArrowName } from '../../model/timelineArrows';
 import { describeNetworkChange } from '../../model/timelineSpans';
-import type { LabelPart } from '../../types';
-import type { Column, ColumnMark, ColumnMessage, Stretch } from '../types';
+import type { Label, LabelPart } from '../../types';
+import type { Column, ColumnMark, ColumnMessage, ColumnsModel, Stretch } from '../types';
 
 // What the columns of instances and those of ballots have in common.
 
@@ -33,6 +33,50 @@ export function goBackTo<T extends TimelineSource>(source: T, eventIndex: number
 
 export const getChip = (source: ColumnSource, value: Value): LabelPart =>
   getValuePart(value, source);
+
+export const getSlotName = ({ terms }: ColumnSource, slot: number): Label => [
+  { text: `${terms.position} ${slot}`, narrowText: String(slot), tone: 'strong' },
+];
+
+/** The text of a solid mark, which has its value's fill. */
+export function getDecidedLabel(source: ColumnSource, value: Value): Label {
+  const { text } = getChip(source, value);
+  return [{ text: `✓ ${text}`, narrowText: text }];
+}
+
+/** The messages that a mark stands for. */
+export const listMessageIds = ({ message, request, answer }: ColumnMark): readonly number[] =>
+  [message, request, answer].flatMap((one) => one?.id ?? []);
+
+/** How many columns have begun by this step. */
+export const countBegun = ({ columns }: ColumnsModel, step: number): number =>
+  columns.findLastIndex(({ firstStep }) => firstStep <= step) + 1;
+
+/** Puts a column among the others in the order of events. */
+export const insertColumn = (model: ColumnsModel, column: Column): ColumnsModel =>
+  insertColumnAt(model, column, countBegun(model, column.firstStep));
+
+/** Moves the positions after the new column. */
+export function insertColumnAt(model: ColumnsModel, column: Column, index: number): ColumnsModel {
+  const { columns, stretches, delays = [], row } = model;
+  const move = (position: number): number => (position >= index ? position + 1 : position);
+  const movePeriod = <T extends Pick<Stretch, 'from' | 'to'>>(period: T): T => ({
+    ...period,
+    from: move(period.from),
+    to: period.to === null ? null : move(period.to),
+  });
+  return {
+    ...model,
+    columns: columns.toSpliced(index, 0, column),
+    stretches: stretches.map(movePeriod),
+    row: row && {
+      ...row,
+      values: row.values.map((one) => ({ ...one, position: move(one.position) })),
+      holds: row.holds.map(movePeriod),
+    },
+    delays: delays.map(movePeriod),
+  };
+}
 
 /** A mark has the name of its message's arrow. */
 export function getColumnMessage(
@@ -75,8 +119,12 @@ export function getStatusColumn(
     const text = describeNetworkChange(change);
     const isRepair = change === undefined || ['heal', 'mend', 'hear'].includes(change.type);
     const tone = isRepair ? 'strong' : 'fault';
-    const rows =
-      change?.type === 'partition' ? ['partition', text.slice('partition '.length)] : [text];
+    const cutOff = event.after.servers.flatMap(({ isCutOff }, index) =>
+      isCutOff ? formatAddress(index + 1) : [],
+    );
+    const hasMinority = cutOff.length > 0 && cutOff.length < event.after.servers.length;
+    const sides = hasMinority ? `cuts off ${cutOff.join(' ')}` : text.slice('partition '.length);
+    const rows = change?.type === 'partition' ? ['partition', sides] : [text];
     const heading = rows.map((row) => [{ text: row, tone } as const]);
     return {
       ...about,
