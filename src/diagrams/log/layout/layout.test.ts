@@ -186,3 +186,12 @@ test('in low rows on a phone, a slide’s empty columns give their width to the 
     cellWidth: expect.closeTo(2 * late.cellWidth + late.gap),
   });
 });
+
+test('a key and a value of ten letters each stay whole, and break after the key if they must', () => {
+  const text = 'strawberry=grapefruit';
+  const cell = { kind: 'applied', detail: '', status: 'applied', value: { text } };
+  const fitValue = (cellWidth) =>
+    fitCell(cell, { cellWidth, cellLines: 3 }).flat().find(({ role }) => role === 'value');
+  expect(fitValue(14)).toEqual({ role: 'value', text });
+  expect(fitValue(7.5)).toEqual({ role: 'value', text, breaksAfterKey: true });
+});
