@@ -154,11 +154,11 @@ test('a growing timeline begins anew with a slide that hides its past', () => {
   expect(kept).toEqual([[true], [false], [true], [true]]);
 });
 
-test('a column in progress is tinted only if the slide points at it', () => {
+test('only the columns in which a value is chosen are tinted', () => {
   const frames = RUNS.get('ten-minutes/second-proposer').filter(({ question }) => !question);
   const countTinted = ({ model }) =>
-    model.columns.columns.filter(({ tally }) => tally?.isInProgress).length;
-  expect(frames.map(countTinted)).toEqual([0, 0, 1, 0, 1, 0, 0, 0]);
+    model.columns.columns.filter(({ isChoice }) => isChoice).length;
+  expect(frames.map(countTinted)).toEqual([1, 1, 1, 1, 1, 1, 1, 2]);
 });
 
 test('a growing timeline has the phase headings that its last slide leaves out', () => {
