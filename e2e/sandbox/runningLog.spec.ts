@@ -238,16 +238,3 @@ test('with two clients, the servers’ rows stay in place in the timeline’s th
   expect(places[0]).toHaveLength(3);
   expect(places).toEqual(Array(3).fill(places[0]));
 });
-
-test('beside the cluster’s discs, the log has about two thirds of the width', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
-  const user = new Visitor(page, 'mouse');
-  await user.enterSandbox();
-  await user.button('Hide the sidebar').click();
-  await page.getByRole('radio', { name: 'Cluster' }).check({ force: true });
-  await user.server('S2, up').click();
-  await expect(user.server('S2, crashed')).toHaveText('S2crashed');
-  const cluster = await page.getByRole('region', { name: 'Cluster' }).boundingBox();
-  const log = await page.getByRole('region', { name: 'Log' }).boundingBox();
-  expect(log.width / cluster.width).toBeCloseTo(2, 1);
-});

@@ -67,7 +67,7 @@ const COST = {
   offCenter: 6,
   stacked: 1.5,
   shortened: 52,
-  shortenedContext: 1,
+  shortenedContext: 6,
   wrapped: 9,
   nameOnly: 58,
   detached: 7,
@@ -98,7 +98,7 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
     if (narrower.length > wrapped.length) forms.push(createForm(narrower, (i + 1) * COST.wrapped));
     wrapped = narrower;
   }
-  forms.push(createForm(wrapped, isContext ? COST.wrapped : COST.nameOnly, 1));
+  forms.push(createForm(wrapped, isContext ? 2 * COST.wrapped : COST.nameOnly, 1));
   return forms.sort((a, b) => a.cost - b.cost);
 }
 

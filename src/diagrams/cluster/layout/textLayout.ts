@@ -179,22 +179,26 @@ export function fitCardContent(
   const rows = server.rows.flatMap((row) => kept.get(row) ?? []);
   const omitted = [...kept.keys()].some(isTally) ? undefined : server.rows.find(isTally);
   const heading = getHeadingWidths(slot === null ? tags : [...tags, slot]);
+  const fitsHeading = (...widths: number[]): boolean =>
+    countLines([...heading, ...widths], available, PART_GAP) ===
+    countLines(heading, available, PART_GAP);
   /** Adds something to the heading, if that takes no further line. */
   function addToHeading(width: number): boolean {
-    const fits =
-      countLines([...heading, width], available, PART_GAP) ===
-      countLines(heading, available, PART_GAP);
+    const fits = fitsHeading(width);
     if (fits) heading.push(width);
     return fits;
   }
   const addFirstOf = (forms: readonly TextLine[]): TextLine | null =>
     forms.find((one) => addToHeading(getLineWidth(one))) ?? null;
 
+  const leastIntent = wrappedIntent ? [] : intents.slice(-1).map(getLineWidth);
+  const hasTimerRoom = !omitted && fitsHeading(getTextWidth(TIMEOUT), ...leastIntent);
+  const timerLabel =
+    server.hasTimedOut && hasTimerRoom && addToHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
   const intent = wrappedIntent ?? addFirstOf(intents);
   const parts =
     omitted && addFirstOf([omitted.shortParts ?? omitted.parts, omitted.parts.slice(0, 1)]);
   const tally = omitted && parts ? { ...omitted, parts } : null;
-  const timerLabel = server.hasTimedOut && addToHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
   const hasIcon = !hasCrown && isWide && addToHeading(ICON_WIDTH);
   return { tags, slotLabel: slot, intent, hasCrown, hasIcon, timerLabel, tally, rows };
 }

@@ -79,7 +79,10 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
     slot,
     preferences: { words, observer: observer && isTopic },
     messages: selectMessages(source),
-    citations: evidence.citations,
+    // What a message does for Min is to carry a Done.
+    citations: evidence.citations.map((one) =>
+      evidence.state === 'min' ? { ...one, fact: one.fact ?? 'done' } : one,
+    ),
     quorums: showsMajority && choice ? [choice.acceptors] : [],
     getMessageName: (message) => renderPhrase(getMessageAccessibleName(message), words),
     isMinor: (one) =>

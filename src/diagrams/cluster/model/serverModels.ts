@@ -112,15 +112,23 @@ export function getServerModel(
 
 /** A fault comes first, then what the server is waiting for, and then its state in the slot. */
 function getDiscRows(
-  { status, deaf, round }: ServerView,
+  view: ServerView,
   intent: TextLine | undefined,
   state: readonly CardRow[],
   activity: readonly CardRow[],
 ): readonly CardRow[] {
+  const { status, deaf, round, roles, leadership } = view;
   const rows: CardRow[] = [];
   const fault = status === 'up' ? deaf && 'deaf' : status;
   if (fault)
     rows.push({ parts: [{ text: fault }], tone: 'violation', priority: DISC_PRIORITY.fault });
+  if (roles.length < ALL_SERVER_ROLES.length)
+    rows.push({
+      parts: getRoleTags(view, null).map((text) => ({ text })),
+      priority: PRIORITY.remark,
+    });
+  if (leadership?.active)
+    rows.push({ parts: [{ text: 'leads' }], tone: 'intent', priority: PRIORITY.commander });
   if (intent) rows.push({ parts: intent, tone: 'intent', priority: DISC_PRIORITY.intent });
   rows.push(...state.filter(({ parts, tone }) => !parts.includes(NONE) && tone !== 'overwritten'));
   const tally = activity.find(({ parts }) => parts[0]?.kind === 'dots');

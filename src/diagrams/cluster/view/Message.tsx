@@ -5,7 +5,7 @@ import type { PlacedMessage } from '../layout/placeMessages';
 import { ARROWHEAD_LENGTH } from '../layout/routeArrows';
 import type { MessageModel } from '../types';
 import { getPointStyle, Line } from './Line';
-import { getShaft, getTranslation, isPillOnLine } from './moveMessage';
+import { DOT_RADIUS, getShaft, getTranslation, isPillOnLine } from './moveMessage';
 import './message.css';
 
 interface MessageProps {
@@ -73,7 +73,7 @@ export function MessageArrow({ placed, isHighlighted, hasDot, buttonProps, reaso
         <path className="cluster-cross" d={CROSS} transform={position} />
       )}
       {isPending && (hasDot || needsMark) && (
-        <circle r={isPale ? 0.32 : 0.52} data-dot={id} transform={position} />
+        <circle r={DOT_RADIUS * (isPale ? 0.6 : 1)} data-dot={id} transform={position} />
       )}
       {onClick && !message.isMinor && (
         <path

@@ -16,6 +16,7 @@ import type { MessageMotion } from '../types';
 /** The share of its way, at either end, over which a pill fades. */
 const FADE = 0.3;
 const TRAVEL_STEP = 0.02;
+export const DOT_RADIUS = 0.52;
 
 /** Otherwise a dot or a cross shows where the message is. */
 export const isPillOnLine = ({ visibleLines, label, path, rest }: PlacedMessage): boolean =>
@@ -27,8 +28,10 @@ export function getShaft({ path, isBlocked }: PlacedMessage, t: number): string 
   return toSvgPath(getPathUpTo(path, Math.min(t, end)));
 }
 
-export function getTranslation({ path }: PlacedMessage, t: number): string {
-  const { x, y } = getPointOnPath(path, t);
+/** Places a dot or a cross. A dot stops short of the arrowhead, which a paused picture needs. */
+export function getTranslation({ path, isBlocked }: PlacedMessage, t: number): string {
+  const end = isBlocked ? 1 : 1 - (ARROWHEAD_LENGTH + DOT_RADIUS) / getPathLength(path);
+  const { x, y } = getPointOnPath(path, Math.min(t, end));
   return `translate(${x.toFixed(2)} ${y.toFixed(2)})`;
 }
 
