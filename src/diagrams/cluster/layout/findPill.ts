@@ -1,7 +1,7 @@
 /* The search for the place of one message's pill. Costs are those of lanes.ts. */
 
 import type { Point, Size } from '../../../lib/geometry';
-import type { MessageModel, TextLine } from '../types';
+import type { MessageModel, TextLine, TextPart } from '../types';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -68,7 +68,9 @@ const COST = {
   stacked: 1.5,
   shortened: 52,
   shortenedContext: 6,
+  shortenedReport: 22,
   wrapped: 9,
+  wordByWord: 24,
   nameOnly: 58,
   detached: 7,
   displaced: 2,
@@ -76,6 +78,9 @@ const COST = {
   overEdge: 0.5,
   hiddenLength: 0.45,
 } as const;
+
+const splitIntoWords = (part: TextPart): TextLine =>
+  part.kind === 'value' ? [part] : part.text.split(' ').map((text) => ({ ...part, text }));
 
 function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[] {
   function createForm(all: readonly TextLine[], cost: number, visibleLines = all.length): PillForm {
@@ -90,15 +95,23 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
       : [createForm(lines, 0)];
 
   const isContext = isFaint && state === 'delivered';
-  if (lines.length > 1)
-    forms.push(createForm(lines, isContext ? COST.shortenedContext : COST.shortened, 1));
+  const reportsValue = lines
+    .slice(1)
+    .flat()
+    .some(({ kind }) => kind === 'value');
+  const contextCost = reportsValue ? COST.shortenedReport : COST.shortenedContext;
+  if (lines.length > 1) forms.push(createForm(lines, isContext ? contextCost : COST.shortened, 1));
   let wrapped = lines;
   for (const [i, width] of WRAP_WIDTHS.entries()) {
     const narrower = lines.flatMap((line) => wrapLine(line, width));
     if (narrower.length > wrapped.length) forms.push(createForm(narrower, (i + 1) * COST.wrapped));
     wrapped = narrower;
   }
-  forms.push(createForm(wrapped, isContext ? 2 * COST.wrapped : COST.nameOnly, 1));
+  forms.push(createForm(wrapped, isContext ? contextCost + COST.wrapped : COST.nameOnly, 1));
+  const words = lines.flatMap((line) =>
+    wrapLine(line.flatMap(splitIntoWords), Math.min(...WRAP_WIDTHS)),
+  );
+  if (words.length > wrapped.length) forms.push(createForm(words, COST.wordByWord));
   return forms.sort((a, b) => a.cost - b.cost);
 }
 

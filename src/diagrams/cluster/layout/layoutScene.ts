@@ -43,6 +43,23 @@ const PILL_ROOM = { width: 9, height: 2.6 };
  * @param isSlide labels every message that it can, and draws fewer idle links
  */
 export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = false): Scene {
+  const scene = placeAll(model, layout, isSlide);
+  if (!lacksCitedPill(scene)) return scene;
+  // What the clients wait for, and a disc's further lines, give way to the caption's evidence.
+  const clients = model.clients.map((client) => ({ ...client, request: undefined }));
+  return placeAll({ ...model, clients, subject: null }, layout, isSlide);
+}
+
+function lacksCitedPill({ messages }: Scene): boolean {
+  const labelled = messages.flatMap(({ message, visibleLines }) =>
+    visibleLines > 0 ? [message.group] : [],
+  );
+  return messages.some(
+    ({ message, isBlocked }) => message.isCited && !isBlocked && !labelled.includes(message.group),
+  );
+}
+
+function placeAll(model: ClusterModel, layout: NodeLayout, isSlide: boolean): Scene {
   const { bounds, servers, title } = layout;
   const clients = placeClients(model, layout);
   const boxes = new Map<number, CenteredBox>([

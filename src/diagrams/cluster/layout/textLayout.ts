@@ -135,16 +135,12 @@ export function fitCardContent(
   let linesLeft = card.lines + 1 - countHeadingLines(slot === null ? tags : [...tags, slot]);
 
   const intents = listIntentForms(server.intent);
-  const intentValue = server.intent?.find(({ kind }) => kind === 'value')?.text;
-  const isOnlyMention = !server.rows.some(({ parts }) =>
-    parts.some(({ text }) => text === intentValue),
-  );
+  const isPreparing = server.rows.some(({ tone }) => tone === 'phase-1');
   const fitsBesideName = intents.some(
     (one) => countHeadingLines([...tags, toPlainText([one])]) === 1,
   );
-  // A narrow card's heading takes a second line for a value that no row shows.
-  const mayWrap =
-    !isWide && slotLabel === null && isOnlyMention && !fitsBesideName && linesLeft > 1;
+  // In phase 1 nothing else shows a proposer's value, so a narrow card's heading takes a second line.
+  const mayWrap = !isWide && slotLabel === null && isPreparing && !fitsBesideName && linesLeft > 1;
   const wrappedIntent = mayWrap ? intents.find((one) => getLineWidth(one) <= available) : undefined;
   if (wrappedIntent) linesLeft--;
 
