@@ -1,10 +1,13 @@
 import { getPresenter } from '../../cluster/presenters';
 import { getRequestedAt } from '../../narration/facts/openRound';
+import { isForgottenByAll } from '../../narration/facts/slotFacts';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
 import { getRoleInstance } from '../../run/history/branchRecords';
 import { getMessageFateAt } from '../../run/history/runTrace';
 import { getFollowedProposer } from '../../run/snapshot/followedProposer';
+import { getHighestSlot } from '../../run/snapshot/logCells';
+import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
@@ -86,7 +89,8 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
   const { captionTopic, eventIndex, snapshot, getCurrentSlot } = state;
   const stepped = findSteppedEvidence(state, records);
   const evidence = stepped ?? resolveCaption(state, records).evidence;
-  const seq = stepped?.slot ?? getCitedSlot(state, records) ?? getCurrentSlot();
+  const seq =
+    stepped?.slot ?? getCitedSlot(state, records) ?? getKeptSlot(snapshot, getCurrentSlot());
   const server = evidence.server ?? getFollowedProposer(snapshot, seq);
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   // A routine request of Keep sending is one stop, so all of its transitions count as just taken.
@@ -104,6 +108,10 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
       : findRole(state, records, evidence, server),
   };
 }
+
+/** A slot that all servers have forgotten has no machines, so the newest stands in for it. */
+const getKeptSlot = (snapshot: Snapshot, slot: number): number =>
+  isForgottenByAll(snapshot, slot) ? Math.max(slot, getHighestSlot(snapshot)) : slot;
 
 /** An event that the user has stepped onto keeps its own code, also under an outcome or a lesson's text. */
 function findSteppedEvidence(

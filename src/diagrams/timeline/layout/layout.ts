@@ -19,7 +19,6 @@ import {
   placeClosedLabels,
   TITLE_ROW,
 } from '../bands/layout/placeBands';
-import { abbreviateColumns, THREE_ROW_PLOT } from '../columns/layout/abbreviateColumns';
 import { createColumnLaneScale } from '../columns/layout/columnLanes';
 import { findColumnStepAt } from '../columns/layout/findColumnTarget';
 import { type ColumnsLayout, layoutColumns } from '../columns/layout/layoutColumns';
@@ -65,8 +64,6 @@ export interface LayoutOptions {
   readonly maxStretch: number;
   /** Puts the lanes where another diagram has its rows. */
   readonly laneScale?: LaneScale | undefined;
-  /** A switch leads to the other pictures, so columns fill the width and use a round's rows. */
-  readonly isSwitchable?: boolean;
   /** The room left of the plot, where the lanes have their names. */
   readonly nameWidth?: number;
   /** Fixes the axis of `time` spacing. */
@@ -113,7 +110,7 @@ const SMALL_PLOT = { width: 36, gap: 3 };
 const ROUND_ROOM = { above: 2.3, below: 1.7, minGap: 4.2 };
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const worded = abbreviateIfCrowded(openCitedBandIfNarrow(given, options.width), options.width);
+  const worded = openCitedBandIfNarrow(given, options.width);
   const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
   const scale = options.laneScale ?? createOwnLaneScale(whole, options);
   const lanes = layoutLanes(whole.lanes, options.height, scale);
@@ -206,14 +203,9 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   };
 }
 
-function abbreviateIfCrowded(model: TimelineModel, width: number): TimelineModel {
-  const { columns } = model;
-  return columns ? { ...model, columns: abbreviateColumns(columns, width) } : model;
-}
-
 function createOwnLaneScale(
-  { columns, lanes, hasOnlyColumns, story }: TimelineModel,
-  { width, height }: LayoutOptions,
+  { columns, lanes, hasOnlyColumns, story, rounds }: TimelineModel,
+  { height }: LayoutOptions,
 ): LaneScale {
   if (hasOnlyColumns)
     return toLaneScale(
@@ -221,15 +213,15 @@ function createOwnLaneScale(
         lanes.map(({ id }) => id),
         height,
         columns,
-        width < THREE_ROW_PLOT,
       ),
       height,
     );
+  const hasBands = story !== undefined || rounds !== undefined;
   // A band's title may stand above a client's lane, but a server needs that room for its notes.
-  const needsTitleRow = story !== undefined && !lanes.some(({ isClient }) => isClient);
+  const needsTitleRow = hasBands && !lanes.some(({ isClient }) => isClient);
   const topInset = needsTitleRow ? TITLE_ROW : 0;
   const framed = createLaneScale(lanes, height, topInset + ROUND_ROOM.above, ROUND_ROOM.below);
-  const isFramed = story !== undefined && framed.gap >= ROUND_ROOM.minGap;
+  const isFramed = hasBands && framed.gap >= ROUND_ROOM.minGap;
   return isFramed ? framed : createLaneScale(lanes, height, topInset);
 }
 
@@ -239,15 +231,8 @@ function placeColumns(
   options: LayoutOptions,
 ): ColumnsLayout | null {
   if (!model.columns) return null;
-  const { width, height, nameWidth = 0, isSwitchable = false } = options;
-  const servers = model.lanes.flatMap(({ id, isClient }) => (isClient ? [] : id));
-  return layoutColumns(model.columns, lanes, {
-    width,
-    height,
-    nameWidth,
-    servers,
-    fillsPlot: isSwitchable,
-  });
+  const { width, height, nameWidth = 0 } = options;
+  return layoutColumns(model.columns, lanes, { width, height, nameWidth });
 }
 
 type ArrowsFit = StoryFit['fit'];

@@ -41,13 +41,21 @@ import { findLostSlot } from '../../../../run/snapshot/missingSlots';
 import { type Address, formatAddress } from '../../../../sim/address';
 import { getJourney } from '../../model/timelineArrows';
 import type { Label, LabelPart } from '../../types';
-import type { Column, ColumnMark, ColumnsModel, ValueRow } from '../types';
+import {
+  type Column,
+  type ColumnMark,
+  type ColumnsModel,
+  LOST_MARK,
+  type ValueRow,
+} from '../types';
 import { getImportance } from './columnImportance';
 import {
   type ColumnSource,
   getChip,
   getColumnMessage,
+  getDecidedLabel,
   getPeriods,
+  getSlotName,
   getStatusColumn,
   getStatusStretches,
   getStretches,
@@ -110,17 +118,16 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   ];
   const hasLeader = stretches.some(({ kind }) => kind === 'leading');
   const hasSquares = columns.some(({ group }) => group !== undefined);
-  const hasLosses = columns.some(({ marks }) => marks.some(({ kind }) => kind === 'lost'));
   const key = [
     ...(columns.some(({ proposer }) => proposer !== undefined) ? ['▸ proposer'] : []),
-    ...(hasSquares ? [`■ ${terms.decided}`] : []),
+    ...(hasSquares ? [`solid: ${terms.decided}`] : []),
     ...(hasLeader ? ['thick lane: leader'] : []),
-    ...(hasLosses ? ['✕ lost'] : []),
   ];
   return {
     columns,
     stretches,
     row: getMinRow(source, history, options),
+    headingRows: 2,
     unit: terms.position,
     earlierCount: start.decidedCount,
     pannedBy: options.pannedBy,
@@ -195,7 +202,7 @@ function withElection({ trace }: ColumnSource, column: Column, event: SlotEvent)
     ...column,
     name: `${column.name} in ballot ${text}`,
     heading: [[{ text: 'leader', tone: 'strong' }], [{ text }]],
-    marks: [{ kind: 'leader', lane: event.server }],
+    marks: [{ kind: 'leader', lane: event.server, label: [{ text: 'elected', narrowText: '✓' }] }],
     footer: [{ text: 'phase 1', tone: 'phase-1' }],
     line: { kind: 'dashed', tone: 'phase-1' },
   };
@@ -247,7 +254,12 @@ function getDecidedColumn(
   const waiting = options.explainsWaiting ? describeWaiting(source, entry) : undefined;
   const what = `${formatValueLabel(value)}${remark ? `, a ${remark.text}` : ''}`;
   const squares = decisions.map(
-    (one): ColumnMark => ({ lane: one.server, kind: 'decided', label: [getSquare(source, one)] }),
+    (one): ColumnMark => ({
+      lane: one.server,
+      kind: 'decided',
+      fullLabel: [getDecidedLabel(source, one.value)],
+      label: [getSquare(source, one)],
+    }),
   );
   return {
     key: isConflict ? `decided ${slot} ${firstStep}` : `decided ${slot}`,
@@ -256,6 +268,7 @@ function getDecidedColumn(
     firstStep,
     lastStep: decisions.at(-1)?.eventIndex ?? 0,
     heading: [[chip]],
+    fullHeading: [getSlotName(source, slot), [chip]],
     marks: options.showsMessages ? addAnnouncements(source, entry, squares) : squares,
     footer: remark ? [remark] : (retry ?? waiting),
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
@@ -329,6 +342,7 @@ function getCatchUpColumn(
   const from = others.length > 0 ? [`from ${origin}`] : [];
   const wasBehind = lags.some((lag) => lag !== null);
   const isCatchUp = wasBehind && findLostSlot(source.snapshot, server) === null;
+  const isSingle = decisions.length === 1;
   const verb = isCatchUp ? 'catches up' : 'learns';
   const column: Column = {
     key: `catch-up ${server} ${first.eventIndex}`,
@@ -336,8 +350,20 @@ function getCatchUpColumn(
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
     heading: [verb, ...from].map((text) => [{ text }]),
-    marks: [{ lane: server, kind: 'decided', label }],
-    line: { kind: 'dashed', tone: 'plain' },
+    marks: [
+      {
+        lane: server,
+        kind: 'decided',
+        label,
+        fullLabel: isSingle ? [getDecidedLabel(source, first.value)] : undefined,
+      },
+    ],
+    line: {
+      kind: 'dashed',
+      tone: 'plain',
+      ...(isSingle && { styleIndex: squares[0]?.styleIndex ?? null }),
+    },
+    footer: isSingle ? [{ text: slots, narrowText: String(first.slot) }] : undefined,
     slot: last.slot,
   };
   if (decisions.every((one) => isProposedAgain(source, one)))
@@ -371,6 +397,7 @@ function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
     firstStep: eventIndex,
     lastStep: eventIndex,
     heading: [[chip]],
+    fullHeading: [getSlotName(source, slot), [chip]],
     marks: [{ lane: server, kind: 'proposed', label: [{ text: state }] }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
@@ -439,6 +466,7 @@ function getUnfinishedColumn(
   const own: ColumnMark = {
     lane: server,
     kind: hasVoted ? 'accepted' : 'proposed',
+    fullLabel: [[{ text: hasVoted ? terms.accepted : 'proposes' }]],
     label: [{ text: String(slot) }],
   };
   const others = responses.flatMap((one): ColumnMark | [] => {
@@ -468,6 +496,9 @@ function getUnfinishedColumn(
     firstStep: eventIndex,
     lastStep: Math.min(lastResponse, overtakenAt - 1),
     heading: [[chip]],
+    fullHeading: [getSlotName(source, slot), [chip]],
+    isChoice: isChosen,
+    hasFailed: !isChosen && !isRunning,
     marks: [own, ...others],
     footer: isChosen ? [{ text: `★ ${state}`, tone: 'chosen' }] : [{ text: state }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
@@ -488,7 +519,7 @@ function getLateMark(source: ColumnSource, response: AcceptorResponse): ColumnMa
   const request = refresh(source, response.request as TracedMessage);
   if (request.fate === 'crashed') return null;
   const mark = { lane: request.to, message: getColumnMessage(source, request) };
-  if (request.fate !== 'received') return { ...mark, kind: 'lost' };
+  if (request.fate !== 'received') return { ...mark, ...LOST_MARK };
   const reply = findReply(source, request);
   const isRejected = reply !== undefined && getMessageCategory(reply.message) === 'reject';
   return isRejected
@@ -511,13 +542,15 @@ function getResponseMark(source: ColumnSource, response: AcceptorResponse): Colu
       return {
         lane,
         kind: 'rejected',
-        label: [{ text: 'rejects' }],
+        label: [{ text: 'rejected' }],
         reply: reply && wasIgnored(source, refresh(source, reply)) ? 'late' : undefined,
       };
     case 'inFlight':
     case 'lost': {
       const message = request ? getColumnMessage(source, request) : undefined;
-      return { lane, kind: result === 'lost' ? 'lost' : 'pending', message };
+      return result === 'lost'
+        ? { ...LOST_MARK, lane, message }
+        : { kind: 'pending', lane, message };
     }
     case 'ignored':
     case 'unreachable':
