@@ -21,6 +21,7 @@ const MAX_MESSAGES_ALL_LABELLED = 4;
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
 /** A pill leaves the first message of its group only for a place that is this much better. */
 const MIN_GAIN = 2;
+const FIRST_TRIED_MEMBERS = 4;
 
 /** Gives one message of each group a pill. A slide with few messages labels the others too, where there is room. */
 export function placePills(
@@ -31,9 +32,11 @@ export function placePills(
   const pills = new Map<Arrow, Pill>();
   function labelOneOf(members: readonly Arrow[], maxCost: number): void {
     let best: { arrow: Arrow; pill: Pill } | undefined;
-    // A wide search is slow, so every member gets a narrow one first.
+    // A wide search is slow, so a few members, spread over the group, get a narrow one first.
+    const stride = Math.ceil(members.length / FIRST_TRIED_MEMBERS);
+    const few = members.filter((_, i) => i % stride === 0);
     for (const limit of new Set([Math.min(maxCost, MAX_COST.optional), maxCost])) {
-      for (const arrow of members) {
+      for (const arrow of limit > MAX_COST.context ? members : few) {
         const pill = findPill(arrow, drawing, best ? best.pill.cost - MIN_GAIN : limit);
         if (pill) best = { arrow, pill };
       }

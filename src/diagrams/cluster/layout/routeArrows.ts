@@ -149,10 +149,12 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
   // Background traffic keeps to its lane, however much of it there is.
   if (arrow.message.isMinor) return cost;
 
+  // Between discs, all lanes of a link cross the same arrows.
+  const mayAvoidCrossing = !arrow.ends.every(({ isRound }) => isRound);
   let worstMeeting = 0;
   for (const other of arrows)
     if (other !== arrow && !other.message.isMinor)
-      worstMeeting = Math.max(worstMeeting, getMeetingCost(path, other.path));
+      worstMeeting = Math.max(worstMeeting, getMeetingCost(path, other.path, mayAvoidCrossing));
   return cost + worstMeeting;
 }
 
@@ -162,11 +164,11 @@ function getLabelCost({ isMinor, state }: MessageModel): number {
   return state === 'delivered' ? COST.landedBehindLabel : COST.behindLabel;
 }
 
-function getMeetingCost(path: Path, other: Path): number {
+function getMeetingCost(path: Path, other: Path, mayAvoidCrossing: boolean): number {
   const isAtEndOfOther = (point: Point): boolean =>
     distance(point, other[0] as Point) < MIN_SEPARATION ||
     distance(point, other.at(-1) as Point) < MIN_SEPARATION;
   if (isAtEndOfOther(path.at(-1) as Point))
     return isAtEndOfOther(path[0] as Point) ? COST.sharedLane : COST.sharedHead;
-  return findCrossing(path, other) ? COST.crossing : 0;
+  return mayAvoidCrossing && findCrossing(path, other) ? COST.crossing : 0;
 }
