@@ -135,16 +135,12 @@ export function fitCardContent(
   let linesLeft = card.lines + 1 - countHeadingLines(slot === null ? tags : [...tags, slot]);
 
   const intents = listIntentForms(server.intent);
-  const intentValue = server.intent?.find(({ kind }) => kind === 'value')?.text;
-  const isOnlyMention = !server.rows.some(({ parts }) =>
-    parts.some(({ text }) => text === intentValue),
-  );
+  const isPreparing = server.rows.some(({ tone }) => tone === 'phase-1');
   const fitsBesideName = intents.some(
     (one) => countHeadingLines([...tags, toPlainText([one])]) === 1,
   );
-  // A narrow card's heading takes a second line for a value that no row shows.
-  const mayWrap =
-    !isWide && slotLabel === null && isOnlyMention && !fitsBesideName && linesLeft > 1;
+  // In phase 1 nothing else shows a proposer's value, so a narrow card's heading takes a second line.
+  const mayWrap = !isWide && slotLabel === null && isPreparing && !fitsBesideName && linesLeft > 1;
   const wrappedIntent = mayWrap ? intents.find((one) => getLineWidth(one) <= available) : undefined;
   if (wrappedIntent) linesLeft--;
 
@@ -179,22 +175,26 @@ export function fitCardContent(
   const rows = server.rows.flatMap((row) => kept.get(row) ?? []);
   const omitted = [...kept.keys()].some(isTally) ? undefined : server.rows.find(isTally);
   const heading = getHeadingWidths(slot === null ? tags : [...tags, slot]);
+  const fitsHeading = (...widths: number[]): boolean =>
+    countLines([...heading, ...widths], available, PART_GAP) ===
+    countLines(heading, available, PART_GAP);
   /** Adds something to the heading, if that takes no further line. */
   function addToHeading(width: number): boolean {
-    const fits =
-      countLines([...heading, width], available, PART_GAP) ===
-      countLines(heading, available, PART_GAP);
+    const fits = fitsHeading(width);
     if (fits) heading.push(width);
     return fits;
   }
   const addFirstOf = (forms: readonly TextLine[]): TextLine | null =>
     forms.find((one) => addToHeading(getLineWidth(one))) ?? null;
 
+  const leastIntent = wrappedIntent ? [] : intents.slice(-1).map(getLineWidth);
+  const hasTimerRoom = !omitted && fitsHeading(getTextWidth(TIMEOUT), ...leastIntent);
+  const timerLabel =
+    server.hasTimedOut && hasTimerRoom && addToHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
   const intent = wrappedIntent ?? addFirstOf(intents);
   const parts =
     omitted && addFirstOf([omitted.shortParts ?? omitted.parts, omitted.parts.slice(0, 1)]);
   const tally = omitted && parts ? { ...omitted, parts } : null;
-  const timerLabel = server.hasTimedOut && addToHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
   const hasIcon = !hasCrown && isWide && addToHeading(ICON_WIDTH);
   return { tags, slotLabel: slot, intent, hasCrown, hasIcon, timerLabel, tally, rows };
 }
