@@ -13,6 +13,8 @@ export interface SlideStop {
 
 /** Presses Next up to the recap. It runs in the page, so it must be self-contained. */
 export async function walkDeck(): Promise<SlideStop[]> {
+  /** With less room these take other words, and not just fewer, so each counts as one label. */
+  const REWORDED = '.log-footer > p, .cluster-note[data-kind="quorum"]';
   const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
   const has = (selector: string) => all(selector).length > 0;
   const sizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
@@ -66,9 +68,15 @@ export async function walkDeck(): Promise<SlideStop[]> {
     const arrows = all('main :is([data-arrow], [data-label])')
       .filter(isDrawn)
       .map(({ dataset }) => `message ${dataset.arrow ?? dataset.label}`);
+    const reworded = all(REWORDED)
+      .filter(isDrawn)
+      .map(({ dataset }) => `label ${dataset.note ?? dataset.kind}`);
+    const words = texts
+      .filter((text) => !text.parentElement.closest(REWORDED))
+      .flatMap(({ data }) => data.match(/[^\s,:·]+/g) ?? []);
     return {
       name: `${getPosition()} (${caption.textContent.slice(0, 20)})`,
-      drawn: [...new Set(arrows), ...texts.flatMap(({ data }) => data.match(/[^\s,:·]+/g) ?? [])],
+      drawn: [...new Set(arrows), ...reworded, ...words],
       textSizes: [...new Set(texts.map((text) => sizeOf(text.parentElement)))],
       captionSize: sizeOf(caption),
       cutOff: [...findCutOff(), ...(await tryAnswers())],
