@@ -336,8 +336,8 @@ function getDropRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest {
     arrow,
     getCandidates: getDropCandidates(arrow, rows, lanes),
   };
-  if (arrow.focus !== 'evidence') return request;
-  // The user's own loss always has a label. Among many arrows, that moves aside or omits the message's name.
+  if (request.importance === 'minor') return request;
+  // A loss that the user caused or a slide points at keeps its label. Among many arrows, that moves aside or omits the message's name.
   const shorter = [rows, [[{ text: arrow.briefDropLabel ?? text }]]].map((form) => ({
     ...request,
     rows: form,
