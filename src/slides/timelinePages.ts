@@ -150,7 +150,9 @@ function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
   const own = build(frame, isPhone);
   const { rounds, ...unnamed } = own;
   // The texts of named rounds must not take a label's place, so the labels are counted without them.
-  const alone = layoutTimeline(rounds ? { ...unnamed, phases: [] } : own, room);
+  // Phases that the slide itself asks for are its point, and stay.
+  const canOmitPhases = rounds !== undefined && !frame.options.showsPhases;
+  const alone = layoutTimeline(canOmitPhases ? { ...unnamed, phases: [] } : own, room);
   const model = build(frame, isPhone, 0);
   const labels = alone.labels
     .map(({ request }) => request)
