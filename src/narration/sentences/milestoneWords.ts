@@ -207,7 +207,7 @@ function explainSlotChoice(
     isUndecided(before, slot - 1) &&
     ['promised', 'accepted'].includes(getLogCell(before, node, slot - 1).state);
   return skipsSlot
-    ? phrase`${name} has seen ${position} ${slot - 1} in use, so it ${proposes}`
+    ? phrase`${name} finds ${position} ${slot - 1} in use and ${proposes}`
     : phrase`${name} ${proposes} and sends prepare`;
 }
 

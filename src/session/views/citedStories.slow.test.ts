@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
+import { getText } from '../../diagrams/timeline/types';
 import { choosePicture } from '../../narration/facts/choosePicture';
 import {
   findUnlabelled,
@@ -42,7 +43,12 @@ test('an old leader is seen to be rejected, and what deposes it names the higher
   put(run, 'x');
   run.act({ type: 'heal' });
   const seen = [];
-  visitStops(run, () => seen.push(readLabels(run)));
+  visitStops(run, () => {
+    const headings = layOutCaptioned(run).phases.map(
+      ({ phase, headingForm }) => phase[headingForm],
+    );
+    seen.push(readLabels(run), getText(headings));
+  });
   for (const label of [/accept 1\.S2/, /reject/]) expect(seen.join()).toMatch(label);
   expect(readLabels(run)).toMatch(/1\.S3 is higher/);
   expect(readLabels(run)).not.toMatch(/reject/);

@@ -185,7 +185,7 @@ const CLAUSES = [
       isAdopted(run, 'no-op', getSlot(run, slot).slot) === false && hasPromises(run, server),
   ],
   [
-    pattern(`S(\\d) has seen \\w+ (\\d+) in use, so it proposes ${VALUE} in \\w+ (\\d+)`),
+    pattern(`S(\\d) finds \\w+ (\\d+) in use and proposes ${VALUE} in \\w+ (\\d+)`),
     (run, server, used, value, slot) =>
       Number(used) === slot - 1 &&
       getLogCell(run.snapshot, Number(server), Number(used)).state !== 'untouched' &&

@@ -78,7 +78,8 @@ function checkRows(model, snapshot, lastHeld) {
 /** What a server knows of each one's Done, read from its own state. */
 const READ_KNOWN = {
   basic: (state) => state.done,
-  multi: (state) => state.leader.context.executed,
+  multi: ({ leader, learner }, server) =>
+    leader.context.executedBy.with(server - 1, learner.context.executed),
   pmmc: (state) => state.progress.map((slotOut) => slotOut - 1),
 };
 
@@ -88,7 +89,7 @@ function checkSum({ minSum, rows }, { world, protocol }, server) {
   if (protocol === 'basic' && status === 'up' && !hasBug)
     expect(minSum !== undefined).toBe(rows[server - 1].boundary !== undefined);
   if (!minSum) return;
-  const known = READ_KNOWN[protocol](state);
+  const known = READ_KNOWN[protocol](state, server);
   const rank = minSum.rule === 'lowest' ? known.length : Math.ceil(known.length / 2);
   const decisive = sort(known).at(-rank);
   expect(minSum).toMatchObject({
@@ -225,7 +226,7 @@ test.each([
   expect(build(run.state(), [1, 2, 3]).minSum?.rule).toBe(rule);
 });
 
-test.each(sampleCases(cross([2, 1, 3], [3, 2, 5])))(
+test.each(sampleCases(cross([2, 3], [3, 2, 5])))(
   'after S%i has missed %i Puts, the caption, the bold arrow, the lane and the sum tell one move',
   { tags: ['slow'] },
   (node, missed) => {

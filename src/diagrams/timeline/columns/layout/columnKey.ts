@@ -10,7 +10,7 @@ import { type PlacedText, placeText } from './placeTexts';
 export function placeKey(
   model: ColumnsModel,
   columns: readonly PlacedColumn[],
-  { keyTop, slotsTop, tallyY }: Rows,
+  { keyTop, slotsTop }: Rows,
   width: number,
 ): PlacedText[] {
   if (keyTop === null) return [];
@@ -31,7 +31,7 @@ export function placeKey(
       'small ✕: only the reply was lost',
     ],
     [marks.some(({ text }) => text === '✕'), '✕ dropped'],
-    [tallyY !== null && columns.some(({ column }) => column.tally), '● said yes'],
+    [columns.some(({ dots }) => dots), '● said yes'],
   ];
   const parts = [
     ...(lacksBar && slotName ? [getText([slotName])] : []),

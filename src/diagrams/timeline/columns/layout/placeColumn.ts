@@ -1,5 +1,6 @@
 import { type Box, clamp, type Point } from '../../../../lib/geometry';
 import { getLabelWidth, LINE_HEIGHT } from '../../layout/geometry';
+import { DOT_SPACING } from '../../layout/tally';
 import type { Label } from '../../types';
 import { type Column, type ColumnMark, isSymbol } from '../types';
 import { type Rows, TOLERANCE } from './columnRows';
@@ -32,8 +33,8 @@ export interface PlacedColumn extends Extent {
   /** The ends of its line. */
   readonly top: number;
   readonly bottom: number;
-  /** The middle of its tally's dots. Null if the picture is too low for them. */
-  readonly dots: Point | null;
+  /** The middle of its tally's dots. Null if there is no room for them. */
+  readonly dots: (Point & { readonly spacing: number }) | null;
   /** The middle of the sender's disc, if the heading has room for it. */
   readonly disc: (Point & { readonly server: number }) | null;
 }
@@ -54,9 +55,7 @@ export function placeColumn(column: Column, { x1, x2 }: Extent, rows: Rows): Pla
   const x = (x1 + x2) / 2;
   const marks = placeMarks(column, x, width, rows);
   const { heading, disc } = placeHead(column, x, width, rows);
-  const footer = chooseWording(listFooters(column), width).map((label) =>
-    centreText('footer', label, x, rows.footerTop),
-  );
+  const { footer, dots } = placeFoot(column, x, width, rows);
   const words = marks.flatMap((placed) => placeWord(placed, x, width, rows) ?? []);
   const ys = [...column.marks.map(({ lane }) => lane), column.proposer ?? []]
     .flat()
@@ -65,9 +64,35 @@ export function placeColumn(column: Column, { x1, x2 }: Extent, rows: Rows): Pla
   const isDivider = column.line?.kind === 'divider';
   const top = isDivider ? headingBottom : Math.min(rows.lastLane, ...ys);
   const bottom = isDivider ? rows.bottom : Math.max(top, ...ys);
-  const dots = rows.tallyY === null ? null : { x, y: rows.tallyY };
   const texts = [...heading, ...words, ...footer];
   return { column, x, x1, x2, marks, texts, top, bottom, dots, disc };
+}
+
+/** In em. Dots that are closer together could not be counted. */
+const MIN_DOT_SPACING = 0.5;
+const DOTS_GAP = 0.25;
+
+/** The tally stands above the footer. In a low picture it precedes the footer, if both fit. */
+function placeFoot(
+  column: Column,
+  x: number,
+  width: number,
+  { tallyY, footerTop }: Rows,
+): { readonly footer: readonly PlacedText[]; readonly dots: PlacedColumn['dots'] } {
+  const lines = chooseWording(listFooters(column), width);
+  const placeFooter = (middle: number): readonly PlacedText[] =>
+    lines.map((label) => centreText('footer', label, middle, footerTop));
+  const footer = placeFooter(x);
+  if (!column.tally) return { footer, dots: null };
+
+  const textWidth = tallyY === null && footer[0] ? footer[0].box.width + DOTS_GAP : 0;
+  const spacing = Math.min(DOT_SPACING, (width - textWidth - DOTS_GAP) / column.tally.size);
+  if (spacing < MIN_DOT_SPACING) return { footer, dots: null };
+  if (tallyY !== null) return { footer, dots: { x, y: tallyY, spacing } };
+  return {
+    footer: placeFooter(x + (spacing * column.tally.size + DOTS_GAP) / 2),
+    dots: { x: x - textWidth / 2, y: footerTop + LINE_HEIGHT / 2, spacing },
+  };
 }
 
 function placeHead(

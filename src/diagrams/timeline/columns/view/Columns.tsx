@@ -8,7 +8,7 @@ import { PANEL_RADIUS, USUAL_KEY_WIDTH } from '../../../panelSizes';
 import { useSlidingColumns } from '../../../useSlidingColumns';
 import type { TimelineTarget } from '../../layout/findTarget';
 import type { LaneLayout } from '../../layout/geometry';
-import { DOT_SPACING, getTallyAt } from '../../layout/tally';
+import { getTallyAt } from '../../layout/tally';
 import { getText, type Tally } from '../../types';
 import { BASELINE, createToPixels, type ToPixels } from '../../view/LabelText';
 import { TallyDots } from '../../view/TallyDots';
@@ -167,14 +167,8 @@ function centreOnAxis(placed: PlacedColumn): PlacedColumn {
   };
 }
 
-/** In em. Dots that are closer together could not be counted. */
-const MIN_DOT_SPACING = 0.5;
+/** In em. */
 const DISC_RADIUS = 0.84;
-
-function renderTally({ x1, x2, dots }: PlacedColumn, tally: Tally, px: ToPixels): ReactNode {
-  const spacing = Math.min(DOT_SPACING, (x2 - x1) / tally.size);
-  return dots && spacing >= MIN_DOT_SPACING && <TallyDots {...{ tally, spacing, px }} {...dots} />;
-}
 
 /** A footer states the result, so it waits for the replies that bring it about. */
 function holdBackFooter(placed: PlacedColumn, shownStep: number): PlacedColumn {
@@ -245,7 +239,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   const isNamed = (_: PlacedMark, i: number): boolean => roles.marks[i]?.role !== undefined;
   return (
     <>
-      {tally && renderTally(placed, tally, px)}
+      {tally && placed.dots && <TallyDots {...{ tally, px }} {...placed.dots} />}
       {renderQuorum(placed, px)}
       <g className="column-body" {...roles.column}>
         {line && (
