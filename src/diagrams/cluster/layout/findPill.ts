@@ -112,9 +112,6 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
     wrapLine(line.flatMap(splitIntoWords), Math.min(...WRAP_WIDTHS)),
   );
   if (words.length > wrapped.length) forms.push(createForm(words, COST.wordByWord));
-  const nameWords = lines[0]?.[0]?.text.split(' ').length ?? 0;
-  if (nameWords > 1)
-    forms.push(createForm(words, COST.nameOnly + COST.wrapped, Math.min(nameWords, words.length)));
   return forms.sort((a, b) => a.cost - b.cost);
 }
 

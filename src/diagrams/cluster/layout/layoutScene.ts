@@ -47,7 +47,13 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   if (!lacksCitedPill(scene)) return scene;
   // What the clients wait for, and a disc's further lines, give way to the caption's evidence.
   const clients = model.clients.map((client) => ({ ...client, request: undefined }));
-  return placeAll({ ...model, clients, subject: null }, layout, isSlide);
+  const brief = placeAll({ ...model, clients, subject: null }, layout, isSlide);
+  if (!lacksCitedPill(brief)) return brief;
+  // So do the running discs' lines, since the log also shows what they hold.
+  const servers = model.servers.map((one) =>
+    one.status === 'up' ? { ...one, discRows: [] } : one,
+  );
+  return placeAll({ ...model, clients, servers }, layout, isSlide);
 }
 
 function lacksCitedPill({ messages }: Scene): boolean {

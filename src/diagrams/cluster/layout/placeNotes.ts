@@ -122,7 +122,7 @@ function visitGrid({ width, height }: Size, steps: number, visit: (point: Point)
       visit({ x: (column * width) / steps, y: (row * height) / steps });
 }
 
-/** Adds a note at the first free place, off the lines if it can. Empty if there is no place. */
+/** Adds a note at the first place that is free of texts and lines. Empty if there is no place. */
 export function addNote(
   kind: PlacedNote['kind'],
   line: TextLine,
@@ -133,14 +133,13 @@ export function addNote(
   const size = getNoteSize([line]);
   const taken = listTaken(drawing);
   const boxes = places.map((place) => fitBox(place, size, drawing.bounds, EDGE_GAP));
-  const findClearOf = (paths: readonly Path[]): CenteredBox | undefined =>
-    boxes.find(
-      (box) =>
-        isAllowed(box) &&
-        !taken.some((other) => centeredBoxesOverlap(box, other, 0.2)) &&
-        !paths.some((path) => pathCrossesBox(path, box)),
-    );
-  const box = findClearOf(listPaths(drawing)) ?? findClearOf(drawing.edges);
+  const paths = listPaths(drawing);
+  const box = boxes.find(
+    (one) =>
+      isAllowed(one) &&
+      !taken.some((other) => centeredBoxesOverlap(one, other, 0.2)) &&
+      !paths.some((path) => pathCrossesBox(path, one)),
+  );
   if (!box) return [];
   drawing.labels.push(box);
   return [{ kind, lines: [line], box }];
