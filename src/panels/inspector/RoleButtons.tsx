@@ -6,6 +6,9 @@ import { findRoleServer, getRoleCode, listActingRoles } from '../../session/view
 import { getSubject, type Subject } from '../../session/views/subject';
 import { formatRole } from './roles/statechartLabels';
 
+/** PMMC's roles share one row only with this. */
+const SHORT_LABELS: Readonly<Record<string, string>> = { service: 'Store' };
+
 /** A button for each role, which shows its last step in the subject's slot without moving the run. */
 export function RoleButtons({ subject }: { readonly subject: Subject }): ReactElement {
   const { record, store, select, pickRole } = usePageSession();
@@ -41,7 +44,7 @@ export function RoleButtons({ subject }: { readonly subject: Subject }): ReactEl
           }
           onClick={() => show(role)}
         >
-          {formatRole(role)}
+          {SHORT_LABELS[role] ?? formatRole(role)}
         </button>
       ))}
     </div>

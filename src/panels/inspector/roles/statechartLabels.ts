@@ -5,7 +5,7 @@ import type { StatechartTransition } from '../../../session/views/statecharts';
 
 const ROLE_LABELS: Readonly<Record<string, string>> = {
   library: 'Done and Min',
-  service: 'Store',
+  service: 'Key/value store',
 };
 
 export const formatRole = (role: string): string => ROLE_LABELS[role] ?? capitalize(role);
