@@ -180,7 +180,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
   test('slides to a new scale when a click changes the course', { tags: ['slow'] }, () => {
     const run = openRun({ protocol });
     run.call();
-    run.step(5);
+    run.step(6);
     const before = layOutWithPlan(run);
     run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] ?? 1 });
     const after = layOutWithPlan(run);

@@ -26,7 +26,7 @@ test('a no-op has an article in every phase', () => {
   run.session.playback.showPhaseCaption();
   expect([run.caption(), ...run.goByPhase(3).map(({ caption }) => caption)]).toEqual([
     'S1 proposes a no-op in instance 0 and sends prepare.',
-    'A majority promised, so S1 sends accept for the no-op.',
+    'S1’s majority reported no vote, so it sends accept for the no-op.',
     'A majority accepted, so the no-op is now chosen.',
     'S1 learns that the no-op is decided.',
   ]);

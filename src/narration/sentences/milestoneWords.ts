@@ -195,18 +195,21 @@ function describePrepare(context: Context): Wording | null {
 }
 
 /** A request that skips another server's unfinished slot is how a hole begins. */
-function explainSlotChoice(
-  { before, outcome, node, name, slot }: Context,
-  proposes: PhraseOrString,
-): PhraseOrString {
-  const { position, first } = getProtocolLabels(before.protocol);
+export function skipsSlotInUse({ before, outcome }: BranchStep, slot: number): boolean {
   const isForRequest = outcome.ended?.wire.message.kind === 'request';
-  const skipsSlot =
+  return (
     isForRequest &&
-    slot > first &&
+    outcome.node !== null &&
+    slot > getProtocolLabels(before.protocol).first &&
     isUndecided(before, slot - 1) &&
-    ['promised', 'accepted'].includes(getLogCell(before, node, slot - 1).state);
-  return skipsSlot
+    ['promised', 'accepted'].includes(getLogCell(before, outcome.node, slot - 1).state)
+  );
+}
+
+function explainSlotChoice(context: Context, proposes: PhraseOrString): PhraseOrString {
+  const { before, name, slot } = context;
+  const { position } = getProtocolLabels(before.protocol);
+  return skipsSlotInUse(context, slot)
     ? phrase`${name} finds ${position} ${slot - 1} in use and ${proposes}`
     : phrase`${name} ${proposes} and sends prepare`;
 }

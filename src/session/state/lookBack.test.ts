@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { buildCaptionedColumns } from '../../diagrams/timeline/model/captionedColumns';
 import { findRoundEnd } from '../../narration/facts/openRound';
 import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/pictures';
 import { openRun } from '../../testing/narration/clicks.testkit';
+import { resolveCaption } from '../views/caption';
 import { FOLLOWING, getDrawing, getShownPicture } from './lookBack';
 
 /** Three Puts in *Instances*, and a click on the column of instance 1. */
@@ -67,6 +69,7 @@ test('a link keeps a picture that was chosen after the click on a column', () =>
   const { run } = openSecondRound();
   run.session.choosePicture('ballots');
   reopenByLink(run);
+  console.log(run.caption());
   expect([getShownPicture(run.state(), false), run.state().getCurrentSlot()]).toEqual([
     'ballots',
     1,
@@ -96,15 +99,19 @@ test('a pan lasts while the run goes on playing', () => {
   expect(run.state().lookBack.lastStep).toBe(1);
 });
 
-test('after a race, the current instance is the one in the picture', () => {
+test('after a race, the current instance is the caption’s, and the picture keeps the contest', () => {
   const run = openRun({ clerks: 2 });
   run.call(0);
   run.call(1, 'put', 'y');
   run.rest();
+  expect(run.caption()).toContain('decided in instance 1');
   expect([getShownPicture(run.state(), false), run.state().getCurrentSlot()]).toEqual([
     'ballots',
-    0,
+    1,
   ]);
+  const { evidence } = resolveCaption(run.state(), run.session.record);
+  const { columns } = buildCaptionedColumns(run.source(), 'ballots', { evidence }).columns;
+  expect(columns.map(({ slot }) => slot)).toEqual(expect.arrayContaining([0, 1]));
   run.session.choosePicture('messages');
   expect(run.state().getCurrentSlot()).toBe(1);
 });

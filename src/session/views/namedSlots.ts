@@ -1,4 +1,5 @@
 import { explainRun } from '../../narration/facts/explainRun';
+import { skipsSlotInUse } from '../../narration/sentences/milestoneWords';
 import type { BranchRecords } from '../../run/history/branchRecords';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import type { SessionState } from '../state/state';
@@ -15,8 +16,9 @@ export function listNamedSlots(
   if (captionTopic === 'routine') return [getCurrentSlot()];
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   // A `min` part has the first slot that is kept, and its caption names the last that is forgotten.
-  const ofParts = parts.flatMap(({ kind, slot }) => {
+  const ofParts = parts.flatMap(({ kind, slot, step }) => {
     if (slot === undefined) return [];
+    if (kind === 'prepare' && skipsSlotInUse(step, slot)) return [slot, slot - 1];
     return kind === 'min' ? slot - 1 : slot;
   });
   const chosen = explainRun({ ...state, records }).choices.map(({ slot }) => slot);
