@@ -16,14 +16,14 @@ const FRAME_MS = 100;
 const MAX_FRAMES = 600;
 const POINTING_FRAMES = 12;
 
-const address = await serve(await buildPage());
+const address = await serve(await buildPage('start'));
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 
 try {
   await animateSandbox();
   await sandbox();
-  await lessonSlide('course/07-at-most-once', 6, 'timeline-and-log.png');
-  await lessonSlide('course/10-takeover', 7, 'presentation.png');
+  await readingLayout();
+  await lectureLayout();
 } finally {
   await browser.close();
 }
@@ -100,21 +100,28 @@ async function sandbox() {
   const page = await open('view=sandbox');
   await page.getByRole('button', { name: 'Make a hole' }).click();
   await page.clock.runFor(40_000);
-  await page.mouse.move(0, 0);
-  await page.clock.runFor(3000);
-  await page.screenshot({ path: join(docs, 'sandbox.png'), animations: 'disabled' });
-  await page.close();
+  await saveStill(page, 'sandbox.png');
+}
+
+/** A lesson as a student reads it, at the moment when a majority of the cluster has voted. */
+async function readingLayout() {
+  const page = await open('view=stage&scenario=course/01-first-customer&slide=14');
+  await saveStill(page, 'lesson.png');
+}
+
+/** A lesson as a class sees it. */
+async function lectureLayout() {
+  const page = await open('view=stage&scenario=course/10-takeover&slide=7');
+  await page.getByRole('button', { name: 'Large slides' }).click();
+  await saveStill(page, 'presentation.png');
 }
 
 /**
- * @param {string} scenario the lesson's first
- * @param {number} slide
+ * Lets the page come to rest, saves its picture and closes it.
+ * @param {import('playwright-core').Page} page
  * @param {string} file
  */
-async function lessonSlide(scenario, slide, file) {
-  const page = await open(`view=stage&scenario=${scenario}`);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.getByRole('button', { name: `Slide ${slide}`, exact: true }).click();
+async function saveStill(page, file) {
   await page.mouse.move(0, 0);
   await page.clock.runFor(3000);
   await page.screenshot({ path: join(docs, file), animations: 'disabled' });
