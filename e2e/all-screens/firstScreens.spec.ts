@@ -53,13 +53,14 @@ async function expectPhases(page: Page, phases = PHASES): Promise<void> {
   expect.soft(words, 'the phases’ names').toEqual(expect.arrayContaining(named));
 }
 
-/** Each of the three servers must show its Done, its Min and this entry of its store. */
-async function expectLogFields(page: Page, entry: string): Promise<void> {
+/** Each of the three servers must show its Done and this entry of its store, and its Min once something is forgotten. */
+async function expectLogFields(page: Page, entry: string, hasForgotten = false): Promise<void> {
   const [key, value] = entry.split(': ');
-  const headings = expect.arrayContaining([expect.stringMatching(/^Min \d/), 'Store', key]);
+  const minLabels = hasForgotten ? [expect.stringMatching(/^Min \d/)] : [];
+  const headings = expect.arrayContaining([...minLabels, 'Store', key]);
   expect.soft(await readTexts(page, '.log-head')).toEqual(headings);
   expect.soft(await readTexts(page, '[data-field="done"] b')).toHaveLength(3);
-  await expect.soft(page.locator('.log-server .log-boundary')).toHaveCount(3);
+  await expect.soft(page.locator('.log-server .log-boundary')).toHaveCount(hasForgotten ? 3 : 0);
   const values = await readTexts(page, '[data-field="store"] b');
   expect.soft(values.filter((text) => text === value)).toHaveLength(3);
 }
@@ -220,7 +221,7 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
       await scope.panel('Log').scrollIntoViewIfNeeded();
-      await expectLogFields(page, 'b: 2');
+      await expectLogFields(page, 'b: 2', true);
     });
 
     test('the sandbox shows a whole request, and holds still', async ({ page }) => {

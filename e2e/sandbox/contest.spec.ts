@@ -274,7 +274,7 @@ for (const [width, height, pictureWidth] of [
   [1024, 768, 976],
   [820, 1100, null],
 ])
-  test(`at ${width}×${height}, a dropped reply leaves the phases, Done, Min and the store in view`, async ({
+  test(`at ${width}×${height}, a dropped reply leaves the phases, Done and the store in view`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -286,7 +286,7 @@ for (const [width, height, pictureWidth] of [
     await board.button('Go to end').click();
     await expect(board.narration).toContainText('C1 retried');
     await board.expectLabels(/prepare/, /promise/, /accept(?!ed)/, /accepted/);
-    await expect(page.locator('.log-headings')).toContainText(/Store.*Min 0/);
+    await expect(page.locator('.log-headings')).toContainText('Store');
     await expect(board.cell('S3, Done 0')).toBeInViewport();
     await expect(board.cell(/^S3, instance 2/)).toBeInViewport();
     if (pictureWidth)
