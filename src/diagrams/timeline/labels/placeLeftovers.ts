@@ -1,4 +1,4 @@
-/* In a small picture, the headings take the usual places of other labels, which then search further. */
+/* The headings may take the usual places of other labels, which then search further. */
 
 import { cross } from 'd3-array';
 import type { LaneLayout } from '../layout/geometry';
@@ -34,10 +34,24 @@ export function placeLeftovers(
     const placed = labels.find((one) => one.request.key === request.key);
     if (placed && placed.cost < STRONG_ARROW_COST) continue;
     const others = labels.filter((one) => one !== placed);
-    const position = findNearby(listForms(request, lanes), lanes, xOf, { ...area, labels: others });
+    const obstacles = { ...area, labels: others };
+    const position =
+      findNearby(listForms(request, lanes), lanes, xOf, obstacles) ??
+      (placed && findAtSender(request, xOf, obstacles));
     if (position) labels = [...others, position];
   }
   return labels;
+}
+
+/** A promise's label that must cover an arrow stands where it leaves, or it would seem to name the accept. */
+function findAtSender(request: LabelRequest, xOf: StepScale, area: Obstacles): PlacedLabel | null {
+  if (request.arrow?.category !== 'promise') return null;
+  const boxes = request.getCandidates(xOf).filter(({ isAtEnd, align }) => isAtEnd && align === 0);
+  const position = findPosition({ ...request, getCandidates: () => boxes }, xOf, {
+    ...area,
+    avoidsNeighbours: false,
+  });
+  return position && { ...position, request };
 }
 
 function findNearby(

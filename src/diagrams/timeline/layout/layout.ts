@@ -152,9 +152,10 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   };
   const usualLabels = placeLabels(requests, reserved, drawnXOf, openArea);
   const isSmall = options.width < SMALL_PLOT.width || lanes.gap < SMALL_PLOT.gap;
+  const searching = isSmall ? requests : requests.filter(({ arrow }) => arrow?.isCited);
   const openLabels =
-    isSmall && phases.length > 0
-      ? placeLeftovers(requests, lanes, drawnXOf, { ...openArea, labels: usualLabels })
+    phases.length > 0
+      ? placeLeftovers(searching, lanes, drawnXOf, { ...openArea, labels: usualLabels })
       : usualLabels;
   const closedLabels = placeClosedLabels(closed, model, lanes, drawnXOf, {
     ...area,
