@@ -64,3 +64,12 @@ export function needsWideTimeline(run: Position, keepsSending: boolean): boolean
   const waiting = snapshot.world.clerks.filter(({ state }) => state?.context.operation);
   return waiting.length > 1 || sharesRequest || sharesSlot || requestsOverlap;
 }
+
+/** Whether a server has caught up just before the latest request, which then lets Min pass the backlog. */
+export function followsCatchUp({ trace, eventIndex }: Position): boolean {
+  const [previous, latest] = listBetween(trace.requests, 0, eventIndex, 2);
+  if (!previous || !latest) return false;
+  return listLagsBetween(trace, previous.eventIndex, latest.eventIndex).some(
+    ({ learned }) => listBetween(learned, previous.eventIndex, latest.eventIndex, 1).length > 0,
+  );
+}

@@ -30,7 +30,7 @@ import { getLogShape, MIN_VALUE_WIDTH } from './buildLogModel';
 import { chooseNote, describeHoles, describeKeptDecisions } from './logNotes';
 import type { LogSource } from './logSource';
 import { describeKeptEntries, describeLowestMin, explainForgetting } from './minNote';
-import { needsWideTimeline } from './needsWideTimeline';
+import { followsCatchUp, needsWideTimeline } from './needsWideTimeline';
 
 export const RUNNING_LOG_OPTIONS = {
   fields: ['done', 'applied', 'min', 'store'],
@@ -105,10 +105,15 @@ export function measureRunningLog(
   const needed = measureNeededRoom(shape, used, givesWay);
   // Beside the columns that the user has chosen, a log that forgets needs only its latest slots.
   const isBrief = asksForColumns && forgotten > 0 && kept === COLUMNS.first;
+  // While a backlog is freed, older entries leave their room to the bands of the outage.
+  const backlog = Math.max(COLUMNS.first, used - (requestMin - source.labels.first));
+  const width = followsCatchUp(run)
+    ? measureLog(shape, backlog, 'compact').minWidth
+    : measureLog(shape, kept, 'compact').minWidth + forgottenWidth;
   return {
     ...needed,
     minWidth: isBrief ? needed.compactWidth : needed.minWidth,
-    width: measureLog(shape, kept, 'compact').minWidth + forgottenWidth,
+    width,
     timelineWidth: givesWay ? TIMELINE_WIDTHS.wide : getRoutineTimelineWidth(source, used),
   };
 }
