@@ -13,7 +13,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280,
 for (const tour of TOUR_VERSIONS)
   sharedPageTest(`the tour ${tour.id}: what it points at is seen`, async ({ page }) => {
     await page.goto(`./#view=stage&scenario=${tour.id}&slide=1`);
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('The problem');
+    await expect(page.locator('[aria-current]', { hasText: 'The problem' })).toBeVisible();
     await expectTargetsSeen(page, [
       ...tour.textFirst.map(() => null),
       ...tour.scenarios.flatMap(listSlides),
