@@ -154,7 +154,9 @@ function fitRows(
     );
   }
   function getSpareHeight(gap: number): number {
-    const foot = Math.max(room.tallyHeight, gap / 2 + log.footerHeight - AXIS_HEIGHT);
+    // The tallies move to the key's line before the rows become too low.
+    const tallyHeight = gap < MIN_ROW_HEIGHT + ROW_HEIGHT_STEP / 2 ? 0 : room.tallyHeight;
+    const foot = Math.max(tallyHeight, gap / 2 + log.footerHeight - AXIS_HEIGHT);
     return bottom - getTop(gap) - (serverCount - 1) * gap - foot;
   }
   const gap =

@@ -104,7 +104,7 @@ export function layoutPanelsBesideLanes(
 }
 
 /** A log that stands alone has a disc before each row, and its note inside the panel. */
-const ALONE = { padding: 0.55, nameWidth: 2, maxRowHeight: 6.5, minHeader: 1.8, maxHeader: 6.2 };
+const ALONE = { padding: 0.55, nameWidth: 2, maxRowHeight: 8, minHeader: 1.8, maxHeader: 6.2 };
 export const NOTE_LINES_IN_PANEL = 2;
 
 /** Undefined if the panels would cost a cell its second line, or a row its server's roles. */
