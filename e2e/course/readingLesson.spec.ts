@@ -37,7 +37,7 @@ test('a student takes a lesson from its title to its recap', { tag: '@ci' }, asy
   await expect(note(page)).toHaveCount(0);
   const question = await caption(page).textContent();
   await options(page).first().click();
-  await expect(verdict(page)).toContainText(/^Not quite.*It waits.*Answer: It goes on.*crash/);
+  await expect(verdict(page)).toContainText(/^Not quite.*It waits.*crash.*Answer: It goes on/);
   await expect(caption(page)).toHaveText(question);
   await expect(options(page).first()).toBeFocused();
   expect(await page.getByRole('main').boundingBox()).toEqual(picture);

@@ -8,20 +8,30 @@ interface ChoiceVerdictProps {
   readonly chosen: number;
 }
 
-/** Whether the reader's choice is right, and why. */
+/** Whether the reader's choice is right, and why. A reason follows the option that it is about. */
 export function ChoiceVerdict({ question, chosen }: ChoiceVerdictProps): ReactNode {
   const isRight = chosen === question.answer;
+  const reason = explainAnswer(question, chosen);
+  const isAboutWrongChoice = reason !== question.because;
   return (
     <section className="presentation-question" aria-label="Answer">
       <VerdictBox kind={isRight ? 'right' : 'wrong'}>
         <p>
           <b>{isRight ? 'Right.' : 'Not quite.'}</b> You chose “
           <RichText text={question.options[chosen] as string} />
-          ”. {!isRight && <RightAnswer question={question} />}
+          ”.{' '}
+          {isAboutWrongChoice && (
+            <span className="wrong-choice-reason">
+              <RichText text={reason} />{' '}
+            </span>
+          )}
+          {!isRight && <RightAnswer question={question} />}
         </p>
-        <p>
-          <RichText text={explainAnswer(question, chosen)} />
-        </p>
+        {!isAboutWrongChoice && (
+          <p>
+            <RichText text={reason} />
+          </p>
+        )}
       </VerdictBox>
     </section>
   );
