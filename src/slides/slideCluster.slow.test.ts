@@ -167,6 +167,14 @@ test('a majority that has not voted is not said to have chosen', () => {
   expect(labels.sort()).toEqual(['3 of 5 promised', '★ banana is chosen 3 of 5 accepted it']);
 });
 
+test('a later majority for the chosen value is shown by its promises', () => {
+  const { quorums } = showSlide('course/01-why-consensus-paxos', 12).model;
+  expect(quorums.map(({ label, styleIndex }) => [toPlainText([label]), styleIndex])).toEqual([
+    ['★ Ann is chosen 2 of 3 accepted it', 0],
+    ['2 of 3 promised', undefined],
+  ]);
+});
+
 test('of two majorities, only the shared server is emphasized', () => {
   const { highlight } = showSlide('course/02-two-phases-majority', 2);
   expect(highlight && [...emphasizeOverlap(highlight).servers]).toEqual([3]);

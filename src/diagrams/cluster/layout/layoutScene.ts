@@ -1,5 +1,6 @@
 import { sort } from 'd3-array';
 import type { ClusterModel, MessageModel, QuorumModel } from '../types';
+import { POSITIONS } from './findPill';
 import { type CenteredBox, getPointOnPath, growBox, isInHull, type Path } from './geometry';
 import { getStraightLane } from './lanes';
 import type { NodeLayout } from './nodeLayout';
@@ -37,6 +38,8 @@ export interface Scene {
 const QUORUM_WAIST = 1.3;
 /** The middle of a lane, where a message's pill usually stands. */
 const PILL_ROOM = { width: 9, height: 2.6 };
+/** Around the rest of a lane, where a note would read as its arrow's label. */
+const LANE_ROOM = { width: 3, height: 4 };
 
 /**
  * Places everything that lies between the nodes, the most important first.
@@ -96,7 +99,10 @@ function placeAll(model: ClusterModel, layout: NodeLayout, isSlide: boolean): Sc
   // What is chosen is placed before anything that comes and goes, so that it keeps its place.
   const notes = (title ? [] : model.chosen).flatMap((chosen): PlacedNote[] => {
     const lanes = listUsualLanes(triangle, layout);
-    const reserved = lanes.map((lane) => ({ ...getPointOnPath(lane, 0.5), ...PILL_ROOM }));
+    const reserved = lanes.flatMap((lane) => [
+      { ...getPointOnPath(lane, 0.5), ...PILL_ROOM },
+      ...POSITIONS.map((position) => ({ ...getPointOnPath(lane, position), ...LANE_ROOM })),
+    ]);
     const withLanes = { ...drawing, edges: [...drawing.edges, ...lanes] };
     const note = placeAmong(chosen.label, getCards(chosen.servers), withLanes, { reserved });
     if (note) drawing.labels.push(note.box);

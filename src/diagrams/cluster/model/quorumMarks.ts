@@ -1,7 +1,7 @@
 /* What the picture says about majorities, and about the values that they have chosen. */
 
 import { getSlotFacts } from '../../../check/recordFacts';
-import { isSameBallot } from '../../../paxos/ballot';
+import { compareBallots, isSameBallot } from '../../../paxos/ballot';
 import { majoritySize } from '../../../paxos/quorum';
 import type { Value } from '../../../paxos/value';
 import type { ServerView } from '../../../paxos/viewModels';
@@ -49,14 +49,24 @@ export function getQuorumMarks(
       !isQuestionOpen && !hidesChosen && servers.every((id) => acceptors.includes(id));
     const count = `${servers.length} of ${acceptors.length}`;
     const describe = (deed: string): TextLine => (mayCount ? [strong(count), strong(deed)] : plain);
+    const members = views.filter(({ address }) => servers.includes(address));
     if (!vote || hidesChosen) {
-      const members = views.filter(({ address }) => servers.includes(address));
       return {
         servers,
         namingLabel: plain,
         label: haveOnlyPromised(members, ballots) ? describe(terms.promised) : plain,
       };
     }
+    // A later majority for the same value matters for its promises, which passed that value on.
+    const repeatsValue = votes.some(
+      ({ value, ballot }) => value === vote.value && compareBallots(ballot, vote.ballot) < 0,
+    );
+    // A card that has decided shows no vote any more, but still its promise.
+    const showOnlyPromises = members.every(
+      ({ promised, decided }) => decided !== null && isSameBallot(promised, vote.ballot),
+    );
+    if (repeatsValue && showOnlyPromises)
+      return { servers, label: describe(terms.promised), namingLabel: plain };
     if (!votes.some(({ value }) => value === vote.value))
       votes.push({ ...vote, acceptors: servers });
     const { styleIndex } = formatValue(vote.value);
