@@ -176,9 +176,10 @@ function buildArrow(
   const isShort = style.labels === 'by round' && isLabelled && message.id !== style.unabridged;
   const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
   const [heading = [], ...rest] = label;
+  // A relayed Done is not its sender's own, but the lowest that the sender knows.
   if (carried)
     rest.push([
-      { text: carried.isRelayed ? 'relays' : 'with', kind: 'term' },
+      { text: carried.isRelayed ? 'lowest' : 'with', kind: 'term' },
       { text: `Done ${carried.done}`, kind: 'data', tone: 'strong' },
     ]);
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
