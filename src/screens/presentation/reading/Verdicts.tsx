@@ -48,7 +48,10 @@ export function SkippedVerdict({ question, showsReason }: SkippedVerdictProps): 
     <section className="presentation-question" aria-label="Answer">
       <VerdictBox kind="shown">
         <p>
-          <RichText text={question.question} /> <RightAnswer question={question} />
+          <span className="repeated-question">
+            <RichText text={question.question} />
+          </span>{' '}
+          <RightAnswer question={question} />
         </p>
         {showsReason && (
           <p>
