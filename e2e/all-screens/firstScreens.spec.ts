@@ -204,6 +204,7 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
 
       await accept.click();
       await expect(scope.panel('Live cluster')).toContainText(/still a majority/);
+      if (isPhone) await scope.panel('Timeline').scrollIntoViewIfNeeded();
       await waitForLayout(page);
       await expectPhases(page);
       await scope.onTimeline(/^reply/).click();

@@ -145,7 +145,7 @@ test.describe('at rest', () => {
     await expect(forgotten).toHaveCount(3);
     while ((await forgotten.count()) > 1) await scope.button('Step back').click();
     await expect(forgotten).toHaveText(['a=1']);
-    await page.setViewportSize({ width: 1280, height: 768 });
+    await page.setViewportSize({ width: 1280, height: 720 });
     await scope.openDetails();
     await scope.tab('Events').click();
     await expect(forgotten).toHaveText(['a=1forgotten']);
