@@ -207,7 +207,7 @@ function separateDuplicates(messages: readonly MessageModel[]): readonly Message
 
 /** Joins the label's lines where they stay short, and adds what has become of the message. */
 function getLabelLines(
-  { message, state }: DrawnMessage,
+  { message, state, isEarlier }: DrawnMessage,
   slide: SlideOptions | undefined,
   context: TextContext,
   citation: Citation | undefined,
@@ -243,6 +243,9 @@ function getLabelLines(
   // The reply to a heartbeat echoes the old leader's ballot, and not the one that deposes it.
   if (citation?.fact === 'higherBallot' && message.kind === 'heartbeat-reply')
     lines[1] = [{ text: terms.promised, kind: 'term' }, strong(formatBallot(message.promised))];
+  // The word is part of the name, so that the shortest pill keeps both.
+  const [name, ...details] = lines[0] ?? [];
+  if (isEarlier && name) lines[0] = [{ ...name, text: `earlier: ${name.text}` }, ...details];
   return state === 'held' || state === 'dropped' ? [...lines, FATE_LINES[state]] : lines;
 }
 

@@ -11,6 +11,8 @@ export type SentMessage = Pick<Envelope<ClusterMessage>, 'id' | 'from' | 'to' | 
 export interface DrawnMessage extends SentMessage {
   readonly state: MessageModel['state'];
   readonly isFaint?: boolean;
+  /** The run has moved on since it ended, so the cards show a later state than it met. */
+  readonly isEarlier?: boolean;
 }
 
 /** The messages in flight or held, oldest first. */

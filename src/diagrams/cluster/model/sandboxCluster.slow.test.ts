@@ -104,16 +104,31 @@ test.each(PROTOCOL_NAMES)('three servers of %s have whole cards at 1280×650', (
   expect([layout.zoom, layout.servers[0].lines]).toEqual([1, model.cardLines]);
 });
 
-test('an adoption shows the promise that has landed, and the value that it replaces', () => {
-  const experiment = getExperiments('basic').find(({ title }) => title === 'Crash the proposer');
-  const run = openExperiment('basic', 3, experiment);
+function listModelsAtStops(name, peers) {
+  const experiment = getExperiments('basic').find(({ title }) => title === name);
+  const run = openExperiment('basic', peers, experiment);
   const models = [];
   visitStops(run, () => models.push(buildSandboxCluster(getSource(run))));
-  const { servers, messages, chosen } = models.find(
+  return models;
+}
+
+test('an adoption shows the promise that has landed, and the value that it replaces', () => {
+  const { servers, messages, chosen } = listModelsAtStops('Crash the proposer', 3).find(
     (one) => one.servers[2].intent?.[0].text === 'adopts',
   );
   expect(toPlainText([servers[2].intent])).toBe('adopts a=x not b=y');
   expect(chosen[0].remark).toBe('but nobody knows');
   const promise = messages.find(({ isCited, state }) => isCited && state === 'delivered');
   expect(toPlainText(promise.lines)).toBe('promise 1.S3; accepted 1.S1 a=x');
+});
+
+test('a summary marks the promise that it looks back on as earlier', () => {
+  const { messages } = listModelsAtStops('Make a hole', 3).at(-1);
+  const cited = messages.filter(({ isCited }) => isCited).map(({ lines }) => toPlainText(lines));
+  expect(cited).toEqual(['earlier: promise 1.S2; nothing accepted']);
+});
+
+test('a majority counts a vote that came after the deciding one', () => {
+  const [quorum] = listModelsAtStops('Split the network', 5).flatMap(({ quorums }) => quorums);
+  expect(toPlainText([quorum.label])).toBe('4 of 5 accepted');
 });

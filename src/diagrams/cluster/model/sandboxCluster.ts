@@ -4,6 +4,7 @@ import { groups } from 'd3-array';
 import { getSlotFacts } from '../../../check/recordFacts';
 import { getMessageCategory, isMessageAboutSlot } from '../../../cluster/messages';
 import { explainRun } from '../../../narration/facts/explainRun';
+import { isSameBallot } from '../../../paxos/ballot';
 import { decodeOperation } from '../../../paxos/kv';
 import { renderPhrase } from '../../../paxos/phrase';
 import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
@@ -17,6 +18,7 @@ import type { CurrentBranchReader } from '../../../session/state/currentBranchRe
 import type { SessionState } from '../../../session/state/state';
 import { resolveCaption } from '../../../session/views/caption';
 import type { CaptionEvidence } from '../../../session/views/captionEvidence';
+import type { Address } from '../../../sim/address';
 import type { ClusterModel } from '../types';
 import { buildClusterModel } from './clusterModel';
 import {
@@ -71,7 +73,7 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
   const { scenario, snapshot, slot, evidence, isSelected, isBrief, isAftermath } = source;
   const { words, observer } = source.preferences;
   const isTopic = isSelected || evidence.slot === slot || !isEarlierRequest(snapshot, slot);
-  const choice = getSlotFacts(snapshot.facts, slot).chosen.at(-1);
+  const voters = findVotersOfChoice(snapshot, slot);
   const showsMajority = observer && evidence.kind === 'chosen' && evidence.slot === slot;
   const model = buildClusterModel({
     scenario,
@@ -83,12 +85,23 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
     citations: evidence.citations.map((one) =>
       evidence.state === 'min' ? { ...one, fact: one.fact ?? 'done' } : one,
     ),
-    quorums: showsMajority && choice ? [choice.acceptors] : [],
+    quorums: showsMajority && voters ? [voters] : [],
     getMessageName: (message) => renderPhrase(getMessageAccessibleName(message), words),
     isMinor: (one) =>
       isAftermath || isBackground(one, source) || (isBrief && isCrashed(snapshot.world, one.to)),
   });
   return { ...model, subject: evidence.server };
+}
+
+/** All that have voted for the latest choice by now, who may be more than the majority that made it. */
+function findVotersOfChoice({ facts }: Snapshot, slot: number): readonly Address[] | undefined {
+  const { chosen, ballots } = getSlotFacts(facts, slot);
+  const choice = chosen.at(-1);
+  if (!choice) return undefined;
+  const votes = ballots.find(
+    ({ ballot, value }) => value === choice.value && isSameBallot(ballot, choice.ballot),
+  );
+  return (votes ?? choice).acceptors;
 }
 
 /** Heartbeats and the acknowledgements of decisions. */
@@ -132,7 +145,7 @@ function selectMessages(source: ClusterSource): readonly DrawnMessage[] {
     }));
 }
 
-/** How far back a lost message is looked for, so that the work does not grow with the run. */
+/** How many messages a search looks at, so that the work does not grow with the run. */
 const MAX_RECENT_MESSAGES = 60;
 
 /**
@@ -178,9 +191,26 @@ function listEndedCitations({
         (one) =>
           one.sentEventIndex <= eventIndex && getMessageFateAt(one, eventIndex) !== 'underWay',
       );
-    return groups(ended, ({ from, to }) => `${from} ${to}`).flatMap(([, all]) => all.slice(-1));
+    // The messages of one citation are marked together, so that they can still share a pill.
+    const isEarlier = ended.every((one) => hasRunMovedOn(one, trace.messages, eventIndex));
+    return groups(ended, ({ from, to }) => `${from} ${to}`)
+      .flatMap(([, all]) => all.slice(-1))
+      .map((one) => ({ ...toEndedMessage(one), isEarlier }));
   });
-  return [...new Set(shown)].map(toEndedMessage);
+  return groups(shown, ({ id }) => id).flatMap(([, all]) => all.slice(0, 1));
+}
+
+/** Whether another message has been both sent and delivered since this one ended. */
+function hasRunMovedOn(
+  { endEventIndex, sentEventIndex }: TracedMessage,
+  messages: readonly TracedMessage[],
+  eventIndex: number,
+): boolean {
+  const start = countSent(messages, endEventIndex ?? sentEventIndex);
+  const end = Math.min(countSent(messages, eventIndex), start + MAX_RECENT_MESSAGES);
+  return messages
+    .slice(start, end)
+    .some((one) => one.from !== one.to && getMessageFateAt(one, eventIndex) === 'received');
 }
 
 /** The messages that such a script leaves undelivered played no part, unless its last slide points at one. */
