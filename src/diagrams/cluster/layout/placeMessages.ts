@@ -1,9 +1,9 @@
 /* Decides which messages get a pill, and gives the others a place to click. */
 
-import { groups, least } from 'd3-array';
+import { groups, least, sort } from 'd3-array';
 import type { Size } from '../../../lib/geometry';
 import { findPill, type Pill, POSITIONS } from './findPill';
-import { type CenteredBox, centeredBoxesOverlap, getPointOnPath } from './geometry';
+import { type CenteredBox, centeredBoxesOverlap, getPathLength, getPointOnPath } from './geometry';
 import type { Arrow, Drawing } from './routeArrows';
 import { toPlainText } from './textLayout';
 
@@ -56,7 +56,9 @@ export function placePills(
     (one) => isSlide || !one.isBlocked || !passing.has(getBroadcast(one)),
   );
   const grouped = groups(unexplained, ({ message }) => message.group ?? message.id);
-  for (const [i, [, members]] of grouped.entries()) {
+  for (const [i, [, all]] of grouped.entries()) {
+    // In the sandbox a dot needs room beside the pill, so the longest arrow is tried first.
+    const members = isSlide ? all : sort(all, ({ path }) => -Math.round(getPathLength(path)));
     const cited = members.filter(({ message }) => message.isCited);
     const isContext = members.every(({ message }) => message.isFaint);
     if (cited.length > 0) labelOneOf(cited, MAX_COST.needed);

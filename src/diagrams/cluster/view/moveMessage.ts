@@ -1,5 +1,6 @@
 /* Moves a message along its arrow between renders. */
 
+import type { Point } from '../../../lib/geometry';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -17,6 +18,8 @@ import type { MessageMotion } from '../types';
 const FADE = 0.3;
 const TRAVEL_STEP = 0.02;
 export const DOT_RADIUS = 0.52;
+/** A dot that is closer than this to its pill looks like a lump on it. */
+const MIN_DOT_GAP = 0.6;
 
 /** Otherwise a dot or a cross shows where the message is. */
 export const isPillOnLine = ({ visibleLines, label, path, rest }: PlacedMessage): boolean =>
@@ -28,10 +31,15 @@ export function getShaft({ path, isBlocked }: PlacedMessage, t: number): string 
   return toSvgPath(getPathUpTo(path, Math.min(t, end)));
 }
 
-/** Places a dot or a cross. A dot stops short of the arrowhead, which a paused picture needs. */
-export function getTranslation({ path, isBlocked }: PlacedMessage, t: number): string {
+/** A dot stops short of the arrowhead, which a paused picture needs. */
+function getDotPoint({ path, isBlocked }: PlacedMessage, t: number): Point {
   const end = isBlocked ? 1 : 1 - (ARROWHEAD_LENGTH + DOT_RADIUS) / getPathLength(path);
-  const { x, y } = getPointOnPath(path, Math.min(t, end));
+  return getPointOnPath(path, Math.min(t, end));
+}
+
+/** Places a dot or a cross. */
+export function getTranslation(placed: PlacedMessage, t: number): string {
+  const { x, y } = getDotPoint(placed, t);
   return `translate(${x.toFixed(2)} ${y.toFixed(2)})`;
 }
 
@@ -70,6 +78,10 @@ function movePill({ style }: HTMLElement, placed: PlacedMessage, to: number): nu
   return isPillOnLine(placed) ? end + opacity * (t - end) : to;
 }
 
+const isDotAtPill = (placed: PlacedMessage, t: number): boolean =>
+  isPillOnLine(placed) &&
+  containsPoint(placed.label, getDotPoint(placed, t), DOT_RADIUS + MIN_DOT_GAP);
+
 /** Returns a function that draws the message where the motion has it now. */
 export function createMover(
   diagram: Element,
@@ -89,7 +101,11 @@ export function createMover(
     if (progress === drawn) return;
     drawn = progress;
     const reach = pill ? movePill(pill, placed, progress) : progress;
-    trail?.setAttribute('d', getShaft(placed, hasReachedEnd ? 1 : reach));
+    // While the dot passes its pill, the pill alone stands for the message.
+    const isMerged = motion.moves === 'dot' && isDotAtPill(placed, reach);
+    const solid = isMerged ? Math.max(reach, placed.rest) : reach;
+    trail?.setAttribute('d', getShaft(placed, hasReachedEnd ? 1 : solid));
+    dot?.setAttribute('opacity', isMerged ? '0' : '1');
     dot?.setAttribute('transform', getTranslation(placed, reach));
   };
 }
