@@ -35,11 +35,13 @@ export function findColumnProblems(run) {
   if (!layout || state === 'min') return [];
   const columns = layout.columns.map(({ column }) => column);
   const drawn = columns.flatMap(({ marks }) => marks.flatMap(listMessageIds));
-  const bars = getText(layout.bars.flatMap(({ texts }) => texts.map(({ label }) => label)));
+  const clients = getText(
+    layout.texts.filter(({ kind }) => kind === 'client').map(({ label }) => label),
+  );
   return citations.flatMap(({ ids }) => {
     const { message, from, to } = run.state().trace.messages[ids[0] - 1];
     const client = [from, to].find(isClerk);
-    if (client) return bars.includes(formatAddress(client)) ? [] : 'the client is not drawn';
+    if (client) return clients.includes(formatAddress(client)) ? [] : 'the client is not drawn';
     const hasRound = columns.some(({ slot }) => slot === getMessageSlot(message));
     const isDrawn = hasRound || ids.some((id) => drawn.includes(id));
     if (!isDrawn)

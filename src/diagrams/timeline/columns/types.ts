@@ -21,7 +21,7 @@ export interface ColumnsModel {
   readonly namesSlots?: boolean;
   /** Says how safety was violated, in place of the slot's name. */
   readonly violation?: Label | undefined;
-  /** Columns draw no messages of clients, so each client's latest request stands above them. */
+  /** Columns draw no messages of clients, so the requests that matter now stand below them. */
   readonly clients?: readonly ClientRequest[] | undefined;
   /** Explains the symbols. Where there is no room for all parts, the last ones are left out. */
   readonly key: readonly string[];

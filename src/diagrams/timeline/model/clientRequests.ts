@@ -10,20 +10,21 @@ import type { TimelineSource } from './buildTimelineModel';
 /** The store shows a longer result. */
 const MAX_RESULT_LENGTH = 8;
 
-/** What each client has last asked for, and whether it has its answer. Undefined before the first request. */
+/** The latest request of each client that the caption cites, or that is still retrying. */
 export function listClientRequests(
   source: TimelineSource,
   { citations }: Evidence,
-): readonly ClientRequest[] | undefined {
+): readonly ClientRequest[] {
   const { snapshot, scenario, trace } = source;
   const { clerks } = snapshot.world;
-  if (snapshot.facts.calls.length === 0) return undefined;
   const cited = citations.flatMap(({ ids }) => ids.flatMap((id) => trace.messages[id - 1] ?? []));
   return clerks.flatMap(({ address }) => {
     const call = snapshot.facts.calls.findLast(({ clerk }) => clerk === address);
     if (!call) return [];
     const { text, styleIndex } = getValueBadge(scenario, encodeOperation(call));
     const isCited = cited.some(({ from, to }) => from === address || to === address);
+    const isRetrying = call.returnedAt === null && hasRetried(call);
+    if (!isCited && !isRetrying) return [];
     const label: Label = [
       { text: formatAddress(address), tone: 'strong' },
       { kind: 'value', text, styleIndex },
@@ -33,8 +34,10 @@ export function listClientRequests(
   });
 }
 
+const hasRetried = ({ tries }: ClerkCall): boolean => tries.some(({ at }) => at !== tries[0]?.at);
+
 function describeStatus({ snapshot }: TimelineSource, call: ClerkCall): LabelPart {
-  const { op, result, returnedAt, tries, clerk, id } = call;
+  const { op, result, returnedAt, clerk, id } = call;
   if (returnedAt !== null) {
     const showsResult = op === 'get' && result !== null && result.length <= MAX_RESULT_LENGTH;
     return showsResult
@@ -45,6 +48,5 @@ function describeStatus({ snapshot }: TimelineSource, call: ClerkCall): LabelPar
     ({ to, message }) => to === clerk && message.kind === 'reply' && message.id === id,
   );
   if (isReplyInFlight) return { text: 'reply in flight', narrowText: 'reply' };
-  const hasRetried = tries.some(({ at }) => at !== tries[0]?.at);
-  return { text: hasRetried ? 'retries' : 'waiting' };
+  return { text: hasRetried(call) ? 'retries' : 'waiting' };
 }

@@ -1,10 +1,31 @@
 import { getLabelWidth } from '../../layout/geometry';
 import { getText, type Label } from '../../types';
-import type { ColumnsModel } from '../types';
+import { type ColumnsModel, shorten } from '../types';
 import type { Rows } from './columnRows';
 import { LOST_REPLY } from './columnWordings';
 import type { PlacedColumn } from './placeColumn';
 import { type PlacedText, placeText } from './placeTexts';
+
+const CLIENTS_GAP = 1.5;
+
+/** Clients begin the key's line. Above the columns, they would seem to belong to a slot or a moment. */
+export function placeClients(
+  { clients = [], namesSlots }: ColumnsModel,
+  { keyTop, slotsTop }: Rows,
+  width: number,
+): PlacedText | undefined {
+  const lineNamesSlot = namesSlots === true && slotsTop === null;
+  if (keyTop === null || lineNamesSlot) return undefined;
+  const fitting = [clients, clients.filter(({ isCited }) => isCited)]
+    .filter((listed) => listed.length > 0)
+    .map(
+      (listed): Label =>
+        listed.flatMap(({ label }, index) => [{ text: index === 0 ? 'Now:' : '·' }, ...label]),
+    )
+    .flatMap((label) => [label, shorten(label)])
+    .find((label) => getLabelWidth(label) <= width);
+  return fitting && placeText('client', fitting, 0, keyTop);
+}
 
 /** The line below the panels. It explains the marks that have no word, and stands in for a missing bar. */
 export function placeKey(
@@ -12,6 +33,7 @@ export function placeKey(
   columns: readonly PlacedColumn[],
   { keyTop, slotsTop }: Rows,
   width: number,
+  clients: PlacedText | undefined,
 ): PlacedText[] {
   if (keyTop === null) return [];
   const lacksBar = model.namesSlots === true && slotsTop === null;
@@ -38,8 +60,9 @@ export function placeKey(
     ...model.key,
     ...symbols.flatMap(([isNeeded, text]) => (isNeeded ? text : [])),
   ];
+  const left = clients ? clients.box.width + CLIENTS_GAP : 0;
   const label = parts
     .map((_, i): Label => [{ text: parts.slice(0, i + 1).join(' · ') }])
-    .findLast((one) => getLabelWidth(one) <= width);
-  return label ? [placeText('key', label, 0, keyTop)] : [];
+    .findLast((one) => getLabelWidth(one) <= width - left);
+  return label ? [placeText('key', label, left, keyTop)] : [];
 }

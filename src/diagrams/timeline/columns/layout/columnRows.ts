@@ -9,8 +9,7 @@ import type { ColumnsModel } from '../types';
 
 export interface Rows {
   readonly lanes: LaneLayout;
-  /** The tops of the bars above the columns. Null for one that is left out. */
-  readonly clientsTop: number | null;
+  /** The top of the bar above the columns. Null if it is left out. */
   readonly slotsTop: number | null;
   readonly barHeight: number;
   /** The edges of the columns' panels. */
@@ -39,8 +38,6 @@ export const MARK_HEIGHT = { least: 1.5, oneLine: 2.1, twoLines: 2.7, most: 3.1 
 const TWO_LINE_GAP = 4.1;
 const MAX_HEADING_PITCH = 1.8;
 const MAX_BAR_HEIGHT = 2.1;
-/** Clients that can share the slots' bar get their own only if so much is left for padding. */
-const PADDING_BEFORE_CLIENTS = 2.4;
 const MAX_PADDING = 0.7;
 /** Absorbs rounding errors where something fits exactly. */
 export const TOLERANCE = 0.01;
@@ -83,36 +80,28 @@ function getMarkHeight(gap: number): number {
 
 type Head = Pick<
   Rows,
-  'clientsTop' | 'slotsTop' | 'barHeight' | 'top' | 'headingTop' | 'headingCount' | 'headingPitch'
+  'slotsTop' | 'barHeight' | 'top' | 'headingTop' | 'headingCount' | 'headingPitch'
 >;
 
-/** Two rows of heading come first, then the slots' bar, the third row, the clients' own bar, and padding. */
-function divideHead(
-  { clients, headingRows, namesSlots }: ColumnsModel,
-  room: number,
-  needsBar: boolean,
-): Head {
+/** Two rows of heading come first, then the slots' bar, the third row, and padding. */
+function divideHead({ headingRows }: ColumnsModel, room: number, needsBar: boolean): Head {
   let spare = room - LINE_HEIGHT;
-  function take(height: number, margin = 0): boolean {
-    const fits = height + margin <= spare + TOLERANCE;
+  function take(height: number): boolean {
+    const fits = height <= spare + TOLERANCE;
     if (fits) spare -= height;
     return fits;
   }
   const hasSecondRow = take(LINE_HEIGHT);
   const hasSlots = needsBar && take(BAR_HEIGHT + PANEL_GAP);
   const hasThirdRow = headingRows > 2 && take(LINE_HEIGHT);
-  const mayShareBar = hasSlots && namesSlots;
-  const hasClients =
-    clients !== undefined && take(BAR_HEIGHT + PANEL_GAP, mayShareBar ? PADDING_BEFORE_CLIENTS : 0);
   const headingCount = 1 + Number(hasSecondRow) + Number(hasThirdRow);
-  const barCount = Number(hasSlots) + Number(hasClients);
+  const barCount = Number(hasSlots);
   // Each row and bar gets one share of what is left, and the heading's margins get three.
   const share = Math.max(0, spare) / (headingCount + barCount + 3);
   const barHeight = Math.min(MAX_BAR_HEIGHT, BAR_HEIGHT + share);
   const top = barCount * (barHeight + PANEL_GAP);
   return {
-    clientsTop: hasClients ? 0 : null,
-    slotsTop: hasSlots ? top - PANEL_GAP - barHeight : null,
+    slotsTop: hasSlots ? 0 : null,
     barHeight,
     top,
     headingTop: top + Math.min(MAX_PADDING, 2 * share),

@@ -2,12 +2,12 @@
  * Puts columns side by side on the lanes. Each is a panel in which every text has a fixed row, so
  * nothing is searched for and nothing can overlap. All lengths are in em.
  *
- *   clients  | C1 a=x waiting                      |   placeBars.ts
- *   slots    | instance 0                          |
+ *   slots    | instance 0                          |   placeBars.ts
  *   heading  | prepare      | | accept       | |   |   placeColumn.ts
  *   S1      --->[promised]------>[accepted]---------
  *   S2      ----[promised]-------[rejected]---------
  *   footer   | majority     | | 1 of 2       | |   |
+ *   key      Now: C1 a=x retries    ▸ proposer         columnKey.ts
  *
  * `columnRows.ts` gives the heights, and `fitColumns.ts` the widths.
  */
@@ -16,14 +16,14 @@ import { max } from 'd3-array';
 import { type Box, boxesOverlap } from '../../../../lib/geometry';
 import { getTextWidth } from '../../../textWidth';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../../layout/geometry';
-import type { Label } from '../../types';
+import { getText, type Label } from '../../types';
 import type { Column, ColumnsModel, Stretch } from '../types';
-import { placeKey } from './columnKey';
+import { placeClients, placeKey } from './columnKey';
 import { getRows, PANEL_GAP, type Rows, TEXT_OFFSET } from './columnRows';
 import { fitColumns } from './fitColumns';
 import type { ShownColumn } from './foldColumns';
 import { type PlacedBar, placeBars } from './placeBars';
-import { type PlacedColumn, placeColumn } from './placeColumn';
+import { type PlacedColumn, placeColumns } from './placeColumn';
 import { type PlacedDelay, placeDelays } from './placeDelays';
 import { type PlacedFold, placeFold } from './placeFold';
 import { type Extent, type PlacedText, placeText } from './placeTexts';
@@ -38,7 +38,7 @@ export interface ColumnsLayout {
   readonly delays: readonly PlacedDelay[];
   /** The line of the value row, and the parts of it in which the value is held. */
   readonly row: (Extent & { readonly y: number; readonly holds: readonly Extent[] }) | null;
-  /** The stretches' labels, the value row and the key. */
+  /** The stretches' labels, the value row, the clients and the key. */
   readonly texts: readonly PlacedText[];
   /** The edges of the panels. */
   readonly top: number;
@@ -46,8 +46,8 @@ export interface ColumnsLayout {
   /** The empty panel after the last column. */
   readonly rest: Box | null;
   readonly markHeight: number;
-  /** From the picture's left edge to the end of the key. */
-  readonly keyEnd: number;
+  /** From the picture's left edge to the plot. */
+  readonly nameWidth: number;
 }
 
 export interface ColumnsRoom {
@@ -74,9 +74,10 @@ export function layoutColumns(
     places.push({ ...fitted, x1: right, x2: right + fitted.width });
     right += fitted.width + PANEL_GAP;
   }
-  const columns = places
+  const unfolded = places
     .filter(({ fold }) => !fold)
-    .map((place) => placeColumn(model.columns[place.first] as Column, place, rows));
+    .map((place) => ({ ...place, column: model.columns[place.first] as Column }));
+  const columns = omitRepeatedUprightWords(placeColumns(unfolded, rows));
   const folds = places.flatMap(({ fold, ...place }) =>
     fold ? placeFold(model, { ...place, fold }, columns.length, rows) : [],
   );
@@ -88,7 +89,8 @@ export function layoutColumns(
     .filter(({ from, to }) => scale.isInView(from) && scale.isInView(to))
     .map((delay) => ({ ...delay, ...scale.getExtent(delay) }));
   const row = placeRow(model, scale, rows, room, right - PANEL_GAP);
-  const key = placeKey(model, columns, rows, width);
+  const clients = placeClients(model, rows, width);
+  const key = placeKey(model, columns, rows, width, clients);
   const labelled = stretches.filter(({ label, from }) => label && scale.isInView(from));
   const parts = [
     ...columns.flatMap(({ marks }) => marks),
@@ -112,14 +114,30 @@ export function layoutColumns(
         width,
       ),
       ...(row?.texts ?? []),
+      ...(clients ? [clients] : []),
       ...key,
     ],
     top,
     bottom,
     rest: right < width ? { x: right, y: top, width: width - right, height: bottom - top } : null,
     markHeight,
-    keyEnd: room.nameWidth + (key[0]?.box.width ?? 0),
+    nameWidth: room.nameWidth,
   };
+}
+
+/** Upright words are hard to read, so a symbol has one only if it means something else than last time. */
+function omitRepeatedUprightWords(columns: readonly PlacedColumn[]): PlacedColumn[] {
+  const meanings = new Map<string | undefined, string>();
+  return columns.map((placed) => {
+    const word = placed.texts.find(({ kind }) => kind === 'word');
+    if (!word) return placed;
+    const symbol = placed.column.marks.find((mark) => mark.word)?.kind;
+    const meaning = getText([word.label]);
+    const isRepeated = meanings.get(symbol) === meaning;
+    meanings.set(symbol, meaning);
+    if (!isRepeated || !word.isUpright) return placed;
+    return { ...placed, texts: placed.texts.filter((text) => text !== word) };
+  });
 }
 
 /** It is higher than the marks, which would otherwise cut it into pieces. */

@@ -50,12 +50,17 @@ const MARK_SHARE = 0.77;
 const MAX_MARK_WIDTH = 7.5;
 const ROOMY_MARK_PADDING = 0.35;
 
-export function placeColumn(column: Column, { x1, x2 }: Extent, rows: Rows): PlacedColumn {
+function placeColumn(
+  column: Column,
+  { x1, x2 }: Extent,
+  rows: Rows,
+  showsDots: boolean,
+): PlacedColumn {
   const width = x2 - x1;
   const x = (x1 + x2) / 2;
   const marks = placeMarks(column, x, width, rows);
   const { heading, disc } = placeHead(column, x, width, rows);
-  const { footer, dots } = placeFoot(column, x, width, rows);
+  const { footer, dots } = placeFoot(column, x, width, rows, showsDots);
   const words = marks.flatMap((placed) => placeWord(placed, x, width, rows) ?? []);
   const ys = [...column.marks.map(({ lane }) => lane), column.proposer ?? []]
     .flat()
@@ -72,18 +77,30 @@ export function placeColumn(column: Column, { x1, x2 }: Extent, rows: Rows): Pla
 const MIN_DOT_SPACING = 0.5;
 const DOTS_GAP = 0.25;
 
+/** Dots beside only some footers would suggest that the other columns have no votes. */
+export function placeColumns(
+  places: readonly (Extent & { readonly column: Column })[],
+  rows: Rows,
+): PlacedColumn[] {
+  const placed = places.map((place) => placeColumn(place.column, place, rows, true));
+  const lacksDots = placed.some(({ column, dots }) => column.tally && !dots);
+  if (rows.tallyY !== null || !lacksDots) return placed;
+  return places.map((place) => placeColumn(place.column, place, rows, false));
+}
+
 /** The tally stands above the footer. In a low picture it precedes the footer, if both fit. */
 function placeFoot(
   column: Column,
   x: number,
   width: number,
   { tallyY, footerTop }: Rows,
+  showsDots: boolean,
 ): { readonly footer: readonly PlacedText[]; readonly dots: PlacedColumn['dots'] } {
   const lines = chooseWording(listFooters(column), width);
   const placeFooter = (middle: number): readonly PlacedText[] =>
     lines.map((label) => centreText('footer', label, middle, footerTop));
   const footer = placeFooter(x);
-  if (!column.tally) return { footer, dots: null };
+  if (!column.tally || !showsDots) return { footer, dots: null };
 
   const textWidth = tallyY === null && footer[0] ? footer[0].box.width + DOTS_GAP : 0;
   const spacing = Math.min(DOT_SPACING, (width - textWidth - DOTS_GAP) / column.tally.size);

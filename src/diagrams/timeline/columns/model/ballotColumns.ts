@@ -456,9 +456,16 @@ function getLook(
     case 'promised': {
       // A promise that is still in flight when phase 2 begins will not count either.
       const fate = reply === 'inFlight' && proposal ? 'late' : reply;
+      const lacksMajority =
+        phase.responses.filter((one) => agrees(phase, one)).length < phase.majority;
       if (!vote)
         return {
           kind: 'promised',
+          // Without a majority, it would seem to be the promise that completes one.
+          ...(fate === 'late' &&
+            lacksMajority && {
+              fullLabel: [[{ text: context.terms.promised }], [{ text: 'too late' }]],
+            }),
           label: [{ text: context.terms.promised }],
           briefLabel: [{ text: 'yes' }],
           reply: fate,

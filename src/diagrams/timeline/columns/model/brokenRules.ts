@@ -63,7 +63,7 @@ function listBreaches(
   }
   // The checker reports only the first ballot that goes on too soon, which may not be the harmful one.
   if (property === 'MP-quorum' || property === 'SD-quorum-distinct')
-    return phases.flatMap((phase) => findShortQuorum(source, phase, step) ?? []);
+    return phases.flatMap((phase) => findShortQuorum(phase, step) ?? []);
   return phases.flatMap((phase) => findIgnoredVote(source, phase, step) ?? []);
 }
 
@@ -72,13 +72,13 @@ const isColumnOf =
   ({ key, firstStep, proposer }) =>
     key.startsWith(kind) && firstStep === startedAt && proposer === ballot.proposer;
 
-function findShortQuorum({ terms }: ColumnSource, phase: BallotPhase, step: number): Breach | null {
+function findShortQuorum(phase: BallotPhase, step: number): Breach | null {
   const { kind, ballot, responses, majority } = phase;
   const promises = responses.filter(isCountedPromise);
   const hasGoneOn =
     ballot.proposal !== null || promises.some(({ reply }) => reply?.endEventIndex === step);
   if (kind !== 'prepare' || !hasGoneOn || promises.length >= majority) return null;
-  const deed = `${promises.length} ${terms.promised}`;
+  const deed = `awaited ${promises.length}`;
   return { lane: ballot.proposer, deed, duty: `should await ${majority}`, isIn: isColumnOf(phase) };
 }
 

@@ -17,6 +17,7 @@ import { getColumnTarget, getMarkTarget } from '../layout/findColumnTarget';
 import type { ColumnsLayout } from '../layout/layoutColumns';
 import type { PlacedColumn, PlacedMark } from '../layout/placeColumn';
 import type { PlacedDelay } from '../layout/placeDelays';
+import type { PlacedText } from '../layout/placeTexts';
 import { getColumnLook, getResultStep } from '../types';
 import { ColumnTexts } from './ColumnTexts';
 import { MarkShape } from './MarkShape';
@@ -45,6 +46,9 @@ export function Columns(props: ColumnsProps): ReactElement {
   const { layout, lanes, fontSize, getTargetProps, shownStep } = props;
   const px = createToPixels(fontSize);
   const { row } = layout;
+  const isLong = ({ box }: PlacedText): boolean =>
+    layout.nameWidth + box.x + box.width > USUAL_KEY_WIDTH;
+  const clients = layout.texts.find(({ kind }) => kind === 'client');
   const key = layout.texts.find(({ kind }) => kind === 'key');
   const group = useRef<SVGGElement>(null);
   const keys = layout.columns.map(({ column }) => column.key);
@@ -132,13 +136,19 @@ export function Columns(props: ColumnsProps): ReactElement {
           />
         )}
         <ColumnTexts
-          texts={layout.texts.filter(({ kind }) => kind !== 'key')}
+          texts={layout.texts.filter(({ kind }) => kind !== 'key' && kind !== 'client')}
           fontSize={fontSize}
         />
+        {clients && (
+          <g className="timeline-axis" data-long={isLong(clients) || undefined}>
+            <ColumnTexts texts={[clients]} fontSize={fontSize} />
+          </g>
+        )}
         {key && (
           <text
             className="timeline-axis"
-            data-long={layout.keyEnd > USUAL_KEY_WIDTH || undefined}
+            data-long={isLong(key) || undefined}
+            x={px(key.box.x)}
             y={px(key.box.y + key.box.height / 2 + BASELINE)}
           >
             {getText([key.label])}
