@@ -1,9 +1,6 @@
 import { omitParts } from '../diagrams/timeline/labels/labelRequests';
 import type { Label, TimelineArrow, TimelineModel, TimelineNote } from '../diagrams/timeline/types';
 
-/** Between the lanes of more servers than this, a phone has no room for labels beside pale arrows. */
-const MAX_SERVERS_WITH_PAST = 4;
-
 /**
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its
  * arrow. It gives up what the picture says elsewhere.
@@ -37,28 +34,11 @@ export function shortenForPhone(
 
   const rank = (note: TimelineNote): TimelineNote =>
     stars.includes(note) ? { ...note, importance: 'evidence' } : note;
-  const shortened = {
+  return {
     ...model,
     arrows: model.arrows.filter((arrow) => !givesWay(arrow)).map(shorten),
     notes: model.notes.map(rank),
     keepsRoomForLastLabel: true,
-  };
-  const serverCount = model.lanes.filter(({ isClient }) => !isClient).length;
-  return serverCount > MAX_SERVERS_WITH_PAST ? omitPast(shortened) : shortened;
-}
-
-/** The lanes still show who has led or crashed. What precedes a run's first slide only sets the scene. */
-function omitPast(model: TimelineModel): TimelineModel {
-  const { arrows, notes, focusStep = 0 } = model;
-  const current = arrows.filter(({ focus, status }) => focus !== 'past' || status === 'pending');
-  const isAnswered = ({ category, end }: TimelineArrow): boolean =>
-    (category === 'prepare' || category === 'accept') &&
-    current.some(({ sent }) => sent.step === end.step);
-  return {
-    ...model,
-    arrows: arrows.filter((arrow) => current.includes(arrow) || isAnswered(arrow)),
-    notes: focusStep > 0 ? notes.filter(({ at }) => at.step >= focusStep) : [],
-    waits: [],
   };
 }
 
