@@ -280,8 +280,8 @@ test('a rival proposal, a hole and a crash are added to a finished Put', async (
 
   await user.pictureChoice('Instances').click();
   await expect(page.getByLabel(/^Instance 2: no-op/)).toHaveCount(1);
-  const lane = await user.button('S2 in the timeline: crash it').boundingBox();
-  await page.mouse.click(lane.x + lane.width + 20, lane.y + lane.height / 2);
+  const mark = await page.locator('.column-mark[data-lane="2"]').first().boundingBox();
+  await page.mouse.click(mark.x + mark.width + 6, mark.y + mark.height / 2);
   await user.playUntil(user.lane('S2', 'restart'));
   await user.button('Present').click();
   await expect(user.button('S2 in the timeline: restart it')).toBeVisible();

@@ -80,7 +80,8 @@ test.describe('on a phone', () => {
 
   test('a tap on the middle of a label does what it says', async ({ page }) => {
     const user = await put(page, 'touch');
-    await accept(page).tap();
+    // The targets of neighbouring arrows overlap, and the page itself picks the nearest.
+    await accept(page).tap({ force: true });
     await tapLabel(page, 'drop it');
     await expect(accept(page).first()).toHaveAccessibleName(/dropped/);
     await user.lane('S3').tap();

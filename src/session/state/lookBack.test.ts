@@ -111,7 +111,9 @@ test('after a race, the current instance is the caption’s, and the picture kee
   ]);
   const { evidence } = resolveCaption(run.state(), run.session.record);
   const { columns } = buildCaptionedColumns(run.source(), 'ballots', { evidence }).columns;
-  expect(columns.map(({ slot }) => slot)).toEqual(expect.arrayContaining([0, 1]));
+  expect(columns.map(({ name }) => name).join()).toMatch(
+    /^prepare 1\.S1.*prepare 1\.S2.*Instance 1/,
+  );
   run.session.choosePicture('messages');
   expect(run.state().getCurrentSlot()).toBe(1);
 });
