@@ -130,7 +130,7 @@ export const getMinRowsHeight = (
   log: LogMeasures,
 ): number =>
   Math.max(
-    log.headHeight + serverCount * MIN_ROW_HEIGHT,
+    BARE_HEADER.aboveGrid + log.headHeight + serverCount * MIN_ROW_HEIGHT,
     LANE_MARGIN + (laneCount - 0.5) * MIN_ROW_HEIGHT,
   ) + log.footerHeight;
 
