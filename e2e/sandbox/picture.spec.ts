@@ -51,6 +51,13 @@ const getArrows = (page) =>
     })),
   );
 
+/** An arrow that ends at a star stops short of its lane, so its line is extended. */
+function getXAt(points, y) {
+  const [middle] = points;
+  const tip = points.at(-1);
+  return tip.x + ((tip.x - middle.x) * (y - tip.y)) / (tip.y - middle.y);
+}
+
 /** Moves the mouse over the points until it shows what is wanted, and returns that point. */
 async function pointAt(page, points, wanted) {
   for (const point of points) {
@@ -126,7 +133,7 @@ for (const protocol of PROTOCOLS) {
       const before = await readRun(scope);
       const arrivals = (await getArrows(page)).flatMap(({ id, points }) => {
         const { to, endEventIndex } = before.trace.messages[id - 1];
-        return to === server && endEventIndex ? { x: points.at(-1).x, endEventIndex } : [];
+        return to === server && endEventIndex ? { points, endEventIndex } : [];
       });
       for (const share of [0.1, 0.3, 0.5, 0.7, 0.85]) {
         const point = await pointAtLane(page, server, share);
@@ -134,8 +141,10 @@ for (const protocol of PROTOCOLS) {
         if (!isClicked) continue;
         const { at, event } = await clickAndUndo(scope, before);
         expect(event).toMatchObject({ type: 'crash', node: server });
-        for (const { x, endEventIndex } of arrivals)
-          expect(endEventIndex < at, 'what arrived before the crash').toBe(x < point.x);
+        for (const { points, endEventIndex } of arrivals)
+          expect(endEventIndex < at, 'what arrived before the crash').toBe(
+            getXAt(points, point.y) < point.x,
+          );
       }
     });
 }
