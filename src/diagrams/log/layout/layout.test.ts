@@ -191,7 +191,9 @@ test('a key and a value of ten letters each stay whole, and break after the key 
   const text = 'strawberry=grapefruit';
   const cell = { kind: 'applied', detail: '', status: 'applied', value: { text } };
   const fitValue = (cellWidth) =>
-    fitCell(cell, { cellWidth, cellLines: 3 }).flat().find(({ role }) => role === 'value');
+    fitCell(cell, { cellWidth, cellLines: 3 })
+      .flat()
+      .find(({ role }) => role === 'value');
   expect(fitValue(14)).toEqual({ role: 'value', text });
   expect(fitValue(7.5)).toEqual({ role: 'value', text, breaksAfterKey: true });
 });

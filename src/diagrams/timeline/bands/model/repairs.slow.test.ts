@@ -38,11 +38,14 @@ test.each(cross([3, 5], [2, 3]))(
   },
 );
 
-test.each([2, 3])('a server that loses its disk after %i Puts is not said to lack replies', (count) => {
-  const run = openRun({});
-  put(run, count);
-  run.act({ type: 'crash', node: 3, storage: 'lost' });
-  run.act({ type: 'restart', node: 3 });
-  put(run, 1);
-  expect(run.caption()).toMatch(/^S3 cannot catch up: the others have garbage-collected/);
-});
+test.each([2, 3])(
+  'a server that loses its disk after %i Puts is not said to lack replies',
+  (count) => {
+    const run = openRun({});
+    put(run, count);
+    run.act({ type: 'crash', node: 3, storage: 'lost' });
+    run.act({ type: 'restart', node: 3 });
+    put(run, 1);
+    expect(run.caption()).toMatch(/^S3 cannot catch up: the others have garbage-collected/);
+  },
+);
