@@ -50,7 +50,7 @@ const BARE_HEADER: Header = { aboveLanes: LANE_MARGIN, aboveGrid: 0.15, rowHeigh
 const HEADERS: readonly Header[] = [
   { aboveLanes: 6, aboveGrid: 6.9, rowHeight: 6.4 },
   { aboveLanes: 4.8, aboveGrid: 5.9, rowHeight: 5.2 },
-  { aboveLanes: 4, aboveGrid: 4.6, rowHeight: 4.2 },
+  { aboveLanes: 4, aboveGrid: 4.6, rowHeight: 4.65 },
   { aboveLanes: 3.7, aboveGrid: 3.1, rowHeight: 4 },
   { aboveLanes: 2.3, aboveGrid: 1.7, rowHeight: 3 },
 ];
