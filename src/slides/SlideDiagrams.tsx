@@ -46,6 +46,9 @@ const LANE_MARGINS = { arrows: 74, columns: 84 };
 /** For a stack with the cluster or the votes, which have no rows to count. */
 const MIN_HEIGHTS = { cluster: 140, timeline: 150, log: 190, votes: 178 };
 
+/** In em. Any wider, and a log of four slots would lose a word on a low laptop. */
+const READING_TIMELINE_WIDTH = 38.6;
+
 /** The diagrams of a slide, on screen, in thumbnails and in exported images. */
 export function SlideDiagrams(props: SlideDiagramsProps) {
   const {
@@ -171,7 +174,9 @@ function SlideTimelineWithLog({ keepsTextSize, ...display }: SlideDiagramsProps)
   const room = keepsTextSize
     ? { ...SLIDE_ROUNDS_ROOM, enlargingWidth: Infinity }
     : SLIDE_ROUNDS_ROOM;
-  const measures = measureLog(log.model, log.columnCount);
+  const usual = measureLog(log.model, log.columnCount);
+  // Beside the outline, the cells' spare width goes to the timeline, or it would omit earlier arrows.
+  const measures = keepsTextSize ? { ...usual, timelineWidth: READING_TIMELINE_WIDTH } : usual;
   return (
     <TimelineWithLog
       lanes={timeline.model.lanes.map(({ id }) => id)}
