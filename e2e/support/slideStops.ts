@@ -14,7 +14,8 @@ export interface SlideStop {
 /** Presses Next up to the recap. It runs in the page, so it must be self-contained. */
 export async function walkDeck(): Promise<SlideStop[]> {
   /** With less room these take other words, and not just fewer, so each counts as one label. */
-  const REWORDED = '.log-footer > p, .cluster-note[data-kind="quorum"]';
+  const REWORDED =
+    '.log-footer > p, .cluster-note[data-kind="quorum"], .cluster-line:has(.cluster-dots)';
   const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
   const has = (selector: string) => all(selector).length > 0;
   const sizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
