@@ -176,7 +176,10 @@ function SlideTimelineWithLog({ keepsTextSize, ...display }: SlideDiagramsProps)
     : SLIDE_ROUNDS_ROOM;
   const usual = measureLog(log.model, log.columnCount);
   // Beside the outline, the cells' spare width goes to the timeline, or it would omit earlier arrows.
-  const measures = keepsTextSize ? { ...usual, timelineWidth: READING_TIMELINE_WIDTH } : usual;
+  // Beside an exercise's actions, they have none to spare.
+  const isExercise = useSession(({ scenario }) => scenario.challenge !== undefined);
+  const widensTimeline = keepsTextSize && !isExercise;
+  const measures = widensTimeline ? { ...usual, timelineWidth: READING_TIMELINE_WIDTH } : usual;
   return (
     <TimelineWithLog
       lanes={timeline.model.lanes.map(({ id }) => id)}
