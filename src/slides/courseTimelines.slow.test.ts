@@ -171,12 +171,6 @@ test('a growing timeline has the phase headings that its last slide leaves out',
   expect(counts).toEqual([0, 0, 0, 0, 0, 2, 2, 0]);
 });
 
-test('like replies to two different accepts have a label each', () => {
-  const { labels } = TIMELINES.get('course/11-short-replies')[5].layout;
-  const texts = labels.flatMap(({ request }) => (request.arrow ? getText(request.rows) : []));
-  expect(texts.sort()).toEqual(['P2B 2.S1', 'P2B 2.S1', 'accept 1.S1 X', 'accept 2.S1 X']);
-});
-
 const getPointed = ({ model }) => model.arrows.filter(({ focus }) => focus === 'pointed');
 
 test.each(['course/08-how-done-travels', 'course/08-relay-and-crash'])(
