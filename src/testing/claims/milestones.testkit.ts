@@ -185,11 +185,10 @@ const CLAUSES = [
       isAdopted(run, 'no-op', getSlot(run, slot).slot) === false && hasPromises(run, server),
   ],
   [
-    pattern(`S(\\d) finds \\w+ (\\d+) in use and proposes ${VALUE} in \\w+ (\\d+)`),
-    (run, server, used, value, slot) =>
-      Number(used) === slot - 1 &&
-      getLogCell(run.snapshot, Number(server), Number(used)).state !== 'untouched' &&
-      wasProposed(run, value, slot),
+    pattern('S(\\d) finds \\w+ (\\d+) in use'),
+    (run, server, used) =>
+      run.parts.some(({ slot }) => slot - 1 === Number(used)) &&
+      getLogCell(run.snapshot, Number(server), Number(used)).state !== 'untouched',
   ],
   [pattern(`S\\d must propose ${VALUE}, which was already accepted in \\w+ (\\d+)`), isAdopted],
   [pattern(`S\\d adopts ${VALUE} in \\w+ (\\d+)`), isAdopted],
