@@ -34,25 +34,29 @@ export async function comparePlayback(
   async function step(): Promise<Pair<number>> {
     const ownCost = await own.click('Step');
     const reached = await own.getEventIndex();
-    if ((await other.getEventIndex()) !== reached - 1) await other.clickSlider(reached - 1);
+    if ((await other.getEventIndex()) !== reached - 1) await other.seek(reached - 1);
     const otherCost = await other.click('Step');
     if ((await other.getEventIndex()) !== reached)
       throw new Error(`The other build did not step to event ${reached}.`);
     return [ownCost, otherCost];
   }
 
-  const seekTo = (eventIndex: number) => onBoth((page) => page.clickSlider(eventIndex));
+  const seekTo = (eventIndex: number) => onBoth((page) => page.seek(eventIndex));
   async function restAt(eventIndex: number): Promise<void> {
     await seekTo(eventIndex);
     for (const page of pages) await page.rest();
   }
 
-  const clickedSeek = await average(samples, (i) => seekTo(positionOf(i)));
-  const draggedSeek = await own.whileDragging(() =>
-    other.whileDragging(() =>
-      average(samples, (i) => onBoth((page) => page.dragSlider(positionOf(i)))),
-    ),
-  );
+  /** The page draws differently while the mouse button is down, which it is during a click too. */
+  const moveSlider = (action: 'clickSlider' | 'dragSlider'): Promise<Pair<number>> =>
+    own.whileDragging(() =>
+      other.whileDragging(() =>
+        average(samples, (i) => onBoth((page) => page[action](positionOf(i)))),
+      ),
+    );
+
+  const clickedSeek = await moveSlider('clickSlider');
+  const draggedSeek = await moveSlider('dragSlider');
   await restAt(middle);
   const elements = await onBoth((page) => page.countElements());
   const clickedStep = await average(samples, step);

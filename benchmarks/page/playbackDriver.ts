@@ -8,11 +8,13 @@ export interface PlaybackDriver {
   /** Clicks a button of the playback bar, and renders until the page has settled. */
   click(name: 'Step' | 'Play' | 'Pause'): Promise<CpuMs>;
   /** Moves the slider, and renders until the page has settled. */
-  clickSlider(eventIndex: number): Promise<CpuMs>;
+  seek(eventIndex: number): Promise<CpuMs>;
   /** Presses the mouse button on the slider, runs `drag`, and releases the button. */
   whileDragging<T>(drag: () => Promise<T>): Promise<T>;
   /** Moves the slider, and renders until the event is shown. */
   dragSlider(eventIndex: number): Promise<CpuMs>;
+  /** Like `dragSlider`, but also counts the panels that wait for the pointer to rest. */
+  clickSlider(eventIndex: number): Promise<CpuMs>;
   renderFrame(): Promise<CpuMs>;
   /** Renders a frame after moving the mouse to that share of the timeline's width and height. */
   pointAtTimeline(across: number, down: number): Promise<CpuMs>;
@@ -37,6 +39,8 @@ export interface DriverOptions {
 const DEFAULT_SPEED = '0.1';
 /** Frames counted after a click, so that work put off until the next frames is included. */
 const SETTLE_FRAMES = 2;
+/** Frames counted after a click on the slider, by which time the page knows that no drag follows. */
+const SLIDER_CLICK_FRAMES = 10;
 /** Enough frames for throttled panels to catch up after a drag, after playing or out of view. */
 const IDLE_FRAMES = 30;
 const LOAD_TIMEOUT_MS = 300_000;
@@ -74,8 +78,8 @@ export async function openPlaybackDriver(
   const retainedBytes = (await memory()) - bytesAtStart;
 
   const timeline = page.getByRole('region', { name: 'Timeline', exact: true });
-  const settle = async (cost: CpuMs) =>
-    (await gate.renderFrames(SETTLE_FRAMES)).reduce((sum, frame) => sum + frame, cost);
+  const settle = async (cost: CpuMs, frames = SETTLE_FRAMES) =>
+    (await gate.renderFrames(frames)).reduce((sum, frame) => sum + frame, cost);
 
   return {
     async getEventIndex() {
@@ -84,7 +88,7 @@ export async function openPlaybackDriver(
     },
     click: async (name) =>
       settle(await gate.press(`[role="toolbar"][aria-label="Playback"] [aria-label="${name}"]`)),
-    clickSlider: async (eventIndex) => settle(await gate.seek(eventIndex)),
+    seek: async (eventIndex) => settle(await gate.seek(eventIndex)),
     async whileDragging(drag) {
       const box = await sliderElement?.boundingBox();
       if (!box) throw new Error('The Position slider is not visible.');
@@ -96,6 +100,7 @@ export async function openPlaybackDriver(
       return result;
     },
     dragSlider: gate.seek,
+    clickSlider: async (eventIndex) => settle(await gate.seek(eventIndex), SLIDER_CLICK_FRAMES),
     renderFrame: async () => (await gate.renderFrames(1))[0] as CpuMs,
     async pointAtTimeline(across, down) {
       const box = await timeline.boundingBox();
