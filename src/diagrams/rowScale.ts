@@ -3,6 +3,7 @@ import type { Size } from '../lib/geometry';
 import {
   getMinHeight,
   getPanelsWidth,
+  getSpareOverhang,
   LABELLED_ROW,
   type LogMeasures,
   TWO_LINE_ROW,
@@ -41,6 +42,8 @@ interface Header {
   readonly aboveLanes: number;
   /** For the log's title and Min's sum. */
   readonly aboveGrid: number;
+  /** Sets the key apart from the panels. */
+  readonly belowPanels?: number;
   /** Rows of this height can spare that room. */
   readonly rowHeight: number;
 }
@@ -48,8 +51,8 @@ interface Header {
 const BARE_HEADER: Header = { aboveLanes: LANE_MARGIN, aboveGrid: 0.15, rowHeight: 0 };
 /** From the highest to the lowest. */
 const HEADERS: readonly Header[] = [
-  { aboveLanes: 6, aboveGrid: 6.9, rowHeight: 6.4 },
-  { aboveLanes: 4.8, aboveGrid: 5.9, rowHeight: 5.2 },
+  { aboveLanes: 6.4, aboveGrid: 7.4, belowPanels: 0.55, rowHeight: 6.4 },
+  { aboveLanes: 4.8, aboveGrid: 5.9, belowPanels: 0.2, rowHeight: 5.2 },
   { aboveLanes: 4, aboveGrid: 4.6, rowHeight: 4.65 },
   { aboveLanes: 3.7, aboveGrid: 3.1, rowHeight: 4 },
   { aboveLanes: 2.3, aboveGrid: 1.7, rowHeight: 3 },
@@ -144,7 +147,7 @@ function fitRows(
   header: Header,
 ): LaneScale {
   const clientCount = lanes.length - serverCount;
-  const bottom = height - room.keyHeight;
+  const bottom = height - room.keyHeight - (header.belowPanels ?? 0);
   function getTop(gap: number): number {
     const labelRoom = header === BARE_HEADER ? 0 : LABEL_ROOM;
     const belowClients = clientCount > 0 ? Math.min(gap, room.requestHeight) : labelRoom;
@@ -209,13 +212,23 @@ export function layoutSharedRows(
   const scale = fitUnder(headers.find(canSpare) ?? BARE_HEADER, fontSize);
 
   const width = box.width / fontSize;
-  const { minWidth, compactWidth = minWidth, timelineWidth = SLIDE_TIMELINE_WIDTH } = log;
+  const {
+    minWidth,
+    compactWidth = minWidth,
+    foldRoom = 0,
+    timelineWidth = SLIDE_TIMELINE_WIDTH,
+  } = log;
   const forLowRows = scale.gap < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
   const panelPadding = getPanelPadding(width, room.minWidthForPanels);
   const forPanels = getPanelsWidth(panelPadding, log.storeGap);
   const added = forLowRows + forPanels;
-  const least = Math.max(compactWidth + added, Math.min(minWidth + added, width - STORY_WIDTH));
-  const gridWidth = Math.min(log.width + forLowRows, width - timelineWidth, width / 2);
+  const overhang = log.hasSpareBeforeStore && forLowRows === 0 ? getSpareOverhang(panelPadding) : 0;
+  const narrowest = foldRoom > 0 ? compactWidth + foldRoom : compactWidth - overhang;
+  const least = Math.max(
+    narrowest + added,
+    Math.min(minWidth - overhang + added, width - STORY_WIDTH),
+  );
+  const gridWidth = Math.min(log.width - overhang + forLowRows, width - timelineWidth, width / 2);
   const wanted = Math.max(least, gridWidth + forPanels);
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
   const usedWidth = logShare === undefined ? logWidth : logShare * width + forPanels;

@@ -1,7 +1,7 @@
 import { memoize } from '../lib/memoize';
 
 function getCharacterWidth(character: string): number {
-  if (" iljI.,:;'|!".includes(character)) return 0.275;
+  if (" \u00a0iljI.,:;'|!".includes(character)) return 0.275;
   if ('ftr(){}1-'.includes(character)) return 0.42;
   if ('mwMW'.includes(character)) return 0.9;
   if (character >= 'a' && character <= 'z') return 0.585;

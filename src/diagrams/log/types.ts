@@ -32,6 +32,8 @@ export interface LogGridModel {
   /** What the bars mean, until there is a sum to show in its place. */
   readonly progressKey?: { readonly name: string; readonly meaning: string } | undefined;
   readonly minSum?: MinSum | undefined;
+  /** Otherwise a run draws Min and its sum quietly. */
+  readonly isMinInFocus?: boolean;
   readonly notes: readonly LogNote[];
   /** The lines reserved for the notes, so that rows stay put when they change. */
   readonly footerLines: number;

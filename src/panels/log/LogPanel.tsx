@@ -90,7 +90,7 @@ export function useLogMeasures(): LogMeasures {
       );
       if (!choice.isDetailed) return measures;
       // Scripts look for the latest slots' cells, and that timeline has no columns or tallies to lose.
-      return { ...measures, compactWidth: Math.max(measures.minWidth, measures.compactWidth ?? 0) };
+      return { ...measures, compactWidth: measures.minWidth, foldRoom: 0 };
     }),
   );
 }

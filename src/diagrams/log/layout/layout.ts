@@ -37,6 +37,8 @@ export interface LogLayout extends CellRoom {
   /** The room for the slots, with a gap for each, and how many cells fit into it. */
   readonly slotsWidth: number;
   readonly visibleColumns: number;
+  /** The least of that room that a column to propose in takes. */
+  readonly spareWidth?: number;
   /** The fields that have a column, or a place below the cells. */
   readonly fields: readonly LogField[];
   /** On a phone, fields that do not fit beside a row's cells are below them, on a card. */
@@ -58,6 +60,8 @@ interface LayoutOptions {
   readonly density: LogDensity;
   readonly maxColumns?: number | undefined;
   readonly isPhone?: boolean;
+  /** How far the column to propose in may reach towards a store that follows it. */
+  readonly spareOverhang?: number;
 }
 
 /** Text grows only once each row has this much more than its least height. */
@@ -122,13 +126,16 @@ function listFieldsForms(
   return [...forms.slice(0, 1), ...withNarrowStore];
 }
 
-type Columns = Pick<LogLayout, 'slotsWidth' | 'visibleColumns' | 'cellWidth' | 'fields'>;
+type Columns = Pick<
+  LogLayout,
+  'slotsWidth' | 'visibleColumns' | 'cellWidth' | 'fields' | 'spareWidth'
+>;
 
 /** Divides the width between the slots and the fields. A slide has asked for all of its fields. */
 function fitColumns(
   model: LogGridModel,
   form: RowForm,
-  { width, density, maxColumns, isPhone }: Omit<LayoutOptions, 'height'>,
+  { width, density, maxColumns, isPhone, spareOverhang = 0 }: Omit<LayoutOptions, 'height'>,
   hasFieldsBelow: boolean,
 ): Columns {
   const gap = GAP[density];
@@ -149,22 +156,26 @@ function fitColumns(
     };
   }
   const keptCount = model.columnCount - (model.forgottenCount ?? 0);
-  const narrowColumns = gap + SPARE_WIDTH + (keptCount > USUAL_COLUMNS ? gap + FOLD_WIDTH : 0);
+  const spareWidth = SPARE_WIDTH - (all[0]?.role === 'store' ? spareOverhang : 0);
+  const narrowColumns = gap + spareWidth + (keptCount > USUAL_COLUMNS ? gap + FOLD_WIDTH : 0);
   const hasSpareRoom =
     count(getRoom(all) - narrowColumns) >= clamp(model.columnCount, 1, USUAL_COLUMNS);
   const offered = isPhone || hasSpareRoom ? all : all.filter(({ isOptional }) => !isOptional);
   const forms = listFieldsForms(offered, !isPhone, keptCount);
-  const narrowColumn = gap + (keptCount > MIN_COLUMNS ? FOLD_WIDTH : SPARE_WIDTH);
-  const leavesRoom = ({ fields, minColumns }: FieldsForm): boolean =>
-    count(getRoom(fields) - narrowColumn) >= clamp(model.columnCount, 1, minColumns);
-  const countCells = ({ fields }: FieldsForm): number => count(getRoom(fields) - narrowColumn);
+  function countCells({ fields }: FieldsForm): number {
+    const unfolded = count(getRoom(fields) - gap - spareWidth);
+    const showsAllKept = keptCount <= Math.max(MIN_COLUMNS, unfolded);
+    return showsAllKept ? unfolded : count(getRoom(fields) - gap - FOLD_WIDTH);
+  }
+  const leavesRoom = (one: FieldsForm): boolean =>
+    countCells(one) >= clamp(model.columnCount, 1, one.minColumns);
   const sufficient = forms.find(leavesRoom) ?? (forms.at(-1) as FieldsForm);
   // A key is not hidden for the sake of a wider empty column.
   const fullest = forms.find((one) => countCells(one) >= Math.max(1, countCells(sufficient)));
   const fitting = (fullest ?? sufficient).fields;
   // What is too little for another cell goes to the store, unless a fold or a forgotten column can use it.
-  const remainder = (getRoom(fitting) - SPARE_WIDTH - gap) % (least + gap);
-  const needsFold = keptCount > count(getRoom(fitting) - SPARE_WIDTH - gap);
+  const remainder = (getRoom(fitting) - spareWidth - gap) % (least + gap);
+  const needsFold = keptCount > count(getRoom(fitting) - spareWidth - gap);
   const hasNarrowColumns = needsFold || keptCount < model.columnCount;
   const leftover = hasNarrowColumns ? 0 : clamp(remainder, 0, STORE_STRETCH);
   const fields = fitting.map((one) =>
@@ -172,7 +183,13 @@ function fitColumns(
   );
   const slotsWidth = getRoom(fields);
   const cellWidth = clamp(slotsWidth - gap, 0, wanted);
-  return { fields, slotsWidth, cellWidth, visibleColumns: Math.max(1, count(slotsWidth)) };
+  return {
+    fields,
+    slotsWidth,
+    spareWidth,
+    cellWidth,
+    visibleColumns: Math.max(1, count(slotsWidth)),
+  };
 }
 
 /** The cell and the gap share what a row has beyond its least height. */

@@ -19,6 +19,7 @@ import {
   getHeadHeight,
   getMinHeight,
   getPanelsWidth,
+  getSpareOverhang,
   getStoreGap,
   LABEL_OVERHANG,
   LABELLED_ROW,
@@ -67,7 +68,11 @@ function arrange(model: LogGridModel, options: Options, frame: Frame): LogPanels
   const addedWidth = getPanelsWidth(padding, hasOnlyStore ? undefined : getStoreGap(model, gap));
   const grid = layoutSharedLog(
     model,
-    { ...options, width: options.width - addedWidth - namesRoom },
+    {
+      ...options,
+      width: options.width - addedWidth - namesRoom,
+      spareOverhang: getSpareOverhang(padding),
+    },
     rowHeight,
   );
   const storeIndex = grid.fields.findIndex(({ role }) => role === 'store');
@@ -104,7 +109,7 @@ export function layoutPanelsBesideLanes(
 }
 
 /** A log that stands alone has a disc before each row, and its note inside the panel. */
-const ALONE = { padding: 0.55, nameWidth: 2, maxRowHeight: 8, minHeader: 1.8, maxHeader: 6.2 };
+const ALONE = { padding: 0.55, nameWidth: 2, maxRowHeight: 8, minHeader: 1.8, maxHeader: 7 };
 export const NOTE_LINES_IN_PANEL = 2;
 
 /** Undefined if the panels would cost a cell its second line, or a row its server's roles. */

@@ -20,7 +20,7 @@ export interface Track {
   readonly width: number;
 }
 
-type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap'>;
+type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap' | 'spareWidth'>;
 interface Extent extends Pick<LogGridModel, 'columnCount' | 'forgottenCount'> {
   readonly valueWidth?: number;
   /** The columns before this one are only as wide as their values. */
@@ -31,6 +31,8 @@ interface Extent extends Pick<LogGridModel, 'columnCount' | 'forgottenCount'> {
 const FIRST_COLUMNS = 3;
 /** A folded log narrows its cells to show this many, or it would not be seen to grow. */
 const LONG_LOG_COLUMNS = 5;
+
+const getSpareWidth = ({ spareWidth = SPARE_WIDTH }: Room): number => spareWidth;
 
 const toTrack = (column: number, width: number): Track => ({
   first: column,
@@ -65,7 +67,7 @@ export function addEmptyColumns(
   const count = Math.floor(free / (room.cellWidth + room.gap));
   const full = [...tracks, ...listWindow(next, count, room)];
   const width = getFreeWidth(full, room) - room.gap;
-  const needsNarrow = (count < 2 || full.length < FIRST_COLUMNS) && width >= SPARE_WIDTH;
+  const needsNarrow = (count < 2 || full.length < FIRST_COLUMNS) && width >= getSpareWidth(room);
   return needsNarrow ? [...full, toTrack(next + count, width)] : full;
 }
 
@@ -111,10 +113,11 @@ export function fitCellWidth(
   // A fold that hides a single column would save hardly any room.
   const needsFold = heldCount > LONG_LOG_COLUMNS + 1;
   const foldRoom = needsFold ? FOLD_WIDTH + room.gap : 0;
-  const cellsWidth = room.slotsWidth - foldRoom - SPARE_WIDTH - room.gap;
+  const cellsWidth = room.slotsWidth - foldRoom - getSpareWidth(room) - room.gap;
   const forLongLog = cellsWidth / (needsFold ? LONG_LOG_COLUMNS : heldCount) - room.gap;
-  const isLong = heldCount >= LONG_LOG_COLUMNS;
-  return isLong && forLongLog >= least ? Math.min(forKept, forLongLog) : forKept;
+  const wouldFold = heldCount * (room.cellWidth + room.gap) > room.slotsWidth + TOLERANCE;
+  const mayNarrow = wouldFold || heldCount >= LONG_LOG_COLUMNS;
+  return mayNarrow && forLongLog >= least ? Math.min(forKept, forLongLog) : forKept;
 }
 
 /**
@@ -148,7 +151,7 @@ export function foldLog(
     const isAmongFirst = shown.length < (isForgotten ? 2 : 3);
     const savesFold = shown.includes(column - 1);
     const isNeeded = isAmongFirst || kept.includes(column) || savesFold;
-    const spareRoom = isNeeded ? 0 : SPARE_WIDTH + room.gap;
+    const spareRoom = isNeeded ? 0 : getSpareWidth(room) + room.gap;
     const isWanted = kept.includes(column) || shown.includes(column + 1);
     if (isWanted && getFree([...shown, column]) >= spareRoom) shown.push(column);
   }

@@ -104,6 +104,10 @@ export function getPanelsWidth(padding: number, storeGap: number | undefined): n
   return 2 * padding + (hasStorePanel ? 2 * padding + PANEL_GAP - storeGap : 0);
 }
 
+/** The column to propose in shows only on pointing, so it may lie in the gap between the log's panel and the store's. */
+export const getSpareOverhang = (padding: number): number =>
+  padding > 0 ? Math.min(SPARE_WIDTH, 2 * padding + PANEL_GAP) : 0;
+
 /** The room that a grid has for setting its store apart, even without panels. Undefined if it has no store. */
 export const getStoreGap = (
   { fields }: Pick<LogShape, 'fields'>,
@@ -122,6 +126,10 @@ export interface LogMeasures {
   readonly minWidth: number;
   /** It gives way down to this for a timeline that has no room for any column. */
   readonly compactWidth?: number;
+  /** What a fold adds to that. */
+  readonly foldRoom?: number;
+  /** Its widths include a column to propose in, which the store follows directly. */
+  readonly hasSpareBeforeStore?: boolean;
   /** It takes this much, up to half of the picture, of what the timeline leaves beyond `timelineWidth`. */
   readonly width: number;
   readonly timelineWidth?: number;
@@ -155,6 +163,9 @@ export function measureLog(
     width: minWidth + (isSlide ? columnCount * CELL_COMFORT : 0),
     lowRowsWidth: measureFields(TWO_LINE_ROW) - measureFields(LABELLED_ROW),
     storeGap: columnCount > 0 ? getStoreGap(model, gap) : undefined,
+    hasSpareBeforeStore:
+      !isSlide &&
+      model.fields.find((field) => needsColumn(field, LABELLED_ROW, density))?.role === 'store',
     headHeight: getHeadHeight(model),
     footerHeight: LINE + labelRoom,
   };

@@ -49,7 +49,8 @@ export function buildLogModel(source: LogSource): LogGridModel {
   const isIdle = source.explainsMin === 'at rest' && columnCount <= 1 && !hasProgress;
   const hasMinMoved = rows.some(({ progress }) => progress.firstKept > labels.first);
   const isMinWaiting = standing !== null && findHeldSlots(snapshot, standing) !== null;
-  const isAboutMin = hasMinMoved || isMinWaiting || source.isCaptionOnMin === true;
+  const isAboutMin =
+    (hasMinMoved || isMinWaiting || source.isCaptionOnMin === true) && !isBesideThePoint(source);
   const hidesLine = source.explainsMin === 'at rest' && !isAboutMin;
   const rowSource = {
     ...source,
@@ -81,7 +82,8 @@ export function buildLogModel(source: LogSource): LogGridModel {
     firstHole: min(rows, (row) => findFirstHole(source, row)),
     hasBareNames: source.hasBareNames,
     progressKey: explainProgress(source, gridRows),
-    minSum: isAboutMin && !isBesideThePoint(source) ? findMinSum(source, rows) : undefined,
+    minSum: isAboutMin ? findMinSum(source, rows) : undefined,
+    isMinInFocus: source.isCaptionOnMin === true || (isMinWaiting && !source.hasOtherFocus),
     notes,
     ...source.footer,
   };

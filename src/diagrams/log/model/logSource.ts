@@ -36,6 +36,8 @@ export interface LogSource {
   /** The sum is that of the first of these servers that has one. */
   readonly sumServers?: readonly Address[];
   readonly isCaptionOnMin?: boolean;
+  /** The timeline shows a recovery or a contest, from which Min must not distract. */
+  readonly hasOtherFocus?: boolean;
   /** The user has halted the run, so a note on the steps of the Min line can be read even during a request. */
   readonly isHalted?: boolean;
   /** Lessons leave forgotten cells blank, since their questions turn on what is gone. */

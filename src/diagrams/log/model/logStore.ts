@@ -12,6 +12,7 @@ import {
 } from '../../../paxos/kv/store';
 import type { LogRowView } from '../../../paxos/viewModels';
 import type { ClerkCall } from '../../../protocol-api/clerkCalls';
+import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import { formatAddress } from '../../../sim/address';
 import { getKeyWidth } from '../layout/storeField';
 import type { LogFieldEntry, LogFieldValue, LogSubcolumn } from '../types';
@@ -121,13 +122,18 @@ function describeStore(database: KvDatabase, subcolumns: readonly LogSubcolumn[]
   return texts.join(', ') || 'empty';
 }
 
-/** What the server's last applied cell did with its store. A no-op and a duplicate do nothing. */
+/** What the server's last applied cell did with its store. A no-op and a duplicate do nothing, and a lagging server has done nothing new. */
 function findLastAccess(
   { snapshot, scenario }: LogSource,
   { server, progress }: LogRowView,
 ): Pick<LogFieldEntry, 'key' | 'access'> | null {
-  if (progress.applied === null) return null;
-  const { learned, skippedBy } = getSlotFacts(snapshot.facts, progress.applied);
+  const { applied } = progress;
+  if (applied === null) return null;
+  const isLagging = snapshot.world.nodes.some(
+    ({ address }) => (getLogProgress(snapshot, address).applied ?? -1) > applied,
+  );
+  if (isLagging) return null;
+  const { learned, skippedBy } = getSlotFacts(snapshot.facts, applied);
   const value = learned.findLast((one) => one.server === server)?.value ?? '';
   const operation = decodeOperation(value);
   if (!operation || skippedBy?.includes(server)) return null;

@@ -38,8 +38,15 @@ export function findExplainedStanding(source: LogSource): MinStanding | null {
   return hasForgottenEarly ? null : standing;
 }
 
-/** An experiment speaks of Min only if its script points there, or once the user sends further requests. */
-export function isBesideThePoint({ scenario, snapshot }: LogSource): boolean {
+/**
+ * A Min that has never moved is left out of a recovery or a contest. An experiment speaks of Min only
+ * if its script points there, or once the user sends further requests.
+ */
+export function isBesideThePoint(source: LogSource): boolean {
+  const { scenario, snapshot, labels, explainsMin, isCaptionOnMin, hasOtherFocus } = source;
+  if (isCaptionOnMin) return false;
+  const hasMinMoved = getHighestMin(snapshot) > labels.first;
+  if (hasOtherFocus && !hasMinMoved && explainsMin === 'at rest') return true;
   if (!isExperiment(scenario)) return false;
   const pointsAtMin = scenario.script
     .flatMap((step) => (step.verb === 'say' ? (step.arg.point ?? []) : []))

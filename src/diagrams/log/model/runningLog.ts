@@ -132,7 +132,8 @@ function measureNeededRoom(
   const foldRoom = used > COLUMNS.least ? FOLD_WIDTH - SPARE_WIDTH : 0;
   return {
     ...measure(clamp(used, leastCount, COLUMNS.needed)),
-    compactWidth: measure(leastCount).minWidth + foldRoom,
+    compactWidth: measure(leastCount).minWidth,
+    foldRoom,
   };
 }
 

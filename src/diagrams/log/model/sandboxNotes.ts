@@ -119,6 +119,9 @@ const listSkippers = (snapshot: Snapshot, call: ClerkCall): readonly Address[] =
 
 /** The servers that have answered a retry of the call after it was chosen. */
 function listRepliers({ facts, world }: Snapshot, call: ClerkCall): readonly Address[] {
+  // No cell shows such an answer, so it is worth a note only until the next request.
+  const latest = facts.calls.at(-1);
+  if (latest?.clerk !== call.clerk) return [];
   const retry = call.tries.at(-1);
   const [choice] = getSlotFacts(facts, getFirstChosenSlot(facts, call)).chosen;
   const hasReplied = (server: Address): boolean =>

@@ -193,7 +193,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-shared={rows ? true : undefined}
       data-row-cards={layout.hasFieldsBelow || undefined}
       data-panels={panels ? true : undefined}
-      data-min-stuck={model.minSum?.terms.some(({ isStuck }) => isStuck) || undefined}
+      data-min-in-focus={model.isMinInFocus || undefined}
       data-titled={hasTitle || undefined}
       style={panels && getLogStyle(panels, rows?.fontSize)}
     >
