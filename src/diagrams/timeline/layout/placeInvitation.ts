@@ -18,6 +18,8 @@ const LANE_CLEARANCE = 0.4;
 export interface PlacedInvitation {
   readonly arrow: TimelineArrow;
   readonly box: Box;
+  /** Where the arrow passes at the height of the box's middle. */
+  readonly arrowX: number;
 }
 
 /** Left and right of an arrow. */
@@ -65,7 +67,9 @@ export function placeInvitation(
     const isToItself = placed.y1 === placed.y2;
     if (isToItself || !isCandidate(placed.arrow)) continue;
     const box = listBoxes(placed, size).find((one) => isFree(one, placed));
-    if (box) return { arrow: placed.arrow, box };
+    if (!box) continue;
+    const share = (box.y + box.height / 2 - placed.y1) / (placed.y2 - placed.y1);
+    return { arrow: placed.arrow, box, arrowX: getPointOnRoute(placed, share).x };
   }
   return null;
 }

@@ -13,8 +13,8 @@ import './clickInvitation.css';
 
 const STORAGE_KEY = 'paxoscope.clicked';
 /** In em. */
-const HEIGHT = 1.5;
-const PADDING = 0.4;
+const HEIGHT = 1.6;
+const PADDING = 0.5;
 
 // Storage may be blocked. Then the next visit invites again.
 function hasClickedBefore(): boolean {
@@ -73,7 +73,9 @@ function InvitationLabel(drawing: TimelineDrawing): ReactNode {
     return isDroppable && Boolean(getAction?.({ kind: 'arrow', id: arrow.id }));
   });
   if (!placed) return null;
-  const { arrow, box } = placed;
+  const { arrow, box, arrowX } = placed;
+  const isRightOfArrow = arrowX < box.x;
+  const reach = isRightOfArrow ? box.x - arrowX : arrowX - box.x - box.width;
   return (
     // The keyboard and screen readers have the message itself.
     <button
@@ -91,6 +93,7 @@ function InvitationLabel(drawing: TimelineDrawing): ReactNode {
       onClick={() => getAction?.({ kind: 'arrow', id: arrow.id })?.perform()}
     >
       {text}
+      <i data-leftward={isRightOfArrow || undefined} style={{ width: `${reach}em` }} />
     </button>
   );
 }
