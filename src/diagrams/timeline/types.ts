@@ -231,6 +231,8 @@ export interface TimelineNote {
   readonly edgeLines?: readonly Label[];
   /** One event may change several things. */
   readonly kinds: readonly NoteKind[];
+  /** It leaves the row next to its lane to the phases' headings. */
+  readonly isBehindHeadings?: boolean;
   /** The span that it names. It then has no dot. */
   readonly span?: TimelineSpan;
   /** Which labels go first if there is no room for all. */

@@ -59,5 +59,7 @@ function selectCitations(
   const hasVote =
     promise && describeMessage(promise.message).reports.some((vote) => vote.slot === slot);
   const isReasonForNoOp = promise && proposesNoOp && !hasVote;
-  return isReasonForNoOp ? [{ ids: [promise.id], fact: 'noVote', slot }] : citeMessage(promise);
+  if (isReasonForNoOp) return [{ ids: [promise.id], fact: 'noVote', slot }];
+  const hasReport = promise && describeMessage(promise.message).reports.length > 0;
+  return hasReport ? citeMessage(promise) : [];
 }

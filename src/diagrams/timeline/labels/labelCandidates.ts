@@ -26,6 +26,7 @@ const MIN_GAP_FOR_SIDE_NOTES = 2.4;
 const MIN_GAP_FOR_WRAPPING = 4;
 const NOTE_OFFSET = 0.3;
 const CRASH_OFFSET = 0.6;
+const SECOND_ROW_OFFSET = NOTE_OFFSET + LINE_HEIGHT + 0.1;
 const WAIT_OFFSET = 0.36;
 /** Between an arrow and its label, and between a label and a lane. */
 const ARROW_OFFSET = 0.2;
@@ -100,13 +101,16 @@ export const getTimeoutCandidates = (
 };
 
 export function getNoteCandidates(
-  { lane, at, span, kinds }: TimelineNote,
+  { lane, at, span, kinds, isBehindHeadings }: TimelineNote,
   rows: readonly Label[],
   lanes: LaneLayout,
 ): Candidates {
   const { width, height } = getSize(rows);
-  const clearsDisc = kinds.includes('crash') && lanes.gap >= MIN_GAP_FOR_WRAPPING;
-  const distances = clearsDisc ? [CRASH_OFFSET, NOTE_OFFSET] : [NOTE_OFFSET];
+  const distances = [NOTE_OFFSET];
+  if (lanes.gap >= MIN_GAP_FOR_WRAPPING) {
+    if (kinds.includes('crash')) distances.unshift(CRASH_OFFSET);
+    if (isBehindHeadings) distances.unshift(SECOND_ROW_OFFSET);
+  }
   const sides = distances.flatMap((distance) => getSides(lane, height, distance, lanes));
   // Right of the reply that follows it, "applied" would read as the later of the two.
   const aside = kinds.includes('progress') ? [-0.8 - width, 0.8] : [0.8, -0.8 - width];

@@ -108,7 +108,8 @@ export function findPosition(
     if (strongCost >= toBeat) continue;
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
-    if (obstacles.stubs?.some((stub) => segmentCrossesBox(stub, box))) cost += PAST_ARROW_COST;
+    if (obstacles.stubs?.some((stub) => segmentCrossesBox(stub, widen(box))))
+      cost += PAST_ARROW_COST;
     for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
     if (isNearerToAnother(box, own, rivals)) cost += MISLEADING_COST;
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))

@@ -20,6 +20,8 @@ interface PhaseRoom {
 const ARROW_WIDTH = { least: 2.6, most: 4.6 };
 /** A round's request, decision and answer take about the room of so many arrows. */
 const OTHER_ARROWS = 3.5;
+/** A decision has no reply, and needs only the width of the word "Learn". */
+const DECISION_SHARE = 0.7;
 /** Between closer lanes, labels stand side by side, and need all the width that there is. */
 const MIN_GAP_FOR_EVEN_WIDTHS = 3;
 const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
@@ -36,13 +38,21 @@ export function getPhaseRoom(
   const phases = getPhaseRows(lanes) && arrowWidth >= ARROW_WIDTH.least ? all : [];
   const hasEvenWidths = !isNarrow && lanes.gap >= MIN_GAP_FOR_EVEN_WIDTHS;
   const ids = hasEvenWidths ? phases.flatMap((phase) => listFirstExchange(model, phase)) : [];
+  const decisions =
+    ids.length > 0 ? model.arrows.filter(({ category }) => category === 'decided') : [];
   const headings = phases.flatMap((phase) => requestHeading(model, phase, lanes));
   const fixed = phases.length > 0 ? requestFixedMarks(model, phases, lanes) : [];
   return {
-    arrowWidths: new Map(ids.map((id) => [id, arrowWidth])),
+    arrowWidths: new Map([
+      ...ids.map((id) => [id, arrowWidth] as const),
+      ...decisions.map(({ id }) => [id, DECISION_SHARE * arrowWidth] as const),
+    ]),
     listPackedLabels(requests) {
       const kept = omitRepeatedLabels({ requests, reserved: [] }, phases, lanes).requests;
-      return [...fixed, ...headings, ...kept];
+      // A heading can stand between its own arrows, so a note at the same step chooses its side first.
+      const notes = kept.filter(({ kind }) => kind === 'note');
+      const others = kept.filter(({ kind }) => kind !== 'note');
+      return [...fixed, ...notes, ...headings, ...others];
     },
   };
 }

@@ -81,7 +81,7 @@ export function placeBrackets(
   }));
   const hasWholeNames = brackets
     .slice(0, phases.length)
-    .every(({ name, x1, x2 }) => getLabelWidth(name) <= x2 - x1);
+    .every(({ name, x1, x2 }) => getLabelWidth(name) + NAME_GAP <= x2 - x1);
   const placed: PlacedBracket[] = [];
   let earliest = room.x1;
   for (const bracket of brackets) {

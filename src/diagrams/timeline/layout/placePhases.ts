@@ -214,14 +214,13 @@ export const findChoosingPhase = (
     ? phases.find(({ tally }) => tally.value && tally.steps[tally.majority - 1] === note.at.step)
     : undefined;
 
-/** A heading replaces the label of its broadcast, unless that says more or the user has stepped to it. */
+/** A heading replaces the label of its broadcast, unless that says more. */
 function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePhase[]): boolean {
   const { kind, arrow, note, rows } = request;
   if (phases.some(({ keepsLabels }) => keepsLabels)) return false;
   // The phases show what the client is waiting for.
   if (note?.span?.kind === 'calling') return phases.length > 0;
   if (kind !== 'arrow' || !arrow) return false;
-  if (arrow.focus === 'pointed' && !arrow.isCited) return false;
   const saysMore = getParts(rows).some((part) => part.kind === 'data' || part.kind === 'term');
   const valueCount = getParts(rows).filter((part) => part.kind === 'value').length;
   const isBroadcast = phases.some(({ broadcastIds }) => broadcastIds.includes(arrow.id));

@@ -8,7 +8,7 @@ import type { TimelineLayout } from './layout';
 const STUB_SHARE = 0.42;
 const STUB_WIDTH = 0.15;
 /** In em. Without the clearance, it may be read as a line of another label. */
-const LABEL = { gap: 0.4, height: 1, clearance: 1.1 };
+const LABEL = { gap: 0.55, height: 1, clearance: 1.1 };
 
 export function placeStub(
   { lanes, xOf }: Pick<TimelineLayout, 'lanes' | 'xOf'>,

@@ -3,7 +3,7 @@ import { describeMessage } from '../../../cluster/presenters';
 import type { Evidence } from '../../../narration/facts/evidence';
 import { getMessageEndedAt } from '../../../narration/facts/traceSelections';
 import { getMessageFateAt, type TracedMessage } from '../../../run/history/runTrace';
-import { listBetween, listSentBetween } from '../../../run/history/traceQueries';
+import { getStanding, listBetween, listSentBetween } from '../../../run/history/traceQueries';
 import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import { type CarriedDone, findCarriedDone } from '../../../run/snapshot/minStanding';
 import type { TimelineSource } from './buildTimelineModel';
@@ -34,10 +34,8 @@ export function findDoneCarriers(
   return carriers;
 }
 
-function findProposersMove(
-  { trace, eventIndex }: TimelineSource,
-  focus: ReadonlySet<number>,
-): readonly number[] {
+function findProposersMove(source: TimelineSource, focus: ReadonlySet<number>): readonly number[] {
+  const { trace, eventIndex } = source;
   const prepare = [...focus]
     .sort((a, b) => b - a)
     .map((id) => trace.messages[id - 1])
@@ -47,7 +45,9 @@ function findProposersMove(
   const move = listBetween(notables, prepare.sentEventIndex + 1, eventIndex).findLast(
     ({ kind, server }) => kind === 'forget' && server === prepare.from,
   );
-  return move ? [move.eventIndex] : [];
+  // Where a fault holds Min back, the point is that it stays, and not how it got there.
+  const isHeld = move && getStanding(source, move.eventIndex).minHeldBy.length > 0;
+  return move && !isHeld ? [move.eventIndex] : [];
 }
 
 /** The Done of a dropped message, if no message before it had brought that to its receiver. */

@@ -17,7 +17,7 @@ interface RoundMarksProps {
 }
 
 /** In em. It sets a bracket off from its neighbours and its name. */
-const BRACKET_INSET = 0.18;
+const BRACKET_INSET = 0.24;
 /** A five-pointed star, in em around its middle. */
 const STAR_POINTS =
   '0 -.46 .11 -.15 .44 -.14 .18 .06 .27 .37 0 .19 -.27 .37 -.18 .06 -.44 -.14 -.11 -.15';

@@ -103,9 +103,13 @@ export function packClosedBands(story: TimelineStory, plotWidth: number): readon
   const stretch = clamp(plotWidth / (needed + openWidth), 1, MAX_STRETCH);
   const modestLimit = Math.min(MODEST_STRETCH, sharedRoom / needed);
   const limit = Math.max(1, modestLimit, (room - OPEN_COMFORT) / needed);
-  return packed.map((one) =>
+  const stretched = packed.map((one) =>
     one.band.kind === 'earlier' ? one : { ...one, width: one.width * Math.min(stretch, limit) },
   );
+  if (story.open.kind !== 'catchUp') return stretched;
+  // A catch-up has few arrows, so a band that the caption cites has more use for its comfort.
+  const bonus = clamp(room - getWidth(stretched), 0, OPEN_COMFORT) / cited.length;
+  return stretched.map((one) => (isCited(one.band) ? { ...one, width: one.width + bonus } : one));
 }
 
 export const getWidth = (packed: readonly PackedBand[]): number =>
