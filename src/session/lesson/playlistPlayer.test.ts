@@ -207,6 +207,29 @@ test('an omitted slide is hidden while a slow machine simulates up to the wanted
   expect([...drawn]).toEqual(['nothing', 'multi/hole-takeover 3', 'introduction 8']);
 });
 
+test('a jump into another run stays on its slide, wherever a slow frame interrupts it', async () => {
+  const waiting: ((now: number) => void)[] = [];
+  let time = 0;
+  let readsUntilDelay = 0;
+  const now = () => (time += --readsUntilDelay === 0 ? 100 : 0);
+  const frames = { request: (draw) => void waiting.push(draw), now };
+  // The second and third slides of this run begin at the same event.
+  const id = 'course/10-takeover-no-op';
+  const slides = [
+    { scenario: 'introduction', beat: 1 },
+    { scenario: id, beat: 2 },
+    { scenario: id, beat: 3 },
+  ];
+  const { session, at } = await openLecture(order(slides), { frames });
+  for (const reads of [2, 10, 22]) {
+    session.lessonPlayer.goToSlide(0);
+    readsUntilDelay = reads;
+    session.lessonPlayer.goToSlide(2);
+    for (const draw of waiting.splice(0)) draw(time);
+    expect(at()).toEqual([2, id, 3]);
+  }
+});
+
 test('a lone scenario ends at its last slide, although its script goes on', async () => {
   const script = [{ say: 'Only' }, { start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 100 }];
   const file = { ...SILENT, playback: { speed: 0.1, step: 'beats' }, script };

@@ -65,11 +65,21 @@ export function playUntilReached(
     },
     onEnd(completed) {
       if (core.branch() !== shown) return;
-      if (completed) arrived(reason);
-      core.publishMove(completed ? stop : undefined);
-      if (completed) onShown?.();
+      if (!completed) return publishCancelledMove(core);
+      arrived(reason);
+      core.publishMove(stop);
+      onShown?.();
     },
   });
+}
+
+/**
+ * A move learns a frame late that it was cancelled. If another move has been shown by then,
+ * publishing again would lose that move's slide or caption.
+ */
+function publishCancelledMove(core: SessionCore): void {
+  const isShown = core.store.getState().snapshot === core.branch().snapshot;
+  if (!isShown) core.publishMove();
 }
 
 export function playToEnd(core: SessionCore, drawn?: () => void, stop?: RequestedStop): void {
