@@ -1,3 +1,4 @@
+import { cross } from 'd3-array';
 import { COURSE_LESSONS } from '../../src/scenario/course/course';
 import { listDeck } from '../support/courseDeck';
 import { createHighlightCheck } from '../support/highlightCheck';
@@ -11,7 +12,7 @@ import {
 } from '../support/slideFrames';
 import { expect, test } from '../support/test';
 
-// The whole course with motion on, frame by frame. On the projector its highlights are checked too.
+// The whole course with motion on, frame by frame. Except on a phone, its highlights are checked too.
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' }, trace: 'off' });
 
@@ -22,6 +23,26 @@ test.use({ contextOptions: { reducedMotion: 'no-preference' }, trace: 'off' });
 const SCREENS = [
   { name: 'a projector', width: 1280, height: 720, diagram: 18, caption: 30, isPhone: false },
   { name: 'a phone', width: 390, height: 844, diagram: 14, caption: 16, isPhone: true },
+];
+const READING_SCREEN = {
+  name: 'a reader’s laptop',
+  width: 1280,
+  height: 720,
+  diagram: 14,
+  caption: 18,
+  isPhone: false,
+};
+
+/** Between them, they have the cluster, the votes, named rounds, the log and a leader. */
+const READING_LESSONS = [3, 6, 10];
+const READING_LESSON_IN_CI = 10;
+
+const CASES = [
+  ...cross(SCREENS, COURSE_LESSONS),
+  ...cross(
+    [READING_SCREEN],
+    COURSE_LESSONS.filter(({ number }) => READING_LESSONS.includes(number)),
+  ),
 ];
 
 const hasMoved = (a: Frame, b: Frame): boolean =>
@@ -60,38 +81,41 @@ function findProblems(
   return Object.keys(problems).filter((problem) => problems[problem]);
 }
 
-for (const screen of SCREENS)
-  for (const lesson of COURSE_LESSONS)
-    test(`lesson ${lesson.number} holds still on ${screen.name}, and moves only what is new`, async ({
-      page,
-    }) => {
-      await page.setViewportSize({ width: screen.width, height: screen.height });
-      await chooseLargeSlides(page);
-      await page.addInitScript(installFrameClock);
-      await page.goto(`./#view=stage&scenario=${lesson.id}`);
-      await expect(page.getByRole('list', { name: /^Slide 1 of/ })).toBeVisible();
-      // By slide number, which starts at 1.
-      const slides = [null, ...listDeck(lesson)];
-      const runs = slides.map((one) => one?.id ?? null);
-      const checkHighlights = createHighlightCheck(page);
-      const unchecked = new Set(screen.isPhone ? [] : slides.filter((one) => one !== null));
-      const problems: string[] = [];
-      let [slide, animated] = [1, 0];
-      while (slide < runs.length) {
-        const step = await page.evaluate(pressNext);
-        const { before, after, frames } = step;
-        const shown = slides[after.slide];
-        if (!after.asks && unchecked.delete(shown)) await checkHighlights(shown);
-        const allMessages = await page.evaluate(showAllMessages);
-        const isSameRun = runs[before.slide] === runs[after.slide];
-        const found = findProblems(step, allMessages, isSameRun, screen);
-        problems.push(
-          ...found.map((one) => `${lesson.number}.${after.slide}${after.asks ? 'q' : ''}: ${one}`),
-        );
-        if (frames.length > 0) animated++;
-        slide = after.slide;
-      }
-      expect(problems).toEqual([]);
-      expect([...unchecked]).toEqual([]);
-      expect(animated).toBeGreaterThan(0);
-    });
+for (const [screen, lesson] of CASES)
+  test(`lesson ${lesson.number} holds still on ${screen.name}, and moves only what is new`, {
+    tag: screen === READING_SCREEN && lesson.number === READING_LESSON_IN_CI ? '@ci' : [],
+  }, async ({ page }) => {
+    await page.setViewportSize({ width: screen.width, height: screen.height });
+    const isReading = screen === READING_SCREEN;
+    if (!isReading) await chooseLargeSlides(page);
+    await page.addInitScript(installFrameClock);
+    await page.goto(`./#view=stage&scenario=${lesson.id}`);
+    await expect(page.getByRole('list', { name: /^Slide 1 of/ })).toBeVisible();
+    await expect(page.locator('.presentation[data-layout="reading"]')).toHaveCount(
+      isReading ? 1 : 0,
+    );
+    // By slide number, which starts at 1.
+    const slides = [null, ...listDeck(lesson)];
+    const runs = slides.map((one) => one?.id ?? null);
+    const checkHighlights = createHighlightCheck(page);
+    const unchecked = new Set(screen.isPhone ? [] : slides.filter((one) => one !== null));
+    const problems: string[] = [];
+    let [slide, animated] = [1, 0];
+    while (slide < runs.length) {
+      const step = await page.evaluate(pressNext);
+      const { before, after, frames } = step;
+      const shown = slides[after.slide];
+      if (!after.asks && unchecked.delete(shown)) await checkHighlights(shown);
+      const allMessages = await page.evaluate(showAllMessages);
+      const isSameRun = runs[before.slide] === runs[after.slide];
+      const found = findProblems(step, allMessages, isSameRun, screen);
+      problems.push(
+        ...found.map((one) => `${lesson.number}.${after.slide}${after.asks ? 'q' : ''}: ${one}`),
+      );
+      if (frames.length > 0) animated++;
+      slide = after.slide;
+    }
+    expect(problems).toEqual([]);
+    expect([...unchecked]).toEqual([]);
+    expect(animated).toBeGreaterThan(0);
+  });

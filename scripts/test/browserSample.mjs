@@ -39,7 +39,7 @@ export function sampleTests(tests, scale) {
     const tagged = inFile.filter(({ tags }) => tags.includes(ALWAYS_TAG));
     const others = inFile.filter((test) => !tagged.includes(test));
     const missingCount = Math.max(0, Math.ceil(inFile.length * scale) - tagged.length);
-    return [...tagged, ...rankTests(others).slice(0, missingCount)];
+    return [...tagged, ...rankTests(others, tagged).slice(0, missingCount)];
   });
 }
 
@@ -47,14 +47,20 @@ export function sampleTests(tests, scale) {
  * Tests are ranked by a hash of their titles, so that adding one hardly changes the sample. A loop
  * gets its second case only after every other declaration has had its first.
  * @param {TestCase[]} tests
+ * @param {TestCase[]} taken these count as cases of their loops
  * @returns {TestCase[]}
  */
-function rankTests(tests) {
-  const declarations = groups(sort(tests, hashTitle), ({ location }) => location.line);
+function rankTests(tests, taken) {
+  const declarations = groups(
+    [...taken, ...sort(tests, hashTitle)],
+    ({ location }) => location.line,
+  );
   const turns = declarations.flatMap(([, cases]) =>
     cases.slice(0, MAX_CASES_OF_LOOP).map((test, turn) => ({ test, turn })),
   );
-  return sort(turns, ({ turn }) => turn).map(({ test }) => test);
+  return sort(turns, ({ turn }) => turn)
+    .map(({ test }) => test)
+    .filter((test) => !taken.includes(test));
 }
 
 /**

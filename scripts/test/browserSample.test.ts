@@ -31,6 +31,14 @@ test('a loop does not crowd out the other tests of its file', () => {
   expect(sampleTests(loop, 1)).toEqual(loop);
 });
 
+test('a tagged case takes the place of another case of its loop', () => {
+  const loop = range(60).map((index) =>
+    declare('a', 99, `case ${index}`, index === 7 ? ['@ci'] : []),
+  );
+  expect(sampleTests(loop, 1 / 6)).toHaveLength(2);
+  expect(sampleTests(loop, 1 / 6)).toContain(loop[7]);
+});
+
 test('a new test displaces at most one, whatever the order of the file', () => {
   const tests = declareMany('a', 59);
   const after = sampleTests([declare('a', 99, 'new'), ...tests.toReversed()], 1 / 6);
