@@ -157,3 +157,11 @@ test('the map survives a reload, and resumes each lesson and the tour, but a lin
   await page.goto(LESSON);
   await expectSlide(page, 1);
 });
+
+test('a 1024×768 window has room for the longest title of a lesson', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto('./#view=stage&scenario=course/07-at-most-once&slide=3');
+  const title = page.getByRole('heading', { level: 1 }).getByText(/^7\. At-most-once/);
+  await expect(title).toBeInViewport({ ratio: 0.99 });
+  expect(await title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});

@@ -22,5 +22,6 @@ export const BREAKPOINTS = {
   short: `(max-height: ${WINDOW_SIZES.short}px)`,
   tall: '(min-height: 841px)',
   portrait: '(max-aspect-ratio: 3 / 4)',
+  squarish: '(max-aspect-ratio: 3 / 2)',
   landscape: '(min-aspect-ratio: 6 / 5)',
 } as const;
