@@ -82,7 +82,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
             </span>{' '}
             <b>
               <span data-client={formatAddress(call.clerk)} aria-hidden="true" />
-              {describeStatus(call)}
+              <span className="key-value-answer">{describeStatus(call)}</span>
             </b>
           </button>
         </li>
