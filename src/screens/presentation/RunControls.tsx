@@ -53,7 +53,9 @@ export function RunControls({
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   // An embed has no header, and may not replace its run.
   const isEmbedded = useEmbeddedIn() !== null;
-  const hasOneRow = useMediaQuery(BREAKPOINTS.laptop) && !isShort && !isEmbedded;
+  // A smaller window puts each control wherever it has room.
+  const isGrouped = !useMediaQuery(BREAKPOINTS['two-row-toolbar']) && !isShort && !isEmbedded;
+  const hasOneRow = useMediaQuery(BREAKPOINTS.laptop) && isGrouped;
   const hasManyServers = useSession(({ scenario }) => scenario.cluster.peers > MAX_SERVER_BUTTONS);
   const isIdle = usePointerIdle();
   // A new run's caption asks for a request, so its buttons have to show.
@@ -72,19 +74,26 @@ export function RunControls({
       Undo
     </button>
   );
+  const passingButtons = (
+    <>
+      <BackToLatestButton />
+      <NetworkFaults />
+    </>
+  );
+  const viewTools = (
+    <div className="presented-run-tools">
+      <PictureSwitch offersCluster />
+      <MachinesToggle ui={presentation.ui} />
+      {undoButton}
+      {!hasOneRow && passingButtons}
+      <PresentationTools presentation={presentation} />
+    </div>
+  );
   return (
     <footer className="presentation-controls" data-quiet={isIdle && !isNewRun}>
       <h1 className="visually-hidden">{title}</h1>
-      {hasOneRow ? (
-        <HeaderTools>
-          <div className="presented-run-tools">
-            <PictureSwitch offersCluster />
-            <MachinesToggle ui={presentation.ui} />
-            {undoButton}
-            <PresentationTools presentation={presentation} />
-          </div>
-        </HeaderTools>
-      ) : (
+      {isGrouped && (hasOneRow ? <HeaderTools>{viewTools}</HeaderTools> : viewTools)}
+      {!isGrouped && (
         <div className="presented-run-tools">
           <PictureSwitch offersCluster />
           {!isPhone && !isEmbedded && (
@@ -93,15 +102,14 @@ export function RunControls({
               <ExperimentsMenu />
             </>
           )}
-          <BackToLatestButton />
-          <NetworkFaults />
+          {passingButtons}
           <PresentationTools presentation={presentation} />
         </div>
       )}
       <Dock
         layout={hasOneRow ? 'tall' : 'compact'}
         requests={hasClients && <RequestBar />}
-        keepSending={!hasOneRow && keepSending}
+        keepSending={!isGrouped && keepSending}
         transport={<Transport />}
         toStart={
           <DockButton
@@ -126,10 +134,9 @@ export function RunControls({
           </DockButton>
         }
         extras={
-          hasOneRow ? (
+          isGrouped ? (
             <>
-              <BackToLatestButton />
-              <NetworkFaults />
+              {hasOneRow && passingButtons}
               {keepSending}
               <ServerButtons isMenu={hasManyServers || isVisiting} />
               <NetworkMenu />
