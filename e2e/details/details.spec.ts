@@ -363,3 +363,21 @@ test('each role’s last step is one click away, and the next step follows the c
     'false',
   );
 });
+
+for (const protocol of ['basic', 'multi', 'pmmc'])
+  test(`at 1280×720, the answer has one line and no role of ${protocol} is cut off`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const scope = await openDetails(page, protocol);
+    const answer = scope.panel('Key/value').locator('b', { hasText: 'waiting' });
+    expect((await answer.boundingBox())?.height).toBeLessThan(20);
+    await scope.toEnd();
+    const roles = await scope.panel('Inspector').locator('.role-buttons > button').all();
+    expect(roles.length).toBeGreaterThan(3);
+    for (const role of roles) {
+      await role.click();
+      await expect(role).toHaveAttribute('aria-pressed', 'true');
+      await expect(page.locator('.role-data')).toBeInViewport({ ratio: 0.99 });
+    }
+  });

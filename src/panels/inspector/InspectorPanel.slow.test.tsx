@@ -62,7 +62,7 @@ describe('the inspector', () => {
     const { session, page, act } = await renderWithSession(<InspectorPanel />, {}, script);
     await act(() => stepTimes(session, 1));
     await act(() => click(page, 'Acceptor'));
-    expect(page.textContent).toContain('received its own server’s message');
+    expect(page.textContent).toContain('got its own server’s message');
     await act(() => stepTimes(session, 2));
     expect(getShown(page)).toBe('1 proposer');
   });

@@ -1,43 +1,71 @@
 import type { ReactElement, ReactNode } from 'react';
-import { useState } from 'react';
 import { getPresenter } from '../../cluster/presenters';
+import type { Size } from '../../lib/geometry';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { capitalize } from '../../paxos/protocolLabels';
 import { formatServers } from '../../paxos/ruleText';
+import { getReplicaViews } from '../../run/snapshot/keyValue';
 import { canCall } from '../../run/snapshot/obstacles';
 import { getServerContext, getServerView } from '../../run/snapshot/serverView';
+import type { Snapshot } from '../../scenario/run';
 import { getForgettingRole } from '../../session/views/actingRoles';
 import type { ServerSlot } from '../../session/views/inspector';
 import { inspectServer } from '../../session/views/inspector';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { DetailBlocks } from './DetailBlocks';
+import { countFittingBlocks } from './fitBlocks';
 
 interface RoleDataProps {
   readonly subject: ServerSlot;
   readonly role: string;
+  /** In em. The variables that do not fit wait behind a click. */
+  readonly room: Size;
+  readonly isOpen: boolean;
+  onToggle(isOpen: boolean): void;
+  /** A button that shares the last line. */
+  readonly children: ReactNode;
+}
+
+/** In em of the Inspector's text. The servers' progress may wrap below their names. */
+const HEIGHTS = { heardProgress: 3, tally: 1.7 };
+
+/** The code is read together with what the server has heard, so it always leaves this much room. */
+export function getHeardHeight(snapshot: Snapshot, subject: ServerSlot, role: string): number {
+  if (role === getForgettingRole(snapshot.protocol)) return HEIGHTS.heardProgress;
+  return findOpenTally(snapshot, subject, role) ? HEIGHTS.tally : 0;
 }
 
 /** The variables of one role, apart from those in the servers' table. */
-export function RoleData({ subject, role }: RoleDataProps): ReactElement {
+export function RoleData({
+  subject,
+  role,
+  room,
+  isOpen,
+  onToggle,
+  children,
+}: RoleDataProps): ReactElement {
   const snapshot = useSession((state) => state.snapshot);
   const terms = useProtocolTerms();
-  const [isOpen, setOpen] = useState(false);
   const { summary, roles } = inspectServer(snapshot, subject, terms);
   const blocks = roles.find((one) => one.role === role)?.blocks ?? [];
-  // A second table above the servers' would crowd the panel, so it waits behind a click.
-  const tableIndex = blocks.findIndex(({ kind }) => kind === 'table');
-  const shown = tableIndex < 0 ? blocks : blocks.slice(0, tableIndex);
-  const others = [...blocks.slice(shown.length), ...summary];
-  const countsReplies = role === 'proposer' || role === 'leader';
+  const tally = findOpenTally(snapshot, subject, role);
+  const hasStore = blocks.some(({ kind }) => kind === 'keyValue');
+  const replicas = hasStore ? getReplicaViews(snapshot) : [];
+  const keyCount = replicas.find(({ server }) => server === subject.server)?.entries.length ?? 0;
+  const fitting = blocks.slice(0, countFittingBlocks(blocks, room, keyCount));
+  // A warning about a bug never waits.
+  const shown = blocks.filter((block) => fitting.includes(block) || block.kind === 'bug');
+  const others = [...blocks.filter((block) => !shown.includes(block)), ...summary];
   return (
     <div className="role-data">
       {role === getForgettingRole(snapshot.protocol) && <HeardProgress server={subject.server} />}
-      {countsReplies && <Tally {...subject} />}
+      {tally && <Tally {...tally} />}
       <DetailBlocks blocks={shown} subject={subject} />
+      {children}
       {others.length > 0 && (
-        <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <details open={isOpen} onToggle={({ currentTarget }) => onToggle(currentTarget.open)}>
           <summary>All variables</summary>
           <DetailBlocks blocks={others} subject={subject} />
         </details>
@@ -47,11 +75,25 @@ export function RoleData({ subject, role }: RoleDataProps): ReactElement {
 }
 
 /** The replies that have reached the server, which may be fewer than the acceptors have sent. */
-function Tally({ server, seq }: ServerSlot): ReactNode {
-  const snapshot = useSession((state) => state.snapshot);
+interface OpenTally {
+  readonly phase: number;
+  readonly replies: readonly Address[];
+  readonly needed: number;
+}
+
+function findOpenTally(
+  snapshot: Snapshot,
+  { server, seq }: ServerSlot,
+  role: string,
+): OpenTally | null {
+  const countsReplies = role === 'proposer' || role === 'leader';
+  if (!countsReplies) return null;
   const { activity } = getServerView(snapshot, server, seq);
-  if (!('replies' in activity) || activity.replies.length >= activity.needed) return null;
-  const { phase, replies, needed } = activity;
+  const needsMore = 'replies' in activity && activity.replies.length < activity.needed;
+  return needsMore ? activity : null;
+}
+
+function Tally({ phase, replies, needed }: OpenTally): ReactElement {
   const senders = replies.length > 0 ? formatServers(replies) : 'nobody yet';
   return (
     <p>
@@ -76,27 +118,17 @@ function HeardProgress({ server }: { readonly server: Address }): ReactNode {
   const lowest = Math.min(...heardProgress.map(({ slot }) => slot ?? -1));
   return (
     <table className="heard-progress">
-      <thead>
-        <tr>
-          <td />
-          {heardProgress.map((one) => (
-            <th key={one.server} scope="col">
-              {formatAddress(one.server)}
-            </th>
-          ))}
-        </tr>
-      </thead>
       <tbody>
         <tr>
-          <th scope="row">{`${hasLeader ? capitalize(applied) : 'Done'}, as ${formatAddress(server)} knows it`}</th>
+          <th scope="row">{`${formatAddress(server)} knows ${hasLeader ? capitalize(applied) : 'Done'}`}</th>
           {heardProgress.map((one) => {
             const isHolder = blockers.includes(one.server) && (one.slot ?? -1) === lowest;
             const isFailure = isHolder && !canCall(snapshot.world, server, one.server);
             return (
-              <td
-                key={one.server}
-                data-failure={isFailure}
-              >{`${one.slot ?? (hasLeader ? 'none' : '−1')}${isHolder ? ' lowest' : ''}`}</td>
+              <td key={one.server} data-failure={isFailure}>
+                {`${formatAddress(one.server)} `}
+                <b>{`${one.slot ?? (hasLeader ? 'none' : '−1')}${isHolder ? ' lowest' : ''}`}</b>
+              </td>
             );
           })}
         </tr>

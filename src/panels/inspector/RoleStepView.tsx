@@ -5,7 +5,7 @@ import { usePageSession, useSession, useSessionPart } from '../../page/hooks/use
 import type { BranchRecords } from '../../run/history/branchRecords';
 import { isCrashed } from '../../run/history/visibleChanges';
 import { formatTimer } from '../../run/snapshot/pendingEvents';
-import { getForgettingRole, hasOnlyLearned } from '../../session/views/actingRoles';
+import { hasOnlyLearned } from '../../session/views/actingRoles';
 import type { RoleStep } from '../../session/views/roleStep';
 import { getRoleStep } from '../../session/views/roleStep';
 import type { RoleView } from '../../session/views/roleViews';
@@ -15,7 +15,7 @@ import { formatAddress } from '../../sim/address';
 import { CodeListing } from './CodeListing';
 import { fitCode } from './fitCode';
 import { MessageText } from './MessageText';
-import { RoleData } from './RoleData';
+import { getHeardHeight, RoleData } from './RoleData';
 import { RoleChart } from './roles/RoleChart';
 import { formatMove, formatTakenTransition } from './roles/statechartLabels';
 import { useChartText } from './roles/useChartText';
@@ -28,10 +28,10 @@ interface RoleStepViewProps {
   readonly size: Size;
 }
 
-/** The code for Min is read together with the table of what the server has heard. */
-const PROGRESS_TABLE_HEIGHT = 4.5;
-/** The Inspector's bar, the roles, the cause and the transition. */
-const HEIGHT_ABOVE_CHART = 10.5;
+/** The code folds to leave this much room for the variables, once the user has opened them. */
+const OPEN_VARIABLES_HEIGHT = 7;
+/** The Inspector's bar, the roles, the cause and the transition, and the source below the chart. */
+const HEIGHT_AROUND_CHART = 15;
 
 /** What arrived, the code or the transition that handled it, and the role's data. */
 export function RoleStepView({ subject, role, showsChart, size }: RoleStepViewProps): ReactNode {
@@ -39,11 +39,14 @@ export function RoleStepView({ subject, role, showsChart, size }: RoleStepViewPr
   const snapshot = useSession((state) => state.snapshot);
   const cluster = useSession(({ scenario }) => scenario.cluster);
   const [isUnfolded, setUnfolded] = useState(false);
+  const [openedRoles, setOpenedRoles] = useState<Readonly<Record<string, boolean>>>({});
+  const areVariablesOpen = openedRoles[role] ?? false;
   const text = useChartText();
   const step = getRoleStep(subject, role, record, cluster);
   if (!step) return null;
-  const dataHeight = role === getForgettingRole(snapshot.protocol) ? PROGRESS_TABLE_HEIGHT : 0;
-  const { lines, lineGap } = fitCode(step.lines, size, dataHeight);
+  const dataHeight =
+    getHeardHeight(snapshot, subject, role) + (areVariablesOpen ? OPEN_VARIABLES_HEIGHT : 0);
+  const { lines, lineGap, spareRoom } = fitCode(step.lines, size, dataHeight);
   const canUnfold = !showsChart && lines.length < step.lines.length;
   const isIdleProposer = role === 'proposer' && hasOnlyLearned(snapshot, subject);
   return (
@@ -72,13 +75,25 @@ export function RoleStepView({ subject, role, showsChart, size }: RoleStepViewPr
           />
         </div>
       )}
-      {canUnfold && (
-        <button type="button" className="link step-unfold" onClick={() => setUnfolded(!isUnfolded)}>
-          {isUnfolded ? 'Fewer lines' : 'All lines'}
-        </button>
-      )}
       {isUnfolded && step.legend && <p className="muted">{text(step.legend)}</p>}
-      <RoleData subject={subject} role={role} />
+      <RoleData
+        key={role}
+        subject={subject}
+        role={role}
+        room={spareRoom}
+        isOpen={areVariablesOpen}
+        onToggle={(isOpen) => setOpenedRoles({ ...openedRoles, [role]: isOpen })}
+      >
+        {canUnfold && (
+          <button
+            type="button"
+            className="link step-unfold"
+            onClick={() => setUnfolded(!isUnfolded)}
+          >
+            {isUnfolded ? 'Fewer lines' : 'All lines'}
+          </button>
+        )}
+      </RoleData>
     </>
   );
 }
@@ -115,7 +130,7 @@ function StepCause({
       )}
       {/* A translating browser replaces text nodes, so React must replace the whole element. */}
       <span key={`${eventIndex} ${isLocal}`} className="step-arrival">
-        {isLocal ? 'received its own server’s message' : describeArrival(record, eventIndex)}
+        {isLocal ? 'got its own server’s message' : describeArrival(record, eventIndex)}
       </span>
     </>
   );
@@ -158,14 +173,19 @@ function StepChart({ subject, role, eventIndex, size }: StepChartProps): ReactNo
   return (
     <>
       <p className="step-transition">
-        {view.main && text(`${formatMove(view.main)}, ${formatTakenTransition(view.main)}`)}
+        {view.main && (
+          <>
+            <b>{text(formatMove(view.main))}</b>
+            {text(`, ${formatTakenTransition(view.main)}`)}
+          </>
+        )}
       </p>
       <RoleChart
         key={role}
         view={view}
         direction="down"
         variables={null}
-        room={{ ...size, height: size.height - HEIGHT_ABOVE_CHART }}
+        room={{ ...size, height: size.height - HEIGHT_AROUND_CHART }}
         subject={subject}
       />
     </>

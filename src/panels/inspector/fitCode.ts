@@ -11,14 +11,16 @@ const ROW_HEIGHT = 1.25;
 const INDENT_CHARACTERS = 2;
 const MARGINS = 4;
 /** The Inspector's bar, the roles, the cause and the line below the code, whose gaps grow with it. */
-const AROUND_CODE = { fixed: 4.4, share: 0.25 };
+const AROUND_CODE = { fixed: 5.5, share: 0.22 };
 const VALUE_WIDTHS = { gap: 0.6, chip: 3, verdict: 1.2 };
-/** Lines that did not run are folded before the gap gets smaller than `usual`. */
-const LINE_GAPS = { usual: 0.3, most: 0.72 };
+/** The handler that ran is folded before the gap gets smaller than `least`, and the others before `usual`. */
+const LINE_GAPS = { least: 0.18, usual: 0.45, most: 0.72 };
 
 interface FittedCode {
   readonly lines: readonly ShownLine[];
   readonly lineGap: number;
+  /** What the code leaves, besides `dataHeight`. */
+  readonly spareRoom: Size;
 }
 
 /** @param dataHeight the room to leave below the code */
@@ -34,10 +36,18 @@ export function fitCode(
     return Math.max(1, Math.ceil(width / room));
   }
   const room = inspector.height * (1 - AROUND_CODE.share) - AROUND_CODE.fixed - dataHeight;
-  const shown = foldLines(lines, room, (line) => countRows(line) * ROW_HEIGHT + LINE_GAPS.usual);
+  const shown = foldLines(
+    lines,
+    room,
+    (line) => countRows(line) * ROW_HEIGHT + LINE_GAPS.least,
+    LINE_GAPS.usual - LINE_GAPS.least,
+  );
   const spareHeight = room - sum(shown, countRows) * ROW_HEIGHT;
   // The listing's own padding takes one more gap.
-  return { lines: shown, lineGap: clamp(spareHeight / (shown.length + 1), 0, LINE_GAPS.most) };
+  const gapCount = shown.length + 1;
+  const lineGap = clamp(spareHeight / gapCount, 0, LINE_GAPS.most);
+  const spareRoom = { width: inspector.width - MARGINS, height: spareHeight - gapCount * lineGap };
+  return { lines: shown, lineGap, spareRoom };
 }
 
 function measureValue({ text, value, holds }: LineValue): number {

@@ -10,11 +10,13 @@ export interface ShownLine extends StepLine {
  * The handlers that ran, as whole as `room` allows. Details give way first, and then the lines
  * furthest from those that ran. A line that ran always stays, and so do those that enclose it.
  * If room is left, each other handler gets one line.
+ * @param extraGap what each line gets before room counts as left
  */
 export function foldLines(
   lines: readonly StepLine[],
   room: number,
   getHeight: (line: ShownLine) => number,
+  extraGap = 0,
 ): readonly ShownLine[] {
   const needed = lines.filter(({ hasRun, value }) => hasRun || value);
   if (needed.length === 0) return lines;
@@ -41,7 +43,8 @@ export function foldLines(
   ];
   for (const line of candidates) {
     const added = withAncestors(line).filter((one) => !kept.has(one));
-    if (sum([...kept, ...added], getHeight) > room) break;
+    const gap = inOpenHandlers.includes(line) ? 0 : extraGap;
+    if (sum([...kept, ...added], (one) => getHeight(one) + gap) > room) break;
     for (const one of added) kept.add(one);
   }
   return sort(kept, ({ index }) => index);
