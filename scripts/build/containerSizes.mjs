@@ -9,6 +9,7 @@ export const CONTAINER_SIZES = {
   'three-cards': '(width < 43em)',
   'no-cards': '(width < 31em)',
   'narrow-cluster': '(max-width: 52em)',
+  'picture-with-key': '(min-width: 50em) and (min-height: 35em)',
   'low-cluster': '(max-height: 32em)',
   'wide-events': '(min-width: 30em)',
   'narrow-vote': '(max-width: 36px)',

@@ -71,6 +71,8 @@ export interface ClientModel {
   readonly request?: TextPart | undefined;
   /** The server that it waits for, if it has asked only one. */
   readonly server?: number | undefined;
+  /** The index of the server near which it stands. Constant in a run. */
+  readonly home?: number;
   /** Keeps its place, but is not drawn. */
   readonly isHidden?: boolean;
   readonly hasTimedOut?: boolean;
@@ -162,6 +164,8 @@ export interface ClusterHighlight {
 export interface MessageMotion {
   /** What travels along the arrow. A label that stays in place is easier to click. */
   readonly moves: 'label' | 'dot';
+  /** Nothing moves, so a message with a pill on its arrow needs no dot. */
+  readonly isStill?: boolean;
   /** From 0 at the sender to 1 at the receiver. `rest` is the position of the label. */
   getProgress(id: number, rest: number): number;
   subscribe(onFrame: () => void): () => void;

@@ -1,5 +1,5 @@
 import { interpolateNumber } from 'd3-interpolate';
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { buildSandboxCluster, getClusterSource } from '../../diagrams/cluster/model/sandboxCluster';
 import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types';
@@ -27,8 +27,10 @@ export function useClusterModel(isBrief: boolean): { model: ClusterModel; slot: 
   return { model, slot: source.slot };
 }
 
-/** A run stops just as messages are sent, so a dot starts far enough out to show which way it goes. */
-const toPosition = interpolateNumber(0.16, 1);
+/** A dot starts far enough out to show which way it goes. */
+const START = 0.16;
+/** A run stops just as messages are sent, so there a dot waits this far before its label's middle. */
+const STOP_OFFSET = 0.06;
 
 /** A dot on each arrow follows the transition if there is one, or else the playback clock. */
 export function useMessageMotion(): MessageMotion {
@@ -38,20 +40,30 @@ export function useMessageMotion(): MessageMotion {
   const { phase, snapshot } = useTransitionFrame();
   const eventIndex = useSession((state) => state.eventIndex);
   const messages = useSession((state) => state.trace.messages);
+  const isPlaying = useSession((state) => state.playing);
+  // When the run plays on, the dots that have waited leave from where they are.
+  const lastStop = useRef(eventIndex);
+  if (!isPlaying || eventIndex < lastStop.current) lastStop.current = eventIndex;
   return useMemo((): MessageMotion => {
     function findPosition(
       id: number,
+      rest: number,
       { world }: Snapshot,
       at: number,
       now: Micros = world.now,
     ): number | null {
       const envelope = findEnvelope(world, id);
-      return envelope ? toPosition(createProgressAtTime(envelope, world, at, eventAt)(now)) : null;
+      if (!envelope) return null;
+      const hasWaited = (messages[id - 1]?.sentEventIndex ?? 0) <= lastStop.current;
+      const toPosition = interpolateNumber(hasWaited ? rest - STOP_OFFSET : START, 1);
+      return toPosition(createProgressAtTime(envelope, world, at, eventAt)(now));
     }
     if (!phase)
       return {
         moves: 'dot',
-        getProgress: (id, rest) => findPosition(id, snapshot, eventIndex, clock.now()) ?? rest,
+        isStill: !isPlaying,
+        getProgress: (id, rest) =>
+          findPosition(id, rest, snapshot, eventIndex, clock.now()) ?? rest,
         subscribe: (onFrame) => clock.subscribe(onFrame),
       };
 
@@ -63,13 +75,13 @@ export function useMessageMotion(): MessageMotion {
         const now = transition.getState();
         // Until the next render, the dots stay where this phase left them.
         const t = getCurrentPhase(now) === phase ? getPhaseProgress(now) : 1;
-        const start = findPosition(id, before, phase.from);
+        const start = findPosition(id, rest, before, phase.from);
         const arrives = messages[id - 1]?.fate === 'received';
-        const end = findPosition(id, after, phase.to) ?? (arrives ? 1 : rest);
+        const end = findPosition(id, rest, after, phase.to) ?? (arrives ? 1 : rest);
         const hasMoved = phase.kind === 'leaving' && start !== null;
         return hasMoved ? end : interpolateNumber(start ?? 0, end)(t);
       },
       subscribe: transition.subscribe,
     };
-  }, [phase, snapshot, eventIndex, messages, eventAt, snapshotAt, clock, transition]);
+  }, [phase, isPlaying, snapshot, eventIndex, messages, eventAt, snapshotAt, clock, transition]);
 }

@@ -3,6 +3,10 @@ import { layoutNodes } from '../../diagrams/cluster/layout/layoutNodes';
 import { layoutScene } from '../../diagrams/cluster/layout/layoutScene';
 import { getHeadBox } from '../../diagrams/cluster/layout/routeArrows';
 import { toPlainText } from '../../diagrams/cluster/layout/textLayout';
+import { memoize } from '../../lib/memoize';
+
+/** As on the page, the nodes are laid out once for a run. */
+const layOutNodesOnce = memoize((json) => layoutNodes(...JSON.parse(json)), 8);
 
 /** @param size in em */
 export function layOutCluster(model, size, isSlide) {
@@ -10,11 +14,14 @@ export function layOutCluster(model, size, isSlide) {
   const counts = {
     servers: servers.length,
     clients: clients.length,
+    homes: clients.map(({ home = 0 }) => home),
     cardLines,
     groups,
     hasTitle: !isSlide,
   };
-  const layout = layoutNodes(size, counts, isSlide ? 'presentation' : 'compact');
+  const layout = layOutNodesOnce(
+    JSON.stringify([size, counts, isSlide ? 'presentation' : 'compact']),
+  );
   return { model, layout, scene: layoutScene(model, layout, isSlide) };
 }
 
@@ -27,7 +34,7 @@ export function findClusterFaults({ model, layout, scene }) {
   ];
   const things = [
     ...texts,
-    ...layout.servers.map((box, i) => [`S${i + 1}`, box]),
+    ...scene.servers.map((box, i) => [`S${i + 1}`, box]),
     ...layout.groups.map(({ title, titleBox }) => [title, titleBox]),
     ...scene.clients.map(({ parts, box }) => [toPlainText([parts]), box]),
     ...scene.discTexts.flatMap(({ rows, box }, i) =>

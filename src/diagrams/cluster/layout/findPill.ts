@@ -13,6 +13,7 @@ import {
   getPathLength,
   getPointOnPath,
   growBox,
+  isLevel,
   movePoint,
   type Path,
   pathCrossesBox,
@@ -24,7 +25,7 @@ import {
   getObstacleCost,
   listArrowLanes,
 } from './routeArrows';
-import { getLabelSize, wrapLine } from './textLayout';
+import { getLabelSize, getNoteSize, wrapLine } from './textLayout';
 
 interface PillForm {
   /** The lines that have room. The others show on hover or focus. */
@@ -41,6 +42,8 @@ export interface Pill extends PillForm {
   readonly rest: number;
   /** The lane that its arrow has to take. */
   readonly path: Path;
+  /** It is plain text along its arrow. */
+  readonly isPlain?: boolean;
 }
 
 /** Positions along an arrow, best first. */
@@ -59,6 +62,8 @@ const DETACHED = [0, 1, -1].flatMap((x) =>
 const GAP = 0.25;
 /** Leaves room for the dot between an arrow and a pill beside it. */
 const BESIDE_GAP = 0.45;
+/** Plain text clears its arrow's head. */
+const PLAIN_GAP = 0.51;
 const MAX_INLINE_WIDTH = { withFate: 17, other: 7.5 };
 const WRAP_WIDTHS = [7, 4];
 /** An arrow should show this much of itself beside its pill. */
@@ -115,8 +120,52 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
   return forms.sort((a, b) => a.cost - b.cost);
 }
 
+/** What a message reports follows its name after a colon. */
+function joinLines([name = [], ...details]: readonly TextLine[]): TextLine | null {
+  const last = name.at(-1);
+  const hasColon = name.some(({ text }) => text.includes(':'));
+  if (details.length !== 1 || !last || last.kind === 'value' || hasColon) return null;
+  return [...name.slice(0, -1), { ...last, text: `${last.text}:` }, ...details.flat()];
+}
+
+/** The label of a landed message, written along its level arrow. Null if there is no room. */
+export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill | null {
+  const isStraightAndLevel = path.every((point) => isLevel(point, path[0] as Point));
+  if (message.state !== 'delivered' || !isStraightAndLevel) return null;
+  const { x, y } = getPointOnPath(path, 0.5);
+  const taken = [...drawing.nodes, ...drawing.labels, ...drawing.arrows.map(getHeadBox)];
+  const paths = [...drawing.edges, ...drawing.arrows.map((arrow) => arrow.path)];
+  const joined = joinLines(message.lines);
+  for (const lines of joined ? [[joined], message.lines] : [message.lines]) {
+    const size = getNoteSize(lines);
+    const label = { x, y: y - size.height / 2 - PLAIN_GAP, ...size };
+    const isFree =
+      label.y > size.height / 2 &&
+      size.width < getPathLength(path) &&
+      !taken.some((box) => centeredBoxesOverlap(label, box)) &&
+      !paths.some((other) => pathCrossesBox(other, label));
+    if (isFree)
+      return {
+        lines,
+        visibleLines: lines.length,
+        size,
+        label,
+        path,
+        rest: 0.5,
+        cost: 0,
+        isPlain: true,
+      };
+  }
+  return null;
+}
+
 /** The cheapest pill that covers no node, text or arrowhead. Null if each costs `maxCost` or more. */
-export function findPill(arrow: Arrow, drawing: Drawing, maxCost: number): Pill | null {
+export function findPill(
+  arrow: Arrow,
+  drawing: Drawing,
+  maxCost: number,
+  keepsLane: boolean,
+): Pill | null {
   const others = drawing.arrows.filter((other) => other !== arrow);
   const taken = [...drawing.nodes, ...drawing.labels].map((box) => growBox(box, GAP));
   taken.push(...others.map(getHeadBox));
@@ -138,14 +187,16 @@ export function findPill(arrow: Arrow, drawing: Drawing, maxCost: number): Pill 
   let best: Pill | null = null;
   let limit = maxCost;
   const forms = listForms(arrow.message);
-  for (const { path, cost: detour } of listArrowLanes(arrow, drawing)) {
+  const lanes = keepsLane ? [{ path: arrow.path, cost: 0 }] : listArrowLanes(arrow, drawing);
+  for (const { path, cost: detour } of lanes) {
     if (detour >= limit) break;
     const laneCost = detour + getObstacleCost(arrow, path, drawing);
-    const head = getHeadBox({ path, isBlocked: arrow.isBlocked });
+    const lane = { path, isBlocked: arrow.isBlocked };
+    const head = getHeadBox(lane);
     for (const form of forms) {
       const baseCost = laneCost + form.cost;
       if (baseCost >= limit) break;
-      visitPlaces(path, form.size, (center, rest, placeCost) => {
+      visitPlaces(lane, form.size, (center, rest, placeCost) => {
         if (baseCost + placeCost >= limit) return;
         const label = fitBox(center, form.size, drawing.bounds, GAP);
         for (const box of taken) if (centeredBoxesOverlap(label, box)) return;
@@ -163,7 +214,7 @@ export function findPill(arrow: Arrow, drawing: Drawing, maxCost: number): Pill 
 }
 
 function visitPlaces(
-  path: Path,
+  { path, isBlocked }: Pick<Arrow, 'path' | 'isBlocked'>,
   size: Size,
   visit: (center: Point, rest: number, cost: number) => void,
 ): void {
@@ -195,4 +246,9 @@ function visitPlaces(
     };
     visit(center, 0.5, COST.detached + 2 * gap);
   }
+  if (!isBlocked) return;
+  // Beside a stub, a pill stays on its sender's side of the partition's line.
+  const reach = Math.abs(middle.x - (path[0] as Point).x) + size.width / 2 + BESIDE_GAP;
+  const { y } = getPointOnPath(path, 0.3);
+  for (const side of [-1, 1]) visit({ x: middle.x + side * reach, y }, 0.5, COST.detached);
 }

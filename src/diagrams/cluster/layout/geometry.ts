@@ -9,6 +9,8 @@ import { clamp } from '../../../lib/geometry';
 export interface CenteredBox extends Point, Size {
   /** It holds a disc, at whose edge arrows end. */
   readonly isRound?: boolean;
+  /** The part of a card that is always there. Lanes aim at it, so that they stay as the card grows. */
+  readonly core?: CenteredBox;
 }
 
 export type Path = readonly Point[];
@@ -35,6 +37,17 @@ export function getDirection(a: Point, b: Point): Point {
 export const centeredBoxesOverlap = (a: CenteredBox, b: CenteredBox, gap = 0): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + gap &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + gap;
+
+/** From a box to the nearest of the others. */
+export function getGap(box: CenteredBox, others: readonly CenteredBox[]): number {
+  let squared = Number.POSITIVE_INFINITY;
+  for (const { x, y, width, height } of others) {
+    const dx = Math.max(0, Math.abs(x - box.x) - (width + box.width) / 2);
+    const dy = Math.max(0, Math.abs(y - box.y) - (height + box.height) / 2);
+    squared = Math.min(squared, dx * dx + dy * dy);
+  }
+  return Math.sqrt(squared);
+}
 
 export const growBox = (
   { x, y, width, height, isRound = false }: CenteredBox,
@@ -106,6 +119,8 @@ export function findCrossing(path: Path, other: Path): Point | null {
   }
   return null;
 }
+
+export const isLevel = (a: Point, b: Point): boolean => Math.abs(a.y - b.y) < 0.01;
 
 export const getPathLength = (path: Path): number =>
   path.reduce((length, point, i) => length + distance(path[i - 1] ?? point, point), 0);

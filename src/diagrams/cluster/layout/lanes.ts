@@ -60,8 +60,11 @@ function join(from: CenteredBox, to: CenteredBox, [a, b]: Segment, gap: number):
   return [getEdgePoint(from, end, gap, start), getEdgePoint(to, start, gap, end)];
 }
 
+export const getCore = (box: CenteredBox): CenteredBox => box.core ?? box;
+
 /** The line that stands for the link between two nodes. */
-export const getLinkLine = (a: CenteredBox, b: CenteredBox): Segment => join(a, b, [a, b], 0);
+export const getLinkLine = (a: CenteredBox, b: CenteredBox): Segment =>
+  join(a, b, [getCore(a), getCore(b)], 0);
 
 /** The unit vector across a link that points away from the diagram's middle. Both directions have the same. */
 function getOutwards(a: Point, b: Point, bounds: Size): Point {
@@ -79,13 +82,13 @@ export function getStraightLane(
   side: number,
   bounds: Size,
 ): Path {
-  const outwards = getOutwards(from, to, bounds);
+  const outwards = getOutwards(getCore(from), getCore(to), bounds);
   function getAnchor(box: CenteredBox): Point {
     if (box.isRound) return movePoint(box, outwards, (side * box.width) / 2);
     const corner = { x: Math.sign(outwards.x) * box.width, y: Math.sign(outwards.y) * box.height };
     return movePoint(box, corner, side / 2);
   }
-  return join(from, to, [getAnchor(from), getAnchor(to)], ARROW_GAP);
+  return join(from, to, [getAnchor(getCore(from)), getAnchor(getCore(to))], ARROW_GAP);
 }
 
 /** All lanes, the cheapest first. Most searches end after a few, so they are made on demand. */

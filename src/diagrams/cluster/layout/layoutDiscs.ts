@@ -25,17 +25,22 @@ import {
 import { LINE_HEIGHT } from './textLayout';
 
 /** They include the ring around a disc. The larger ones need a link that can show a dot on its way. */
-const DIAMETERS = [5.2, 4.6, 4, 3.5];
+const DIAMETERS = [5.8, 5.2, 4.6, 4, 3.5];
 const SMALLEST_DIAMETER = 3;
 const LINK_LENGTH = { comfortable: 5, least: 1.6 };
 /** A full line holds "accepted 1.S1 a=x", and a short one "promised 1.S1". */
 const LINE_WIDTH = { full: 10.2, short: 7.2 };
-const LINE_GAP = 0.45;
+/** The wide gap clears the edge of a majority's ground. */
+const LINE_GAP = { wide: 0.7, narrow: 0.45 };
 /** In a narrow picture, a line at the ring's side moves outwards, off the arrows to its neighbours. */
 const SIDE_SHIFT = 2.7;
 const EDGE_GAP = 0.4;
+/** The share of the height that stays free under the ring, to balance the title above it. */
+const FOOT_SHARE = 0.09;
 /** How much wider than high the ring may be, and the reverse. */
-const MAX_STRETCH = { width: 1.5, height: 1.1 };
+const MAX_STRETCH = { width: 1.7, height: 1.1 };
+/** A pentagon's upper two discs stand lower by this share of its height, to make room for a partition's line. */
+const SHOULDER_DROP = 0.055;
 /** From this width on, the lines stand beside their discs. */
 const WIDE_PICTURE = 43;
 
@@ -61,18 +66,25 @@ function hasRoom({ servers, clients, lines = [] }: NodeLayout, linkLength: numbe
   );
 }
 
+export function placeLineBeside({ x, y, width }: CenteredBox, side: number): LineBox {
+  const offset = side * ((width + LINE_WIDTH.full) / 2 + LINE_GAP.wide);
+  return { x: x + offset, y, width: LINE_WIDTH.full, height: LINE_HEIGHT, side };
+}
+
 function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number): NodeLayout {
   const bounds = { width: size.width / zoom, height: size.height / zoom };
   const isWide = bounds.width >= WIDE_PICTURE;
   const usesCorners = counts.clients <= 2;
-  const lineRoom = LINE_HEIGHT + LINE_GAP + EDGE_GAP;
+  const gap = isWide ? LINE_GAP.wide : LINE_GAP.narrow;
+  const lineRoom = LINE_HEIGHT + gap + EDGE_GAP;
   // Up to three servers have none at the ring's sides.
   const overhang = counts.servers > 3 ? LINE_WIDTH.short / 2 + SIDE_SHIFT : LINE_WIDTH.full / 2;
-  const sideRoom = isWide
-    ? LINE_GAP + LINE_WIDTH.full + 2 * MARGIN
-    : overhang - diameter / 2 + EDGE_GAP;
-  const hasLineBelow = !isWide || counts.servers % 2 === 0;
-  const roomBelow = (hasLineBelow ? lineRoom : MARGIN) + (usesCorners ? 0 : CLIENT_ROW_HEIGHT);
+  const sideRoom = isWide ? gap + LINE_WIDTH.full + EDGE_GAP : overhang - diameter / 2 + EDGE_GAP;
+  // Lines under a pentagon's base leave room for a straight partition between any two neighbours.
+  const hasLineBelow = !isWide || counts.servers % 2 === 0 || counts.servers === 5;
+  const roomBelow =
+    Math.max(hasLineBelow ? lineRoom : MARGIN, isWide ? FOOT_SHARE * bounds.height : 0) +
+    (usesCorners ? 0 : CLIENT_ROW_HEIGHT);
   const maxWidth = bounds.width - 2 * sideRoom;
   const maxHeight = bounds.height - lineRoom - roomBelow;
   const ring = {
@@ -82,15 +94,16 @@ function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number)
     height: Math.min(maxHeight, MAX_STRETCH.height * maxWidth),
   };
   const disc = { width: diameter, height: diameter, lines: 0, padding: 0, isRound: true };
-  const servers = placeOnRing(counts.servers, ring, disc);
+  const servers = placeOnRing(counts.servers, ring, disc).map((server, i) => {
+    const isShoulder = isWide && counts.servers === 5 && (i === 1 || i === 4);
+    return isShoulder ? { ...server, y: server.y + SHOULDER_DROP * ring.height } : server;
+  });
 
   function placeLine({ x, y }: CenteredBox): LineBox {
     const outwards = Math.sign(Math.round(x - ring.x));
-    if (isWide && outwards !== 0) {
-      const offset = outwards * ((diameter + LINE_WIDTH.full) / 2 + LINE_GAP);
-      return { x: x + offset, y, width: LINE_WIDTH.full, height: LINE_HEIGHT, side: outwards };
-    }
     const isAtEnd = Math.abs(y - ring.y) > (ring.height - diameter) / 2 - 0.01;
+    const isAtBase = isAtEnd && y > ring.y && hasLineBelow;
+    if (isWide && outwards !== 0 && !isAtBase) return placeLineBeside({ x, y, ...disc }, outwards);
     const isAtSide = !isAtEnd && counts.servers > 3;
     // In a small ring, lines hang below their discs, and leave room above for a partition's line.
     const isAbove = y < ring.y - 0.01 && (isAtEnd || counts.servers > 5);
@@ -100,7 +113,7 @@ function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number)
     const overlap = Math.max(0, (size.width + EDGE_GAP) / 2 - Math.abs(x - ring.x));
     const centre = {
       x: x + outwards * (isAtSide ? SIDE_SHIFT : overlap),
-      y: y + down * ((diameter + LINE_HEIGHT) / 2 + LINE_GAP),
+      y: y + down * ((diameter + LINE_HEIGHT) / 2 + gap),
     };
     return { ...fitBox(centre, size, bounds), side: 0 };
   }

@@ -1,3 +1,4 @@
+import { extent } from 'd3-array';
 import type { Size } from '../../../lib/geometry';
 import { clamp } from '../../../lib/geometry';
 import type { Density } from '../types';
@@ -5,6 +6,7 @@ import { type CenteredBox, centeredBoxesOverlap } from './geometry';
 import { layoutDiscs } from './layoutDiscs';
 import { layoutGroups } from './layoutGroups';
 import {
+  type CardBox,
   CLIENT,
   CLIENT_ROW_HEIGHT,
   MARGIN,
@@ -17,7 +19,8 @@ import {
   placeInCorners,
   placeOnRing,
 } from './nodeLayout';
-import { type CardShape, createCardShape, PADDINGS, WIDE_CARD_WIDTH } from './textLayout';
+import { seatClients } from './seatClients';
+import { type CardShape, createCardShape, PADDINGS } from './textLayout';
 
 const MIN_CARD_GAP = 0.5;
 /** Text grows only while the links stay this long. */
@@ -31,6 +34,10 @@ const LABEL_ROOM = 13.5;
 /** A slide stays this many cards wide, so that further height goes to the arrows. */
 const MIN_CARDS_ACROSS = 3.5;
 const CARD_WIDTH = 13.4;
+/** Has room to say what a tally counts, be it promises or votes. */
+const TALLY_CARD_WIDTH = 14.3;
+/** Also has room for a longer value in the heading. */
+const WIDE_CARD_WIDTH = 15;
 /** For a card with a single row. */
 const SHORT_CARD_WIDTH = 11.6;
 const MIN_WIDE_ZOOM = 1.1;
@@ -42,7 +49,19 @@ const PADDED_LINK_LENGTH = { few: 4.4, many: 2 };
 /** What the margin around the ring gains with full padding. */
 const PADDED_MARGIN = 0.6;
 /** In the sandbox, text grows once the picture is larger than this. */
-const SANDBOX_SIZE = { width: 50, height: 26 };
+const SANDBOX_SIZE = { width: 51.9, height: 26 };
+/** Discs have their text beside the ring, so it grows later. */
+const DISCS_WIDTH = 55;
+/** Between the cards of the sandbox's triangle. Further room becomes its margin. */
+const TRIANGLE_GAP = { width: 18.8, height: 11.2 };
+/** Between the rows of cards, for a client and a partition's line. */
+const MIN_TRIANGLE_HEIGHT = 7;
+/** The padding of the sandbox's cards, by the height that is left beyond that. */
+const SANDBOX_PADDINGS = [
+  { padding: 1.4, spareHeight: 9 },
+  { padding: 1, spareHeight: 4 },
+  { padding: 0.5, spareHeight: Number.NEGATIVE_INFINITY },
+];
 /** The many messages among more than three servers need most of the sandbox's picture. */
 const MAX_SANDBOX_COVERAGE = 0.21;
 /** Between two cards of the sandbox that stand side by side, for a short pill. */
@@ -57,7 +76,8 @@ export function layoutNodes(size: Size, counts: NodeCounts, density: Density): N
   }
   const maxZoom = density === 'compact' ? MAX_ZOOM : SLIDE_ZOOM.max;
   if (counts.groups?.length) return layoutGroups(size, counts.groups, counts.clients, maxZoom);
-  if (density === 'compact') return layoutSandboxRing(size, counts);
+  if (density === 'compact')
+    return seatClients(layoutSandboxRing(size, counts), counts.homes ?? []);
   return addPadding(size, counts, layoutSlideRing(size, counts));
 }
 
@@ -76,12 +96,17 @@ function addTitle({ zoom, bounds, servers, lines, clients, groups }: NodeLayout)
 }
 
 /** Padding takes only the room that is left once the rows and the size of the text are settled. */
-function addPadding(size: Size, counts: NodeCounts, tight: NodeLayout): NodeLayout {
+function addPadding(
+  size: Size,
+  counts: NodeCounts,
+  tight: NodeLayout,
+  paddings = PADDINGS,
+): NodeLayout {
   const { width, lines } = tight.servers[0] as CardShape;
   // In a narrow picture, pills need all the room above and below the cards.
   if (tight.bounds.width < 2 * width + LABEL_ROOM) return tight;
   const linkLength = PADDED_LINK_LENGTH[counts.servers <= 3 ? 'few' : 'many'];
-  const padded = PADDINGS.map((padding) =>
+  const padded = paddings.map((padding) =>
     arrange(size, counts, createCardShape(width, lines, padding), tight.zoom),
   );
   return (
@@ -95,15 +120,43 @@ function layoutSandboxRing(size: Size, counts: NodeCounts): NodeLayout {
   const zoom = clamp(growth, 1, MAX_ZOOM);
   const width = size.width / zoom;
   const height = size.height / zoom;
-  const fitsWideCards = width >= 2 * (WIDE_CARD_WIDTH + MARGIN) + LABEL_ROOM;
-  const card = createCardShape(fitsWideCards ? WIDE_CARD_WIDTH : CARD_WIDTH, counts.cardLines);
+  const fitsWideCards = width >= 2 * (TALLY_CARD_WIDTH + MARGIN) + LABEL_ROOM;
+  const card = createCardShape(fitsWideCards ? TALLY_CARD_WIDTH : CARD_WIDTH, counts.cardLines);
   const layout = arrange(size, counts, card, zoom);
   const coverage = (counts.servers * card.width * card.height) / (width * height);
   const leavesRoom =
     counts.servers <= 3
       ? width >= 2 * (card.width + MARGIN) + MIN_SANDBOX_GAP && hasRoom(layout)
       : coverage <= MAX_SANDBOX_COVERAGE && hasRoom(layout, COMFORTABLE_LINK_LENGTH);
-  return leavesRoom ? addPadding(size, counts, layout) : layoutDiscs(size, counts, zoom);
+  if (!leavesRoom) return layoutDiscs(size, counts, clamp(size.width / DISCS_WIDTH, 1, zoom));
+  const spareHeight = height - 2 * (card.height + MARGIN) - MIN_TRIANGLE_HEIGHT;
+  const paddings = SANDBOX_PADDINGS.filter((one) => spareHeight >= one.spareHeight);
+  const padded = addPadding(
+    size,
+    counts,
+    layout,
+    paddings.map(({ padding }) => padding),
+  );
+  const cards = counts.servers <= 3 ? drawTogether(padded.servers) : padded.servers;
+  return { ...padded, servers: cards.map((one) => ({ ...one, isTrimmed: true })) };
+}
+
+/** Moves up to three cards away from the picture's edges, as far as their links can spare the room. */
+function drawTogether(cards: readonly CardBox[]): readonly CardBox[] {
+  const card = cards[0] as CardBox;
+  const [left = 0, right = 0] = extent(cards, ({ x }) => x);
+  const [top = 0, bottom = 0] = extent(cards, ({ y }) => y);
+  const height = Math.min(bottom - top, card.height + TRIANGLE_GAP.height);
+  // In a low picture, the slanted links get their length from the width.
+  const missingHeight = card.height + TRIANGLE_GAP.height - height;
+  const width = Math.min(right - left, card.width + TRIANGLE_GAP.width + 2 * missingHeight);
+  const ring = {
+    x: (left + right) / 2,
+    y: (top + bottom) / 2,
+    width: width + card.width,
+    height: height + card.height,
+  };
+  return placeOnRing(cards.length, ring, createCardShape(card.width, card.lines, card.padding));
 }
 
 /** Uses the most detailed card that leaves room for messages. Shrinks the text only as a last resort. */

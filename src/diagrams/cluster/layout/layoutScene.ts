@@ -1,9 +1,16 @@
 import { sort } from 'd3-array';
-import type { ClusterModel, MessageModel, QuorumModel } from '../types';
+import type { ClusterModel, MessageModel, QuorumModel, ServerModel } from '../types';
 import { POSITIONS } from './findPill';
-import { type CenteredBox, getPointOnPath, growBox, isInHull, type Path } from './geometry';
+import {
+  type CenteredBox,
+  centeredBoxesOverlap,
+  getPointOnPath,
+  growBox,
+  isInHull,
+  type Path,
+} from './geometry';
 import { getStraightLane } from './lanes';
-import type { NodeLayout } from './nodeLayout';
+import type { CardBox, NodeLayout } from './nodeLayout';
 import { getPartition, type Partition } from './partitionLine';
 import {
   isCut,
@@ -16,10 +23,12 @@ import {
 import { type PlacedMessage, placeMessages, placePills } from './placeMessages';
 import { markIfCrossed, type PlacedNote, placeAmong } from './placeNotes';
 import { type DiscText, type PlacedClient, placeClients, placeDiscTexts } from './placeTexts';
-import { getOutline, getQuorumPath, QUORUM_MARGIN } from './quorumGround';
-import { type Arrow, type Drawing, routeArrows, TRIANGLE_SIDES } from './routeArrows';
+import { getOutline, getQuorumPath, levelFeet, QUORUM_MARGIN } from './quorumGround';
+import { type Arrow, type Drawing, getHeadBox, routeArrows, TRIANGLE_SIDES } from './routeArrows';
+import { trimCard } from './textLayout';
 
 export interface Scene {
+  readonly servers: readonly CardBox[];
   readonly clients: readonly PlacedClient[];
   /** In the order of the servers. Empty if they are cards. */
   readonly discTexts: readonly DiscText[];
@@ -34,7 +43,7 @@ export interface Scene {
   readonly notes: readonly PlacedNote[];
 }
 
-/** Beside a partition's line, an outline narrows by this much between its members. */
+/** Beside a partition's line on a slide, an outline narrows by this much between its members. */
 const QUORUM_WAIST = 1.3;
 /** The middle of a lane, where a message's pill usually stands. */
 const PILL_ROOM = { width: 9, height: 2.6 };
@@ -50,7 +59,8 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   if (!lacksCitedPill(scene)) return scene;
   // What the clients wait for, and a disc's further lines, give way to the caption's evidence.
   const clients = model.clients.map((client) => ({ ...client, request: undefined }));
-  const brief = placeAll({ ...model, clients, subject: null }, layout, isSlide);
+  const quiet = model.servers.map((server) => ({ ...server, isActive: false }));
+  const brief = placeAll({ ...model, clients, servers: quiet, subject: null }, layout, isSlide);
   if (!lacksCitedPill(brief)) return brief;
   // So do the running discs' lines, since the log also shows what they hold.
   const servers = model.servers.map((one) =>
@@ -68,8 +78,15 @@ function lacksCitedPill({ messages }: Scene): boolean {
   );
 }
 
-function placeAll(model: ClusterModel, layout: NodeLayout, isSlide: boolean): Scene {
-  const { bounds, servers, title } = layout;
+/** @param early the pale messages that get their lanes before the pills are placed */
+function placeAll(
+  model: ClusterModel,
+  layout: NodeLayout,
+  isSlide: boolean,
+  early: readonly MessageModel[] = [],
+): Scene {
+  const { bounds, title } = layout;
+  const servers = layout.servers.map((box, i) => trimCard(box, model.servers[i] as ServerModel));
   const clients = placeClients(model, layout);
   const boxes = new Map<number, CenteredBox>([
     ...model.servers.map(({ id }, i) => [id, servers[i] as CenteredBox] as const),
@@ -80,9 +97,11 @@ function placeAll(model: ClusterModel, layout: NodeLayout, isSlide: boolean): Sc
   const isRing = model.groups.length === 0;
   const triangle = isRing && servers.length <= 3 ? servers : [];
   const partition = isRing ? getPartition(model, layout) : null;
-  const waist = partition && !layout.lines ? QUORUM_WAIST : 0;
+  const waist = partition && isSlide ? QUORUM_WAIST : 0;
   const outlines = model.quorums.map((quorum) =>
-    getOutline(getCards(quorum.servers).map((one) => growBox(one, QUORUM_MARGIN - waist))),
+    getOutline(
+      levelFeet(getCards(quorum.servers)).map((one) => growBox(one, QUORUM_MARGIN - waist)),
+    ),
   );
 
   const nodes = [...servers, ...clients.map(({ box }) => box)];
@@ -111,23 +130,30 @@ function placeAll(model: ClusterModel, layout: NodeLayout, isSlide: boolean): Sc
 
   const isStopped = ({ from, to, state }: MessageModel): boolean =>
     partition !== null && state === 'dropped' && isCut(model, from, to);
+  const pale = model.messages.filter(({ isFaint, isMinor }) => isFaint || isMinor);
+  const strong = model.messages.filter((one) => !pale.includes(one));
   const route = (messages: readonly MessageModel[]): readonly Arrow[] =>
     routeArrows(messages, drawing, {
       boxes,
       triangle,
+      strong,
       isSlide,
       partition: partition?.line,
       isStopped,
     });
-  const pale = model.messages.filter(({ isFaint, isMinor }) => isFaint || isMinor);
-  const strong = model.messages.filter((one) => !pale.includes(one));
   // Of the cited messages, the one with the most to say has the fewest places for its pill.
   const citedFirst = sort(strong, ({ isCited, lines }) => (isCited ? -lines.length : 0));
   // An arrow that ends at the partition's line has no other lane to move to.
-  const stopped = route(pale.filter(isStopped));
+  const isEarly = (one: MessageModel): boolean => isStopped(one) || early.includes(one);
+  const stopped = route(pale.filter(isEarly));
   const strongPills = placePills(route(citedFirst), drawing, isSlide);
   // Other pale messages come later, so that they move no pill. On a slide they are the step's context.
-  const passing = route(pale.filter((one) => !isStopped(one)));
+  const passing = route(pale.filter((one) => !isEarly(one)));
+  const hidden = passing.filter((arrow) =>
+    [...strongPills.values()].some(({ label }) => centeredBoxesOverlap(getHeadBox(arrow), label)),
+  );
+  if (hidden.length > 0)
+    return placeAll(model, layout, isSlide, [...early, ...hidden.map(({ message }) => message)]);
   const context = [...passing, ...stopped].filter(({ message }) => isSlide && !message.isMinor);
 
   notes.push(
@@ -138,8 +164,12 @@ function placeAll(model: ClusterModel, layout: NodeLayout, isSlide: boolean): Sc
   const quorums = model.quorums.map((quorum, i) => {
     const cards = getCards(quorum.servers);
     const ground = outlines[i] as Path;
-    const counting = placeAmong(quorum.label, cards, drawing, { ground });
-    const isOnlyGround = drawing.edges.length === 1;
+    // Between two lanes, it would read as the label of one of them.
+    const reserved = isSlide
+      ? []
+      : drawing.arrows.map(({ path }) => ({ ...getPointOnPath(path, 0.5), ...PILL_ROOM }));
+    const counting = placeAmong(quorum.label, cards, drawing, { ground, reserved });
+    const isOnlyGround = (isSlide ? drawing.edges : outlines).length === 1;
     const isClear =
       counting &&
       (isOnlyGround || outlines.every((one) => isInHull(one, counting.box) === (one === ground)));
@@ -153,6 +183,7 @@ function placeAll(model: ClusterModel, layout: NodeLayout, isSlide: boolean): Sc
 
   const pills = new Map([...strongPills, ...placePills(context, drawing, isSlide)]);
   return {
+    servers,
     clients,
     discTexts,
     partition,

@@ -7,6 +7,8 @@ import type { CardShape } from './textLayout';
 export interface NodeCounts {
   readonly servers: number;
   readonly clients: number;
+  /** For each client, the index of the server near which it stands in the sandbox. */
+  readonly homes?: readonly number[];
   readonly cardLines: number;
   readonly hasTitle?: boolean;
   readonly groups?: readonly ServerGroup[];
@@ -52,6 +54,8 @@ export const MIN_LINK_LENGTH = 1.6;
 export const MAX_ZOOM = 1.9;
 export const MIN_ZOOM = 0.3;
 export const CLIENT: Size = { width: 2.9, height: 2 };
+/** It holds "C1 waits for a=x". */
+export const WAITING_CLIENT: Size = { ...CLIENT, width: 11.6 };
 export const CLIENT_ROW_HEIGHT = 4.6;
 const CLIENT_RANGE_WIDTH = 5.6;
 

@@ -4,6 +4,10 @@ import { layoutNodes } from './layoutNodes';
 import { getPartition } from './partitionLine';
 
 const servers = [1, 2, 3, 4, 5].map((id) => ({ id }));
+const clients = [
+  { id: 101, home: 0 },
+  { id: 102, home: 4 },
+];
 const counts = { servers: 5, clients: 0, cardLines: 3 };
 const layout = layoutNodes({ width: 68, height: 29 }, counts, 'presentation');
 
@@ -13,7 +17,11 @@ const cutOff = (side) =>
     .filter(({ from, to }) => side.includes(from) !== side.includes(to));
 
 const narrow = layoutNodes({ width: 25, height: 35 }, counts, 'presentation');
-const discs = layoutNodes({ width: 55, height: 38 }, { ...counts, clients: 2 }, 'compact');
+const discs = layoutNodes(
+  { width: 55, height: 38 },
+  { ...counts, clients: 2, homes: [0, 4] },
+  'compact',
+);
 
 test.each([
   ['a wide ring', layout, [1, 2]],
@@ -21,14 +29,31 @@ test.each([
   ['a ring of discs', discs, [1]],
   ['a ring of discs', discs, [4, 5]],
 ])('in %s, the line runs between the sides, and the smaller has the ground', (_, nodes, side) => {
-  const { line, ground } = getPartition({ servers, cuts: cutOff(side) }, nodes);
+  const { line, ground } = getPartition({ servers, clients, cuts: cutOff(side) }, nodes);
   expect(nodes.servers.flatMap((box, i) => (isInHull(ground, box) ? i + 1 : []))).toEqual(side);
   expect(nodes.servers.filter((box) => pathCrossesBox(line, box))).toEqual([]);
 });
 
-test('the second client stays with the last server', () => {
-  const { ground } = getPartition({ servers, cuts: cutOff([1]) }, discs);
-  expect(discs.clients.map((box) => isInHull(ground, box))).toEqual([true, false]);
+test('whichever server is cut off, each client stays with its own', () => {
+  for (const alone of [0, 1, 2, 3, 4]) {
+    const homes = [alone, (alone + 4) % 5];
+    const nodes = layoutNodes(
+      { width: 55, height: 38 },
+      { ...counts, clients: 2, homes },
+      'compact',
+    );
+    const seated = clients.map((client, i) => ({ ...client, home: homes[i] }));
+    const { ground, line } = getPartition(
+      { servers, clients: seated, cuts: cutOff([alone + 1]) },
+      nodes,
+    );
+    expect(
+      nodes.clients.map((box) => isInHull(ground, box)),
+      `${alone}`,
+    ).toEqual([true, false]);
+    // Around a server of the base, the line has to bend past its neighbours' texts.
+    if (alone !== 2 && alone !== 3) expect(line, `${alone}`).toHaveLength(2);
+  }
 });
 
 test.each([
@@ -36,5 +61,5 @@ test.each([
   ['sides that interleave', cutOff([1, 3])],
   ['a link that still works one way', cutOff([1, 2]).slice(0, -1)],
 ])('there is no line for %s', (_, cuts) => {
-  expect(getPartition({ servers, cuts }, layout)).toBeNull();
+  expect(getPartition({ servers, clients, cuts }, layout)).toBeNull();
 });

@@ -1,18 +1,20 @@
 /* One line that stands for all the cut links of a partition. */
 
 import { cross, max, min, pairs, range } from 'd3-array';
-import type { Point } from '../../../lib/geometry';
+import { clamp, type Point } from '../../../lib/geometry';
 import type { ClusterModel } from '../types';
 import {
   type CenteredBox,
   findCrossing,
+  fitBox,
   getConvexHull,
+  growBox,
   interpolate,
   isInHull,
   type Path,
   pathCrossesBox,
 } from './geometry';
-import type { NodeLayout } from './nodeLayout';
+import { MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout';
 
 export interface Partition {
   readonly line: Path;
@@ -34,20 +36,25 @@ const DIRECTIONS = 72;
 const MIN_GAP = 0.4;
 /** A level or upright line is calmer, and is worth this much of the gap between the sides. */
 const STRAIGHT_BONUS = 4;
-/** Leaves a client's pill room to say what it waits for. */
-const CLIENT_ROOM = 13.4;
+/** Between the line and a client that it has to pass. */
+const CLIENT_GAP = 0.5;
+/** Between the line and a server, for an arrow that ends at the line. */
+const STUB_ROOM = 1.3;
+/** In a narrow picture a client says less, and takes about this share of the width. */
+const MAX_CLIENT_SHARE = 0.24;
 
 /** Null unless the cuts split the servers in two, and a line can pass between them. */
 export function getPartition(
-  model: Pick<ClusterModel, 'servers' | 'cuts'>,
+  model: Pick<ClusterModel, 'servers' | 'clients' | 'cuts'>,
   layout: NodeLayout,
 ): Partition | null {
   const sides = findSides(model);
   if (!sides) return null;
+  const clients = getClientCorners(model, sides, layout);
   const ground =
-    findStraightGround(sides, layout) ??
+    findStraightGround(sides, clients, layout) ??
     findSteppedGround(sides, layout) ??
-    findBentGround(sides, layout);
+    findBentGround(sides, clients, layout);
   const line = ground && getInnerEdge(ground, layout);
   return ground && line ? { ground, sides, line } : null;
 }
@@ -80,13 +87,22 @@ const getPicture = ({ bounds }: NodeLayout): Path =>
   getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
 
 /** Where no straight line passes, each half of the larger side gets its own, and the two meet. */
-function findBentGround([smaller, larger]: Sides<number>, layout: NodeLayout): Path | null {
+function findBentGround(
+  [smaller, larger]: Sides<number>,
+  clients: Sides<Point>,
+  layout: NodeLayout,
+): Path | null {
   const start = smaller[0] as number;
   const inRingOrder = [...larger.filter((i) => i > start), ...larger.filter((i) => i < start)];
   for (const split of range(1, larger.length)) {
-    const [first, second] = [inRingOrder.slice(0, split), inRingOrder.slice(split)].map((half) =>
-      findHalfPlane(getCorners(smaller, layout), getCorners(half, layout)),
-    );
+    const [first, second] = [inRingOrder.slice(0, split), inRingOrder.slice(split)].map((half) => {
+      const corridors = listCorridors(getCorners(smaller, layout), getCorners(half, layout));
+      return (
+        findHalfPlane(corridors, clients) ??
+        findHalfPlane(corridors, [clients[0], []]) ??
+        findHalfPlane(corridors)
+      );
+    });
     if (!first || !second) continue;
     const ground = clip(clip(getPicture(layout), first), second);
     const others = larger.map((i) => layout.servers[i] as CenteredBox);
@@ -96,38 +112,106 @@ function findBentGround([smaller, larger]: Sides<number>, layout: NodeLayout): P
   return null;
 }
 
-function findStraightGround([smaller, larger]: Sides<number>, layout: NodeLayout): Path | null {
-  const { bounds, servers, clients } = layout;
-  const inside = getCorners(smaller, layout);
-  const halfPlane = findHalfPlane(inside, getCorners(larger, layout));
-  if (!halfPlane) return null;
-  const ground = clip(getPicture(layout), halfPlane);
-
-  // The client in the right corner stands by the last server, and must not seem cut off from it.
-  const limit = bounds.width - CLIENT_ROOM;
-  const hasStrayClient =
-    larger.includes(servers.length - 1) &&
-    clients.some((box) => box.x > limit && isInHull(ground, box));
-  const canTurn = inside.every(({ x }) => x < limit - MIN_GAP);
-  return hasStrayClient && canTurn ? clip(ground, { normal: { x: 1, y: 0 }, limit }) : ground;
+/** A client belongs to the only side that it can reach, or else to that of the server near which it stands. */
+function getClientCorners(
+  { servers, clients, cuts }: Pick<ClusterModel, 'servers' | 'clients' | 'cuts'>,
+  sides: Sides<number>,
+  layout: NodeLayout,
+): Sides<Point> {
+  const corners: [Point[], Point[]] = [[], []];
+  for (const box of layout.clients) {
+    const client = clients[box.first];
+    if (!client || client.isHidden) continue;
+    const [reachesSmaller, reachesLarger] = sides.map((side) =>
+      side.some((i) => !cuts.some(({ from, to }) => from === client.id && to === servers[i]?.id)),
+    );
+    const isInside =
+      reachesSmaller === reachesLarger ? sides[0].includes(client.home ?? 0) : reachesSmaller;
+    const width = Math.min(WAITING_CLIENT.width, MAX_CLIENT_SHARE * layout.bounds.width);
+    const pill = fitBox(box, { ...WAITING_CLIENT, width }, layout.bounds, MARGIN);
+    corners[isInside ? 0 : 1].push(...getPillCorners(pill));
+  }
+  return corners;
 }
 
-function findHalfPlane(inside: Path, outside: Path): HalfPlane | null {
-  let best: HalfPlane | null = null;
-  let bestScore = 0;
-  for (const i of range(DIRECTIONS)) {
+/** The line turns only where a straight one would cut a client off from the larger side. */
+function findStraightGround(
+  [smaller, larger]: Sides<number>,
+  clients: Sides<Point>,
+  layout: NodeLayout,
+): Path | null {
+  const inside = getCorners(smaller, layout);
+  const corridors = listCorridors(inside, getCorners(larger, layout));
+  const withClients = findHalfPlane(corridors, clients);
+  if (withClients) return clip(getPicture(layout), withClients);
+
+  const halfPlane = findHalfPlane(corridors, [clients[0], []]) ?? findHalfPlane(corridors);
+  if (!halfPlane) return null;
+  const ground = clip(getPicture(layout), halfPlane);
+  const hasStrayClient = clients[1].some((corner) => isInHull(ground, corner));
+  const turn =
+    hasStrayClient && findHalfPlane(listCorridors([...inside, ...clients[0]], clients[1]));
+  const turned = turn && clip(ground, turn);
+  return turned && getInnerEdge(turned, layout) ? turned : ground;
+}
+
+/** The room between two sets of points, along a normal. */
+interface Corridor {
+  readonly normal: Point;
+  readonly start: number;
+  readonly end: number;
+  readonly isStraight: boolean;
+}
+
+function listCorridors(inside: Path, outside: Path): readonly Corridor[] {
+  return range(DIRECTIONS).flatMap((i) => {
     const angle = (2 * Math.PI * i) / DIRECTIONS;
     const normal = { x: Math.cos(angle), y: Math.sin(angle) };
     const start = max(inside, (point) => project(point, normal)) as number;
     const end = min(outside, (point) => project(point, normal)) as number;
-    const isStraight = i % (DIRECTIONS / 4) === 0;
-    const score = end - start + (isStraight ? STRAIGHT_BONUS : 0);
-    if (end - start < MIN_GAP || score <= bestScore) continue;
-    best = { normal, limit: (start + end) / 2 };
+    return end - start < MIN_GAP
+      ? []
+      : { normal, start, end, isStraight: i % (DIRECTIONS / 4) === 0 };
+  });
+}
+
+/** Its edge runs midway between the servers, or as near to that as the clients allow. */
+function findHalfPlane(
+  corridors: readonly Corridor[],
+  clients: Sides<Point> = [[], []],
+): HalfPlane | null {
+  let best: HalfPlane | null = null;
+  let bestScore = 0;
+  for (const { normal, start, end, isStraight } of corridors) {
+    const low = Math.max(start, ...clients[0].map((point) => project(point, normal)));
+    const high = Math.min(end, ...clients[1].map((point) => project(point, normal)));
+    const middle = (start + end) / 2;
+    const limit = clamp(middle, low, high);
+    const crowdsServer = limit !== middle && Math.min(limit - start, end - limit) < STUB_ROOM;
+    const score = high - low + (isStraight ? STRAIGHT_BONUS : 0);
+    if (high < low || crowdsServer || score <= bestScore) continue;
+    best = { normal, limit };
     bestScore = score;
   }
   return best;
 }
+
+/** Returns a test of whether a straight line can cut off this server with some clients, and without the others. */
+export function createCutOffTest(
+  server: number,
+  layout: NodeLayout,
+  maySlant: boolean,
+): (clients: Sides<CenteredBox>) => boolean {
+  const others = range(layout.servers.length).filter((i) => i !== server);
+  const corridors = listCorridors(getCorners([server], layout), getCorners(others, layout)).filter(
+    ({ isStraight }) => isStraight || maySlant,
+  );
+  return ([inside, outside]) =>
+    findHalfPlane(corridors, [inside.flatMap(getPillCorners), outside.flatMap(getPillCorners)]) !==
+    null;
+}
+
+const getPillCorners = (pill: CenteredBox): Path => getConvexHull([growBox(pill, CLIENT_GAP)]);
 
 function clip(polygon: Path, { normal, limit }: HalfPlane): Path {
   return polygon.flatMap((end, i) => {
@@ -166,11 +250,13 @@ function findSteppedGround(
   );
 }
 
-/** The part of a ground's outline that is not the picture's edge. Null if it has several. */
-function getInnerEdge(ground: Path, { bounds }: NodeLayout): Path | null {
+/** The part of a ground's outline that is not the picture's edge, nor behind its title. Null if it has several. */
+function getInnerEdge(whole: Path, { bounds, title }: NodeLayout): Path | null {
+  const top = title?.height ?? 0;
+  const ground = title ? clip(whole, { normal: { x: 0, y: -1 }, limit: -top }) : whole;
   function isInner([a, b]: readonly [Point, Point]): boolean {
     const { x, y } = interpolate(a, b, 0.5);
-    return Math.min(x, y, bounds.width - x, bounds.height - y) > 0.001;
+    return Math.min(x, y - top, bounds.width - x, bounds.height - y) > 0.001;
   }
   const edges = pairs([...ground, ground[0] as Point]);
   const firstOuter = edges.findIndex((edge) => !isInner(edge));

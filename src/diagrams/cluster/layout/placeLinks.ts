@@ -79,7 +79,7 @@ export function placeLinks(
     const isOnRim = [1, servers.length - 1].includes(ends[1] - ends[0]);
     const isWanted = isSlide
       ? isSparse && quorums.length < 2 && isClear(drawing, path)
-      : isSparse || isOnRim || groups.length > 0;
+      : isOnRim || groups.length > 0 || (isSparse && isClear(drawing, path));
     const isInQuorum = quorums.some((quorum) => ends.every((id) => quorum.servers.includes(id)));
     return { ends, path, isCut: false, isDrawn: isWanted && !isInQuorum && isIdle(drawing, ends) };
   });
@@ -135,7 +135,7 @@ export function placeSideNotes(
   const total = countVoters(sides.flat());
   const points = range(0, 1.01, 0.025)
     .map((t) => getPointOnPath(line, t))
-    .sort((a, b) => a.x - b.x);
+    .sort((a, b) => Math.round(100 * (a.x - b.x)) || a.y - b.y);
   return sides.flatMap((side, i) => {
     const count = countVoters(side);
     const isMajority = 2 * count > total;
@@ -144,7 +144,7 @@ export function placeSideNotes(
     ];
     const { width } = getNoteSize([label]);
     const listAround = ({ x, y }: Point, gap: number): Point[] =>
-      [0, width / 2 + 0.3, -width / 2 - 0.3].flatMap((dx) =>
+      [width / 2 + 0.5, 0, -width / 2 - 0.5].flatMap((dx) =>
         [-gap, gap].map((dy) => ({ x: x + dx, y: y + dy })),
       );
     const places = [1, 2.5, 4].flatMap((steps) =>

@@ -2,14 +2,14 @@
 
 import { groups, least, sort } from 'd3-array';
 import type { Size } from '../../../lib/geometry';
-import { findPill, type Pill, POSITIONS } from './findPill';
-import { type CenteredBox, centeredBoxesOverlap, getPathLength, getPointOnPath } from './geometry';
+import { findPill, findPlainLabel, type Pill, POSITIONS } from './findPill';
+import { type CenteredBox, centeredBoxesOverlap, findCrossing, getPointOnPath } from './geometry';
 import type { Arrow, Drawing } from './routeArrows';
 import { toPlainText } from './textLayout';
 
 export interface PlacedMessage
   extends Readonly<Arrow>,
-    Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines'> {}
+    Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines' | 'isPlain'> {}
 
 /** The place to click for a message without a pill. */
 const HANDLE: Size = { width: 1.8, height: 1.8 };
@@ -21,7 +21,15 @@ const MAX_MESSAGES_ALL_LABELLED = 4;
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
 /** A pill leaves the first message of its group only for a place that is this much better. */
 const MIN_GAIN = 2;
+/** Among more arrows than these, another lane is no clearer, and searching them all would slow each step. */
+const MAX_SPARSE_ARROWS = 6;
 const FIRST_TRIED_MEMBERS = 4;
+
+/** Text is level, so a pill reads best on the arrow that spans the most width between crossings. */
+function getClearWidth({ path }: Arrow, arrows: readonly Arrow[]): number {
+  const crossings = arrows.filter((other) => other.path !== path && findCrossing(path, other.path));
+  return Math.abs(getPointOnPath(path, 1).x - getPointOnPath(path, 0).x) / (crossings.length + 1);
+}
 
 /** Gives one message of each group a pill. A slide with few messages labels the others too, where there is room. */
 export function placePills(
@@ -30,14 +38,20 @@ export function placePills(
   isSlide: boolean,
 ): ReadonlyMap<Arrow, Pill> {
   const pills = new Map<Arrow, Pill>();
+  const isCrowded = !isSlide && arrows.length > MAX_SPARSE_ARROWS;
   function labelOneOf(members: readonly Arrow[], maxCost: number): void {
     let best: { arrow: Arrow; pill: Pill } | undefined;
     // A wide search is slow, so a few members, spread over the group, get a narrow one first.
     const stride = Math.ceil(members.length / FIRST_TRIED_MEMBERS);
     const few = members.filter((_, i) => i % stride === 0);
-    for (const limit of new Set([Math.min(maxCost, MAX_COST.optional), maxCost])) {
-      for (const arrow of limit > MAX_COST.context ? members : few) {
-        const pill = findPill(arrow, drawing, best ? best.pill.cost - MIN_GAIN : limit);
+    const narrowCost = isCrowded ? MAX_COST.context : MAX_COST.optional;
+    for (const limit of new Set([Math.min(maxCost, narrowCost), maxCost])) {
+      const isWide = limit > MAX_COST.context;
+      for (const arrow of isWide ? members : few) {
+        const plain: Pill | null = isSlide || best ? null : findPlainLabel(arrow, drawing);
+        const pill: Pill | null =
+          plain ??
+          findPill(arrow, drawing, best ? best.pill.cost - MIN_GAIN : limit, isCrowded && !isWide);
         if (pill) best = { arrow, pill };
       }
       if (best) break;
@@ -57,11 +71,18 @@ export function placePills(
   );
   const grouped = groups(unexplained, ({ message }) => message.group ?? message.id);
   for (const [i, [, all]] of grouped.entries()) {
-    // In the sandbox a dot needs room beside the pill, so the longest arrow is tried first.
-    const members = isSlide ? all : sort(all, ({ path }) => -Math.round(getPathLength(path)));
+    const members = isSlide ? all : sort(all, (arrow) => -Math.round(getClearWidth(arrow, arrows)));
     const cited = members.filter(({ message }) => message.isCited);
+    // Where a cited arrow has no room, another of its broadcast can carry the pill.
+    const copies = members.filter(
+      ({ message }) =>
+        !isSlide &&
+        !message.isCited &&
+        message.from === cited[0]?.message.from &&
+        message.state === cited[0].message.state,
+    );
     const isContext = members.every(({ message }) => message.isFaint);
-    if (cited.length > 0) labelOneOf(cited, MAX_COST.needed);
+    if (cited.length > 0) labelOneOf([...cited, ...copies], MAX_COST.needed);
     else if (isSlide && i < MAX_SLIDE_PILLS)
       labelOneOf(members, isContext ? MAX_COST.context : MAX_COST.needed);
     else if (i < MAX_SANDBOX_PILLS)

@@ -8,6 +8,7 @@ import {
   centeredBoxesOverlap,
   distance,
   fitBox,
+  getGap,
   isInHull,
   type Path,
   pathCrossesBox,
@@ -103,17 +104,6 @@ function searchForPlace(search: NoteSearch): NotePlace | null {
     for (const steps of [8, 48]) visitGrid(bounds, steps, (point) => tryAt(point, lines, size));
   }
   return best;
-}
-
-/** From a box to the nearest of the others. */
-function getGap(box: CenteredBox, others: readonly CenteredBox[]): number {
-  let squared = Number.POSITIVE_INFINITY;
-  for (const { x, y, width, height } of others) {
-    const dx = Math.max(0, Math.abs(x - box.x) - (width + box.width) / 2);
-    const dy = Math.max(0, Math.abs(y - box.y) - (height + box.height) / 2);
-    squared = Math.min(squared, dx * dx + dy * dy);
-  }
-  return Math.sqrt(squared);
 }
 
 function visitGrid({ width, height }: Size, steps: number, visit: (point: Point) => void): void {

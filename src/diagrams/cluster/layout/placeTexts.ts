@@ -1,15 +1,17 @@
 /* Clients and discs keep their places, and say as much as the room around them allows. */
 
-import { range } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
 import type { CardRow, ClientModel, ClusterModel, ServerModel, TextLine } from '../types';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
   fitBox,
+  growBox,
   type Path,
   pathCrossesBox,
 } from './geometry';
+import { placeLineBeside } from './layoutDiscs';
 import { type ClientBox, type LineBox, MARGIN, type NodeLayout } from './nodeLayout';
 import { fitRow, getLineWidth, ICON_WIDTH, LINE_HEIGHT, PART_GAP } from './textLayout';
 
@@ -29,11 +31,12 @@ export interface DiscText {
 
 const CLIENT_PADDING = 1.4;
 /** Between a client and a server, for the request's arrow. */
-const REQUEST_ROOM = 2.4;
+export const REQUEST_ROOM = 2.4;
 const GAP = 0.3;
 /** These match serverDisc.css. */
 const ROW_GAP = { column: 0.15, line: 1 };
-const MAX_DISC_ROWS = 4;
+const MAX_DISC_ROWS = { subject: 4, proposer: 3, other: 1 };
+export const MAX_DISC_TEXT_HEIGHT = MAX_DISC_ROWS.subject * (LINE_HEIGHT + ROW_GAP.column);
 
 export function placeClients(model: ClusterModel, layout: NodeLayout): readonly PlacedClient[] {
   const { bounds, clients, servers, groups, lines = [] } = layout;
@@ -77,10 +80,10 @@ export function placeClients(model: ClusterModel, layout: NodeLayout): readonly 
   });
 }
 
-/** Each disc has one line, and the caption's server more. Empty if the servers are cards. */
+/** Each disc has one line, and proposers and the caption's server more. Empty if the servers are cards. */
 export function placeDiscTexts(
   model: ClusterModel,
-  { lines = [], bounds }: NodeLayout,
+  { lines = [], bounds, servers }: NodeLayout,
   taken: readonly CenteredBox[],
   partition: Path = [],
 ): readonly DiscText[] {
@@ -89,33 +92,58 @@ export function placeDiscTexts(
     return Math.max(width, (side > 0 ? bounds.width - x : x) + width / 2 - 2 * GAP);
   }
 
-  return lines.map((home, i) => {
-    const { id, discRows = [] } = model.servers[i] as ServerModel;
-    const others = [...taken, ...lines.filter((other) => other !== home)];
+  function getMaxRows({ id, isActive }: ServerModel): number {
+    if (id === model.subject) return MAX_DISC_ROWS.subject;
+    return isActive ? MAX_DISC_ROWS.proposer : MAX_DISC_ROWS.other;
+  }
+  const texts = lines.map((box): DiscText => ({ box, rows: [] }));
+  const rim = [...servers, ...servers.slice(0, 1)];
+
+  function placeText(server: ServerModel, disc: CenteredBox, home: LineBox): DiscText {
+    const { discRows = [] } = server;
+    const maxRows = getMaxRows(server);
+    const others = [...taken, ...texts.flatMap(({ box }) => (box === home ? [] : box))];
     const ranked = discRows.toSorted((a, b) => b.priority - a.priority);
     const fitRows = (count: number, width: number): readonly CardRow[] =>
       discRows.filter((row) => ranked.indexOf(row) < count).map((row) => fitRow(row, width));
-    function isFree(box: CenteredBox): boolean {
+    function isFree(box: LineBox): boolean {
       const fitted = fitBox(box, box, bounds, GAP / 2);
       const isInside = fitted.x === box.x && fitted.y === box.y;
       return (
         isInside &&
         !pathCrossesBox(partition, box) &&
+        (box.side === 0 || !pathCrossesBox(rim, growBox(box, GAP))) &&
         !others.some((other) => centeredBoxesOverlap(box, other, GAP))
       );
     }
 
-    for (const count of range(id === model.subject ? MAX_DISC_ROWS : 1, 0, -1)) {
-      const rows = fitRows(count, home.side === 0 ? 1.3 * home.width : getRoom(home));
-      const box = getTextBox(rows, home);
-      const spare = (box.height - home.height) / 2;
-      const free = [0, -spare, spare].map((dy) => ({ ...box, y: box.y + dy })).find(isFree);
-      const mayGrow = id === model.subject || home.side !== 0;
-      if (free && mayGrow) return { rows, box: free };
+    function fitAt(place: LineBox, count: number): DiscText | undefined {
+      const rows = fitRows(count, place.side === 0 ? 1.3 * place.width : getRoom(place));
+      const box = getTextBox(rows, place);
+      const spare = (box.height - place.height) / 2;
+      const free = [0, -0.5, 0.5, -1, 1]
+        .map((shift) => ({ ...box, y: box.y + shift * spare }))
+        .find(isFree);
+      return free && { rows, box: free };
+    }
+
+    const outwards = Math.sign(Math.round(disc.x - bounds.width / 2)) || 1;
+    const mayGrow = maxRows > 1 || home.side !== 0;
+    for (const count of range(mayGrow ? Math.min(maxRows, discRows.length) : 0, 0, -1)) {
+      // Several rows read better as a column beside the disc than as a line above or below it.
+      const mayMove = count > 1 && home.side === 0;
+      const text = (mayMove && fitAt(placeLineBeside(disc, outwards), count)) || fitAt(home, count);
+      if (text) return text;
     }
     const rows = fitRows(1, home.width);
     return { rows, box: getTextBox(rows, home) };
-  });
+  }
+
+  for (const [i, server] of sort(model.servers.entries(), ([, one]) => -getMaxRows(one))) {
+    const home = lines[i];
+    if (home) texts[i] = placeText(server, servers[i] as CenteredBox, home);
+  }
+  return texts;
 }
 
 /** Beside a disc, the edge that faces it stays in place. */

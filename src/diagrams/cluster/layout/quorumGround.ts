@@ -1,4 +1,4 @@
-import { sum } from 'd3-array';
+import { max, sum } from 'd3-array';
 import type { Point } from '../../../lib/geometry';
 import {
   type CenteredBox,
@@ -6,12 +6,23 @@ import {
   getConvexHull,
   growBox,
   isInHull,
+  isLevel,
   pathCrossesBox,
   toSvgPath,
 } from './geometry';
 
 /** How far a quorum's edge is from its members. */
 export const QUORUM_MARGIN = 0.6;
+
+/** Cards that differ only by a foot count as equally high, so that the ground's edge does not slant. */
+export function levelFeet(cards: readonly CenteredBox[]): readonly CenteredBox[] {
+  return cards.map((card) => {
+    const { core } = card;
+    const row = cards.filter((other) => core && other.core && isLevel(core, other.core));
+    const height = max(row, (other) => other.height) ?? card.height;
+    return { ...card, y: card.y + (height - card.height) / 2, height };
+  });
+}
 
 export function getOutline(boxes: readonly CenteredBox[]): readonly Point[] {
   const hull = getConvexHull(boxes);
@@ -27,7 +38,7 @@ export function getQuorumPath(
   servers: readonly CenteredBox[],
   waist: number,
 ): string {
-  const hull = getConvexHull(members.map((one) => growBox(one, -waist)));
+  const hull = getConvexHull(levelFeet(members).map((one) => growBox(one, -waist)));
   const others = servers.filter((one) => !members.includes(one));
   const bent = hull.flatMap((end, i) => {
     const start = hull.at(i - 1) as Point;

@@ -10,11 +10,12 @@ import {
   getDirection,
   getPathLength,
   growBox,
+  isLevel,
   movePoint,
   type Path,
   pathCrossesBox,
 } from './geometry';
-import { getStraightLane, type Lane, listLanes } from './lanes';
+import { getCore, getStraightLane, type Lane, listLanes } from './lanes';
 
 /** What is drawn so far. Whatever is placed adds itself. */
 export interface Drawing {
@@ -38,12 +39,13 @@ export interface Arrow {
 }
 
 export const ARROWHEAD_LENGTH = 0.75;
-/**
- * In the sandbox each direction of a link has a fixed lane, so that a reply never pushes another
- * arrow aside. A slide gives the outer lane of a triangle, which is longer, to its main message.
- */
+/** A slide gives the outer lane of a triangle, which is longer, to its main message. */
 export const TRIANGLE_SIDES = [0.5, -0.2] as const;
-const DISC_SIDES = [0.22, -0.22] as const;
+/** In the sandbox each direction of a slanted link has a fixed lane, so that a reply pushes no arrow aside. */
+export const SANDBOX_SIDES = [0.3, -0.36] as const;
+/** A level link reads from top to bottom. */
+const LEVEL_SIDES = { earlier: -0.55, later: 0.4 } as const;
+const DISC_SIDES = [0.3, -0.3] as const;
 const TWO_WAY_SIDES = [0.4, -0.4] as const;
 const MIN_LENGTH = 3;
 /** Arrows whose ends are closer than this look like one. */
@@ -72,6 +74,8 @@ interface RouteOptions {
   readonly boxes: ReadonlyMap<number, CenteredBox>;
   /** The cards of a ring of up to three servers, or else none. */
   readonly triangle: readonly CenteredBox[];
+  /** The picture's messages that are not pale, oldest first in the sandbox. */
+  readonly strong: readonly MessageModel[];
   readonly isSlide: boolean;
   readonly partition: Path | undefined;
   /** Whether the partition has stopped it. */
@@ -87,15 +91,27 @@ export function routeArrows(
   const first = drawing.arrows.length;
   const { boxes, triangle, partition } = options;
   const links = new Set(messages.map(({ from, to }) => `${from} ${to}`));
-  function getPreferredSide({ from, to }: MessageModel, ends: Arrow['ends']): number {
+  function getPreferredSide(message: MessageModel, ends: Arrow['ends']): number {
+    const { from, to } = message;
     const direction = from < to ? 0 : 1;
-    if (ends.every(({ isRound }) => isRound)) return DISC_SIDES[direction];
+    const isTwoWay = links.has(`${to} ${from}`);
+    const isLevelLink = isLevel(getCore(ends[0]), getCore(ends[1]));
+    if (ends.every(({ isRound }) => isRound)) {
+      if (message.isFaint || message.isMinor) return DISC_SIDES[direction];
+      if (!isTwoWay) return 0;
+      return isLevelLink
+        ? getLevelSide(message, options.strong, ends[0], drawing)
+        : DISC_SIDES[direction];
+    }
     if (ends.every((box) => triangle.includes(box))) {
-      if (!options.isSlide) return TRIANGLE_SIDES[direction];
+      if (!options.isSlide)
+        return isLevelLink
+          ? getLevelSide(message, options.strong, ends[0], drawing)
+          : SANDBOX_SIDES[direction];
       const isTaken = drawing.arrows.some((other) => ends.every((box) => other.ends.includes(box)));
       return TRIANGLE_SIDES[isTaken ? 1 : 0];
     }
-    return links.has(`${to} ${from}`) ? TWO_WAY_SIDES[direction] : 0;
+    return isTwoWay ? TWO_WAY_SIDES[direction] : 0;
   }
 
   for (const message of messages) {
@@ -112,6 +128,22 @@ export function routeArrows(
     drawing.arrows.push(arrow);
   }
   return drawing.arrows.slice(first);
+}
+
+function getLevelSide(
+  message: MessageModel,
+  strong: readonly MessageModel[],
+  sender: CenteredBox,
+  { bounds }: Drawing,
+): number {
+  const ends = [message.from, message.to];
+  const latest = strong.findLast(
+    ({ from, to }) => from !== to && ends.includes(from) && ends.includes(to),
+  );
+  const isBelow = latest ? latest === message : message.from < message.to;
+  // A side counts outwards, which in the picture's upper half is upwards.
+  const downwards = getCore(sender).y > bounds.height / 2 ? 1 : -1;
+  return downwards * (isBelow ? LEVEL_SIDES.later : LEVEL_SIDES.earlier);
 }
 
 export const listArrowLanes = (arrow: Arrow, { bounds }: Drawing): Iterable<Lane> =>

@@ -1,6 +1,7 @@
 import type { Size } from '../../../lib/geometry';
 import { countLines, getTextWidth } from '../../textWidth';
 import type { CardRow, ServerModel, TextLine, TextPart } from '../types';
+import type { CenteredBox } from './geometry';
 
 // Text is estimated instead of measured, so that the layout is a pure function of the model. The
 // lengths match clusterDiagram.css.
@@ -14,8 +15,6 @@ const CARD_PADDING = 1.3;
 const BOX_PADDING = 0.8;
 export const BOX_LINES = 0.5;
 const DOT_WIDTH = 0.68;
-/** Has room to say what a tally counts, be it promises or votes. */
-export const WIDE_CARD_WIDTH = 15;
 /** The server's name, and an icon beside it. */
 const NAME_WIDTH = 1.4;
 export const ICON_WIDTH = 1.1;
@@ -60,8 +59,10 @@ export function wrapLine(line: TextLine, available: number): readonly TextLine[]
 export interface CardShape extends Size {
   /** The lines below the heading. */
   readonly lines: number;
-  /** From 0 for the tightest card to 1 for the most spacious. */
+  /** From 0 for the tightest card to 1 or more for a spacious one. */
   readonly padding: number;
+  /** It is only as high as its rows need, so that they line up with those of its neighbours. */
+  readonly isTrimmed?: boolean;
 }
 
 export const PADDINGS = [1, 0.75, 0.5, 0.25];
@@ -74,6 +75,26 @@ export const createCardShape = (width: number, lines: number, padding = 0): Card
   padding,
   height: (lines + 1) * (LINE_HEIGHT + padding * LINE_PADDING) + 1.05,
 });
+
+/** A promise and a vote. */
+const CORE_LINES = 2;
+/** What a foot takes beyond its line. */
+const FOOT_PADDING = 0.28;
+
+/** Cuts off the lines that a card does not use. Its head stays in place. */
+export function trimCard(
+  card: CardShape & CenteredBox,
+  server: ServerModel,
+): CardShape & CenteredBox {
+  if (!card.isTrimmed) return card;
+  function cut(lines: number, hasFoot: boolean): CenteredBox {
+    const shape = createCardShape(card.width, Math.max(CORE_LINES, lines), card.padding);
+    const height = shape.height - (hasFoot ? 0 : FOOT_PADDING);
+    return { x: card.x, y: card.y + (height - card.height) / 2, width: card.width, height };
+  }
+  const { usedLines } = fitCardContent(server, null, card);
+  return { ...card, ...cut(usedLines, usedLines > CORE_LINES), core: cut(CORE_LINES, false) };
+}
 
 /** The lines, to the nearest half below, that a card of this height has under its heading. */
 export const getCardLines = (height: number): number =>
@@ -91,6 +112,7 @@ export interface CardContent {
   /** Stands in the heading if there is no line for it. */
   readonly tally: CardRow | null;
   readonly rows: readonly CardRow[];
+  readonly usedLines: number;
 }
 
 const withoutComma = (text: string): string => text.replace(/,$/, '');
@@ -191,12 +213,16 @@ export function fitCardContent(
   const hasTimerRoom = !omitted && fitsHeading(getTextWidth(TIMEOUT), ...leastIntent);
   const timerLabel =
     server.hasTimedOut && hasTimerRoom && addToHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
-  const intent = wrappedIntent ?? addFirstOf(intents);
+  // Cards whose rows line up also keep their names in line, so the icon comes before optional words.
+  const keepsIcon = (one: TextLine): boolean =>
+    !card.isTrimmed || fitsHeading(getLineWidth(one), ICON_WIDTH);
+  const intent = wrappedIntent ?? addFirstOf(intents.filter((one, i) => i > 0 || keepsIcon(one)));
   const parts =
     omitted && addFirstOf([omitted.shortParts ?? omitted.parts, omitted.parts.slice(0, 1)]);
   const tally = omitted && parts ? { ...omitted, parts } : null;
   const hasIcon = !hasCrown && isWide && addToHeading(ICON_WIDTH);
-  return { tags, slotLabel: slot, intent, hasCrown, hasIcon, timerLabel, tally, rows };
+  const usedLines = card.lines - linesLeft;
+  return { tags, slotLabel: slot, intent, hasCrown, hasIcon, timerLabel, tally, rows, usedLines };
 }
 
 const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);

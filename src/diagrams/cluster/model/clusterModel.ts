@@ -26,7 +26,12 @@ import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
 import type { SlideOptions } from '../../../session/lesson/slideOptions';
-import { type Address, formatAddress } from '../../../sim/address';
+import {
+  type Address,
+  CLERK_ADDRESS_BASE,
+  formatAddress,
+  parseAddress,
+} from '../../../sim/address';
 import { getLaneState } from '../../timeline/model/laneState';
 import { BOX_LINES, FATE_LINES, toPlainText } from '../layout/textLayout';
 import type { ClientModel, ClusterModel, MessageModel, TextLine, TextPart } from '../types';
@@ -141,9 +146,18 @@ function getClientModel(
     name: formatAddress(address),
     request: operation ? formatValue(encodeOperation(operation)) : undefined,
     server: asked.length === 1 ? asked[0] : undefined,
+    home: findHome(address, options.scenario),
     isHidden: !isClientInvolved(address, options),
     hasTimedOut: options.timedOut?.has(address) ?? false,
   };
+}
+
+/** The index of the server that the script has this client ask first. Without a script, C2 asks S2. */
+function findHome(client: Address, { script, cluster }: Scenario): number {
+  for (const step of script)
+    if (step.verb === 'call' && step.arg.clerk === formatAddress(client))
+      return (parseAddress(step.arg.to?.[0] ?? 'S1') as Address) - 1;
+  return (client - CLERK_ADDRESS_BASE - 1) % cluster.peers;
 }
 
 const isClientInvolved = (

@@ -10,12 +10,15 @@ import { findClusterFaults, layOutCluster } from '../../../testing/diagrams/clus
 import { sampleCases } from '../../../testing/lib/scale.testkit';
 import { openRun, visitStops } from '../../../testing/narration/clicks.testkit';
 import { createFaults, createPicker } from '../../../testing/run/randomFaults.testkit';
+import { SIGN_GAP } from '../../keySigns';
+import { formatClusterKey } from '../layout/clusterKey';
+import { isInHull } from '../layout/geometry';
 import { toPlainText } from '../layout/textLayout';
 import { buildSandboxCluster, getClusterSource } from './sandboxCluster';
 
 /** The cluster's panel in em, by the window's size. */
 const SIZES = {
-  '1440×900': { width: 55, height: 38 },
+  '1440×900': { width: 54.7, height: 36.4 },
   '1280×650': { width: 48, height: 23.5 },
   '390×664': { width: 27.4, height: 20.7 },
 };
@@ -120,6 +123,38 @@ test('an adoption shows the promise that has landed, and the value that it repla
   expect(chosen[0].remark).toBe('but nobody knows');
   const promise = messages.find(({ isCited, state }) => isCited && state === 'delivered');
   expect(toPlainText(promise.lines)).toBe('promise 1.S3; accepted 1.S1 a=x');
+});
+
+test('in a laptop window, the adoption reads from top to bottom, and its key explains it', () => {
+  const model = listModelsAtStops('Crash the proposer', 3).find(
+    (one) => one.servers[2].intent?.[0].text === 'adopts',
+  );
+  const { scene } = layOutCluster(model, SIZES['1440×900'], false);
+  const labels = scene.messages
+    .filter(({ visibleLines }) => visibleLines > 0)
+    .sort((a, b) => a.label.y - b.label.y);
+  expect(labels.map(({ lines }) => toPlainText(lines))).toEqual([
+    'promise 1.S3: accepted 1.S1 a=x',
+    'accept 1.S3 a=x',
+  ]);
+  expect(model.messages.find(({ to }) => to === 1)).toMatchObject({
+    isMinor: false,
+    isFaint: false,
+  });
+  expect(formatClusterKey(model, scene).split(SIGN_GAP)).toEqual([
+    '1.S3: round 1 of S3',
+    '★ chosen',
+    '● said yes',
+  ]);
+});
+
+test.each([3, 4, 5])('one straight line splits %i servers, with a client on each side', (peers) => {
+  const model = listModelsAtStops('Split the network', peers)[1];
+  for (const size of [SIZES['1440×900'], { width: 47.8, height: 26.3 }]) {
+    const { partition, clients } = layOutCluster(model, size, false).scene;
+    expect(partition.line).toHaveLength(2);
+    expect(clients.map(({ box }) => isInHull(partition.ground, box))).toEqual([true, false]);
+  }
 });
 
 test('a summary marks the promise that it looks back on as earlier', () => {

@@ -2,7 +2,7 @@
 
 import { groups } from 'd3-array';
 import { getSlotFacts } from '../../../check/recordFacts';
-import { getMessageCategory, isMessageAboutSlot } from '../../../cluster/messages';
+import { getMessageCategory, isMessageAboutSlot, isPaxosMessage } from '../../../cluster/messages';
 import { explainRun } from '../../../narration/facts/explainRun';
 import { isSameBallot } from '../../../paxos/ballot';
 import { decodeOperation } from '../../../paxos/kv';
@@ -19,7 +19,7 @@ import type { SessionState } from '../../../session/state/state';
 import { resolveCaption } from '../../../session/views/caption';
 import type { CaptionEvidence } from '../../../session/views/captionEvidence';
 import type { Address } from '../../../sim/address';
-import type { ClusterModel } from '../types';
+import type { ClusterModel, MessageModel } from '../types';
 import { buildClusterModel } from './clusterModel';
 import {
   type DrawnMessage,
@@ -90,7 +90,27 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
     isMinor: (one) =>
       isAftermath || isBackground(one, source) || (isBrief && isCrashed(snapshot.world, one.to)),
   });
-  return { ...model, subject: evidence.server };
+  return {
+    ...model,
+    messages: completeBroadcasts(model.messages, snapshot),
+    subject: evidence.server,
+  };
+}
+
+/** A sender does not know who has crashed, so that copy is as strong as the rest of its broadcast. */
+function completeBroadcasts(
+  messages: readonly MessageModel[],
+  { world }: Snapshot,
+): readonly MessageModel[] {
+  const strong = messages.filter(
+    ({ state, isFaint, isMinor }) => state === 'in-flight' && !isFaint && !isMinor,
+  );
+  return messages.map((message) => {
+    const isCopy =
+      isCrashed(world, message.to) &&
+      strong.some(({ from, group }) => from === message.from && group === message.group);
+    return isCopy ? { ...message, isFaint: false, isMinor: false } : message;
+  });
 }
 
 /** All that have voted for the latest choice by now, who may be more than the majority that made it. */
@@ -135,13 +155,22 @@ function selectMessages(source: ClusterSource): readonly DrawnMessage[] {
   const strong = source.isScripted ? null : explainRun(source).messages;
   const isStraggler = ({ id, state, message }: DrawnMessage): boolean =>
     strong?.has(id) === false && state === 'in-flight' && !isHeartbeat(message);
+  // A client that asks all servers would cross the whole picture while they are already at work.
+  const isBusy =
+    source.isBrief &&
+    major.some((one) => isPaxosMessage(one.message) && !isBackground(one, source));
+  const isSpareRequest = ({ from, state }: DrawnMessage): boolean =>
+    isBusy &&
+    state === 'in-flight' &&
+    snapshot.world.clerks.some((clerk) => clerk.address === from && clerk.state?.context.asksAll);
   // A message that ends keeps its place in the order, so that the others do not move.
   return [...current, ...losses]
     .sort((a, b) => a.id - b.id)
     .map((one) => ({
       ...one,
       isFaint:
-        !cited.has(one.id) && (source.isAftermath || isStraggler(one) || losses.includes(one)),
+        !cited.has(one.id) &&
+        (source.isAftermath || isStraggler(one) || isSpareRequest(one) || losses.includes(one)),
     }));
 }
 
@@ -150,7 +179,7 @@ const MAX_RECENT_MESSAGES = 60;
 
 /**
  * The lost messages that explain why a running server does not know the slot's value. Each is the
- * last that its link has carried about that slot.
+ * last that its link has carried about that slot. A cut link has its own mark.
  */
 function listOpenLosses({
   trace,
@@ -165,12 +194,9 @@ function listOpenLosses({
     .filter(({ message }) => !isHeartbeat(message) && isMessageAboutSlot(message, slot));
   function isOpenLoss(one: TracedMessage): boolean {
     const fate = getMessageFateAt(one, eventIndex);
-    const isStillCut =
-      fate === 'cut' &&
-      snapshot.world.cuts.some(({ from, to }) => from === one.from && to === one.to);
     const isMissed =
       !isCrashed(snapshot.world, one.to) && !learned.some(({ server }) => server === one.to);
-    return isMissed && (fate === 'dropped' || fate === 'lost' || isStillCut);
+    return isMissed && (fate === 'dropped' || fate === 'lost');
   }
   return groups(recent, ({ from, to }) => [from, to].sort().join())
     .flatMap(([, all]) => all.slice(-1))

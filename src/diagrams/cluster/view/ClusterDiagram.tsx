@@ -1,6 +1,8 @@
 import { type ButtonHTMLAttributes, type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { clamp } from '../../../lib/geometry';
 import { useElementSize } from '../../../ui/useElementSize';
+import { formatClusterKey } from '../layout/clusterKey';
 import { layoutNodes } from '../layout/layoutNodes';
 import { layoutScene } from '../layout/layoutScene';
 import type { PlacedMessage } from '../layout/placeMessages';
@@ -37,8 +39,13 @@ interface ClusterDiagramProps {
 
 /** The width of `.cluster-ruler` in em. */
 const RULER_WIDTH = 10;
+/** Among more servers, only the cited arrows are thick. */
+const MAX_SPARSE_SERVERS = 5;
 /** Used while the diagram has no size, such as in a hidden tab. */
 const DEFAULT_SIZE = { width: 44, height: 28 };
+
+const listHomes = ({ clients }: ClusterModel): readonly number[] =>
+  clients.map(({ home = 0 }) => home);
 
 /** Servers, clients and the messages between them. Fills its positioned parent. */
 export function ClusterDiagram(props: ClusterDiagramProps) {
@@ -51,12 +58,13 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const isSlide = density === 'presentation';
   // On a slide, each card names its slot.
   const hasTitle = !isSlide && model.slotLabel !== null;
+  const homes = useShallow(listHomes)(model);
   const layout = useMemo(() => {
     const measured = { width: size.width / em, height: size.height / em };
     const isMeasured = measured.width > 0 && measured.height > 0;
     const area = isMeasured ? measured : DEFAULT_SIZE;
-    return layoutNodes(area, { servers, clients, cardLines, groups, hasTitle }, density);
-  }, [size, em, servers, clients, cardLines, groups, density, hasTitle]);
+    return layoutNodes(area, { servers, clients, homes, cardLines, groups, hasTitle }, density);
+  }, [size, em, servers, clients, homes, cardLines, groups, density, hasTitle]);
   const scene = useMemo(() => layoutScene(model, layout, isSlide), [model, layout, isSlide]);
 
   const pointed = usePointedReason(props.getReason);
@@ -92,6 +100,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
       className="cluster-diagram"
       data-density={density}
       data-grouped={groups.length > 0 || undefined}
+      data-crowded={servers > MAX_SPARSE_SERVERS || undefined}
       translate="no"
       {...pointed.handlers}
     >
@@ -132,7 +141,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             ))}
           </div>
         ))}
-        {layout.servers.map((box, i) => {
+        {scene.servers.map((box, i) => {
           const server = model.servers[i];
           if (!server) return null;
           const target = { kind: 'server', server: server.id } as const;
@@ -175,6 +184,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
           );
         })}
       </div>
+      {!isSlide && <p className="cluster-key">{formatClusterKey(model, scene)}</p>}
     </div>
   );
 }

@@ -120,6 +120,7 @@ export function MessageLabel(props: MessageLabelProps) {
         data-state={message.state}
         data-faint={message.isFaint || undefined}
         data-cited={message.isCited || undefined}
+        data-plain={placed.isPlain}
         data-light={isHighlighted ? 'lit' : undefined}
       >
         {lines.map((parts, i) => (

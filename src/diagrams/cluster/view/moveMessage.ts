@@ -17,7 +17,7 @@ import type { MessageMotion } from '../types';
 /** The share of its way, at either end, over which a pill fades. */
 const FADE = 0.3;
 const TRAVEL_STEP = 0.02;
-export const DOT_RADIUS = 0.52;
+export const DOT_RADIUS = 0.58;
 /** A dot that is closer than this to its pill looks like a lump on it. */
 const MIN_DOT_GAP = 0.6;
 
@@ -79,7 +79,6 @@ function movePill({ style }: HTMLElement, placed: PlacedMessage, to: number): nu
 }
 
 const isDotAtPill = (placed: PlacedMessage, t: number): boolean =>
-  isPillOnLine(placed) &&
   containsPoint(placed.label, getDotPoint(placed, t), DOT_RADIUS + MIN_DOT_GAP);
 
 /** Returns a function that draws the message where the motion has it now. */
@@ -101,9 +100,12 @@ export function createMover(
     if (progress === drawn) return;
     drawn = progress;
     const reach = pill ? movePill(pill, placed, progress) : progress;
-    // While the dot passes its pill, the pill alone stands for the message.
-    const isMerged = motion.moves === 'dot' && isDotAtPill(placed, reach);
-    const solid = isMerged ? Math.max(reach, placed.rest) : reach;
+    // In a still picture, and while the dot passes it, the pill alone stands for the message.
+    const isMerged =
+      motion.moves === 'dot' &&
+      isPillOnLine(placed) &&
+      (motion.isStill || isDotAtPill(placed, reach));
+    const solid = isMerged ? placed.rest : reach;
     trail?.setAttribute('d', getShaft(placed, hasReachedEnd ? 1 : solid));
     dot?.setAttribute('opacity', isMerged ? '0' : '1');
     dot?.setAttribute('transform', getTranslation(placed, reach));

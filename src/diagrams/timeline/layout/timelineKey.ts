@@ -1,9 +1,6 @@
+import { explainSigns, SIGN_GAP } from '../../keySigns';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from './layout';
-
-/** Between signs, a dot would look like another sign. */
-const SIGN_GAP = '\u00a0'.repeat(5);
-const BALLOT_NAME = /^(?:.* )?((\d+)\.(S\d))\b/;
 
 /** The line under the lanes. Among bands it explains the signs that are drawn, as far as they fit. */
 export function formatTimelineKey(layout: TimelineLayout): string {
@@ -24,12 +21,7 @@ function listSigns({ model, arrows, labels, phases, bands }: TimelineLayout): st
     ...bands.flatMap(({ result }) => result?.rows.flat() ?? []),
   ];
   const words = parts.filter(({ kind }) => kind !== 'value').map(({ text }) => text);
-  const [, ballot, round, server] = words.map((text) => BALLOT_NAME.exec(text)).find(Boolean) ?? [];
-  const signs: string[] = [];
-  if (ballot) signs.push(`${ballot}: round ${round} of ${server}`);
-  if (words.some((text) => text.includes('★'))) signs.push('★ chosen');
   const hasDrop = arrows.some(({ arrow }) => arrow.status === 'dropped');
-  if (hasDrop || model.stubs?.length) signs.push('✕ lost');
-  if (phases.length > 0) signs.push('● said yes');
-  return signs;
+  const hasLoss = hasDrop || Boolean(model.stubs?.length);
+  return explainSigns({ words, hasLoss, hasTally: phases.length > 0 });
 }

@@ -1,0 +1,18 @@
+import { explainSigns, SIGN_GAP } from '../../keySigns';
+import type { ClusterModel } from '../types';
+import type { Scene } from './layoutScene';
+
+/** The line under the picture, which explains the signs that are drawn. */
+export function formatClusterKey(model: ClusterModel, { messages, discTexts }: Scene): string {
+  const servers = discTexts.length > 0 ? discTexts : model.servers;
+  const parts = [
+    ...messages.flatMap(({ lines, visibleLines }) => lines.slice(0, visibleLines).flat()),
+    ...servers.flatMap(({ rows }) => rows.flatMap((row) => row.parts)),
+    ...model.chosen.flatMap(({ label }) => label),
+  ];
+  return explainSigns({
+    words: parts.filter(({ kind }) => kind !== 'value').map(({ text }) => text),
+    hasLoss: messages.some(({ message }) => message.state === 'dropped'),
+    hasTally: parts.some(({ kind }) => kind === 'dots'),
+  }).join(SIGN_GAP);
+}

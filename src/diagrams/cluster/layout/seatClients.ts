@@ -1,0 +1,126 @@
+/* Finds each client a fixed place outside the ring, near the server that it asks first. */
+
+import { cross, range, sort } from 'd3-array';
+import {
+  type CenteredBox,
+  centeredBoxesOverlap,
+  getGap,
+  growBox,
+  isInHull,
+  pathCrossesBox,
+} from './geometry';
+import { getLinkLine, getStraightLane } from './lanes';
+import { CLIENT, type ClientBox, MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout';
+import { createCutOffTest } from './partitionLine';
+import { MAX_DISC_TEXT_HEIGHT, REQUEST_ROOM } from './placeTexts';
+import { SANDBOX_SIDES } from './routeArrows';
+
+/** More clients stand in a row. */
+const MAX_SEATS = 2;
+const GRID_STEP = 0.5;
+const CLEARANCE = 0.5;
+const LANE_CLEARANCE = 0.2;
+/** Leaves a lane room for its pills. */
+const PILL_CLEARANCE = 1;
+const WIRE_LENGTH = 5;
+/** Below the first server, for the level line of a partition that cuts it off. */
+const LINE_ROOM = 2;
+/** Each is worth that many em of a wire that is too long or too short. */
+const COST = {
+  offAxis: 0.3,
+  aboveLine: 8,
+  blockedWire: 6,
+  nearLane: 2,
+  nearStranger: 0.25,
+} as const;
+
+/**
+ * The clients keep their places in the layout unless there is a seat for each.
+ * @param homes for each client, an index into the servers
+ */
+export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeLayout {
+  if (homes.length === 0 || homes.length > MAX_SEATS) return layout;
+  const seats: CenteredBox[] = [];
+  // The usual partition cuts off the first client with its server.
+  const canCutSquarely = createCutOffTest(homes[0] as number, layout, false);
+  const canCutOff = createCutOffTest(homes[0] as number, layout, true);
+  function getSides(seat: CenteredBox): [CenteredBox[], CenteredBox[]] {
+    const all = [...seats, seat];
+    return [
+      all.filter((_, i) => homes[i] === homes[0]),
+      all.filter((_, i) => homes[i] !== homes[0]),
+    ];
+  }
+  for (const index of homes) {
+    const home = layout.servers[index] as CenteredBox;
+    const free = listSeats(home, layout, seats);
+    const near = free.filter((one) => getGap(one, [home]) < 2 * WIRE_LENGTH);
+    const seat =
+      near.find((one) => canCutSquarely(getSides(one))) ??
+      near.find((one) => canCutOff(getSides(one))) ??
+      free[0];
+    if (!seat) return layout;
+    seats.push(seat);
+  }
+  const clients = seats.map(({ x, y }, i): ClientBox => ({ ...CLIENT, x, y, first: i, last: i }));
+  return { ...layout, clients };
+}
+
+/** The free seats, the best first. */
+function listSeats(
+  home: CenteredBox,
+  { bounds, servers, lines = [] }: NodeLayout,
+  taken: readonly CenteredBox[],
+): readonly CenteredBox[] {
+  const first = servers[0] as CenteredBox;
+  const strangers = servers.filter((server) => server !== home);
+  const texts = lines.map((line, i) =>
+    servers[i] === home && line.side !== 0 ? { ...line, height: MAX_DISC_TEXT_HEIGHT } : line,
+  );
+  const obstacles = [...strangers, ...texts, ...taken];
+  const rim = servers.map((server, i) =>
+    getStraightLane(server, servers.at(i - 1) as CenteredBox, SANDBOX_SIDES[0], bounds),
+  );
+
+  function getCost(seat: CenteredBox): number {
+    const gap = getGap(seat, [home]);
+    const offAxis = Math.min(Math.abs(seat.x - home.x), Math.abs(seat.y - home.y));
+    const wire = getLinkLine(seat, home);
+    const isAboveLine = seat.y - seat.height / 2 < first.y + first.height / 2 + LINE_ROOM;
+    return (
+      Math.abs(gap - WIRE_LENGTH) +
+      (obstacles.some((box) => pathCrossesBox(wire, box)) ? COST.blockedWire : 0) +
+      (rim.some((lane) => pathCrossesBox(lane, growBox(seat, PILL_CLEARANCE)))
+        ? COST.nearLane
+        : 0) +
+      COST.offAxis * offAxis +
+      COST.nearStranger * Math.max(0, gap - getGap(seat, strangers)) +
+      (isAboveLine === (home === first) ? 0 : COST.aboveLine)
+    );
+  }
+  function isBetweenServers(seat: CenteredBox): boolean {
+    const row = servers.filter((server) => centeredBoxesOverlap({ ...seat, x: server.x }, server));
+    return row.some(({ x }) => x < seat.x) && row.some(({ x }) => x > seat.x);
+  }
+  function isFree(seat: CenteredBox): boolean {
+    const room = growBox(seat, CLEARANCE);
+    return (
+      getGap(seat, servers) > REQUEST_ROOM &&
+      !obstacles.some((box) => centeredBoxesOverlap(room, box)) &&
+      !rim.some((lane) => pathCrossesBox(lane, growBox(seat, LANE_CLEARANCE))) &&
+      !isInHull(servers, seat) &&
+      !isBetweenServers(seat)
+    );
+  }
+
+  const { width, height } = WAITING_CLIENT;
+  const xs = listSteps(home.x, MARGIN + width / 2, bounds.width);
+  const ys = listSteps(home.y, MARGIN + height / 2, bounds.height);
+  const seats = cross(xs, ys, (x, y) => ({ x, y, width, height }));
+  // Of two mirrored seats the left one wins, whatever the rounding errors.
+  return sort(seats.filter(isFree), (seat) => Math.round(100 * getCost(seat)));
+}
+
+/** The grid passes through `origin`, so that a wire can be exactly level or upright. */
+const listSteps = (origin: number, margin: number, length: number): readonly number[] =>
+  range(origin % GRID_STEP, length - margin, GRID_STEP).filter((step) => step >= margin);
