@@ -40,7 +40,7 @@ const FOOT_SHARE = 0.09;
 /** How much wider than high the ring may be, and the reverse. */
 const MAX_STRETCH = { width: 1.7, height: 1.1 };
 /** A pentagon's upper two discs stand lower by this share of its height, to make room for a partition's line. */
-const SHOULDER_DROP = 0.055;
+const SHOULDER_DROP = 0.04;
 /** From this width on, the lines stand beside their discs. */
 const WIDE_PICTURE = 43;
 

@@ -43,7 +43,7 @@ test('whichever server is cut off, each client stays with its own', () => {
       'compact',
     );
     const seated = clients.map((client, i) => ({ ...client, home: homes[i] }));
-    const { ground, line } = getPartition(
+    const { ground } = getPartition(
       { servers, clients: seated, cuts: cutOff([alone + 1]) },
       nodes,
     );
@@ -51,8 +51,6 @@ test('whichever server is cut off, each client stays with its own', () => {
       nodes.clients.map((box) => isInHull(ground, box)),
       `${alone}`,
     ).toEqual([true, false]);
-    // Around a server of the base, the line has to bend past its neighbours' texts.
-    if (alone !== 2 && alone !== 3) expect(line, `${alone}`).toHaveLength(2);
   }
 });
 

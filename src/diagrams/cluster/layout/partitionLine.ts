@@ -32,6 +32,7 @@ interface HalfPlane {
   readonly limit: number;
 }
 
+const NO_CLIENTS: Sides<Point> = [[], []];
 const DIRECTIONS = 72;
 const MIN_GAP = 0.4;
 /** A level or upright line is calmer, and is worth this much of the gap between the sides. */
@@ -53,8 +54,10 @@ export function getPartition(
   const clients = getClientCorners(model, sides, layout);
   const ground =
     findStraightGround(sides, clients, layout) ??
+    (clients.flat().length > 0 ? findBentGround(sides, clients, layout) : null) ??
+    findStraightGround(sides, NO_CLIENTS, layout) ??
     findSteppedGround(sides, layout) ??
-    findBentGround(sides, clients, layout);
+    findBentGround(sides, NO_CLIENTS, layout);
   const line = ground && getInnerEdge(ground, layout);
   return ground && line ? { ground, sides, line } : null;
 }
@@ -86,7 +89,7 @@ const getCorners = (side: readonly number[], { servers, lines = [] }: NodeLayout
 const getPicture = ({ bounds }: NodeLayout): Path =>
   getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
 
-/** Where no straight line passes, each half of the larger side gets its own, and the two meet. */
+/** Where no straight line passes, each part of the larger side gets its own, and the two meet. */
 function findBentGround(
   [smaller, larger]: Sides<number>,
   clients: Sides<Point>,
@@ -94,20 +97,23 @@ function findBentGround(
 ): Path | null {
   const start = smaller[0] as number;
   const inRingOrder = [...larger.filter((i) => i > start), ...larger.filter((i) => i < start)];
-  for (const split of range(1, larger.length)) {
-    const [first, second] = [inRingOrder.slice(0, split), inRingOrder.slice(split)].map((half) => {
-      const corridors = listCorridors(getCorners(smaller, layout), getCorners(half, layout));
-      return (
-        findHalfPlane(corridors, clients) ??
-        findHalfPlane(corridors, [clients[0], []]) ??
-        findHalfPlane(corridors)
-      );
-    });
+  const inside = [...getCorners(smaller, layout), ...clients[0]];
+  const others = larger.map((i) => layout.servers[i] as CenteredBox);
+  const divisions = range(larger.length).flatMap((split) => {
+    const before = getCorners(inRingOrder.slice(0, split), layout);
+    const after = getCorners(inRingOrder.slice(split), layout);
+    return [
+      [[...before, ...clients[1]], after],
+      [before, [...after, ...clients[1]]],
+    ];
+  });
+  for (const parts of divisions) {
+    if (parts.some((part) => part.length === 0)) continue;
+    const [first, second] = parts.map((part) => findHalfPlane(listCorridors(inside, part)));
     if (!first || !second) continue;
     const ground = clip(clip(getPicture(layout), first), second);
-    const others = larger.map((i) => layout.servers[i] as CenteredBox);
     const cutsWorkingLink = cross(others, others).some((link) => findCrossing(link, ground));
-    if (!cutsWorkingLink) return ground;
+    if (!cutsWorkingLink && getInnerEdge(ground, layout)) return ground;
   }
   return null;
 }
@@ -134,25 +140,16 @@ function getClientCorners(
   return corners;
 }
 
-/** The line turns only where a straight one would cut a client off from the larger side. */
 function findStraightGround(
   [smaller, larger]: Sides<number>,
   clients: Sides<Point>,
   layout: NodeLayout,
 ): Path | null {
-  const inside = getCorners(smaller, layout);
-  const corridors = listCorridors(inside, getCorners(larger, layout));
-  const withClients = findHalfPlane(corridors, clients);
-  if (withClients) return clip(getPicture(layout), withClients);
-
-  const halfPlane = findHalfPlane(corridors, [clients[0], []]) ?? findHalfPlane(corridors);
-  if (!halfPlane) return null;
-  const ground = clip(getPicture(layout), halfPlane);
-  const hasStrayClient = clients[1].some((corner) => isInHull(ground, corner));
-  const turn =
-    hasStrayClient && findHalfPlane(listCorridors([...inside, ...clients[0]], clients[1]));
-  const turned = turn && clip(ground, turn);
-  return turned && getInnerEdge(turned, layout) ? turned : ground;
+  const corridors = listCorridors(getCorners(smaller, layout), getCorners(larger, layout));
+  // A slanted line that grazes a disc would leave no room for the arrows that end at it.
+  const roomy = corridors.filter(({ start, end, isStraight }) => !layout.lines || isStraight || end - start > STUB_ROOM);
+  const halfPlane = findHalfPlane(roomy, clients);
+  return halfPlane && clip(getPicture(layout), halfPlane);
 }
 
 /** The room between two sets of points, along a normal. */
@@ -178,7 +175,7 @@ function listCorridors(inside: Path, outside: Path): readonly Corridor[] {
 /** Its edge runs midway between the servers, or as near to that as the clients allow. */
 function findHalfPlane(
   corridors: readonly Corridor[],
-  clients: Sides<Point> = [[], []],
+  clients: Sides<Point> = NO_CLIENTS,
 ): HalfPlane | null {
   let best: HalfPlane | null = null;
   let bestScore = 0;

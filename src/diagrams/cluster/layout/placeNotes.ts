@@ -33,6 +33,8 @@ const CROSSING_COST = 18;
 const STRAY_MARGIN = 1.5;
 const STRAY_COST = 50;
 const OFF_GROUND_COST = 7;
+/** Beside its ground, a label prefers the side on which no other node is this near. */
+const STRANGER_REACH = 10;
 const EDGE_GAP = 0.3;
 
 const listTaken = ({ nodes, labels, arrows }: Drawing): readonly CenteredBox[] => [
@@ -89,8 +91,10 @@ function searchForPlace(search: NoteSearch): NotePlace | null {
     const box = fitBox(point, size, bounds, EDGE_GAP);
     for (const other of taken) if (centeredBoxesOverlap(box, other, 0.3)) return;
     const isOnGround = isInHull(ground, box);
-    const isStray = getGap(box, strangers) < getGap(box, cards) + STRAY_MARGIN;
+    const strangerGap = getGap(box, strangers);
+    const isStray = strangerGap < getGap(box, cards) + STRAY_MARGIN;
     if (!isOnGround) cost += isStray ? STRAY_COST : OFF_GROUND_COST;
+    if (!isOnGround && ground.length > 0) cost += Math.max(0, STRANGER_REACH - strangerGap);
     for (const path of paths) if (pathCrossesBox(path, box)) cost += CROSSING_COST;
     if (cost >= bestCost) return;
     if (reserved.some((other) => centeredBoxesOverlap(box, other))) cost += CROSSING_COST;

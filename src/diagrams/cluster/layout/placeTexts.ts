@@ -127,12 +127,15 @@ export function placeDiscTexts(
       return free && { rows, box: free };
     }
 
-    const outwards = Math.sign(Math.round(disc.x - bounds.width / 2)) || 1;
+    const outwards = Math.sign(Math.round(disc.x - bounds.width / 2));
     const mayGrow = maxRows > 1 || home.side !== 0;
     for (const count of range(mayGrow ? Math.min(maxRows, discRows.length) : 0, 0, -1)) {
       // Several rows read better as a column beside the disc than as a line above or below it.
       const mayMove = count > 1 && home.side === 0;
-      const text = (mayMove && fitAt(placeLineBeside(disc, outwards), count)) || fitAt(home, count);
+      const beside = mayMove ? fitAt(placeLineBeside(disc, outwards || 1), count) : undefined;
+      // Off the middle, a long line would run into a neighbour's.
+      const mayStay = !mayMove || outwards === 0;
+      const text = beside ?? (mayStay ? fitAt(home, count) : undefined);
       if (text) return text;
     }
     const rows = fitRows(1, home.width);

@@ -28,9 +28,10 @@ const LINE_ROOM = 2;
 /** Each is worth that many em of a wire that is too long or too short. */
 const COST = {
   offAxis: 0.3,
-  aboveLine: 8,
+  acrossLine: 8,
   blockedWire: 6,
   nearLane: 2,
+  crowding: 3,
   nearStranger: 0.25,
 } as const;
 
@@ -53,8 +54,8 @@ export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeL
   }
   for (const index of homes) {
     const home = layout.servers[index] as CenteredBox;
-    const free = listSeats(home, layout, seats);
-    const near = free.filter((one) => getGap(one, [home]) < 2 * WIRE_LENGTH);
+    const free = listSeats(home, layout, seats, homes[0] === 0);
+    const near = free.filter((one) => getGap(one, [home]) < 3 * WIRE_LENGTH);
     const seat =
       near.find((one) => canCutSquarely(getSides(one))) ??
       near.find((one) => canCutOff(getSides(one))) ??
@@ -71,6 +72,7 @@ function listSeats(
   home: CenteredBox,
   { bounds, servers, lines = [] }: NodeLayout,
   taken: readonly CenteredBox[],
+  expectsLevelLine: boolean,
 ): readonly CenteredBox[] {
   const first = servers[0] as CenteredBox;
   const strangers = servers.filter((server) => server !== home);
@@ -87,15 +89,17 @@ function listSeats(
     const offAxis = Math.min(Math.abs(seat.x - home.x), Math.abs(seat.y - home.y));
     const wire = getLinkLine(seat, home);
     const isAboveLine = seat.y - seat.height / 2 < first.y + first.height / 2 + LINE_ROOM;
+    const isAcrossLine = expectsLevelLine && isAboveLine !== (home === first);
     return (
       Math.abs(gap - WIRE_LENGTH) +
       (obstacles.some((box) => pathCrossesBox(wire, box)) ? COST.blockedWire : 0) +
       (rim.some((lane) => pathCrossesBox(lane, growBox(seat, PILL_CLEARANCE)))
         ? COST.nearLane
         : 0) +
+      COST.crowding * Math.max(0, REQUEST_ROOM + CLEARANCE - getGap(seat, servers)) +
       COST.offAxis * offAxis +
       COST.nearStranger * Math.max(0, gap - getGap(seat, strangers)) +
-      (isAboveLine === (home === first) ? 0 : COST.aboveLine)
+      (isAcrossLine ? COST.acrossLine : 0)
     );
   }
   function isBetweenServers(seat: CenteredBox): boolean {
@@ -105,7 +109,7 @@ function listSeats(
   function isFree(seat: CenteredBox): boolean {
     const room = growBox(seat, CLEARANCE);
     return (
-      getGap(seat, servers) > REQUEST_ROOM &&
+      getGap(seat, [home]) > REQUEST_ROOM &&
       !obstacles.some((box) => centeredBoxesOverlap(room, box)) &&
       !rim.some((lane) => pathCrossesBox(lane, growBox(seat, LANE_CLEARANCE))) &&
       !isInHull(servers, seat) &&

@@ -107,9 +107,9 @@ test.each(PROTOCOL_NAMES)('three servers of %s have whole cards at 1280×650', (
   expect([layout.zoom, layout.servers[0].lines]).toEqual([1, model.cardLines]);
 });
 
-function listModelsAtStops(name, peers) {
-  const experiment = getExperiments('basic').find(({ title }) => title === name);
-  const run = openExperiment('basic', peers, experiment);
+function listModelsAtStops(name, peers, protocol = 'basic') {
+  const experiment = getExperiments(protocol).find(({ title }) => title === name);
+  const run = openExperiment(protocol, peers, experiment);
   const models = [];
   visitStops(run, () => models.push(buildSandboxCluster(getSource(run))));
   return models;
@@ -156,6 +156,22 @@ test.each([3, 4, 5])('one straight line splits %i servers, with a client on each
     expect(clients.map(({ box }) => isInHull(partition.ground, box))).toEqual([true, false]);
   }
 });
+
+test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 4, 5])))(
+  '%s with %i servers: in any window, a split leaves each client on its own side',
+  (protocol, peers) => {
+    const model = listModelsAtStops('Split the network', peers, protocol).find(
+      ({ cuts }) => cuts.length > 0,
+    );
+    const wrong = cross([45.7, 47.8, 51, 54.7, 62], range(23, 41, 2)).filter(([width, height]) => {
+      const { partition, clients } = layOutCluster(model, { width, height }, false).scene;
+      return (
+        partition && clients.some(({ box }, i) => isInHull(partition.ground, box) !== (i === 0))
+      );
+    });
+    expect(wrong.join(' ')).toBe('');
+  },
+);
 
 test('a summary marks the promise that it looks back on as earlier', () => {
   const { messages } = listModelsAtStops('Make a hole', 3).at(-1);
