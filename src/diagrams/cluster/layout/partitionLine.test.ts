@@ -43,10 +43,7 @@ test('whichever server is cut off, each client stays with its own', () => {
       'compact',
     );
     const seated = clients.map((client, i) => ({ ...client, home: homes[i] }));
-    const { ground } = getPartition(
-      { servers, clients: seated, cuts: cutOff([alone + 1]) },
-      nodes,
-    );
+    const { ground } = getPartition({ servers, clients: seated, cuts: cutOff([alone + 1]) }, nodes);
     expect(
       nodes.clients.map((box) => isInHull(ground, box)),
       `${alone}`,

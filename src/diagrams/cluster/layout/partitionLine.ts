@@ -140,15 +140,23 @@ function getClientCorners(
   return corners;
 }
 
-function findStraightGround(
+/** A slanted line that grazes a disc would leave no room for the arrows that end at it. */
+function listCorridorsBetween(
   [smaller, larger]: Sides<number>,
+  layout: NodeLayout,
+): readonly Corridor[] {
+  const corridors = listCorridors(getCorners(smaller, layout), getCorners(larger, layout));
+  return corridors.filter(
+    ({ start, end, isStraight }) => !layout.lines || isStraight || end - start > 2 * STUB_ROOM,
+  );
+}
+
+function findStraightGround(
+  sides: Sides<number>,
   clients: Sides<Point>,
   layout: NodeLayout,
 ): Path | null {
-  const corridors = listCorridors(getCorners(smaller, layout), getCorners(larger, layout));
-  // A slanted line that grazes a disc would leave no room for the arrows that end at it.
-  const roomy = corridors.filter(({ start, end, isStraight }) => !layout.lines || isStraight || end - start > STUB_ROOM);
-  const halfPlane = findHalfPlane(roomy, clients);
+  const halfPlane = findHalfPlane(listCorridorsBetween(sides, layout), clients);
   return halfPlane && clip(getPicture(layout), halfPlane);
 }
 
@@ -200,12 +208,13 @@ export function createCutOffTest(
   maySlant: boolean,
 ): (clients: Sides<CenteredBox>) => boolean {
   const others = range(layout.servers.length).filter((i) => i !== server);
-  const corridors = listCorridors(getCorners([server], layout), getCorners(others, layout)).filter(
+  const corridors = listCorridorsBetween([[server], others], layout).filter(
     ({ isStraight }) => isStraight || maySlant,
   );
   return ([inside, outside]) =>
+    corridors.length > 0 &&
     findHalfPlane(corridors, [inside.flatMap(getPillCorners), outside.flatMap(getPillCorners)]) !==
-    null;
+      null;
 }
 
 const getPillCorners = (pill: CenteredBox): Path => getConvexHull([growBox(pill, CLIENT_GAP)]);

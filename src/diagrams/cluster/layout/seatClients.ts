@@ -32,6 +32,8 @@ const COST = {
   blockedWire: 6,
   nearLane: 2,
   crowding: 3,
+  /** The top corners have the most room for a partition's line to bend around the first client. */
+  firstBelow: 4,
   nearStranger: 0.25,
 } as const;
 
@@ -80,6 +82,7 @@ function listSeats(
     servers[i] === home && line.side !== 0 ? { ...line, height: MAX_DISC_TEXT_HEIGHT } : line,
   );
   const obstacles = [...strangers, ...texts, ...taken];
+  const neighbours = [...servers, ...lines.filter((_, i) => servers[i] !== home)];
   const rim = servers.map((server, i) =>
     getStraightLane(server, servers.at(i - 1) as CenteredBox, SANDBOX_SIDES[0], bounds),
   );
@@ -96,7 +99,8 @@ function listSeats(
       (rim.some((lane) => pathCrossesBox(lane, growBox(seat, PILL_CLEARANCE)))
         ? COST.nearLane
         : 0) +
-      COST.crowding * Math.max(0, REQUEST_ROOM + CLEARANCE - getGap(seat, servers)) +
+      COST.crowding * Math.max(0, REQUEST_ROOM + CLEARANCE - getGap(seat, neighbours)) +
+      (taken.length === 0 && seat.y > home.y + CLEARANCE ? COST.firstBelow : 0) +
       COST.offAxis * offAxis +
       COST.nearStranger * Math.max(0, gap - getGap(seat, strangers)) +
       (isAcrossLine ? COST.acrossLine : 0)
