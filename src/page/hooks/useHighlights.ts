@@ -3,9 +3,12 @@ import { getHighlight, type Highlight } from '../../narration/facts/highlight';
 import { useSession, useSessionPart } from './useSession';
 
 /** The items that all views highlight for the current hover and selection. */
-export function useHighlights(): { readonly hover: Highlight; readonly selection: Highlight } {
+export function useHighlights(followsHover = true): {
+  readonly hover: Highlight;
+  readonly selection: Highlight;
+} {
   const { eventAt } = useSessionPart('record');
-  const hovered = useSession((state) => state.hover);
+  const hovered = useSession((state) => (followsHover ? state.hover : null));
   const selected = useSession((state) => state.selection);
   const trace = useSession((state) => state.trace);
   const violations = useSession((state) => state.snapshot.violations);

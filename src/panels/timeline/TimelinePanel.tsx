@@ -205,7 +205,8 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const motion = useTimelineMotion();
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
-  const { hover, selection } = useHighlights();
+  // Only arrows are emphasized, so columns need not render again as the pointer moves.
+  const { hover, selection } = useHighlights(picture === 'messages');
   const { filter, zoom, spacing, round: openedRound, pannedBy } = view;
   const wantedStep = view.lastStep ?? openedRound?.lastStep ?? source.eventIndex;
   const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;

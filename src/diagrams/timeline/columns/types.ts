@@ -180,10 +180,12 @@ export const hasPanel = ({ line }: Column): boolean =>
   line !== undefined && line.kind !== 'divider';
 
 /** A part whose narrow text is empty is left out. */
-export const shorten = (label: Label): Label =>
-  label
+export function shorten(label: Label): Label {
+  if (label.every(({ narrowText }) => narrowText === undefined)) return label;
+  return label
     .map((part) => (part.narrowText === undefined ? part : { ...part, text: part.narrowText }))
     .filter(({ text }) => text !== '');
+}
 
 export function getColumnLook(column: Column | undefined): number | 'none' | undefined {
   const styleIndex = column?.line?.styleIndex;

@@ -31,6 +31,7 @@ interface LabelTextProps {
   readonly fontSize: number;
   /** In em. The rows share it equally. */
   readonly height?: number;
+  readonly hasBackground?: boolean;
 }
 
 /** A label's background, text and value chips, relative to its top left corner. */
@@ -39,6 +40,7 @@ export const LabelText = memoByValue(function LabelText({
   align,
   fontSize,
   height = rows.length * LINE_HEIGHT,
+  hasBackground = true,
 }: LabelTextProps) {
   const px = createToPixels(fontSize);
   const boxWidth = Math.max(...rows.map(getLabelWidth));
@@ -53,7 +55,7 @@ export const LabelText = memoByValue(function LabelText({
   });
   return (
     <>
-      <rect width={px(boxWidth)} height={px(height)} rx={px(0.3)} />
+      {hasBackground && <rect width={px(boxWidth)} height={px(height)} rx={px(0.3)} />}
       {parts.map(({ part, x, y, width }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity
         <Fragment key={i}>

@@ -49,32 +49,39 @@ function getFullness(column: Column, form: Form): Fullness {
 export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): FittedColumn[] {
   const { columns } = model;
   const room = plotWidth + PANEL_GAP + TOLERANCE;
+  // The forms and foldings that are tried ask for the same widths many times.
+  const measured: Record<Fullness, number[]> = { full: [], plain: [], brief: [] };
   function measureAt(index: number, form: Form): number {
     const column = columns[index] as Column;
-    return measureColumn(column, rows, getFullness(column, form));
+    const fullness = getFullness(column, form);
+    measured[fullness][index] ??= measureColumn(column, rows, fullness);
+    return measured[fullness][index];
   }
-  function measure(shown: readonly ShownColumn[], form: Form): FittedColumn[] {
-    const foldWidth = form.fault === 'full' ? FOLD_WIDTH : UPRIGHT_WIDTH;
-    return shown.map((one) => ({
-      ...one,
-      width: one.fold ? foldWidth : measureAt(one.first, form),
-    }));
+  function getWidth({ first, fold }: ShownColumn, form: Form): number {
+    if (!fold) return measureAt(first, form);
+    return form.fault === 'full' ? FOLD_WIDTH : UPRIGHT_WIDTH;
   }
-  // A long run has more columns than could ever fit, and those need not be measured.
-  const fits = (shown: readonly ShownColumn[], form: Form): boolean =>
-    shown.length * UPRIGHT_WIDTH <= room && getTotal(measure(shown, form)) <= room;
+  /** A long run has more columns than could ever fit, and those need not be measured. */
+  function fits(shown: readonly ShownColumn[], form: Form): boolean {
+    let spare = room - shown.length * (UPRIGHT_WIDTH + PANEL_GAP);
+    for (const one of shown) {
+      if (spare < 0) break;
+      spare -= getWidth(one, form) - UPRIGHT_WIDTH;
+    }
+    return spare >= 0;
+  }
 
   /** Folds each series of failed tries, from the oldest, until the rest has room. Null if that is not enough. */
   function foldFailures(): readonly ShownColumn[] | null {
     const ends = range(columns.length).filter(
       (index) => isFailedTry(columns[index - 1]) && !isFailedTry(columns[index]),
     );
-    const foldings = [0, ...ends, columns.length].map((end) =>
-      foldMinorColumns(model, (column, index) => index < end && isFailedTry(column)),
-    );
-    const fewest = foldings.at(-1) ?? [];
+    const foldUpTo = (end: number): readonly ShownColumn[] =>
+      foldMinorColumns(model, (column, index) => index < end && isFailedTry(column));
+    const fewest = foldUpTo(columns.length);
     if (!fits(fewest, WORDED)) return null;
-    return foldings.find((shown) => fits(shown, UNCROWDED)) ?? fewest;
+    const enough = [0, ...ends].find((end) => fits(foldUpTo(end), UNCROWDED));
+    return enough === undefined ? fewest : foldUpTo(enough);
   }
 
   function chooseShown(): readonly ShownColumn[] {
@@ -95,7 +102,8 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
   if (columns.length === 0) return [];
   const shown = chooseShown();
   const form = FORMS.find((one) => fits(shown, one)) ?? BRIEF;
-  return widen(columns, measure(shown, form), plotWidth + PANEL_GAP);
+  const fitted = shown.map((one) => ({ ...one, width: getWidth(one, form) }));
+  return widen(columns, fitted, plotWidth + PANEL_GAP);
 }
 
 const getTotal = (fitted: readonly FittedColumn[]): number =>

@@ -28,7 +28,12 @@ export const ColumnTexts = memoByValue(function ColumnTexts(props: ColumnTextsPr
           : `translate(${px(box.x)} ${px(box.y)})`
       }
     >
-      <LabelText rows={[label]} align={0.5} fontSize={fontSize} />
+      <LabelText
+        rows={[label]}
+        align={0.5}
+        fontSize={fontSize}
+        hasBackground={isUpright === true}
+      />
     </g>
   ));
 });

@@ -40,7 +40,13 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
           className="column-text"
           transform={`translate(${px(left)} ${px((height - textHeight) / 2)})`}
         >
-          <LabelText rows={lines} align={0.5} height={textHeight} fontSize={fontSize} />
+          <LabelText
+            rows={lines}
+            align={0.5}
+            height={textHeight}
+            fontSize={fontSize}
+            hasBackground={false}
+          />
         </g>
       )}
       {hasUnsaidLoss && (
