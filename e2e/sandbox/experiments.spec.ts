@@ -224,6 +224,8 @@ test('a bug marks its broken rule, and the same run without it is safe', async (
   await expect(user.button('Run without the bug')).toBeHidden();
   await page.keyboard.press('End');
   await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
+  await page.reload();
+  await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
   await expect(timeline.locator('.column-mark[data-kind="rejected"]')).toHaveCount(1);
   await expect(timeline).not.toContainText('Safety violated');
 });

@@ -53,7 +53,7 @@ describe('a saved session', () => {
     const { session, state } = await openTestPage('scenario=opening');
     for (let i = 0; i < 9; i++) session.playback.step();
     const { scenario } = state();
-    const shared = await encodeSessionForAutosave(session, { id: 'opening', scenario }, 7);
+    const shared = await encodeSessionForAutosave(session, { id: 'opening', scenario }, { max: 7 });
     const back = await openTestPage('', drawer(shared.ok ? shared.text : null).outside);
     expect(back.state()).toMatchObject({ length: 7, eventIndex: 7, problem: null });
   });

@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { isJsonEqual } from '../../lib/json';
 import type { EncodedLink } from '../../scenario/sharing/link/codec';
+import { type Deflate, deflateAtOnce } from '../../scenario/sharing/link/deflate';
 import type { Session } from '../../session/session';
 import type { SessionState } from '../../session/state/state';
 import type { SavedSessionStorage } from '../pageSession';
@@ -19,44 +20,48 @@ const REFUSED = {
 };
 
 /**
- * Saves each of the user's actions at once, because encoding is asynchronous and a closing page
- * does not finish it. Other changes are saved when the page is idle or hidden. Warns once if a run
- * cannot be saved.
+ * Saves each of the user's actions at once, and other changes when the page is idle or hidden. A
+ * closing page would not finish compressing, so it saves without that. Warns once if a run cannot be saved.
  * @param others further stores whose changes count
  * @returns a function that saves immediately
  */
 export function startAutosave(
   session: Session,
-  share: () => Promise<EncodedLink>,
+  share: (pack?: Deflate) => Promise<EncodedLink>,
   storage: AutosaveStorage,
   ...others: readonly Pick<StoreApi<unknown>, 'subscribe'>[]
 ): () => Promise<void> {
   /** The warning that has been given since the last successful save. */
   let warning: string | null = null;
   let hasMoved = false;
+  let isCompressing = false;
   /** Lets a later save supersede an earlier one that is still encoding. */
   let latest = 0;
   let latestSave = Promise.resolve();
   /** A run that was too large stays too large as it grows. */
   let tooLarge: Pick<SessionState, 'scenario' | 'length'> | null = null;
 
-  async function save(): Promise<void> {
+  async function save(pack?: Deflate): Promise<void> {
     const { work, scenario, length } = session.store.getState();
     if (session.isPartlyLoaded()) return;
     // Long-running work is saved once it has finished.
     if (work || (tooLarge?.scenario === scenario && length >= tooLarge.length)) return;
     hasMoved = false;
-    latestSave = encodeAndStore();
+    latestSave = encodeAndStore(pack);
     await latestSave;
   }
 
-  async function encodeAndStore(): Promise<void> {
+  async function encodeAndStore(pack?: Deflate): Promise<void> {
     const { scenario, length } = session.store.getState();
     const mine = ++latest;
+    isCompressing = !pack;
     const position = getRunPosition(session.store.getState());
-    const encoded = await share();
+    const attempt = await share(pack);
+    // A large run may fit only if it is compressed.
+    const encoded = pack && !attempt.ok ? await share() : attempt;
     // The caller may reload the page next, so it must wait until the later save is stored.
     if (mine !== latest) return latestSave;
+    isCompressing = false;
     if (session.isPartlyLoaded()) return;
     tooLarge = encoded.ok ? null : { scenario, length };
     storage.save(encoded.ok ? encoded.text : null, position);
@@ -90,6 +95,6 @@ export function startAutosave(
     if (hasActed || hasOpenedRound || hasChangedMode) void save();
   });
   for (const other of others) other.subscribe(scheduleSave);
-  storage.onPageHide?.(() => hasMoved && void save());
-  return save;
+  storage.onPageHide?.(() => (hasMoved || isCompressing) && void save(deflateAtOnce));
+  return () => save();
 }

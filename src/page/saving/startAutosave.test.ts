@@ -78,6 +78,26 @@ test('hiding the page saves only what is unsaved, also in another store', () => 
   expect(share).toHaveBeenCalledOnce();
 });
 
+test.each([{ snapshot: {} }, { undoable: 2 }])(
+  'a closing page saves %j, although no compression ends',
+  async (change) => {
+    const { store, share, storage } = start();
+    share.mockImplementation((pack) => (pack ? { ok: true, text: 'run' } : new Promise(() => {})));
+    store.setState(change);
+    storage.onPageHide.mock.lastCall[0]();
+    await Promise.resolve();
+    expect(storage.save).toHaveBeenCalledOnce();
+  },
+);
+
+test('a hidden page keeps a run that fits only when compressed', async () => {
+  const { store, share, storage } = start();
+  share.mockResolvedValueOnce({ ok: false });
+  store.setState({ snapshot: {} });
+  storage.onPageHide.mock.lastCall[0]();
+  await vi.waitFor(() => expect(storage.save.mock.calls.map(([text]) => text)).toEqual(['run']));
+});
+
 test('a run is stored with the position that it had when it was encoded', async () => {
   const { store, storage, save } = start();
   const saving = save();

@@ -1,5 +1,6 @@
 import type { Scenario } from '../../scenario/format';
 import type { EncodedLink } from '../../scenario/sharing/link/codec';
+import type { Deflate } from '../../scenario/sharing/link/deflate';
 import type { LessonDraft } from '../../session/drafts/lessonDraft';
 import type { Session } from '../../session/session';
 import { encodeDraftLinkIfEdited } from '../drafts/recordDraft';
@@ -15,7 +16,7 @@ interface RunLinksOptions {
 /** Encodes the current run as link text. */
 export interface RunLinks {
   share(): Promise<EncodedLink>;
-  encodeForAutosave(): Promise<EncodedLink>;
+  encodeForAutosave(pack?: Deflate): Promise<EncodedLink>;
 }
 
 export function createRunLinks({ session, draft, loadOriginal }: RunLinksOptions): RunLinks {
@@ -32,7 +33,7 @@ export function createRunLinks({ session, draft, loadOriginal }: RunLinksOptions
 
   return {
     share: async () => (await encodeDraft()) ?? encodeSessionLink(session, await originOf()),
-    encodeForAutosave: async () =>
-      (await encodeDraft()) ?? encodeSessionForAutosave(session, await originOf()),
+    encodeForAutosave: async (pack) =>
+      (await encodeDraft()) ?? encodeSessionForAutosave(session, await originOf(), { pack }),
   };
 }

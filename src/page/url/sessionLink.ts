@@ -3,6 +3,7 @@ import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import type { Scenario } from '../../scenario/format';
 import { formatParseError } from '../../scenario/format/parseError';
 import { decodeRunLink, type EncodedLink, type LinkError } from '../../scenario/sharing/link/codec';
+import type { Deflate } from '../../scenario/sharing/link/deflate';
 import type { RunLink } from '../../scenario/sharing/link/linkBody';
 import {
   encodeSharedRun,
@@ -35,12 +36,17 @@ export const selectionTargetSchema = v.variant('kind', [
 export type BundledOrigin = { readonly id: string; readonly scenario: Scenario } | null;
 
 /** Encodes the current branch, cursor and selection. */
-export function encodeSessionLink(session: Session, origin: BundledOrigin): Promise<EncodedLink> {
+export function encodeSessionLink(
+  session: Session,
+  origin: BundledOrigin,
+  pack?: Deflate,
+): Promise<EncodedLink> {
   const { scenario, snapshot, eventIndex, selection } = session.store.getState();
   const { path } = session.record.getCurrentRun();
   return encodeSharedRun(
     { scenario, origin, path, cursor: eventIndex, snapshot, selection },
     selectionTargetSchema,
+    pack,
   );
 }
 
@@ -48,11 +54,14 @@ export function encodeSessionLink(session: Session, origin: BundledOrigin): Prom
 export function encodeSessionForAutosave(
   session: Session,
   origin: BundledOrigin,
-  max = MAX_RUN_EVENTS,
+  {
+    max = MAX_RUN_EVENTS,
+    pack,
+  }: { readonly max?: number; readonly pack?: Deflate | undefined } = {},
 ): Promise<EncodedLink> {
   const { scenario, snapshot, eventIndex, selection } = session.store.getState();
   const { path } = session.record.getCurrentRun();
-  if (path.length <= max) return encodeSessionLink(session, origin);
+  if (path.length <= max) return encodeSessionLink(session, origin, pack);
   const deviations = path.deviations.filter((deviation) => deviation.eventIndex < max);
   const cursor = Math.min(eventIndex, max);
   const there = eventIndex === cursor ? snapshot : (session.record.snapshotAt(cursor) ?? snapshot);
@@ -60,6 +69,7 @@ export function encodeSessionForAutosave(
   return encodeSharedRun(
     { scenario, origin, path: truncated, cursor, snapshot: there, selection },
     selectionTargetSchema,
+    pack,
   );
 }
 

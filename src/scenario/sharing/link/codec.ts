@@ -1,7 +1,7 @@
 import type * as v from 'valibot';
 import { ParseError } from '../../format/parseError';
 import { parseUntrustedJson } from '../../format/safeJson';
-import { canDeflate, deflate, inflate } from './deflate';
+import { canDeflate, type Deflate, deflate, inflate } from './deflate';
 import { decodeLinkBody, encodeLinkBody, type RunLink } from './linkBody';
 import { DAMAGED_LINK_MESSAGE, formatLinkText, MAX_LINK_LENGTH, parseLinkText } from './linkText';
 
@@ -27,10 +27,11 @@ export type EncodedLink = { readonly ok: true; readonly text: string } | LinkErr
 export function encodeRunLink<const S extends v.GenericSchema>(
   link: RunLink<v.InferOutput<S>>,
   selectionSchema: S,
+  pack?: Deflate,
 ): Promise<EncodedLink> {
   return catchLinkErrors(async () => {
     const json = JSON.stringify(encodeLinkBody(link));
-    const text = await packLinkJson(json, TOO_LARGE);
+    const text = await packLinkJson(json, TOO_LARGE, pack);
     // Never hand out a link that could not be opened again.
     decodeLinkBody(parseUntrustedJson(json), selectionSchema);
     return { ok: true, text };
@@ -40,10 +41,14 @@ export function encodeRunLink<const S extends v.GenericSchema>(
 const TOO_LARGE = 'this run is too large for a link; save it as a file';
 
 /** @throws ParseError */
-export async function packLinkJson(json: string, tooLarge: string): Promise<string> {
+export async function packLinkJson(
+  json: string,
+  tooLarge: string,
+  pack: Deflate = deflate,
+): Promise<string> {
   const bytes = new TextEncoder().encode(json);
   if (bytes.length > MAX_BODY_BYTES) throw new ParseError('', tooLarge);
-  const text = formatLinkText({ version: LINK_VERSION, bytes: await deflate(bytes) });
+  const text = formatLinkText({ version: LINK_VERSION, bytes: await pack(bytes) });
   if (text.length > MAX_LINK_LENGTH) throw new ParseError('', tooLarge);
   return text;
 }

@@ -12,6 +12,27 @@ export async function deflate(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Arra
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
+export type Deflate = (
+  bytes: Uint8Array<ArrayBuffer>,
+) => Uint8Array<ArrayBuffer> | Promise<Uint8Array<ArrayBuffer>>;
+
+const MAX_STORED_BYTES = 0xffff;
+
+/** Writes the same format in uncompressed blocks (RFC 1951, 3.2.4), for a closing page that cannot wait for a stream. */
+export function deflateAtOnce(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+  const parts: Uint8Array[] = [];
+  for (let at = 0; at <= bytes.length; at += MAX_STORED_BYTES) {
+    const block = bytes.subarray(at, at + MAX_STORED_BYTES);
+    const { length } = block;
+    const isLast = length < MAX_STORED_BYTES;
+    parts.push(Uint8Array.of(Number(isLast), length, length >> 8, ~length, ~length >> 8), block);
+  }
+  return joined(
+    parts,
+    parts.reduce((sum, part) => sum + part.length, 0),
+  );
+}
+
 /**
  * Browsers inflate a whole chunk before yielding. One of this size expands to half a megabyte at
  * most.
@@ -66,7 +87,7 @@ async function collect(
   }
 }
 
-function joined(parts: readonly Uint8Array[], length: number): Uint8Array {
+function joined(parts: readonly Uint8Array[], length: number): Uint8Array<ArrayBuffer> {
   const whole = new Uint8Array(length);
   let at = 0;
   for (const part of parts) {

@@ -8,6 +8,7 @@ import { digestScenario, digestSnapshot, shortenDigest } from '../digests';
 import type { RunPath } from '../replay';
 import { findClusterEventError } from '../validateEvent';
 import { type EncodedLink, encodeRunLink, type LinkError } from './codec';
+import type { Deflate } from './deflate';
 import type { LinkScenarioSource, RunLink } from './linkBody';
 import { findAllTimersDigest, withReleasedTimers } from './releasedExercises';
 
@@ -28,10 +29,11 @@ export interface SharedRun<S> {
 export function encodeSharedRun<const S extends v.GenericSchema>(
   { scenario, origin, snapshot, ...rest }: SharedRun<v.InferOutput<S>>,
   selectionSchema: S,
+  pack?: Deflate,
 ): Promise<EncodedLink> {
   const check = shortenDigest(digestSnapshot(snapshot));
   const { source, setUp } = sourceOf(scenario, origin);
-  return encodeRunLink({ ...rest, source, setUp, check }, selectionSchema);
+  return encodeRunLink({ ...rest, source, setUp, check }, selectionSchema, pack);
 }
 
 /**
