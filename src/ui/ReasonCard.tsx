@@ -5,6 +5,7 @@ import {
   useEffectEvent,
   useReducer,
   useRef,
+  useState,
 } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
@@ -21,6 +22,23 @@ const MARGIN = 8;
 /** In em. */
 const MAX_WIDTH = 23;
 const ROOM_BELOW = 8;
+
+/** A pointer that only passes by should neither flash a card nor pay for its layout. */
+const DELAY_MS = 200;
+
+/** Whether a condition has held for the whole delay. */
+function useHasLasted(holds: boolean): boolean {
+  const [hasLasted, setHasLasted] = useState(false);
+  useEffect(() => {
+    if (!holds) return;
+    const timer = setTimeout(() => setHasLasted(true), DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      setHasLasted(false);
+    };
+  }, [holds]);
+  return hasLasted;
+}
 
 /** Makes the nearest element with a reason the subject. */
 function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void {
@@ -105,6 +123,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   const card = useRef<HTMLParagraphElement>(null);
   const [held, releaseCard] = useHeldCard(card, isPointed ? current : null);
   const subject = held?.subject ?? current;
+  const isDue = useHasLasted(subject !== null) || !isPointed;
   const [, moveCard] = useReducer((count: number) => count + 1, 0);
   useEffect(followPointerAndFocus, []);
 
@@ -142,7 +161,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
     };
   }, [subject]);
 
-  if (!subject) return null;
+  if (!subject || !isDue) return null;
   // The element of a timeline's subject is gone once the pointer has left the arrow.
   if (!held) position.current = getPosition(subject);
   const isLeft = subject.reason !== current?.reason;
