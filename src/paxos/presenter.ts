@@ -50,6 +50,8 @@ export interface Presenter<T extends ProtocolTypes> {
   describeServer(server: ServerContext<T>, slot: number): ServerDetails;
   /** Omit if every server has all roles. */
   getRoles?(data: T['data']): readonly ServerRole[];
+  /** The lease that a server relies on. Only a bug lets that be an expired one. */
+  getLease?(state: T['state']): 'valid' | 'expired' | null;
   /** Whether a cluster uses this role of the machines or of the pseudo-code. */
   hasRole(role: string, cluster: T['settings'] & { readonly clerks: number }): boolean;
   /** The role that applies the log in order, and so is the one that waits at a hole. */

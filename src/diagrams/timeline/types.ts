@@ -240,7 +240,15 @@ export interface TimelineNote {
 /** A period in the life of a server or client. `to` is null while it lasts. */
 export interface TimelineSpan {
   readonly lane: number;
-  readonly kind: 'crashed' | 'paused' | 'leading' | 'cut-off' | 'calling' | 'hole';
+  readonly kind:
+    | 'crashed'
+    | 'paused'
+    | 'leading'
+    | 'cut-off'
+    | 'calling'
+    | 'hole'
+    | 'lease'
+    | 'expired-lease';
   readonly from: Moment;
   readonly to: Moment | null;
   /** Shown if the span began before the visible part. */
@@ -262,12 +270,14 @@ export interface TimelineWait {
   readonly ms?: number;
 }
 
-/** A line across all lanes. */
+/** A line across all lanes, or a ring on one. */
 export interface TimelineMarker {
   readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation';
   readonly at: Moment;
   readonly label: string;
   readonly importance?: Importance;
+  /** Where it has happened, if that is one server or client. */
+  readonly lane?: number | undefined;
   /** A second line below the label. */
   readonly detail?: string;
   readonly tooltip?: string;

@@ -110,7 +110,7 @@ function getContent(
 
   if (!isPaxosMessage(message)) {
     if (message.kind === 'request') return [[chip(encodeOperation(message.operation))]];
-    if (message.result === null) return [];
+    if (message.result === null) return [[data('(no such key)')]];
     return [[data(message.result === '' ? 'ok' : `“${formatShortEntry(message.result)}”`)]];
   }
   if (upTo?.length) return upTo.map(([state, slot]) => [term(terms[state]), data(`≤ ${slot}`)]);

@@ -1,9 +1,11 @@
 import { pairs } from 'd3-array';
-import type { Box, Size } from '../../../lib/geometry';
+import { type Box, clamp, type Size } from '../../../lib/geometry';
+import { isClerk } from '../../../protocol-api/clerkCalls';
 import {
   getArrowSegment,
   getLabelWidth,
   getLoopHeight,
+  LANE_MARGIN,
   type LaneLayout,
   LINE_HEIGHT,
 } from '../layout/geometry';
@@ -26,6 +28,9 @@ const MIN_GAP_FOR_SIDE_NOTES = 2.4;
 const MIN_GAP_FOR_WRAPPING = 4;
 const NOTE_OFFSET = 0.3;
 const CRASH_OFFSET = 0.6;
+const RING_OFFSET = 0.8;
+/** From the panel's edge to a marker's label, where there is room. */
+const MARKER_INSET = 0.5;
 const WAIT_OFFSET = 0.36;
 /** Between an arrow and its label, and between a label and a lane. */
 const ARROW_OFFSET = 0.2;
@@ -63,10 +68,36 @@ export function getMarkerCandidates(
   // A detail is long. On the left of the line, or across it, it takes no room from the events.
   const getXs = (x: number) =>
     detail ? [Math.max(0, x - width - 0.2), x + 0.2] : [x + 0.2, x - width - 0.2];
+  const inset = clamp((lanes.ys[0] ?? 0) - height - LANE_MARGIN, 0, MARKER_INSET);
   return (xOf) =>
-    [0, lanes.bottom - height].flatMap((y) =>
+    [inset, lanes.bottom - height - inset].flatMap((y) =>
       getXs(xOf(at.step)).map((x) => ({ x, y, width, height })),
     );
+}
+
+/** Beside the ring, or else at the picture's edge. It clears the clients' lanes, which are too close to stand between. */
+export function getRingCandidates(
+  marker: TimelineMarker,
+  lane: number,
+  rows: readonly Label[],
+  lanes: LaneLayout,
+): Candidates {
+  const { width, height } = getSize(rows);
+  const getOuter = getMarkerCandidates(marker, rows, lanes);
+  const isOnLane = (top: number): boolean => lanes.ys.some((y) => y > top && y < top + height);
+  const sides = getSides(lane, height, RING_OFFSET, lanes).filter((top) => !isOnLane(top));
+  const aboveAll = (lanes.ys[0] ?? 0) - RING_OFFSET - height;
+  const tops = isClerk(lane) ? [aboveAll, ...sides] : sides;
+  const shifts = [-width / 2, -width, 0, -width - 2 * RING_OFFSET, 2 * RING_OFFSET];
+  return (xOf) => {
+    const x = xOf(marker.at.step);
+    const near = tops.flatMap((y) => shifts.map((dx) => ({ x: x + dx, y, width, height })));
+    return [
+      ...near,
+      { x: x + RING_OFFSET, y: lanes.yOf(lane) - height / 2, width, height },
+      ...getOuter(xOf),
+    ];
+  };
 }
 
 /** A band has its title and its result where a marker's label would stand, so the label goes between the lanes. */
@@ -80,7 +111,7 @@ export function getBandMarkerCandidates(
   const tops = pairs(lanes.ys, (a, b) => (a + b - height) / 2);
   return (xOf) => {
     const outer = getOuter(xOf);
-    const sides = outer.filter(({ y }) => y === 0);
+    const sides = outer.filter(({ y }) => y === outer[0]?.y);
     return [...tops.flatMap((y) => sides.map((box) => ({ ...box, y }))), ...outer];
   };
 }

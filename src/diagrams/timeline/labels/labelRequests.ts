@@ -20,6 +20,7 @@ import {
   getDropCandidates,
   getMarkerCandidates,
   getNoteCandidates,
+  getRingCandidates,
   getTimeoutCandidates,
   getWaitCandidates,
   hasRoomForTwoRows,
@@ -190,7 +191,8 @@ function getMarkerRequest(
   lanes: LaneLayout,
   isInBand: boolean,
 ): LabelRequest {
-  const { kind, at, label, detail } = marker;
+  const { kind, at, label, detail, lane } = marker;
+  const getLineCandidates = isInBand ? getBandMarkerCandidates : getMarkerCandidates;
   const texts = isInBand ? label.split(/(?<=^partition) /) : [label];
   const rows = (detail ? [label, detail] : texts).map((text) => [{ text }]);
   return {
@@ -200,9 +202,10 @@ function getMarkerRequest(
     rows,
     tone: MARKER_TONES[kind],
     importance: marker.importance ?? (kind === 'network' ? 'normal' : 'essential'),
-    getCandidates: isInBand
-      ? getBandMarkerCandidates(marker, rows, lanes)
-      : getMarkerCandidates(marker, rows, lanes),
+    getCandidates:
+      lane === undefined
+        ? getLineCandidates(marker, rows, lanes)
+        : getRingCandidates(marker, lane, rows, lanes),
   };
 }
 

@@ -131,7 +131,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   ];
   const area = {
     arrows,
-    markerXs: model.markers.map(({ at }) => xOf(at.step)),
+    markerXs: model.markers.flatMap(({ at, lane }) => (lane === undefined ? xOf(at.step) : [])),
     blocked: texts,
     width: options.width + 0.01,
     height: lanes.bottom,

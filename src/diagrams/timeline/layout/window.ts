@@ -15,13 +15,15 @@ const SPAN_TONES: Readonly<Record<TimelineSpan['kind'], Tone>> = {
   paused: 'fault',
   'cut-off': 'fault',
   hole: 'fault',
+  lease: 'strong',
+  'expired-lease': 'warning',
 };
 
 /** Says what a span is, unless an event in view does. */
 function getSpanNote(span: TimelineSpan, firstStep: number): readonly TimelineNote[] {
   const { lane, kind, from, to, label } = span;
   const isCut = from.step < firstStep;
-  const hasNoEvent = kind === 'cut-off' || kind === 'hole';
+  const hasNoEvent = ['cut-off', 'hole', 'lease', 'expired-lease'].includes(kind);
   const needsNote = kind === 'calling' ? to === null : isCut || hasNoEvent;
   if (!needsNote) return [];
   const at = isCut ? getEdge(firstStep) : from;

@@ -27,7 +27,8 @@ import { getText } from '../types';
 import { getFocusLabel, hasRivals } from './focusLabels';
 import type { LabelContext } from './labelParts';
 import { getLaneState } from './laneState';
-import { getSafetyMarkers, labelFirstViolations } from './safetyMarkers';
+import { getLeaseSpans } from './leaseSpans';
+import { focusMarkers, getSafetyMarkers } from './safetyMarkers';
 import { createArrow, shortenDrop } from './timelineArrows';
 import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
 import { describeNetworkChange, getSpans } from './timelineSpans';
@@ -350,7 +351,8 @@ function buildSpans(timeline: Timeline): TimelineModel['spans'] {
     at: { ...getMoment(firstStep), step: firstStep - 1 },
     snapshot: getSnapshot(firstStep - 1),
   };
-  return getSpans(start, timeline.notables, changes, getMoment).filter(
+  const leases = getLeaseSpans(timeline, firstStep, timeline.options.lastStep, getMoment);
+  return [...getSpans(start, timeline.notables, changes, getMoment), ...leases].filter(
     ({ kind }) => showsCalls || kind !== 'calling',
   );
 }
@@ -372,7 +374,7 @@ function buildMarkers(
   );
   const at = { step: eventIndex + 0.75, time: microsToMs(snapshot.world.now), label: '' };
   return [
-    ...(style.markers === 'all' ? safety : labelFirstViolations(safety)),
+    ...(style.markers === 'all' ? safety : focusMarkers(timeline, safety, timeline.getLane)),
     ...network,
     ...(arrows.some(({ status }) => status === 'pending')
       ? [{ kind: 'cursor' as const, at, label: 'in flight' }]

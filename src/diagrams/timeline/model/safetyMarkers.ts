@@ -4,6 +4,7 @@ import { summarizeViolation } from '../../../narration/sentences/violationSummar
 import { renderPhrase } from '../../../paxos/phrase';
 import { VIOLATION_TITLES } from '../../../protocol-api/properties/property';
 import { getPropertyStatement } from '../../../run/snapshot/violations';
+import type { Address } from '../../../sim/address';
 import type { Moment, TimelineMarker } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
 
@@ -39,10 +40,25 @@ export function getSafetyMarkers(
   return [...violations, ...toggles];
 }
 
-/** Later violations follow from the first, so only that is explained. The others keep their tooltips. */
-export function labelFirstViolations(
+/**
+ * Among labelled arrows, lines across all lanes would strike the evidence, so a violation stands on the lane
+ * where it happened. A bug that is on from the start needs no marker.
+ */
+export function focusMarkers(
+  { records, scenario, trace }: TimelineSource,
   markers: readonly TimelineMarker[],
+  getLane: (address: Address) => Address,
 ): readonly TimelineMarker[] {
+  const openingStep = scenario.cluster.broken.length > 0 ? trace.rules[0]?.eventIndex : undefined;
+  return labelFirstViolations(markers).flatMap((marker) => {
+    if (marker.kind === 'bug') return marker.at.step === openingStep ? [] : marker;
+    const node = records.recordAt(marker.at.step)?.node;
+    return node ? { ...marker, lane: getLane(node) } : marker;
+  });
+}
+
+/** Later violations follow from the first, so only that is explained. The others keep their tooltips. */
+function labelFirstViolations(markers: readonly TimelineMarker[]): readonly TimelineMarker[] {
   const violations = markers.filter(({ detail }) => detail !== undefined);
   return markers.map((marker) => {
     if (violations.indexOf(marker) <= 0) return marker;

@@ -24,6 +24,7 @@ const CUT_WIDTH = 1.9;
 const WAIT_HEIGHT = 0.45;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
+const RING_RADIUS = 0.55;
 const STUB_CROSS = 0.22;
 /** The sign on the buttons that crash a server, in em around its middle. */
 const POWER_SIGN = 'M0 -.34V0M-.19 -.2A.29 .29 0 1 0 .19 -.2';
@@ -77,6 +78,12 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
     return starts.map((x, i) => line(id, x, ordered[i]?.x1 ?? width)).join('');
   }
   const markerTop = bands.length > 0 ? (lanes.ys[0] ?? 0) - 0.3 : 0;
+  function getMarkerPath(x: number, lane: number | undefined): string {
+    if (lane === undefined) return `M${px(x)} ${px(markerTop)}V${px(Math.max(...lanes.ys) + 1)}`;
+    const radius = px(RING_RADIUS);
+    const arc = `a${radius} ${radius} 0 0 0`;
+    return `M${px(x) - radius} ${px(lanes.yOf(lane))}${arc} ${2 * radius} 0${arc} ${-2 * radius} 0`;
+  }
   const stubLabel = placeStubLabel(layout);
   const usualKeyWidth = model.story ? USUAL_KEY_WIDTH : SLIDE_KEY_WIDTH;
   const axisEnd = width - getTextWidth(caption) - 1;
@@ -158,14 +165,14 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
           fontSize={fontSize}
         />
       ))}
-      {model.markers.map(({ kind, at, tooltip }) => (
+      {model.markers.map(({ kind, at, lane, tooltip }) => (
         <path
           key={`${kind} ${at.step}`}
           className="timeline-marker"
           data-kind={kind}
           data-step={at.step}
           {...getWaiting(at.step)}
-          d={`M${px(xOf(at.step))} ${px(markerTop)}V${px(Math.max(...lanes.ys) + 1)}`}
+          d={getMarkerPath(xOf(at.step), lane)}
         >
           {tooltip && <title>{tooltip}</title>}
         </path>

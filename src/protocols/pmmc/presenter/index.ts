@@ -4,7 +4,7 @@ import { getExpandedRoles } from './expandedRoles';
 import { getLeaderView, getSlotView } from './leader';
 import { logPresenter } from './log';
 import { describeMessage, getMessageFields } from './messages';
-import { describeServer, getRoles } from './server';
+import { describeServer, getLease, getRoles } from './server';
 import type { PmmcTypes } from './types';
 
 export const pmmcPresenter: Presenter<PmmcTypes> = {
@@ -15,6 +15,7 @@ export const pmmcPresenter: Presenter<PmmcTypes> = {
 
   describeServer,
   getRoles,
+  getLease,
   getApplyingRole: () => 'replica',
   hasRole: (role, { improvements, clerks }) =>
     role === 'lease' ? improvements.includes('lease') : role !== 'service' || clerks > 0,

@@ -6,6 +6,8 @@ import { majoritySize } from '../../../paxos/quorum';
 import type { ConfigurationTally, ServerDetails, ServerRole } from '../../../paxos/viewModels';
 import { PMMC_BUGS } from '../bugs';
 import type { CommanderState } from '../commander';
+import { EARLY_LEASE_RULES } from '../editions/lease';
+import { LEASE_RULES } from '../leaseRules';
 import { getCorrectPmmcRules } from '../rules';
 import type { ScoutState } from '../scout';
 import type { DurablePmmcServer, PmmcRecords, PmmcServer } from '../server';
@@ -49,6 +51,12 @@ function countPromisesNeeded({ state, withEnabledBugs }: ServerContext<PmmcTypes
 
 export const getRoles = (data: PmmcRecords): readonly ServerRole[] =>
   ALL_SERVER_ROLES.filter((role) => (data as DurablePmmcServer)[role]);
+
+export function getLease({ tenant }: PmmcTypes['state']): 'valid' | 'expired' | null {
+  if (tenant?.value !== 'holding') return null;
+  const rules = tenant.context.term ? LEASE_RULES : EARLY_LEASE_RULES;
+  return rules.isValid(tenant.context) ? 'valid' : 'expired';
+}
 
 function describeLease(holder: PmmcServer['tenant']): readonly string[] | null {
   if (holder?.value === 'holding') return ['has the lease'];

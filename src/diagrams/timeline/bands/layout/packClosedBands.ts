@@ -189,7 +189,7 @@ function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBan
     ...(band.kind === 'earlier' ? faults.slice(-MAX_EARLIER_MARKS) : faults),
     ...band.notes,
   ];
-  const notes = marks.filter((mark) => 'lane' in mark);
+  const notes = marks.filter((mark) => 'lines' in mark);
   const markers = marks.filter((mark) => 'label' in mark);
   const arrows =
     band.kind === 'earlier' ? [] : [...story.closed, ...story.later].flatMap((one) => one.arrows);

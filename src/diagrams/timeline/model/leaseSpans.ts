@@ -1,0 +1,36 @@
+import { getPresenter } from '../../../cluster/presenters';
+import type { Address } from '../../../sim/address';
+import type { Moment, TimelineSpan } from '../types';
+import type { TimelineSource } from './buildTimelineModel';
+import { MAX_DESCRIBED_STEPS } from './timelineNotes';
+
+const LOOKS = {
+  valid: { kind: 'lease', label: 'lease' },
+  expired: { kind: 'expired-lease', label: 'keeps its expired lease' },
+} as const;
+
+/** The periods between two steps in which servers rely on a lease. A window that would take long to replay has none. */
+export function getLeaseSpans(
+  { records, snapshot, scenario }: TimelineSource,
+  firstStep: number,
+  lastStep: number,
+  getMoment: (step: number) => Moment,
+): TimelineSpan[] {
+  const { getLease, hasRole } = getPresenter(snapshot.protocol);
+  if (!getLease || !hasRole('lease', scenario.cluster)) return [];
+  if (lastStep - firstStep > MAX_DESCRIBED_STEPS) return [];
+  const ended: TimelineSpan[] = [];
+  const open = new Map<Address, TimelineSpan>();
+  for (let step = firstStep - 1; step <= lastStep; step++) {
+    for (const { address: lane, state } of records.snapshotAt(step)?.world.nodes ?? []) {
+      const lease = state && getLease(state);
+      const look = lease && LOOKS[lease];
+      const span = open.get(lane);
+      if (span?.kind === look?.kind) continue;
+      if (span) ended.push({ ...span, to: getMoment(step) });
+      if (look) open.set(lane, { ...look, lane, from: getMoment(step), to: null });
+      else open.delete(lane);
+    }
+  }
+  return [...ended, ...open.values()];
+}
