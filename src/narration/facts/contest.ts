@@ -139,6 +139,26 @@ function searchRecentSlots(source: RunSource): Contest | null {
   return null;
 }
 
+type ExplainedSlot = Pick<RunSource, 'snapshot' | 'eventIndex'> & Pick<Contest, 'slot' | 'ballots'>;
+
+/** At each step, the caption, the choice of picture and the picture itself ask about the same slot. */
+const LAST_EXPLAINED = new WeakMap<RunSource['trace'], ExplainedSlot>();
+
+function explainBallotsOnce(
+  source: RunSource,
+  slot: number,
+  requests: readonly TracedMessage[],
+): Contest['ballots'] {
+  const { trace, snapshot, eventIndex } = source;
+  const last = LAST_EXPLAINED.get(trace);
+  const isSame =
+    last?.snapshot === snapshot && last.eventIndex === eventIndex && last.slot === slot;
+  if (isSame) return last.ballots;
+  const ballots = explainBallots(source, slot, requests);
+  LAST_EXPLAINED.set(trace, { snapshot, eventIndex, slot, ballots });
+  return ballots;
+}
+
 /** Null if fewer than `minBallots` were active while the slot was in play. */
 export function findContest(source: RunSource, slot: number, minBallots = 2): Contest | null {
   const { records, eventIndex, snapshot } = source;
@@ -158,7 +178,7 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
 
   const named = new Set([...active, ...own.map(getKey)]);
   const requests = [...elections.filter((one) => named.has(getKey(one))), ...own];
-  const ballots = explainBallots(source, slot, requests);
+  const ballots = explainBallotsOnce(source, slot, requests);
   // A leader goes on resending its prepare to a server that is down, which is no part of the contest.
   const lastEvent =
     max([...own, ...elections.filter(isInPlay)], (one) =>

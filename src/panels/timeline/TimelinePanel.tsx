@@ -275,6 +275,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     ({ selection }) => selection?.kind === 'event' || selection?.kind === 'message',
   );
   const pickedSlot = useSession((state) => (hasPickedEvent ? state.getCurrentSlot() : null));
+  const isPicked = useSession((state) => state.picture === picture);
   const followsCaption = !isRushing && !hasPickedEvent;
   const model = useTimelineModel(
     source,
@@ -285,6 +286,8 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       isBusy,
       describedEvent,
       followsScript,
+      isPicked,
+      showsRoles: rows !== undefined,
       evidence: followsCaption ? evidence : undefined,
     },
     options,

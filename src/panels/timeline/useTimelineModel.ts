@@ -25,7 +25,17 @@ export interface PictureOptions extends CaptionedOptions {
  */
 export function useTimelineModel(
   present: TimelineSource,
-  { picture, slot, pannedBy, isBusy, describedEvent, evidence, followsScript }: PictureOptions,
+  {
+    picture,
+    slot,
+    pannedBy,
+    isBusy,
+    describedEvent,
+    evidence,
+    followsScript,
+    showsRoles,
+    isPicked,
+  }: PictureOptions,
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const forecast = useForecast(present);
@@ -36,7 +46,16 @@ export function useTimelineModel(
   const model = useMemo(() => {
     if (picture !== 'ballots' && picture !== 'instances')
       return buildFocusedTimeline(source, messageOptions);
-    const options = { slot, pannedBy, isBusy, describedEvent, evidence, followsScript };
+    const options = {
+      slot,
+      pannedBy,
+      isBusy,
+      describedEvent,
+      evidence,
+      followsScript,
+      showsRoles,
+      isPicked,
+    };
     return buildCaptionedColumns(source, picture, options);
   }, [
     source,
@@ -47,6 +66,8 @@ export function useTimelineModel(
     describedEvent,
     evidence,
     followsScript,
+    showsRoles,
+    isPicked,
     messageOptions,
   ]);
   const plan = useTimelinePlan(source, model, messageOptions, forecast);

@@ -50,7 +50,7 @@ export function writeNetworkSplit(script: ScriptBuilder): void {
   else script.waitFor(...haveApplied(script.servers, first + 1));
   script.waitForAnswers();
   script.say(
-    `${alone} got nothing chosen while it was cut off, and ${proposer}’s majority chose **b=y**. After the repair, **a=x** took ${slotName} ${first + 1}.`,
+    `During the partition, ${alone} alone got nothing chosen, but ${proposer}’s majority chose **b=y**. Afterwards, **a=x** took ${slotName} ${first + 1}.`,
     isChosen(first, PUT_B),
     isChosen(first + 1, PUT_A),
   );

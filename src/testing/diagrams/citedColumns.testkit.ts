@@ -21,13 +21,14 @@ export function layOutShownColumns({ state, source, session: { record } }) {
     evidence: resolveCaption(state(), record).evidence,
     describedEvent: getSubject(state(), record).describedEvent ?? undefined,
     followsScript,
+    showsRoles: true,
   });
   // The sandbox keeps the clients' room in every picture.
   const clients = state().snapshot.world.clerks.map(({ address }) => address);
   return layOut(model, state(), SCREENS.laptop, clients).columns;
 }
 
-/** The citations that have neither a mark, nor a column for their whole round, nor a place in the clients' line. */
+/** The citations that have neither a mark, nor a column for their whole round, nor a place in a footer or the clients' line. */
 export function findColumnProblems(run) {
   const layout = layOutShownColumns(run);
   const { citations, state } = resolveCaption(run.state(), run.session.record).evidence;
@@ -36,7 +37,10 @@ export function findColumnProblems(run) {
   const columns = layout.columns.map(({ column }) => column);
   const drawn = columns.flatMap(({ marks }) => marks.flatMap(listMessageIds));
   const clients = getText(
-    layout.texts.filter(({ kind }) => kind === 'client').map(({ label }) => label),
+    [layout, ...layout.columns]
+      .flatMap(({ texts }) => texts)
+      .filter(({ kind }) => kind === 'client' || kind === 'footer')
+      .map(({ label }) => label),
   );
   return citations.flatMap(({ ids }) => {
     const { message, from, to } = run.state().trace.messages[ids[0] - 1];

@@ -1,3 +1,4 @@
+import type { Value } from '../../../paxos/value';
 import type { Journey, Label, Tally, Tone } from '../types';
 
 /**
@@ -23,12 +24,14 @@ export interface ColumnsModel {
   readonly violation?: Label | undefined;
   /** Columns draw no messages of clients, so the requests that matter now stand below them. */
   readonly clients?: readonly ClientRequest[] | undefined;
-  /** Explains the symbols. Where there is no room for all parts, the last ones are left out. */
+  /** Explains the symbols, the most important first. */
   readonly key: readonly string[];
 }
 
 export interface ClientRequest {
   readonly label: Label;
+  /** The key of the column whose remark gives the answer. */
+  readonly answeredIn?: string | undefined;
   readonly isCited: boolean;
 }
 
@@ -48,17 +51,27 @@ export interface Column {
   readonly heading: readonly Label[];
   /** Replaces the heading where there is room. An empty row keeps the next level with its neighbours. */
   readonly fullHeading?: readonly Label[] | undefined;
+  /** Continues the heading, where that takes no room from anything else. */
+  readonly subheading?: Label | undefined;
   readonly slotName?: Label | undefined;
   /** Explains the heading to whoever points at it. */
   readonly reason?: string | undefined;
   readonly marks: readonly ColumnMark[];
   readonly footer?: Label | undefined;
+  /** Stands in for a missing footer, if the column is wide enough anyway. */
+  readonly remark?: Label | undefined;
+  /** The value whose first decision it shows. */
+  readonly decidedValue?: Value | undefined;
   /** Its dots stand above the footer, where there is room. */
   readonly tally?: Tally | undefined;
   /** A value is chosen in it, which tints it. */
   readonly isChoice?: boolean;
   /** It is a try that has ended without a majority. */
   readonly hasFailed?: boolean;
+  /** It changes nothing about what is chosen. */
+  readonly isRoutine?: boolean;
+  /** It is routine, and the run's caption does not rest on it. */
+  readonly isPale?: true;
   /** The caption is about it. */
   readonly isOutlined?: boolean;
   /** For a picture in which not all columns fit. This heading may have three rows. */
@@ -174,6 +187,10 @@ const SYMBOLS: readonly MarkKind[] = ['fault', 'repair', 'leader', 'preempted'];
 
 /** What happens to a server is a dot on its lane. All other marks are boxes. */
 export const isSymbol = ({ kind, label }: ColumnMark): boolean => SYMBOLS.includes(kind) && !label;
+
+/** Where a message has done nothing, its mark is only a word. */
+export const isBare = ({ kind, label }: ColumnMark): boolean =>
+  kind === 'lost' || (kind === 'pending' && label !== undefined);
 
 /** A fault or a repair stands between the panels. */
 export const hasPanel = ({ line }: Column): boolean =>

@@ -5,12 +5,13 @@ import { findCurrentSlot } from '../../../narration/facts/currentSlot';
 import { type Evidence, NO_EVIDENCE } from '../../../narration/facts/evidence';
 import { isManualExperiment } from '../../../run/history/slides';
 import { getMessageSlot } from '../../../run/snapshot/messageTitles';
+import { getServerRoles } from '../../../run/snapshot/serverRoles';
 import { addMessageColumns } from '../columns/model/messageColumns';
 import type { ColumnMark, ColumnsModel } from '../columns/types';
 import type { Journey, TimelineModel } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
 import { withCitedColumns } from './citedColumns';
-import { listClientRequests } from './clientRequests';
+import { withClients } from './clientRequests';
 import { buildBallotsTimeline, buildInstancesTimeline, toColumnSource } from './columnTimeline';
 
 export interface CaptionedOptions {
@@ -22,6 +23,9 @@ export interface CaptionedOptions {
   readonly describedEvent?: number | undefined;
   /** Whether Keep sending is on. */
   readonly isBusy?: boolean | undefined;
+  /** The user has chosen the picture. */
+  readonly isPicked?: boolean | undefined;
+  readonly showsRoles?: boolean | undefined;
   readonly followsScript?: boolean | undefined;
 }
 
@@ -40,6 +44,8 @@ export function buildCaptionedColumns(
   options: CaptionedOptions,
 ): TimelineModel {
   const { pannedBy, isBusy, evidence = NO_EVIDENCE, describedEvent, followsScript } = options;
+  // A picture that was chosen for another story leaves Min to the log.
+  const mayShowMin = options.isPicked || isBusy || evidence.state === 'min';
   const model =
     picture === 'ballots'
       ? buildCitedBallots(source, options)
@@ -48,6 +54,7 @@ export function buildCaptionedColumns(
           isBusy,
           showsMessages: true,
           explainsWaiting: true,
+          ...(!mayShowMin && { showsMin: false }),
         });
   const all = model.columns ?? NO_COLUMNS;
   const drawn = followsScript && isManualExperiment(source.scenario) ? omitStragglers(all) : all;
@@ -58,7 +65,28 @@ export function buildCaptionedColumns(
     { ...evidence, slot: findCitedSlot(source, evidence) },
     describedEvent,
   );
-  return { ...model, columns: { ...cited, clients: listClientRequests(source, evidence) } };
+  const lanes = options.showsRoles ? withRoles(source, model.lanes) : model.lanes;
+  return { ...model, lanes, columns: withClients(source, fadeRoutine(cited), evidence) };
+}
+
+function fadeRoutine(model: ColumnsModel): ColumnsModel {
+  const columns = model.columns.map((column) => {
+    const isEvidence = column.importance === 'pointed' || column.importance === 'cited';
+    return column.isRoutine && !isEvidence ? { ...column, isPale: true } : column;
+  });
+  return { ...model, columns };
+}
+
+/** A lane has room for one role, and these matter to a ballot in this order. */
+const MAIN_ROLES = ['acceptor', 'leader', 'replica'] as const;
+
+/** A server that is no acceptor would seem to have missed every request. */
+function withRoles(source: TimelineSource, lanes: TimelineModel['lanes']): TimelineModel['lanes'] {
+  const named = lanes.map((lane) => {
+    const roles = getServerRoles(source.snapshot, lane.id);
+    return { ...lane, roles: MAIN_ROLES.find((role) => roles.includes(role)) ?? 'spare' };
+  });
+  return named.every(({ roles }) => roles === 'acceptor') ? lanes : named;
 }
 
 /** A sentence that begins with a client has no slot of its own, but its second half may. */

@@ -3,12 +3,13 @@ import { listMessageIds } from '../columns/model/columnParts';
 import type { Column, ColumnMark, ColumnsModel } from '../columns/types';
 
 /**
- * Outlines the one column that the caption is about. That and any other with a cited message are folded last.
+ * Outlines the one column that the caption is about, or that has caused a violation.
+ * That and any other with a cited message are folded last.
  * @param describedEvent decides if it begins a column, or if no cited message has a mark
  */
 export function withCitedColumns(
   model: ColumnsModel,
-  { citations, slot }: Evidence,
+  { citations, slot, server }: Evidence,
   describedEvent?: number,
 ): ColumnsModel {
   const ids = citations.flatMap((citation) => citation.ids);
@@ -20,11 +21,16 @@ export function withCitedColumns(
   const isDescribed = ({ own, request, answer }: ColumnMark): boolean =>
     own?.step === describedEvent ||
     [request, answer].some((one) => one?.status !== 'pending' && one?.end.step === describedEvent);
+  const rounds = (ids.length > 0 ? model.columns : ofSlot).filter((column) => column.slot === slot);
+  const cause =
+    model.violation && model.columns.findLast(({ marks }) => marks.some((mark) => mark.brokenRule));
   const outlined =
+    cause ??
     ofSlot.findLast(({ firstStep }) => firstStep === describedEvent) ??
     cited.at(-1) ??
     ofSlot.findLast(({ marks }) => marks.some(isDescribed)) ??
-    (ids.length > 0 ? model.columns : ofSlot).findLast((column) => column.slot === slot);
+    rounds.findLast(({ marks }) => marks.some(({ lane }) => lane === server)) ??
+    rounds.at(-1);
   const columns = model.columns.map((column): Column => {
     if (column !== outlined && !cited.includes(column)) return column;
     // A reported vote is the reason for all that follows it.

@@ -58,14 +58,13 @@ export function buildBallotsTimeline(
   const isInOtherSlot = (event: SlotEvent): boolean => 'slot' in event && event.slot !== slot;
   const isDecidedAlone =
     source.snapshot.world.nodes.length === 1 && listDecisions(source, slot).length > 0;
-  if (isDecidedAlone && !findContest(source, slot, 1))
+  const recent = findContest(source, slot, 1);
+  if (isDecidedAlone && !recent)
     return buildInstancesTimeline(source, { isLeftOut: isInOtherSlot, showsMin: false });
-  const seen = toColumnSource(
-    findContest(source, slot, 1) ? source : goBackToDecision(source, slot),
-  );
+  const seen = toColumnSource(recent ? source : goBackToDecision(source, slot));
   const contest = options.showsElections
     ? findContestWithElections(seen, Math.max(slot, seen.terms.first))
-    : findContest(seen, slot, 1);
+    : (recent ?? findContest(seen, slot, 1));
   const namesSlot = options.isWholeStory || getHighestSlot(source.snapshot) > seen.terms.first;
   if (!contest) return toTimeline(source, undefined);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });

@@ -18,7 +18,9 @@ export interface Rows {
   readonly headingTop: number;
   readonly headingCount: number;
   readonly headingPitch: number;
+  /** The height of a mark with one line, and of one with two. */
   readonly markHeight: number;
+  readonly tallMarkHeight: number;
   readonly markLines: number;
   readonly firstLane: number;
   readonly lastLane: number;
@@ -33,12 +35,16 @@ export const PANEL_GAP = 0.3;
 export const TEXT_OFFSET = 0.2;
 export const BAR_HEIGHT = 1.5;
 export const TALLY_HEIGHT = 0.9;
-export const MARK_HEIGHT = { least: 1.5, oneLine: 2.1, twoLines: 2.7, most: 3.1 };
+export const MARK_HEIGHT = { least: 1.5, oneLine: 2.1, twoLines: 2.7, most: 3.5 };
+/** Marks that took more of the distance between lanes would merge into a wall. */
+const MARK_SHARE_OF_GAP = 0.42;
+const USUAL_MARK_HEIGHT = { least: 1.75, most: 3.1 };
 /** Between marks of two lines, a message must still be seen to travel. */
 const TWO_LINE_GAP = 4.1;
 const MAX_HEADING_PITCH = 1.8;
 const MAX_BAR_HEIGHT = 2.1;
-const MAX_PADDING = 0.7;
+const MAX_HEADING_PADDING = 0.8;
+const MAX_FOOTER_PADDING = 1;
 /** Absorbs rounding errors where something fits exactly. */
 export const TOLERANCE = 0.01;
 
@@ -48,9 +54,11 @@ export function getRows(model: ColumnsModel, lanes: LaneLayout, height: number):
   const roomAbove = firstLane - 2 * LINE_HEIGHT;
   const roomBelow = height - lastLane - (model.row ? 2 : 1) * LINE_HEIGHT;
   const highest = Math.max(MARK_HEIGHT.least, 2 * (Math.min(roomAbove, roomBelow) - TEXT_OFFSET));
-  const markHeight = Math.min(getMarkHeight(lanes.gap), highest);
-  const headRoom = firstLane - markHeight / 2 - TEXT_OFFSET;
-  const footStart = lastLane + markHeight / 2 + TEXT_OFFSET;
+  const tallMarkHeight = Math.min(getTallMarkHeight(lanes.gap), highest);
+  const { least, most } = USUAL_MARK_HEIGHT;
+  const markHeight = Math.min(tallMarkHeight, clamp(MARK_SHARE_OF_GAP * lanes.gap, least, most));
+  const headRoom = firstLane - tallMarkHeight / 2 - TEXT_OFFSET;
+  const footStart = lastLane + tallMarkHeight / 2 + TEXT_OFFSET;
   // A value row that has no room under the footers takes the place of the slots' bar.
   const isRowCrowded =
     model.row !== undefined &&
@@ -63,7 +71,8 @@ export function getRows(model: ColumnsModel, lanes: LaneLayout, height: number):
     firstLane,
     lastLane,
     markHeight,
-    markLines: markHeight + TOLERANCE >= MARK_HEIGHT.twoLines ? 2 : 1,
+    tallMarkHeight,
+    markLines: tallMarkHeight + TOLERANCE >= MARK_HEIGHT.twoLines ? 2 : 1,
     ...head,
     ...divideFoot(hasRowBelow, footStart, lanes.bottom, height),
     ...(rowBarTop !== null && {
@@ -73,8 +82,8 @@ export function getRows(model: ColumnsModel, lanes: LaneLayout, height: number):
   };
 }
 
-function getMarkHeight(gap: number): number {
-  if (gap >= TWO_LINE_GAP) return clamp(0.45 * gap, MARK_HEIGHT.twoLines, MARK_HEIGHT.most);
+function getTallMarkHeight(gap: number): number {
+  if (gap >= TWO_LINE_GAP) return clamp(0.48 * gap, MARK_HEIGHT.twoLines, MARK_HEIGHT.most);
   return Math.min(gap - 0.15, clamp(0.6 * gap, MARK_HEIGHT.least, MARK_HEIGHT.oneLine));
 }
 
@@ -104,7 +113,7 @@ function divideHead({ headingRows }: ColumnsModel, room: number, needsBar: boole
     slotsTop: hasSlots ? 0 : null,
     barHeight,
     top,
-    headingTop: top + Math.min(MAX_PADDING, 2 * share),
+    headingTop: top + Math.min(MAX_HEADING_PADDING, 2 * share),
     headingCount,
     headingPitch: Math.min(MAX_HEADING_PITCH, LINE_HEIGHT + share),
   };
@@ -124,7 +133,10 @@ function divideFoot(hasRow: boolean, start: number, panelsEnd: number, height: n
   const bottom = hasKey ? panelsEnd - valuesHeight : height - (hasValues ? LINE_HEIGHT : 0);
   const hasTallies = fitsAbove(bottom - TALLY_HEIGHT);
   const spare = bottom - start - LINE_HEIGHT - (hasTallies ? TALLY_HEIGHT : 0);
-  const footerTop = Math.max(start, bottom - LINE_HEIGHT - Math.min(MAX_PADDING, spare / 2));
+  const footerTop = Math.max(
+    start,
+    bottom - LINE_HEIGHT - Math.min(MAX_FOOTER_PADDING, 0.7 * spare),
+  );
   const valuesGap = hasKey ? PANEL_GAP + (BAR_HEIGHT - LINE_HEIGHT) / 2 : 0;
   return {
     bottom,

@@ -25,18 +25,27 @@ export const SYMBOL_SIZE = 1.2;
 export const UPRIGHT_WIDTH = 1.5;
 /** The sender's disc before a heading, with the gap after it. */
 export const DISC_WIDTH = 1.9;
+export const DISC_RADIUS = 0.86;
 export const MARK_PADDING = 0.1;
-/** From a panel's edge to its marks. The sender's arrowhead stands there. */
+const STRONG_MARK_PADDING = 0.4;
+/** From a panel's edge to its marks. */
 export const MARK_INSET = { full: 0.6, plain: 0.45, brief: 0.3 };
-const TEXT_INSET = { full: 0.15, plain: 0, brief: 0 };
+const TEXT_INSET = { full: 0.3, plain: 0, brief: 0 };
 
 export const measureLines = (lines: Lines): number => Math.max(0, ...lines.map(getLabelWidth));
+
+/** A text that may be left out is shown only if it fits. */
+export function fitOptional(label: Label | undefined, width: number): Lines {
+  const wordings = label ? [label, shorten(label)] : [];
+  return wordings.filter((one) => getLabelWidth(one) <= width).slice(0, 1);
+}
 
 /** The first wording that fits, in which only the lines that need it are shortened. Failing that, the narrowest. */
 export function chooseWording(wordings: readonly Lines[], width: number): Lines {
   const fits = (line: Label): boolean => getLabelWidth(line) <= width + TOLERANCE;
-  const fitted = wordings.map((lines) => lines.map((line) => (fits(line) ? line : shorten(line))));
-  return fitted.find((lines) => lines.every(fits)) ?? least(fitted, measureLines) ?? [];
+  const narrow = (lines: Lines): Lines => lines.map((line) => (fits(line) ? line : shorten(line)));
+  const fitting = wordings.find((lines) => narrow(lines).every(fits));
+  return fitting ? narrow(fitting) : (least(wordings.map(narrow), measureLines) ?? []);
 }
 
 export function listHeadings(column: Column, { headingCount, slotsTop }: Rows): Lines[] {
@@ -82,7 +91,9 @@ export function measureColumn(column: Column, rows: Rows, fullness: Fullness): n
     const word = mark.word && fullness !== 'brief' ? getLabelWidth([{ text: mark.word }]) : 0;
     if (isSymbol(mark)) return word;
     const text = measureWordings(listMarkWordings(mark, rows), fullness);
-    return Math.max(word, text + 2 * (MARK_PADDING + MARK_INSET[fullness]));
+    const isStrong = fullness !== 'brief' && (mark.isReport || mark.brokenRule);
+    const padding = isStrong ? STRONG_MARK_PADDING : MARK_PADDING;
+    return Math.max(word, text + 2 * (padding + MARK_INSET[fullness]));
   }
   const headings = listHeadings(column, rows);
   const hasDisc = fullness === 'full' && getDiscServer(column, rows) !== undefined;

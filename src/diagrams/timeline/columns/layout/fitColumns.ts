@@ -35,8 +35,6 @@ const NARROW_PLOT = 30;
 /** The plot keeps room for so many columns, which is a race of two with its outcome. */
 const USUAL_COLUMNS = 6;
 const USUAL_WIDTH = { least: 7.4, most: 11 };
-/** A narrower rest of the plot would look like a fold, so the columns share it. */
-const MIN_REST = 2.5;
 
 const isFailedTry = (column: Column | undefined): boolean =>
   column?.hasFailed === true && column.importance === 'minor';
@@ -120,7 +118,8 @@ function widen(columns: readonly Column[], fitted: FittedColumn[], room: number)
   const lack = sum(fitted, getLack);
   const share = lack > spare ? spare / lack : 1;
   const rest = spare - share * lack;
-  const extra = rest < MIN_REST ? rest / fitted.filter(isPanel).length : 0;
+  // A rest that could not hold the next column would only look like an empty one.
+  const extra = rest < usual ? rest / fitted.filter(isPanel).length : 0;
   return fitted.map((one) =>
     isPanel(one) ? { ...one, width: one.width + share * getLack(one) + extra } : one,
   );

@@ -13,7 +13,7 @@
  */
 
 import { max } from 'd3-array';
-import { type Box, boxesOverlap } from '../../../../lib/geometry';
+import { type Box, boxesOverlap, clamp } from '../../../../lib/geometry';
 import { getTextWidth } from '../../../textWidth';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../../layout/geometry';
 import { getText, type Label } from '../../types';
@@ -89,7 +89,7 @@ export function layoutColumns(
     .filter(({ from, to }) => scale.isInView(from) && scale.isInView(to))
     .map((delay) => ({ ...delay, ...scale.getExtent(delay) }));
   const row = placeRow(model, scale, rows, room, right - PANEL_GAP);
-  const clients = placeClients(model, rows, width);
+  const clients = placeClients(model, columns, rows, width);
   const key = placeKey(model, columns, rows, width, clients);
   const labelled = stretches.filter(({ label, from }) => label && scale.isInView(from));
   const parts = [
@@ -110,6 +110,7 @@ export function layoutColumns(
       ...labelStretches(
         labelled,
         parts.map(({ box }) => box),
+        columns,
         rows,
         width,
       ),
@@ -172,20 +173,28 @@ function createPositionScale(places: readonly Place[], stretchEnd: number): Posi
 function labelStretches(
   stretches: readonly (Stretch & Extent)[],
   taken: readonly Box[],
+  columns: readonly PlacedColumn[],
   { lanes, markHeight }: Rows,
   width: number,
 ): PlacedText[] {
   const placed: PlacedText[] = [];
+  const said = new Set<string>();
   const isFree = ({ box }: PlacedText): boolean =>
     [...taken, ...placed.map((one) => one.box)].every((other) => !boxesOverlap(box, other, -0.01));
   for (const { label: text = '', lane, x1 } of stretches) {
+    // One label serves all lanes on which the same stretch begins.
+    const key = `${text} ${x1}`;
+    if (said.has(key)) continue;
     const label: Label = [{ text, tone: 'fault' }];
-    const x = Math.min(x1 + TEXT_OFFSET, width - getLabelWidth(label));
+    const y = lanes.yOf(lane);
+    const isUnderLine = columns.some(({ x, top }) => x === x1 && top < y);
+    const offset = isUnderLine ? TEXT_OFFSET : -getLabelWidth(label) / 2;
+    const x = clamp(x1 + offset, 0, width - getLabelWidth(label));
     const tops = [-markHeight / 2 - LINE_HEIGHT, markHeight / 2];
-    const free = tops
-      .map((top) => placeText('stretch', label, x, lanes.yOf(lane) + top))
-      .find(isFree);
-    if (free) placed.push(free);
+    const free = tops.map((top) => placeText('stretch', label, x, y + top)).find(isFree);
+    if (!free) continue;
+    placed.push(free);
+    said.add(key);
   }
   return placed;
 }

@@ -1,12 +1,14 @@
-import { type Box, clamp, type Point } from '../../../../lib/geometry';
+import { type Box, clamp, type Point, type Size } from '../../../../lib/geometry';
 import { getLabelWidth, LINE_HEIGHT } from '../../layout/geometry';
 import { DOT_SPACING } from '../../layout/tally';
 import type { Label } from '../../types';
-import { type Column, type ColumnMark, isSymbol } from '../types';
-import { type Rows, TOLERANCE } from './columnRows';
+import { type Column, type ColumnMark, isBare, isSymbol, shorten } from '../types';
+import { MARK_HEIGHT, type Rows, TOLERANCE } from './columnRows';
 import {
   chooseWording,
+  DISC_RADIUS,
   DISC_WIDTH,
+  fitOptional,
   getDiscServer,
   listFooters,
   listHeadings,
@@ -46,9 +48,10 @@ export interface PlacedMark {
 }
 
 /** The share of its panel's width that a mark takes, unless its text needs more. */
-const MARK_SHARE = 0.77;
+const MARK_SHARE = 0.72;
 const MAX_MARK_WIDTH = 7.5;
-const ROOMY_MARK_PADDING = 0.35;
+const ROOMY_MARK_PADDING = 0.6;
+const MAX_DISC_GAP = 0.25;
 
 function placeColumn(
   column: Column,
@@ -69,7 +72,12 @@ function placeColumn(
   const isDivider = column.line?.kind === 'divider';
   const top = isDivider ? headingBottom : Math.min(rows.lastLane, ...ys);
   const bottom = isDivider ? rows.bottom : Math.max(top, ...ys);
-  const texts = [...heading, ...words, ...footer];
+  const texts = [
+    ...heading,
+    ...placeSubheading(column, heading, marks, { x1, x2 }, rows),
+    ...words,
+    ...footer,
+  ];
   return { column, x, x1, x2, marks, texts, top, bottom, dots, disc };
 }
 
@@ -82,10 +90,29 @@ export function placeColumns(
   places: readonly (Extent & { readonly column: Column })[],
   rows: Rows,
 ): PlacedColumn[] {
-  const placed = places.map((place) => placeColumn(place.column, place, rows, true));
-  const lacksDots = placed.some(({ column, dots }) => column.tally && !dots);
-  if (rows.tallyY !== null || !lacksDots) return placed;
-  return places.map((place) => placeColumn(place.column, place, rows, false));
+  const showsDots =
+    rows.tallyY !== null ||
+    places.every(
+      ({ column, x1, x2 }) => !column.tally || placeFoot(column, 0, x2 - x1, rows, true).dots,
+    );
+  return places.map((place) => placeColumn(place.column, place, rows, showsDots));
+}
+
+function placeSubheading(
+  { subheading }: Column,
+  heading: readonly PlacedText[],
+  marks: readonly PlacedMark[],
+  { x1, x2 }: Extent,
+  { headingPitch, firstLane }: Rows,
+): PlacedText[] {
+  const lastLine = heading.at(-1);
+  if (!subheading || !lastLine) return [];
+  const y = lastLine.box.y + headingPitch;
+  const end = Math.min(firstLane - SYMBOL_SIZE / 2, ...marks.map(({ box }) => box.y));
+  if (y + headingPitch > end) return [];
+  return fitOptional(subheading, x2 - x1).map((label) =>
+    centreText('heading', label, (x1 + x2) / 2, y),
+  );
 }
 
 /** The tally stands above the footer. In a low picture it precedes the footer, if both fit. */
@@ -96,7 +123,9 @@ function placeFoot(
   { tallyY, footerTop }: Rows,
   showsDots: boolean,
 ): { readonly footer: readonly PlacedText[]; readonly dots: PlacedColumn['dots'] } {
-  const lines = chooseWording(listFooters(column), width);
+  const lines = column.footer
+    ? chooseWording(listFooters(column), width)
+    : fitOptional(column.remark, width);
   const placeFooter = (middle: number): readonly PlacedText[] =>
     lines.map((label) => centreText('footer', label, middle, footerTop));
   const footer = placeFooter(x);
@@ -132,32 +161,37 @@ function placeHead(
   if (!title || server === undefined || title.box.width + DISC_WIDTH > width)
     return { heading, disc: null };
   const { box } = title;
+  const shift = (DISC_WIDTH + Math.min(MAX_DISC_GAP, (width - box.width - DISC_WIDTH) / 3)) / 2;
   return {
-    heading: [{ ...title, box: { ...box, x: box.x + DISC_WIDTH / 2 } }, ...rest],
-    disc: { server, x: box.x, y: box.y + box.height / 2 },
+    heading: [{ ...title, box: { ...box, x: box.x + shift } }, ...rest],
+    disc: { server, x: box.x - shift + DISC_RADIUS + MARK_PADDING, y: box.y + box.height / 2 },
   };
 }
 
-/** All marks of a column are of one size. */
+/** The boxes of a column are of one width. Only the first of its crosses has the word. */
 function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows): PlacedMark[] {
   const textRoom = panelWidth - 2 * (MARK_INSET.brief + MARK_PADDING);
-  const worded = marks.map((mark) => ({
-    mark,
-    lines: chooseWording(listMarkWordings(mark, rows), textRoom),
-  }));
-  const textWidth = measureLines(worded.flatMap(({ lines }) => lines));
-  const padding = clamp(
-    (panelWidth - textWidth) / 2 - MARK_INSET.plain,
-    MARK_PADDING,
-    ROOMY_MARK_PADDING,
-  );
+  const firstLoss = marks.find(({ kind }) => kind === 'lost');
+  const worded = marks.map((mark) => {
+    const lines = chooseWording(listMarkWordings(mark, rows), textRoom);
+    const isRepeatedLoss = mark.kind === 'lost' && mark !== firstLoss;
+    return { mark, lines: isRepeatedLoss ? lines.map(shorten) : lines };
+  });
+  const textWidth = measureLines(worded.flatMap(({ mark, lines }) => (isBare(mark) ? [] : lines)));
+  const padding = clamp((panelWidth - textWidth) / 4, MARK_PADDING, ROOMY_MARK_PADDING);
   const boxWidth = Math.max(
     Math.min(MAX_MARK_WIDTH, MARK_SHARE * panelWidth),
     textWidth + 2 * padding,
   );
+  function getSize(mark: ColumnMark, lines: readonly Label[]): Size {
+    if (isSymbol(mark)) return { width: SYMBOL_SIZE, height: SYMBOL_SIZE };
+    if (!isBare(mark))
+      return { width: boxWidth, height: lines.length > 1 ? rows.tallMarkHeight : rows.markHeight };
+    const height = Math.min(rows.markHeight, MARK_HEIGHT.oneLine);
+    return { width: Math.max(height, measureLines(lines) + 2 * MARK_PADDING), height };
+  }
   return worded.map(({ mark, lines }) => {
-    const width = isSymbol(mark) ? SYMBOL_SIZE : boxWidth;
-    const height = isSymbol(mark) ? SYMBOL_SIZE : rows.markHeight;
+    const { width, height } = getSize(mark, lines);
     const y = rows.lanes.yOf(mark.lane) - height / 2;
     return { mark, lines, box: { x: x - width / 2, y, width, height } };
   });

@@ -63,6 +63,8 @@ export interface BallotOptions {
 interface Context extends ColumnSource, BallotOptions {
   readonly contest: Contest;
   readonly entries: readonly PhaseHistoryEntry[];
+  readonly phaseCount: number;
+  readonly rejections: readonly AcceptorResponse[];
 }
 
 const TONES: Readonly<Record<BallotPhase['kind'], Tone>> = {
@@ -77,7 +79,18 @@ export function buildBallotColumns(
   options: BallotOptions,
 ): ColumnsModel {
   const { entries, start, changes } = getPhaseHistory(source, contest);
-  const context = { ...source, ...options, contest, entries };
+  const phases = entries.filter((entry) => entry.kind === 'phase');
+  const rejections = phases.flatMap(({ responses }) =>
+    responses.filter(({ result }) => result === 'rejected'),
+  );
+  const context = {
+    ...source,
+    ...options,
+    contest,
+    entries,
+    phaseCount: phases.length,
+    rejections,
+  };
   const latestFault = entries.findLast(({ kind }) => kind === 'status');
   const all = entries.map((entry, position) => {
     if (entry.kind === 'status') {
@@ -106,8 +119,9 @@ export function buildBallotColumns(
       : [];
   });
   const stretches = getStatusStretches(start, moved);
+  const cutOffs = stretches.filter(({ kind }) => kind === 'cut-off');
   return {
-    columns,
+    columns: columns.map((column, position) => omitExplainedLosses(column, position, cutOffs)),
     stretches,
     delays,
     headingRows: 3,
@@ -117,6 +131,24 @@ export function buildBallotColumns(
     pannedBy: options.pannedBy,
     key: getKey(context, columns, stretches),
   };
+}
+
+/** On a lane that is cut off, a cross needs no word. */
+function omitExplainedLosses(
+  column: Column,
+  position: number,
+  cutOffs: readonly Stretch[],
+): Column {
+  const lanes = cutOffs
+    .filter(({ from, to }) => from < position && position < (to ?? Infinity))
+    .map(({ lane }) => lane);
+  if (lanes.length === 0) return column;
+  const marks = column.marks.map((mark) =>
+    mark.kind === 'lost' && lanes.includes(mark.lane)
+      ? { ...mark, label: shorten(mark.label ?? []) }
+      : mark,
+  );
+  return { ...column, marks };
 }
 
 /** Names only the symbols that are in the picture. */
@@ -133,9 +165,9 @@ function getKey(
     : '';
   const parts: readonly (readonly [isNeeded: boolean, text: string])[] = [
     [true, '▸ proposer'],
-    [meaning !== '', meaning],
-    [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
+    [marks.some(({ reply }) => reply === 'late'), 'pale: late or routine'],
     [stretches.some(({ kind }) => kind === 'leading'), 'thick lane: thinks it leads'],
+    [meaning !== '', meaning],
   ];
   return parts.flatMap(([isNeeded, text]) => (isNeeded ? text : []));
 }
@@ -182,6 +214,8 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     .slice(0, position)
     .some((one) => one.kind === 'decisions');
   const isTooLate = origin !== null && followsDecision;
+  const importance = isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase);
+  const isSurplus = footer.length === 0 && marks.every((mark) => mark.kind !== 'rejected');
   return {
     key: `${kind} ${ballotName} ${firstStep}`,
     name: [title, detailLabel, footer]
@@ -196,6 +230,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
       [{ text: `ballot ${ballotName}`, narrowText: ballotName }],
       detailLabel,
     ],
+    subheading: detail.replaced,
     slotName: getSlotName(context, context.contest.slot),
     reason: explainBallotName(ballot.ballot),
     marks: marks.sort((a, b) => a.lane - b.lane),
@@ -207,11 +242,27 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     repliesTo: ballot.proposer,
     isLate: origin !== null,
     group: ballotName,
-    importance: isCited ? 'cited' : isTooLate ? 'minor' : getImportance(context, phase),
+    importance,
+    isRoutine: isSurplus || importance === 'minor' || isUneventfulPrepare(context, phase),
     isChoice: footer.some((part) => part.tone === 'chosen'),
     hasFailed:
       !tally.isInProgress && countMissing(tally) > 0 && hasEndedInPhase1(context.contest, ballot),
   };
+}
+
+/** Two ballots take this many columns, which a reader can still take in at once. */
+const MAX_EQUAL_PHASES = 4;
+
+/** Whether, in a long contest, a phase 1 has simply succeeded: it has found no vote and stopped no rival. */
+function isUneventfulPrepare(
+  { phaseCount, rejections }: Context,
+  { kind, ballot, responses }: BallotPhase,
+): boolean {
+  if (kind !== 'prepare' || !ballot.proposal || phaseCount <= MAX_EQUAL_PHASES) return false;
+  const hasStoppedRival = rejections.some(
+    ({ higherBallot = null }) => compareBallots(higherBallot, ballot.ballot) === 0,
+  );
+  return !hasStoppedRival && responses.every(({ vote, result }) => !vote && result !== 'rejected');
 }
 
 /** Why these responses have a column of their own. A punctual message may need one too, to keep a lane in order. */
@@ -238,6 +289,8 @@ interface Detail {
   /** No other column shows the value, so even a brief heading must. */
   readonly isOnlyMention?: boolean;
   readonly value: Label;
+  /** Names the proposer's own value, which has had to give way. */
+  readonly replaced?: Label;
 }
 
 function formatDetail({ word, isKeyWord, value }: Detail): Label {
@@ -325,7 +378,12 @@ function describeValue(context: Context, { kind, ballot }: BallotPhase): Detail 
   if (!proposal) return { value: [] };
   const value = [getChip(context, proposal.value)];
   if (context.hidesOrigins) return { value };
-  if (proposal.highest?.value === proposal.value) return { word: 'adopts', isKeyWord: true, value };
+  if (proposal.highest?.value === proposal.value) {
+    const adoption = { word: 'adopts', isKeyWord: true, value };
+    if (ownValue === null || ownValue === proposal.value) return adoption;
+    const { text } = getChip(context, ownValue);
+    return { ...adoption, replaced: [{ text: `instead of ${text}`, narrowText: `not ${text}` }] };
+  }
   if (ownValue === proposal.value) return { word: 'own', value };
   if (ownValue !== null || proposal.value === NO_OP) return { value };
   // Without this, a command that has reached two leaders would look adopted.
@@ -355,14 +413,13 @@ function describeResult(
       (choice) => compareBallots(choice.ballot, ballot) === 0 && choice.value === proposal?.value,
     );
     // The winner's promises are why the ballots before it lost, unless a rejection shows that better.
-    const hasRejection = context.entries.some(
-      (one) => one.kind === 'phase' && one.responses.some(({ result }) => result === 'rejected'),
-    );
+    const hasRejection = context.rejections.length > 0;
     const isCited = isChoice && phase.ballot !== ballots[0] && !hasRejection;
     if (kind === 'prepare') return { ...describeMajority(context, tally), isCited };
     if (context.hidesChosen) return { footer: count };
     const star = `★ ${context.terms.chosen}`;
-    const voters = agreedBefore > 0 ? `: ${formatVoters(agreed)}` : '';
+    const needsEarlierVotes = agreed.length - agreedBefore < majority;
+    const voters = needsEarlierVotes ? `: ${formatVoters(agreed)}` : '';
     const wording = isChoice
       ? { text: star + voters }
       : { text: `${star} again${voters}`, narrowText: `★ again${voters}` };
@@ -393,7 +450,7 @@ function describeMajority(
   const event = slotEvents
     .slice(countSlotEvents(slotEvents, step - 1), countSlotEvents(slotEvents, step))
     .find(({ kind }) => kind === 'lead');
-  if (event?.kind !== 'lead') return { footer: [{ text: 'majority', tone: 'phase-1' }] };
+  if (event?.kind !== 'lead') return { footer: [{ text: 'majority' }] };
   return {
     footer: [{ text: `${formatAddress(event.server)} is leader`, tone: 'strong' }],
     briefFooter: [{ text: 'leader', tone: 'strong' }],
@@ -606,6 +663,8 @@ function getDecisionColumn(context: Context, entry: DecisionsEntry): Column | nu
       styleIndex: chip.styleIndex ?? null,
     },
     importance: isFirst ? 'kept' : 'minor',
+    isRoutine: !isFirst && contest.choices.length === 1,
+    decidedValue: isFirst ? first.value : undefined,
     proposer: announcements[0]?.from,
   };
 }

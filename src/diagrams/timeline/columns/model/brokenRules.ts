@@ -32,11 +32,14 @@ export function markBrokenRule(
   );
   const isInSlot = first !== undefined && (first.proof.position ?? contest.slot) === contest.slot;
   const breaches = isInSlot ? listBreaches(source, contest, first) : [];
+  const violation = describeHarm(source, contest);
+  if (breaches.length === 0) return { ...model, violation };
   const columns = model.columns.map((column) => {
     const breach = breaches.find((one) => one.isIn(column));
-    return breach ? blame(column, breach) : column;
+    // A broken rule may have ignored any of the promises.
+    return breach ? blame(column, breach) : { ...column, isRoutine: false };
   });
-  return { ...model, columns, violation: describeHarm(source, contest) };
+  return { ...model, columns, violation };
 }
 
 function listBreaches(

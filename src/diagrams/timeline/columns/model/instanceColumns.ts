@@ -96,14 +96,19 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   const history = getSlotHistory(source, options);
   const { entries, start, changes } = history;
   const adoptions = listAdoptions(source, entries);
-  const columns = entries.map((entry): Column => {
+  const storyStart = entries.findIndex((entry) => getImportance(entry, entries) !== undefined);
+  const columns = entries.map((entry, index): Column => {
     const isAdopted = adoptions.some((pair) => pair.includes(entry));
     const column = getColumn(
       source,
       entry,
       isAdopted ? { ...options, explainsWaiting: false } : options,
     );
-    if (!isAdopted) return { ...column, importance: getImportance(entry, entries) };
+    if (!isAdopted) {
+      const importance = getImportance(entry, entries);
+      const isBeforeStory = index < storyStart && !column.footer && !options.isBusy;
+      return { ...column, importance, ...(isBeforeStory && { isRoutine: true }) };
+    }
     // Once Keep sending has moved on, an adoption must not fold away the faults and elections after it.
     const isPast =
       options.isBusy && column.firstStep < getRequestedAt(source.trace, source.eventIndex);
@@ -117,10 +122,8 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
     ...getStretches('hole', describeHoles, start, changes),
   ];
   const hasLeader = stretches.some(({ kind }) => kind === 'leading');
-  const hasSquares = columns.some(({ group }) => group !== undefined);
   const key = [
     ...(columns.some(({ proposer }) => proposer !== undefined) ? ['▸ proposer'] : []),
-    ...(hasSquares ? [`solid: ${terms.decided}`] : []),
     ...(hasLeader ? ['thick lane: leader'] : []),
   ];
   return {
@@ -271,11 +274,24 @@ function getDecidedColumn(
     fullHeading: [getSlotName(source, slot), [chip]],
     marks: options.showsMessages ? addAnnouncements(source, entry, squares) : squares,
     footer: remark ? [remark] : (retry ?? waiting),
+    remark: describeAbsence(entry),
+    decidedValue: value,
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
     proposer,
     slot,
     group: String(slot),
   };
+}
+
+/** Names the servers that a fault has kept from a decision. */
+function describeAbsence({ decisions }: DecidedEntry): Label | undefined {
+  const { after } = decisions[0] as DecisionEvent;
+  const absent = after.servers
+    .flatMap(({ status, isCutOff }, index) => (status === 'crashed' || isCutOff ? index + 1 : []))
+    .filter((address) => decisions.every(({ server }) => server !== address));
+  if (absent.length === 0) return undefined;
+  const names = absent.map(formatAddress).join(' ');
+  return [{ text: `without ${names}`, narrowText: `${names} out` }];
 }
 
 /** Goes by the log of the server that decided first. A cluster without clients has no store to wait. */
@@ -349,7 +365,7 @@ function getCatchUpColumn(
     name: [`${name} ${isCatchUp ? 'catches up on' : verb} ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
-    heading: [verb, ...from].map((text) => [{ text }]),
+    heading: [[{ text: verb, narrowText: 'learns' }], ...from.map((text) => [{ text }])],
     marks: [
       {
         lane: server,
@@ -363,7 +379,8 @@ function getCatchUpColumn(
       tone: 'plain',
       ...(isSingle && { styleIndex: squares[0]?.styleIndex ?? null }),
     },
-    footer: isSingle ? [{ text: slots, narrowText: String(first.slot) }] : undefined,
+    remark: isSingle ? [{ text: slots }] : undefined,
+    isRoutine: true,
     slot: last.slot,
   };
   if (decisions.every((one) => isProposedAgain(source, one)))
@@ -398,7 +415,8 @@ function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
     lastStep: eventIndex,
     heading: [[chip]],
     fullHeading: [getSlotName(source, slot), [chip]],
-    marks: [{ lane: server, kind: 'proposed', label: [{ text: state }] }],
+    marks: [{ lane: server, kind: 'proposed', label: [{ text: state }], isEmphasized: true }],
+    remark: reason === 'ignored' ? [{ text: 'below Min', tone: 'strong' }] : undefined,
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
   };

@@ -76,7 +76,14 @@ function getMessageColumn(
   if (vote) {
     const chip = getChip(source, vote.value);
     const fullLabel = [[{ text: 'reports' }], [chip]];
-    marks.push({ kind: 'promised', lane: first.from, fullLabel, label: [{ text: 'has' }, chip] });
+    marks.push({
+      kind: 'promised',
+      lane: first.from,
+      fullLabel,
+      label: [{ text: 'has' }, chip],
+      isReport: true,
+      isEmphasized: true,
+    });
   }
   return {
     key: `message ${key}`,

@@ -35,7 +35,7 @@ function getMovedColumn(source: ColumnSource, entry: HistoryEntry): Column {
     heading: [slotName, ...column.heading],
     fullHeading: [[{ text: phases, narrowText: 'round', tone: 'strong' }], [], ...column.heading],
     slotName,
-    footer: column.footer ?? [{ text: source.terms.decided, narrowText: '✓' }],
+    remark: [{ text: source.terms.decided }],
     group: undefined,
     importance: 'kept',
   };

@@ -9,16 +9,17 @@ import { useSlidingColumns } from '../../../useSlidingColumns';
 import type { TimelineTarget } from '../../layout/findTarget';
 import type { LaneLayout } from '../../layout/geometry';
 import { getTallyAt } from '../../layout/tally';
-import { getText, type Tally } from '../../types';
+import { getLook, getText, type Tally } from '../../types';
 import { BASELINE, createToPixels, type ToPixels } from '../../view/LabelText';
 import { TallyDots } from '../../view/TallyDots';
 import { BAR_HEIGHT } from '../layout/columnRows';
+import { DISC_RADIUS, measureLines } from '../layout/columnWordings';
 import { getColumnTarget, getMarkTarget } from '../layout/findColumnTarget';
 import type { ColumnsLayout } from '../layout/layoutColumns';
 import type { PlacedColumn, PlacedMark } from '../layout/placeColumn';
 import type { PlacedDelay } from '../layout/placeDelays';
 import type { PlacedText } from '../layout/placeTexts';
-import { getColumnLook, getResultStep } from '../types';
+import { getColumnLook, getResultStep, isBare } from '../types';
 import { ColumnTexts } from './ColumnTexts';
 import { MarkShape } from './MarkShape';
 import './columns.css';
@@ -69,10 +70,11 @@ export function Columns(props: ColumnsProps): ReactElement {
             key={`${lane} ${from} ${to}`}
             className="column-delay"
             data-tone={tone}
+            data-pale={arrival?.column.isPale}
             data-look={getColumnLook(arrival?.column)}
             data-waiting={(arrival && arrival.column.firstStep > shownStep) || undefined}
           >
-            {renderDelay(delay, layout.markHeight, px)}
+            {renderDelay(delay, layout, px)}
           </g>
         );
       })}
@@ -102,6 +104,7 @@ export function Columns(props: ColumnsProps): ReactElement {
             data-tinted={
               (placed.column.isChoice && getResultStep(placed.column) <= shownStep) || undefined
             }
+            data-pale={placed.column.isPale}
             data-waiting={placed.column.firstStep > shownStep || undefined}
           >
             <g transform={`translate(${px(placed.x)})`}>
@@ -177,9 +180,6 @@ function centreOnAxis(placed: PlacedColumn): PlacedColumn {
   };
 }
 
-/** In em. */
-const DISC_RADIUS = 0.84;
-
 /** A footer states the result, so it waits for the replies that bring it about. */
 function holdBackFooter(placed: PlacedColumn, shownStep: number): PlacedColumn {
   if (getResultStep(placed.column) <= shownStep) return placed;
@@ -220,7 +220,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   const { column, x, top, bottom, marks, texts, disc } = placed;
   const { line } = column;
   const px = createToPixels(fontSize);
-  const proposerLeft = marks.find(({ mark }) => mark.lane === column.proposer)?.box.x ?? x;
+  const ownMark = marks.find(({ mark }) => mark.lane === column.proposer);
   const renderMark = ({ mark, box, lines }: PlacedMark, i: number): ReactElement => (
     <g
       key={mark.lane}
@@ -228,9 +228,14 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
       data-kind={mark.kind}
       data-lane={mark.lane}
       data-broken={mark.brokenRule ? true : undefined}
+      data-bare={isBare(mark) || undefined}
+      data-report={mark.isReport}
+      data-look={
+        mark.isReport ? getLook(mark.label?.find(({ kind }) => kind === 'value')) : undefined
+      }
       data-reply={mark.reply}
       data-emphasized={mark.isEmphasized || undefined}
-      transform={`translate(${px(box.x)} ${px(box.y)})`}
+      transform={`translate(0 ${px(box.y + box.height / 2)})`}
       {...roles.marks[i]}
     >
       <MarkShape {...{ mark, box, lines, fontSize }} />
@@ -268,12 +273,6 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
             d={`M${px(x)} ${px(top)}V${px(solidTop)}M${px(x)} ${px(bottom)}V${px(solidBottom)}`}
           />
         )}
-        {proposerY !== null && (
-          <polyline
-            className="column-proposer"
-            points={getArrowhead(proposerLeft, proposerY, px)}
-          />
-        )}
         {disc && (
           <g className="column-sender" transform={`translate(${px(disc.x)} ${px(disc.y)})`}>
             <circle r={px(DISC_RADIUS)} />
@@ -284,29 +283,46 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
         {marks.map((one, i) => !isNamed(one, i) && renderMark(one, i))}
       </g>
       {marks.map((one, i) => isNamed(one, i) && renderMark(one, i))}
+      {proposerY !== null && (
+        <polyline
+          className="column-proposer"
+          data-on={ownMark?.mark.kind}
+          points={getArrowhead(ownMark, proposerY, px)}
+        />
+      )}
     </>
   );
 });
 
-/** A triangle that points right, at this point. */
-function getArrowhead(x: number, y: number, px: ToPixels): string {
-  const base = px(x - 0.5);
-  return [base, px(y - 0.38), px(x), px(y), base, px(y + 0.38), base, px(y - 0.38)].join(' ');
+/** In em. A sender without a mark has nothing else to show for it. */
+const ARROWHEAD_SIZE = { onMark: 0.42, alone: 0.8 };
+
+/** A triangle on the left edge of the sender's mark, as far inside as the text allows. */
+function getArrowhead(own: PlacedMark | undefined, y: number, px: ToPixels): string {
+  const size = own ? ARROWHEAD_SIZE.onMark : ARROWHEAD_SIZE.alone;
+  const tip = own ? Math.min(own.box.x + size, -measureLines(own.lines) / 2) : size / 2;
+  const halfHeight = 0.75 * size;
+  return [tip - size, y - halfHeight, tip, y, tip - size, y + halfHeight].map(px).join(' ');
 }
 
 /** From the place where the request was sent, past the marks in between, to where it arrived. */
-function renderDelay(delay: PlacedDelay, markHeight: number, px: ToPixels): ReactElement {
+function renderDelay(delay: PlacedDelay, layout: ColumnsLayout, px: ToPixels): ReactElement {
   const { y, detourY } = delay;
   // Both ends stay clear of their columns' lines.
   const x1 = delay.x1 + 0.8;
   const x2 = delay.x2 - 0.8;
   const side = Math.sign(detourY - y);
-  const tipY = y + (side * markHeight) / 2;
+  function getEdge(axis: number): number {
+    const marks = layout.columns.find(({ x }) => x === axis)?.marks;
+    const box = marks?.find(({ mark }) => mark.lane === delay.lane)?.box;
+    return y + (side * (box?.height ?? layout.markHeight)) / 2;
+  }
+  const tipY = getEdge(delay.x2);
   const drop = Math.max(0.2, Math.abs(detourY - tipY));
   const toPoints = (points: readonly (readonly [number, number])[]): string =>
     points.flat().map(px).join(' ');
   const line = toPoints([
-    [x1, tipY],
+    [x1, getEdge(delay.x1)],
     [x1 + drop, detourY],
     [x2 - drop, detourY],
     [x2, tipY],

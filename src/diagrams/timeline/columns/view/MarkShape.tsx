@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { clamp } from '../../../../lib/geometry';
 import { getCrossPoints } from '../../layout/paths';
 import { getText } from '../../types';
 import { createToPixels, LabelText } from '../../view/LabelText';
@@ -10,36 +11,37 @@ interface MarkShapeProps extends PlacedMark {
   readonly fontSize: number;
 }
 
-/** The lines in a mark stand closer together than those of a heading. In em. */
-const LINE_PITCH = 1.18;
+/** In em. The lines in a low mark stand closer together than those of a heading. */
+const LINE_PITCH = { least: 1.18, most: 1.35 };
 
-/** Relative to the mark's top left corner. */
+/** Relative to the mark's middle, so that a new width does not move its text. */
 export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): ReactElement {
   const px = createToPixels(fontSize);
   const { width, height } = box;
   if (isSymbol(mark)) {
-    const middle = px(width / 2);
     const isFault = mark.kind === 'fault';
     return (
       <>
-        <circle className="column-symbol" cx={middle} cy={middle} r={isFault ? middle : px(0.36)} />
-        {isFault && (
-          <path className="column-stop" d={`M${middle - px(0.3)} ${middle}h${px(0.6)}`} />
-        )}
+        <circle className="column-symbol" r={px(isFault ? width / 2 : 0.36)} />
+        {isFault && <path className="column-stop" d={`M${px(-0.3)} 0h${px(0.6)}`} />}
       </>
     );
   }
-  const textHeight = lines.length * LINE_PITCH;
-  const left = (width - measureLines(lines)) / 2;
+  const textHeight = lines.length * clamp(0.39 * height, LINE_PITCH.least, LINE_PITCH.most);
+  const left = -measureLines(lines) / 2;
   const hasUnsaidLoss = mark.reply === 'lost' && !getText(lines).includes(getText([LOST_REPLY]));
   return (
     <>
-      <rect className="column-box" width={px(width)} height={px(height)} rx={px(0.5)} />
+      <rect
+        className="column-box"
+        x={px(-width / 2)}
+        y={px(-height / 2)}
+        width={px(width)}
+        height={px(height)}
+        rx={px(0.5)}
+      />
       {lines.length > 0 && (
-        <g
-          className="column-text"
-          transform={`translate(${px(left)} ${px((height - textHeight) / 2)})`}
-        >
+        <g className="column-text" transform={`translate(${px(left)} ${px(-textHeight / 2)})`}>
           <LabelText
             rows={lines}
             align={0.5}
@@ -52,7 +54,7 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
       {hasUnsaidLoss && (
         <polyline
           className="timeline-cross"
-          points={getCrossPoints(px(width), px(0.1), px(0.22))}
+          points={getCrossPoints(px(width / 2), px(0.1 - height / 2), px(0.22))}
         />
       )}
     </>

@@ -1,0 +1,22 @@
+/* The words of the key line under a picture. */
+
+/** Between signs, a dot would look like another sign. */
+export const SIGN_GAP = '\u00a0'.repeat(5);
+const BALLOT_NAME = /^(?:.* )?((\d+)\.(S\d))\b/;
+
+interface DrawnSigns {
+  /** The picture's texts without its values. The first ballot among them serves as the example. */
+  readonly words: readonly string[];
+  readonly hasLoss: boolean;
+  readonly hasTally: boolean;
+}
+
+export function explainSigns({ words, hasLoss, hasTally }: DrawnSigns): string[] {
+  const [, ballot, round, server] = words.map((text) => BALLOT_NAME.exec(text)).find(Boolean) ?? [];
+  const signs: string[] = [];
+  if (ballot) signs.push(`${ballot}: round ${round} of ${server}`);
+  if (words.some((text) => text.includes('★'))) signs.push('★ chosen');
+  if (hasLoss) signs.push('✕ lost');
+  if (hasTally) signs.push('● said yes');
+  return signs;
+}
