@@ -7,7 +7,7 @@ import { isManualExperiment } from '../../../run/history/slides';
 import { getMessageSlot } from '../../../run/snapshot/messageTitles';
 import { getServerRoles } from '../../../run/snapshot/serverRoles';
 import { addMessageColumns } from '../columns/model/messageColumns';
-import type { ColumnMark, ColumnsModel } from '../columns/types';
+import type { Column, ColumnMark, ColumnsModel } from '../columns/types';
 import type { Journey, TimelineModel } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
 import { withCitedColumns } from './citedColumns';
@@ -70,7 +70,7 @@ export function buildCaptionedColumns(
 }
 
 function fadeRoutine(model: ColumnsModel): ColumnsModel {
-  const columns = model.columns.map((column) => {
+  const columns = model.columns.map((column): Column => {
     const isEvidence = column.importance === 'pointed' || column.importance === 'cited';
     return column.isRoutine && !isEvidence ? { ...column, isPale: true } : column;
   });

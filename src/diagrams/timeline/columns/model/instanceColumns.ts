@@ -415,8 +415,7 @@ function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
     lastStep: eventIndex,
     heading: [[chip]],
     fullHeading: [getSlotName(source, slot), [chip]],
-    marks: [{ lane: server, kind: 'proposed', label: [{ text: state }], isEmphasized: true }],
-    remark: reason === 'ignored' ? [{ text: 'below Min', tone: 'strong' }] : undefined,
+    marks: [{ lane: server, kind: 'proposed', label: [{ text: state }], isEmphasized: reason === 'ignored' }],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
   };
