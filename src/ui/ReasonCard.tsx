@@ -11,7 +11,13 @@ import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { clamp } from '../lib/geometry';
 import { POPUP } from './popups';
-import { NO_SUBJECTS, type ReasonSubject, reasonSubjects, selectSubject } from './reasonSubjects';
+import {
+  NO_SUBJECTS,
+  POINTING_DELAY_MS,
+  type ReasonSubject,
+  reasonSubjects,
+  selectSubject,
+} from './reasonSubjects';
 import { useHeldCard } from './useHeldCard';
 import { useWindowKeys } from './useWindowKeys';
 import './clickLabel.css';
@@ -23,15 +29,12 @@ const MARGIN = 8;
 const MAX_WIDTH = 23;
 const ROOM_BELOW = 8;
 
-/** A pointer that only passes by should neither flash a card nor pay for its layout. */
-const DELAY_MS = 200;
-
 /** Whether a condition has held for the whole delay. */
 function useHasLasted(holds: boolean): boolean {
   const [hasLasted, setHasLasted] = useState(false);
   useEffect(() => {
     if (!holds) return;
-    const timer = setTimeout(() => setHasLasted(true), DELAY_MS);
+    const timer = setTimeout(() => setHasLasted(true), POINTING_DELAY_MS);
     return () => {
       clearTimeout(timer);
       setHasLasted(false);

@@ -45,6 +45,7 @@ import { useElementSize } from '../../ui/useElementSize';
 import { InvitationContext } from './invitationContext';
 import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
 import { useColumnClicks } from './useColumnClicks';
+import { useMessageHover } from './useMessageHover';
 import { useShownPicture } from './useShownPicture';
 import { useTimelineModel } from './useTimelineModel';
 import { useTimelineSource } from './useTimelineSource';
@@ -91,6 +92,7 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
   const picture = useShownPicture(false);
   const columnCount = useRef(0);
   const hasArrows = picture === 'messages';
+  const hoverMessage = useMessageHover(!hasArrows);
   useZoomGestures(containerRef, {
     zoom: view.zoom,
     zoomTo: hasArrows ? view.zoomTo : () => {},
@@ -138,7 +140,7 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
 
   function onPoint(target: TimelineTarget | null): void {
     pointed.current = target;
-    session.hover(target?.kind === 'arrow' ? { kind: 'message', id: target.id } : null);
+    hoverMessage(target?.kind === 'arrow' ? target.id : null);
   }
 
   return (

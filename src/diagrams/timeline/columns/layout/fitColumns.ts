@@ -82,12 +82,22 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
     return enough === undefined ? fewest : foldUpTo(enough);
   }
 
+  /** Nobody reads so many phases, so the latest keep their words, unless that folds an important one. */
+  function isLongDuel(): boolean {
+    const phases = columns.filter(({ repliesTo }) => repliesTo !== undefined);
+    if (phases.length <= 2 * USUAL_COLUMNS) return false;
+    const needed = sum(columns, ({ importance = 'minor' }, index) =>
+      importance === 'minor' ? 0 : measureAt(index, WORDED) + UPRIGHT_WIDTH + 2 * PANEL_GAP,
+    );
+    return needed <= room;
+  }
+
   function chooseShown(): readonly ShownColumn[] {
     const isNarrow = plotWidth < NARROW_PLOT;
     const withoutFailures = isNarrow || model.pannedBy ? null : foldFailures();
     if (withoutFailures) return withoutFailures;
     // Minor columns explain nothing, so a wide plot folds them before a mark loses its word.
-    const keepsWords = !isNarrow && fits(foldMinorColumns(model), WORDED);
+    const keepsWords = !isNarrow && (fits(foldMinorColumns(model), WORDED) || isLongDuel());
     const form = keepsWords ? WORDED : BRIEF;
     const widths = columns.map((_, index) => measureAt(index, form) + PANEL_GAP);
     const foldWidth = UPRIGHT_WIDTH + PANEL_GAP;

@@ -78,6 +78,8 @@ export interface InstanceOptions extends HistoryOptions {
   readonly isBusy?: boolean | undefined;
 }
 
+/** With their unfinished proposals and catch-ups, so many instances fill a wide window. */
+const CROWDED_ENTRIES = 20;
 /** A longer catch-up is shown by its first and last slots. */
 const MAX_SQUARES = 6;
 /** A Min that has never moved is worth a row only once it keeps so many slots. */
@@ -93,7 +95,7 @@ const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
 /** A column for each instance of the run, for each catch-up, and for each fault. */
 export function buildInstanceColumns(source: ColumnSource, options: InstanceOptions): ColumnsModel {
   const { terms } = source;
-  const history = getSlotHistory(source, options);
+  const history = getHistoryInReach(source, options);
   const { entries, start, changes } = history;
   const adoptions = listAdoptions(source, entries);
   const storyStart = entries.findIndex((entry) => getImportance(entry, entries) !== undefined);
@@ -138,6 +140,16 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   };
 }
 
+/** Building an unfinished column replays events. Where such columns abound, a fault is all that is worth looking far back for. */
+function getHistoryInReach(source: ColumnSource, options: InstanceOptions): SlotHistory {
+  const whole = getSlotHistory(source, options);
+  const { entries } = whole;
+  const isCrowded =
+    entries.length > options.minEntries && entries.some(({ kind }) => kind === 'unfinished');
+  if (!isCrowded || options.pannedBy || entries.some(({ kind }) => kind === 'status')) return whole;
+  return getSlotHistory(source, { ...options, minEntries: CROWDED_ENTRIES });
+}
+
 /** A server that is down waits for nothing, so its holes are drawn only while it runs. */
 export function describeHoles({ holes, status }: ServerStanding): string | null {
   if (!holes || status === 'crashed') return null;
@@ -155,7 +167,8 @@ function listAdoptions(
     const { slot, value } = entry.proposal;
     const decided = entries.find((one) => one.kind === 'decided' && one.slot === slot);
     const isSameValue = decided?.kind === 'decided' && decided.value === value && value !== NO_OP;
-    return isSameValue && wasAdopted(source, decided) ? [[entry, decided]] : [];
+    const isTakenOver = isSameValue && decided.proposer !== entry.proposal.server;
+    return isTakenOver && wasAdopted(source, decided) ? [[entry, decided]] : [];
   });
 }
 
@@ -415,7 +428,14 @@ function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
     lastStep: eventIndex,
     heading: [[chip]],
     fullHeading: [getSlotName(source, slot), [chip]],
-    marks: [{ lane: server, kind: 'proposed', label: [{ text: state }], isEmphasized: reason === 'ignored' }],
+    marks: [
+      {
+        lane: server,
+        kind: 'proposed',
+        label: [{ text: state }],
+        isEmphasized: reason === 'ignored',
+      },
+    ],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
   };

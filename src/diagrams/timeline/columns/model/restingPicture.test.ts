@@ -111,7 +111,8 @@ test('Ballots follows a loser to its next instance in one column', { tags: ['slo
     checkLayouts(model, run.state());
     const moved = model.columns?.columns.filter(({ slot }) => slot === 1) ?? [];
     expect(moved.length).toBeLessThanOrEqual(1);
-    for (const { heading, remark } of moved) footers.add(getText([...heading, footer]));
+    for (const { heading, footer, remark } of moved)
+      footers.add(getText([...heading, footer ?? remark]));
   }
   expect([...footers]).toEqual(
     ['in progress', '★ chosen', 'decided'].map((state) => `instance 1 a=x ${state}`),
