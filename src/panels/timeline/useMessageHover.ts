@@ -1,6 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { usePageSession } from '../../page/hooks/useSession';
-import { POINTING_DELAY_MS } from '../../ui/reasonSubjects';
+
+/** As long as a reason's card takes to appear. */
+const POINTING_DELAY_MS = 200;
 
 /**
  * Returns a function that tells the other panels which message is pointed at.

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../diagrams/timeline/types';
 import { isForgottenByAll } from '../../narration/facts/slotFacts';
+import { isClerk } from '../../protocol-api/clerkCalls';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { getSlides } from '../../run/history/slides';
 import { getBugLessonId } from '../../scenario/bugLesson';
@@ -99,6 +101,25 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     });
   });
 });
+
+test.each(['local-read', 'multi-local-read', 'lease-never-ends'])(
+  '%s marks the server that errs and the client that is harmed',
+  (id) => {
+    const run = checkStops(loadBundled(`bugs/${id}`));
+    const options = { filter: ROUND_OPTIONS.filter, minMessages: 100 };
+    const { markers, spans, arrows } = buildFocusedTimeline(run.source(), options);
+    const reply = arrows.findLast(({ to }) => isClerk(to));
+    const findLane = (kind) => markers.find((one) => one.kind === kind).lane;
+    expect(getText(reply.lines)).toMatch(/^reply ./);
+    expect(findLane('violation')).toBe(reply.to);
+    const leases = spans
+      .filter(({ kind }) => kind.endsWith('lease'))
+      .map(({ lane, kind }) => `S${lane} ${kind}`);
+    if (id === 'lease-never-ends')
+      expect(leases).toEqual(['S1 lease', 'S1 expired-lease', 'S2 lease']);
+    else expect(findLane('rule')).toBe(reply.from);
+  },
+);
 
 function simulate(scenario) {
   const run = createRun(scenario);

@@ -50,7 +50,7 @@ export function writeNetworkSplit(script: ScriptBuilder): void {
   else script.waitFor(...haveApplied(script.servers, first + 1));
   script.waitForAnswers();
   script.say(
-    `During the partition, ${alone} alone got nothing chosen, but ${proposer}’s majority chose **b=y**. Afterwards, **a=x** took ${slotName} ${first + 1}.`,
+    `The partition left ${alone} alone, so it got nothing chosen, while ${proposer}’s majority chose **b=y**. Later **a=x** took ${slotName} ${first + 1}.`,
     isChosen(first, PUT_B),
     isChosen(first + 1, PUT_A),
   );

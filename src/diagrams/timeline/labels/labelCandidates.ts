@@ -82,10 +82,13 @@ export function getRingCandidates(
   rows: readonly Label[],
   lanes: LaneLayout,
 ): Candidates {
-  const { width, height } = getSize(rows);
+  const { width: textWidth, height } = getSize(rows);
+  // A badge is drawn larger than its text, and must not touch the panel's edge.
+  const width = textWidth + MARKER_INSET;
+  const offset = clamp((lanes.gap - height) / 2, NOTE_OFFSET, RING_OFFSET);
   const getOuter = getMarkerCandidates(marker, rows, lanes);
   const isOnLane = (top: number): boolean => lanes.ys.some((y) => y > top && y < top + height);
-  const sides = getSides(lane, height, RING_OFFSET, lanes).filter((top) => !isOnLane(top));
+  const sides = getSides(lane, height, offset, lanes).filter((top) => !isOnLane(top));
   const aboveAll = (lanes.ys[0] ?? 0) - RING_OFFSET - height;
   const tops = isClerk(lane) ? [aboveAll, ...sides] : sides;
   const shifts = [-width / 2, -width, 0, -width - 2 * RING_OFFSET, 2 * RING_OFFSET];

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { isForgottenByAll } from '../../../narration/facts/slotFacts';
 import { resolveCaption } from '../../../session/views/caption';
 import { getSubject } from '../../../session/views/subject';
+import { formatAddress } from '../../../sim/address';
 import { layOutShownColumns } from '../../../testing/diagrams/citedColumns.testkit';
 import { openRun, visitStops } from '../../../testing/narration/clicks.testkit';
 import { getText } from '../types';
@@ -40,6 +41,25 @@ test('a lost majority is told once, and after the repair Ballots follows the cap
   expect(vain).toHaveLength(1);
   run.act({ type: 'heal' });
   expect(followCaptions(run)).toContain(2);
+});
+
+test('a footer gives an answer only once its client has it, and the clients’ line does not repeat it', () => {
+  const run = openRun({ clerks: 2 });
+  for (const client of [0, 1]) run.call(client, 'put', String(client));
+  const told = new Set();
+  visitStops(run, () => {
+    const { columns = [], texts = [] } = layOutShownColumns(run) ?? {};
+    const listClients = (placed) => getText(placed.map(({ label }) => label)).match(/C\d/g) ?? [];
+    const answered = run
+      .state()
+      .snapshot.facts.calls.filter(({ returnedAt }) => returnedAt !== null);
+    for (const client of listClients(columns.flatMap((placed) => placed.texts))) {
+      expect(answered.map(({ clerk }) => formatAddress(clerk))).toContain(client);
+      expect(listClients(texts)).not.toContain(client);
+      told.add(client);
+    }
+  });
+  expect(told).toEqual(new Set(['C1', 'C2']));
 });
 
 test('Ballots follows three clients through their instances', () => {

@@ -5,7 +5,7 @@ import type { TimelineSource } from './buildTimelineModel';
 import { MAX_DESCRIBED_STEPS } from './timelineNotes';
 
 const LOOKS = {
-  valid: { kind: 'lease', label: 'lease' },
+  valid: { kind: 'lease', label: 'has the lease' },
   expired: { kind: 'expired-lease', label: 'keeps its expired lease' },
 } as const;
 

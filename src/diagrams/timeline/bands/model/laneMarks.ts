@@ -1,9 +1,10 @@
-/* What the lanes carry through a whole story: faults, repairs, leaders and holes. The trace has it all without a replay. */
+/* What the lanes carry through a whole story: faults, repairs, leaders and holes. Only leases need a replay. */
 
 import { getStanding, listBetween, listFaultsBetween } from '../../../../run/history/traceQueries';
 import { microsToMs } from '../../../../sim/time';
 import { getStatusStretches, getStretches } from '../../columns/model/columnParts';
 import type { TimelineSource } from '../../model/buildTimelineModel';
+import { getLeaseSpans } from '../../model/leaseSpans';
 import { describeNotable } from '../../model/timelineNotes';
 import { describeNetworkChange } from '../../model/timelineSpans';
 import type {
@@ -44,7 +45,7 @@ export function getFaultMarks(
   return { notes, markers };
 }
 
-/** Where servers lead, are down or cut off, or have a hole, from an event up to the cursor. */
+/** Where servers lead, are down or cut off, or have a hole or a lease, from an event up to the cursor. */
 export function getLaneSpans(source: TimelineSource, first: number): readonly TimelineSpan[] {
   const start = getStanding(source, Math.max(0, first - 1));
   const changes = listBetween(
@@ -59,13 +60,17 @@ export function getLaneSpans(source: TimelineSource, first: number): readonly Ti
     start,
     changes,
   );
-  return [...getStatusStretches(start, changes), ...holes].map(({ lane, kind, from, to }) => ({
-    lane,
-    kind,
-    from: getMoment(source, from),
-    to: to === null ? null : getMoment(source, to),
-    label: '',
-  }));
+  const spans = [...getStatusStretches(start, changes), ...holes].map(
+    ({ lane, kind, from, to }) => ({
+      lane,
+      kind,
+      from: getMoment(source, from),
+      to: to === null ? null : getMoment(source, to),
+      label: '',
+    }),
+  );
+  const leases = getLeaseSpans(source, first, source.eventIndex, (step) => getMoment(source, step));
+  return [...spans, ...leases];
 }
 
 export const createLaneNote = (

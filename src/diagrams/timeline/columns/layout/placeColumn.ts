@@ -3,7 +3,7 @@ import { getLabelWidth, LINE_HEIGHT } from '../../layout/geometry';
 import { DOT_SPACING } from '../../layout/tally';
 import type { Label } from '../../types';
 import { type Column, type ColumnMark, isBare, isSymbol, shorten } from '../types';
-import { MARK_HEIGHT, type Rows, TOLERANCE } from './columnRows';
+import { MARK_HEIGHT, type Rows, TEXT_OFFSET, TOLERANCE } from './columnRows';
 import {
   chooseWording,
   DISC_RADIUS,
@@ -108,8 +108,8 @@ function placeSubheading(
   const lastLine = heading.at(-1);
   if (!subheading || !lastLine) return [];
   const y = lastLine.box.y + headingPitch;
-  const end = Math.min(firstLane - SYMBOL_SIZE / 2, ...marks.map(({ box }) => box.y));
-  if (y + headingPitch > end) return [];
+  const end = Math.min(firstLane, ...marks.map(({ box }) => box.y));
+  if (y + LINE_HEIGHT + 2 * TEXT_OFFSET > end) return [];
   return fitOptional(subheading, x2 - x1).map((label) =>
     centreText('heading', label, (x1 + x2) / 2, y),
   );
