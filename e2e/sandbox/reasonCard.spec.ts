@@ -58,6 +58,9 @@ test('a card stays while the mouse moves onto it, and gives way to what the mous
     await page.mouse.move(2, 2);
     await expect(card(page)).toBeHidden();
     await subject.hover();
+    await expect(card(page)).toBeAttached();
+    await page.clock.runFor(200);
+    await expect(card(page)).toBeVisible();
     await expect(card(page)).toHaveCSS('opacity', '1');
     const text = await card(page).textContent();
     const box = await card(page).boundingBox();

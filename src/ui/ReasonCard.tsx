@@ -3,14 +3,22 @@ import {
   type ReactNode,
   useEffect,
   useEffectEvent,
+  useLayoutEffect,
   useReducer,
   useRef,
+  useState,
 } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { clamp } from '../lib/geometry';
 import { POPUP } from './popups';
-import { NO_SUBJECTS, type ReasonSubject, reasonSubjects, selectSubject } from './reasonSubjects';
+import {
+  NO_SUBJECTS,
+  POINTING_DELAY_MS,
+  type ReasonSubject,
+  reasonSubjects,
+  selectSubject,
+} from './reasonSubjects';
 import { useHeldCard } from './useHeldCard';
 import { useWindowKeys } from './useWindowKeys';
 import './clickLabel.css';
@@ -21,6 +29,20 @@ const MARGIN = 8;
 /** In em. */
 const MAX_WIDTH = 23;
 const ROOM_BELOW = 8;
+
+/** Whether a condition has held for the whole delay. */
+function useHasLasted(holds: boolean): boolean {
+  const [hasLasted, setHasLasted] = useState(false);
+  useLayoutEffect(() => {
+    if (!holds) return;
+    const timer = setTimeout(() => setHasLasted(true), POINTING_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      setHasLasted(false);
+    };
+  }, [holds]);
+  return hasLasted;
+}
 
 /** Makes the nearest element with a reason the subject. */
 function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void {
@@ -105,6 +127,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   const card = useRef<HTMLParagraphElement>(null);
   const [held, releaseCard] = useHeldCard(card, isPointed ? current : null);
   const subject = held?.subject ?? current;
+  const isDue = useHasLasted(subject !== null);
   const [, moveCard] = useReducer((count: number) => count + 1, 0);
   useEffect(followPointerAndFocus, []);
 
@@ -144,11 +167,11 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
 
   if (!subject) return null;
   // The element of a timeline's subject is gone once the pointer has left the arrow.
-  if (!held) position.current = getPosition(subject);
+  if (!held) position.current = isDue ? getPosition(subject) : { display: 'none' };
   const isLeft = subject.reason !== current?.reason;
   return createPortal(
     <div className="reason-anchor" style={position.current} aria-hidden="true">
-      <p ref={card} className="reason-card" data-left={isLeft}>
+      <p ref={isDue ? card : null} className="reason-card" data-left={isLeft}>
         {subject.reason}
         {subject.action && (
           <span className="click-label" data-verb={subject.isByKeyboard ? 'Press Enter' : 'Click'}>

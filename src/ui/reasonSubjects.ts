@@ -20,6 +20,9 @@ interface ReasonSubjects {
   readonly focused: ReasonSubject | null;
 }
 
+/** A pointer that only passes by should neither flash an explanation nor pay for its layout. */
+export const POINTING_DELAY_MS = 200;
+
 export const NO_SUBJECTS: ReasonSubjects = { pointed: null, aimed: null, focused: null };
 
 export const reasonSubjects: StoreApi<ReasonSubjects> = createStore(() => NO_SUBJECTS);

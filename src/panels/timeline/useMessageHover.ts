@@ -1,8 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { usePageSession } from '../../page/hooks/useSession';
-
-/** As long as a reason's card takes to appear. */
-const POINTING_DELAY_MS = 200;
+import { POINTING_DELAY_MS } from '../../ui/reasonSubjects';
 
 /**
  * Returns a function that tells the other panels which message is pointed at.

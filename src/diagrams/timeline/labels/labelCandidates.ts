@@ -91,14 +91,17 @@ export function getRingCandidates(
   const sides = getSides(lane, height, offset, lanes).filter((top) => !isOnLane(top));
   const aboveAll = (lanes.ys[0] ?? 0) - RING_OFFSET - height;
   const tops = isClerk(lane) ? [aboveAll, ...sides] : sides;
+  const hasRoomBeside = tops.filter((top) => top >= 0 && top + height <= lanes.bottom).length > 1;
   const shifts = [-width / 2, -width, 0, -width - 2 * RING_OFFSET, 2 * RING_OFFSET];
   return (xOf) => {
     const x = xOf(marker.at.step);
-    const near = tops.flatMap((y) => shifts.map((dx) => ({ x: x + dx, y, width, height })));
+    const near = tops.flatMap((y) =>
+      shifts.map((dx) => ({ x: Math.max(0, x + dx), y, width, height })),
+    );
     return [
       ...near,
       { x: x + RING_OFFSET, y: lanes.yOf(lane) - height / 2, width, height },
-      ...getOuter(xOf),
+      ...(hasRoomBeside ? [] : getOuter(xOf)),
     ];
   };
 }

@@ -21,6 +21,7 @@ const BRIEF: Form = { phase: 'brief', routine: 'brief', fault: 'brief' };
 /** From the widest to the narrowest. */
 const FORMS: readonly Form[] = [
   { phase: 'full', routine: 'full', fault: 'full' },
+  { phase: 'full', routine: 'plain', fault: 'full' },
   { phase: 'full', routine: 'full', fault: 'plain' },
   { phase: 'full', routine: 'plain', fault: 'plain' },
   { phase: 'plain', routine: 'plain', fault: 'plain' },
@@ -87,9 +88,9 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
     const phases = columns.filter(({ repliesTo }) => repliesTo !== undefined);
     if (phases.length <= 2 * USUAL_COLUMNS) return false;
     const needed = sum(columns, ({ importance = 'minor' }, index) =>
-      importance === 'minor' ? 0 : measureAt(index, WORDED) + UPRIGHT_WIDTH + 2 * PANEL_GAP,
+      importance === 'minor' ? 0 : measureAt(index, WORDED) + PANEL_GAP,
     );
-    return needed <= room;
+    return needed + FOLD_WIDTH <= room;
   }
 
   function chooseShown(): readonly ShownColumn[] {
