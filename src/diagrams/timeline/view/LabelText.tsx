@@ -31,7 +31,8 @@ interface LabelTextProps {
   readonly fontSize: number;
   /** In em. The rows share it equally. */
   readonly height?: number;
-  readonly hasBackground?: boolean;
+  /** It has no background and is drawn around its middle, so that a new text changes little else. */
+  readonly isBare?: boolean;
 }
 
 /** A label's background, text and value chips, relative to its top left corner. */
@@ -40,22 +41,23 @@ export const LabelText = memoByValue(function LabelText({
   align,
   fontSize,
   height = rows.length * LINE_HEIGHT,
-  hasBackground = true,
+  isBare = false,
 }: LabelTextProps) {
   const px = createToPixels(fontSize);
   const boxWidth = Math.max(...rows.map(getLabelWidth));
+  const origin = isBare ? { x: boxWidth / 2, y: height / 2 } : { x: 0, y: 0 };
   const parts = rows.flatMap((row, i) => {
-    let left = (boxWidth - getLabelWidth(row)) * align + LABEL_PADDING;
+    let left = (boxWidth - getLabelWidth(row)) * align + LABEL_PADDING - origin.x;
     return row.map((part) => {
       const width = getPartWidth(part);
       const x = left + width / 2;
       left += width + PART_GAP;
-      return { part, width, x, y: ((i + 0.5) * height) / rows.length };
+      return { part, width, x, y: ((i + 0.5) * height) / rows.length - origin.y };
     });
   });
   return (
     <>
-      {hasBackground && <rect width={px(boxWidth)} height={px(height)} rx={px(0.3)} />}
+      {!isBare && <rect width={px(boxWidth)} height={px(height)} rx={px(0.3)} />}
       {parts.map(({ part, x, y, width }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity
         <Fragment key={i}>

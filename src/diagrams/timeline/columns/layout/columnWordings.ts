@@ -32,7 +32,8 @@ const STRONG_MARK_PADDING = 0.4;
 export const MARK_INSET = { full: 0.6, plain: 0.45, brief: 0.3 };
 const TEXT_INSET = { full: 0.3, plain: 0, brief: 0 };
 
-export const measureLines = (lines: Lines): number => Math.max(0, ...lines.map(getLabelWidth));
+export const measureLines = (lines: Lines): number =>
+  lines.reduce((widest, line) => Math.max(widest, getLabelWidth(line)), 0);
 
 /** A text that may be left out is shown only if it fits. */
 export function fitOptional(label: Label | undefined, width: number): Lines {
@@ -70,8 +71,8 @@ export function listMarkWordings(mark: ColumnMark, { markLines }: Rows): Lines[]
   const wordings = [fullLabel, label && [label], briefLabel && [briefLabel]].filter(
     (lines) => lines !== undefined,
   );
-  const withLoss = reply === 'lost' && wordings[0] ? [[...wordings[0], LOST_REPLY]] : [];
-  return [...withLoss, ...wordings].filter((lines) => lines.length <= markLines);
+  if (reply === 'lost' && wordings[0]) wordings.unshift([...wordings[0], LOST_REPLY]);
+  return wordings.filter((lines) => lines.length <= markLines);
 }
 
 export const LOST_REPLY: Label = [{ text: 'reply lost', tone: 'fault' }];
@@ -80,8 +81,8 @@ function measureWordings(wordings: readonly Lines[], fullness: Fullness): number
   const [first] = wordings;
   if (!first) return 0;
   if (fullness === 'full') return measureLines(first);
-  const allowed = fullness === 'plain' ? [first] : wordings;
-  return Math.min(...allowed.map((lines) => measureLines(lines.map(shorten))));
+  if (fullness === 'plain') return measureLines(first.map(shorten));
+  return Math.min(...wordings.map((lines) => measureLines(lines.map(shorten))));
 }
 
 /** The least width of a column's panel, in em. */

@@ -53,6 +53,9 @@ const MAX_MARK_WIDTH = 7.5;
 const ROOMY_MARK_PADDING = 0.6;
 const MAX_DISC_GAP = 0.25;
 
+/** Panels share the spare room anew at most steps, and their contents should not tremble with that. */
+const snap = (width: number): number => Math.floor(2 * width) / 2;
+
 function placeColumn(
   column: Column,
   { x1, x2 }: Extent,
@@ -161,7 +164,7 @@ function placeHead(
   if (!title || server === undefined || title.box.width + DISC_WIDTH > width)
     return { heading, disc: null };
   const { box } = title;
-  const shift = (DISC_WIDTH + Math.min(MAX_DISC_GAP, (width - box.width - DISC_WIDTH) / 3)) / 2;
+  const shift = (DISC_WIDTH + Math.min(MAX_DISC_GAP, snap(width - box.width - DISC_WIDTH) / 3)) / 2;
   return {
     heading: [{ ...title, box: { ...box, x: box.x + shift } }, ...rest],
     disc: { server, x: box.x - shift + DISC_RADIUS + MARK_PADDING, y: box.y + box.height / 2 },
@@ -178,9 +181,9 @@ function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows
     return { mark, lines: isRepeatedLoss ? lines.map(shorten) : lines };
   });
   const textWidth = measureLines(worded.flatMap(({ mark, lines }) => (isBare(mark) ? [] : lines)));
-  const padding = clamp((panelWidth - textWidth) / 4, MARK_PADDING, ROOMY_MARK_PADDING);
+  const padding = clamp((snap(panelWidth) - textWidth) / 4, MARK_PADDING, ROOMY_MARK_PADDING);
   const boxWidth = Math.max(
-    Math.min(MAX_MARK_WIDTH, MARK_SHARE * panelWidth),
+    Math.min(MAX_MARK_WIDTH, MARK_SHARE * snap(panelWidth)),
     textWidth + 2 * padding,
   );
   function getSize(mark: ColumnMark, lines: readonly Label[]): Size {

@@ -195,8 +195,10 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
       : { ...describeArrival(context, responses), value };
   const detailLabel = formatDetail(detail);
   const responsesSoFar = context.entries
-    .slice(0, position + 1)
-    .flatMap((one) => (one.kind === 'phase' && one.phase === phase ? one.responses : []));
+    .filter(
+      (one, at): one is PhaseEntry => at <= position && one.kind === 'phase' && one.phase === phase,
+    )
+    .flatMap((one) => one.responses);
   const tally = getPhaseTally(context, context.contest, phase, responsesSoFar);
   const {
     footer,

@@ -25,15 +25,10 @@ export const ColumnTexts = memoByValue(function ColumnTexts(props: ColumnTextsPr
       transform={
         isUpright
           ? `translate(${px(box.x)} ${px(box.y + box.height)}) rotate(-90)`
-          : `translate(${px(box.x)} ${px(box.y)})`
+          : `translate(${px(box.x + box.width / 2)} ${px(box.y + box.height / 2)})`
       }
     >
-      <LabelText
-        rows={[label]}
-        align={0.5}
-        fontSize={fontSize}
-        hasBackground={isUpright === true}
-      />
+      <LabelText rows={[label]} align={0.5} fontSize={fontSize} isBare={!isUpright} />
     </g>
   ));
 });

@@ -162,17 +162,18 @@ export function Columns(props: ColumnsProps): ReactElement {
   );
 }
 
+/** The panel is drawn apart, and may change its width alone. */
+type ColumnContent = Omit<PlacedColumn, 'x1' | 'x2'>;
+
 /** A column is drawn around its own axis, so that moving it changes one attribute and renders none of its parts. */
-function centreOnAxis(placed: PlacedColumn): PlacedColumn {
-  const { x, x1, x2, marks, texts, dots, disc } = placed;
+function centreOnAxis({ x1: _left, x2: _right, ...placed }: PlacedColumn): ColumnContent {
+  const { x, marks, texts, dots, disc } = placed;
   // Without rounding, equal distances would differ in their last digits.
   const move = (position: number): number => Math.round(1000 * (position - x)) / 1000;
   const moveBox = (box: Box): Box => ({ ...box, x: move(box.x) });
   return {
     ...placed,
     x: 0,
-    x1: move(x1),
-    x2: move(x2),
     marks: marks.map((mark) => ({ ...mark, box: moveBox(mark.box) })),
     texts: texts.map((text) => ({ ...text, box: moveBox(text.box) })),
     dots: dots && { ...dots, x: move(dots.x) },
@@ -207,7 +208,7 @@ function getRoles({ column, marks }: PlacedColumn, getTargetProps: GetTargetProp
 }
 
 interface ColumnViewProps {
-  readonly placed: PlacedColumn;
+  readonly placed: ColumnContent;
   readonly tally: Tally | undefined;
   readonly proposerY: number | null;
   readonly fontSize: number;
@@ -224,7 +225,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   const renderMark = ({ mark, box, lines }: PlacedMark, i: number): ReactElement => (
     <g
       key={mark.lane}
-      className="column-mark"
+      className={lines.length > 0 ? 'column-mark column-text' : 'column-mark'}
       data-kind={mark.kind}
       data-lane={mark.lane}
       data-broken={mark.brokenRule ? true : undefined}
@@ -341,7 +342,7 @@ function renderDelay(delay: PlacedDelay, layout: ColumnsLayout, px: ToPixels): R
   );
 }
 
-function renderQuorum({ column, marks }: PlacedColumn, px: ToPixels): ReactNode {
+function renderQuorum({ column, marks }: ColumnContent, px: ToPixels): ReactNode {
   const members = marks.filter(({ mark }) => column.quorum?.includes(mark.lane));
   if (members.length === 0) return null;
   const margin = 0.3;

@@ -3,7 +3,7 @@ import { clamp } from '../../../../lib/geometry';
 import { getCrossPoints } from '../../layout/paths';
 import { getText } from '../../types';
 import { createToPixels, LabelText } from '../../view/LabelText';
-import { LOST_REPLY, measureLines } from '../layout/columnWordings';
+import { LOST_REPLY } from '../layout/columnWordings';
 import type { PlacedMark } from '../layout/placeColumn';
 import { isSymbol } from '../types';
 
@@ -28,7 +28,6 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
     );
   }
   const textHeight = lines.length * clamp(0.39 * height, LINE_PITCH.least, LINE_PITCH.most);
-  const left = -measureLines(lines) / 2;
   const hasUnsaidLoss = mark.reply === 'lost' && !getText(lines).includes(getText([LOST_REPLY]));
   return (
     <>
@@ -41,15 +40,7 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
         rx={px(0.5)}
       />
       {lines.length > 0 && (
-        <g className="column-text" transform={`translate(${px(left)} ${px(-textHeight / 2)})`}>
-          <LabelText
-            rows={lines}
-            align={0.5}
-            height={textHeight}
-            fontSize={fontSize}
-            hasBackground={false}
-          />
-        </g>
+        <LabelText rows={lines} align={0.5} height={textHeight} fontSize={fontSize} isBare />
       )}
       {hasUnsaidLoss && (
         <polyline
