@@ -45,6 +45,7 @@ import { useElementSize } from '../../ui/useElementSize';
 import { InvitationContext } from './invitationContext';
 import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
 import { useColumnClicks } from './useColumnClicks';
+import { useMessageHover } from './useMessageHover';
 import { useShownPicture } from './useShownPicture';
 import { useTimelineModel } from './useTimelineModel';
 import { useTimelineSource } from './useTimelineSource';
@@ -91,6 +92,7 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
   const picture = useShownPicture(false);
   const columnCount = useRef(0);
   const hasArrows = picture === 'messages';
+  const hoverMessage = useMessageHover(!hasArrows);
   useZoomGestures(containerRef, {
     zoom: view.zoom,
     zoomTo: hasArrows ? view.zoomTo : () => {},
@@ -138,7 +140,7 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
 
   function onPoint(target: TimelineTarget | null): void {
     pointed.current = target;
-    session.hover(target?.kind === 'arrow' ? { kind: 'message', id: target.id } : null);
+    hoverMessage(target?.kind === 'arrow' ? target.id : null);
   }
 
   return (
@@ -205,7 +207,8 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const motion = useTimelineMotion();
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
-  const { hover, selection } = useHighlights();
+  // Only arrows are emphasized, so columns need not render again as the pointer moves.
+  const { hover, selection } = useHighlights(picture === 'messages');
   const { filter, zoom, spacing, round: openedRound, pannedBy } = view;
   const wantedStep = view.lastStep ?? openedRound?.lastStep ?? source.eventIndex;
   const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;
@@ -274,6 +277,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
     ({ selection }) => selection?.kind === 'event' || selection?.kind === 'message',
   );
   const pickedSlot = useSession((state) => (hasPickedEvent ? state.getCurrentSlot() : null));
+  const isPicked = useSession((state) => state.picture === picture);
   const followsCaption = !isRushing && !hasPickedEvent;
   const model = useTimelineModel(
     source,
@@ -284,6 +288,8 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
       isBusy,
       describedEvent,
       followsScript,
+      isPicked,
+      showsRoles: rows !== undefined,
       evidence: followsCaption ? evidence : undefined,
     },
     options,

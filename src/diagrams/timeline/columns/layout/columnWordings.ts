@@ -25,18 +25,28 @@ export const SYMBOL_SIZE = 1.2;
 export const UPRIGHT_WIDTH = 1.5;
 /** The sender's disc before a heading, with the gap after it. */
 export const DISC_WIDTH = 1.9;
+export const DISC_RADIUS = 0.86;
 export const MARK_PADDING = 0.1;
-/** From a panel's edge to its marks. The sender's arrowhead stands there. */
+const STRONG_MARK_PADDING = 0.4;
+/** From a panel's edge to its marks. */
 export const MARK_INSET = { full: 0.6, plain: 0.45, brief: 0.3 };
-const TEXT_INSET = { full: 0.15, plain: 0, brief: 0 };
+const TEXT_INSET = { full: 0.3, plain: 0, brief: 0 };
 
-export const measureLines = (lines: Lines): number => Math.max(0, ...lines.map(getLabelWidth));
+export const measureLines = (lines: Lines): number =>
+  lines.reduce((widest, line) => Math.max(widest, getLabelWidth(line)), 0);
+
+/** A text that may be left out is shown only if it fits. */
+export function fitOptional(label: Label | undefined, width: number): Lines {
+  const wordings = label ? [label, shorten(label)] : [];
+  return wordings.filter((one) => getLabelWidth(one) <= width).slice(0, 1);
+}
 
 /** The first wording that fits, in which only the lines that need it are shortened. Failing that, the narrowest. */
 export function chooseWording(wordings: readonly Lines[], width: number): Lines {
   const fits = (line: Label): boolean => getLabelWidth(line) <= width + TOLERANCE;
-  const fitted = wordings.map((lines) => lines.map((line) => (fits(line) ? line : shorten(line))));
-  return fitted.find((lines) => lines.every(fits)) ?? least(fitted, measureLines) ?? [];
+  const narrow = (lines: Lines): Lines => lines.map((line) => (fits(line) ? line : shorten(line)));
+  const fitting = wordings.find((lines) => narrow(lines).every(fits));
+  return fitting ? narrow(fitting) : (least(wordings.map(narrow), measureLines) ?? []);
 }
 
 export function listHeadings(column: Column, { headingCount, slotsTop }: Rows): Lines[] {
@@ -61,8 +71,8 @@ export function listMarkWordings(mark: ColumnMark, { markLines }: Rows): Lines[]
   const wordings = [fullLabel, label && [label], briefLabel && [briefLabel]].filter(
     (lines) => lines !== undefined,
   );
-  const withLoss = reply === 'lost' && wordings[0] ? [[...wordings[0], LOST_REPLY]] : [];
-  return [...withLoss, ...wordings].filter((lines) => lines.length <= markLines);
+  if (reply === 'lost' && wordings[0]) wordings.unshift([...wordings[0], LOST_REPLY]);
+  return wordings.filter((lines) => lines.length <= markLines);
 }
 
 export const LOST_REPLY: Label = [{ text: 'reply lost', tone: 'fault' }];
@@ -71,8 +81,8 @@ function measureWordings(wordings: readonly Lines[], fullness: Fullness): number
   const [first] = wordings;
   if (!first) return 0;
   if (fullness === 'full') return measureLines(first);
-  const allowed = fullness === 'plain' ? [first] : wordings;
-  return Math.min(...allowed.map((lines) => measureLines(lines.map(shorten))));
+  if (fullness === 'plain') return measureLines(first.map(shorten));
+  return Math.min(...wordings.map((lines) => measureLines(lines.map(shorten))));
 }
 
 /** The least width of a column's panel, in em. */
@@ -82,7 +92,9 @@ export function measureColumn(column: Column, rows: Rows, fullness: Fullness): n
     const word = mark.word && fullness !== 'brief' ? getLabelWidth([{ text: mark.word }]) : 0;
     if (isSymbol(mark)) return word;
     const text = measureWordings(listMarkWordings(mark, rows), fullness);
-    return Math.max(word, text + 2 * (MARK_PADDING + MARK_INSET[fullness]));
+    const isStrong = fullness !== 'brief' && (mark.isReport || mark.brokenRule);
+    const padding = isStrong ? STRONG_MARK_PADDING : MARK_PADDING;
+    return Math.max(word, text + 2 * (padding + MARK_INSET[fullness]));
   }
   const headings = listHeadings(column, rows);
   const hasDisc = fullness === 'full' && getDiscServer(column, rows) !== undefined;

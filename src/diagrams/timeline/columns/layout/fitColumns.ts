@@ -21,6 +21,7 @@ const BRIEF: Form = { phase: 'brief', routine: 'brief', fault: 'brief' };
 /** From the widest to the narrowest. */
 const FORMS: readonly Form[] = [
   { phase: 'full', routine: 'full', fault: 'full' },
+  { phase: 'full', routine: 'plain', fault: 'full' },
   { phase: 'full', routine: 'full', fault: 'plain' },
   { phase: 'full', routine: 'plain', fault: 'plain' },
   { phase: 'plain', routine: 'plain', fault: 'plain' },
@@ -35,8 +36,6 @@ const NARROW_PLOT = 30;
 /** The plot keeps room for so many columns, which is a race of two with its outcome. */
 const USUAL_COLUMNS = 6;
 const USUAL_WIDTH = { least: 7.4, most: 11 };
-/** A narrower rest of the plot would look like a fold, so the columns share it. */
-const MIN_REST = 2.5;
 
 const isFailedTry = (column: Column | undefined): boolean =>
   column?.hasFailed === true && column.importance === 'minor';
@@ -49,32 +48,49 @@ function getFullness(column: Column, form: Form): Fullness {
 export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): FittedColumn[] {
   const { columns } = model;
   const room = plotWidth + PANEL_GAP + TOLERANCE;
+  // The forms and foldings that are tried ask for the same widths many times.
+  const measured: Record<Fullness, number[]> = { full: [], plain: [], brief: [] };
   function measureAt(index: number, form: Form): number {
     const column = columns[index] as Column;
-    return measureColumn(column, rows, getFullness(column, form));
+    const fullness = getFullness(column, form);
+    measured[fullness][index] ??= measureColumn(column, rows, fullness);
+    return measured[fullness][index];
   }
-  function measure(shown: readonly ShownColumn[], form: Form): FittedColumn[] {
-    const foldWidth = form.fault === 'full' ? FOLD_WIDTH : UPRIGHT_WIDTH;
-    return shown.map((one) => ({
-      ...one,
-      width: one.fold ? foldWidth : measureAt(one.first, form),
-    }));
+  function getWidth({ first, fold }: ShownColumn, form: Form): number {
+    if (!fold) return measureAt(first, form);
+    return form.fault === 'full' ? FOLD_WIDTH : UPRIGHT_WIDTH;
   }
-  // A long run has more columns than could ever fit, and those need not be measured.
-  const fits = (shown: readonly ShownColumn[], form: Form): boolean =>
-    shown.length * UPRIGHT_WIDTH <= room && getTotal(measure(shown, form)) <= room;
+  /** A long run has more columns than could ever fit, and those need not be measured. */
+  function fits(shown: readonly ShownColumn[], form: Form): boolean {
+    let spare = room - shown.length * (UPRIGHT_WIDTH + PANEL_GAP);
+    for (const one of shown) {
+      if (spare < 0) break;
+      spare -= getWidth(one, form) - UPRIGHT_WIDTH;
+    }
+    return spare >= 0;
+  }
 
   /** Folds each series of failed tries, from the oldest, until the rest has room. Null if that is not enough. */
   function foldFailures(): readonly ShownColumn[] | null {
     const ends = range(columns.length).filter(
       (index) => isFailedTry(columns[index - 1]) && !isFailedTry(columns[index]),
     );
-    const foldings = [0, ...ends, columns.length].map((end) =>
-      foldMinorColumns(model, (column, index) => index < end && isFailedTry(column)),
-    );
-    const fewest = foldings.at(-1) ?? [];
+    const foldUpTo = (end: number): readonly ShownColumn[] =>
+      foldMinorColumns(model, (column, index) => index < end && isFailedTry(column));
+    const fewest = foldUpTo(columns.length);
     if (!fits(fewest, WORDED)) return null;
-    return foldings.find((shown) => fits(shown, UNCROWDED)) ?? fewest;
+    const enough = [0, ...ends].find((end) => fits(foldUpTo(end), UNCROWDED));
+    return enough === undefined ? fewest : foldUpTo(enough);
+  }
+
+  /** Nobody reads so many phases, so the latest keep their words, unless that folds an important one. */
+  function isLongDuel(): boolean {
+    const phases = columns.filter(({ repliesTo }) => repliesTo !== undefined);
+    if (phases.length <= 2 * USUAL_COLUMNS) return false;
+    const needed = sum(columns, ({ importance = 'minor' }, index) =>
+      importance === 'minor' ? 0 : measureAt(index, WORDED) + PANEL_GAP,
+    );
+    return needed + FOLD_WIDTH <= room;
   }
 
   function chooseShown(): readonly ShownColumn[] {
@@ -82,7 +98,7 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
     const withoutFailures = isNarrow || model.pannedBy ? null : foldFailures();
     if (withoutFailures) return withoutFailures;
     // Minor columns explain nothing, so a wide plot folds them before a mark loses its word.
-    const keepsWords = !isNarrow && fits(foldMinorColumns(model), WORDED);
+    const keepsWords = !isNarrow && (fits(foldMinorColumns(model), WORDED) || isLongDuel());
     const form = keepsWords ? WORDED : BRIEF;
     const widths = columns.map((_, index) => measureAt(index, form) + PANEL_GAP);
     const foldWidth = UPRIGHT_WIDTH + PANEL_GAP;
@@ -95,7 +111,8 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
   if (columns.length === 0) return [];
   const shown = chooseShown();
   const form = FORMS.find((one) => fits(shown, one)) ?? BRIEF;
-  return widen(columns, measure(shown, form), plotWidth + PANEL_GAP);
+  const fitted = shown.map((one) => ({ ...one, width: getWidth(one, form) }));
+  return widen(columns, fitted, plotWidth + PANEL_GAP);
 }
 
 const getTotal = (fitted: readonly FittedColumn[]): number =>
@@ -112,7 +129,8 @@ function widen(columns: readonly Column[], fitted: FittedColumn[], room: number)
   const lack = sum(fitted, getLack);
   const share = lack > spare ? spare / lack : 1;
   const rest = spare - share * lack;
-  const extra = rest < MIN_REST ? rest / fitted.filter(isPanel).length : 0;
+  // A rest that could not hold the next column would only look like an empty one.
+  const extra = rest < usual ? rest / fitted.filter(isPanel).length : 0;
   return fitted.map((one) =>
     isPanel(one) ? { ...one, width: one.width + share * getLack(one) + extra } : one,
   );
