@@ -19,6 +19,7 @@ import {
   describeBlockedMin,
   describeCollection,
   describeDifferingMins,
+  describeFreedBacklog,
   describeFreedSlots,
 } from './outcomes/forgetting';
 import {
@@ -126,6 +127,7 @@ const SECOND_SENTENCES: readonly Row[] = [
   [describeDeposedLeader],
   [describeProposalResult, 'choice'],
   [describeCollection, 'collection'],
+  [describeFreedBacklog],
 ];
 
 /** Null for a run without a fault, a race or anything else to remark on. */

@@ -15,7 +15,8 @@ import { hasPart, type Milestone } from './milestones';
 import { findCandidates, getStops, isCollectionStop, type Stop } from './stops';
 
 export type BusyStop =
-  | { readonly kind: 'request' | 'answer' | 'rest'; readonly eventIndex: number }
+  | { readonly kind: 'request' | 'answer'; readonly eventIndex: number }
+  | { readonly kind: 'rest'; readonly eventIndex: number; readonly news: readonly News[] }
   | { readonly kind: 'fault'; readonly eventIndex: number; readonly milestone: Milestone }
   | NewsStop;
 
@@ -72,11 +73,12 @@ export function passStop(stop: BusyStop, progress: BusyProgress, snapshot: Snaps
     return { topic: stop.milestone, isRecovering, told: [...told, ...stop.news] };
   const isStuck = findIdleClient(snapshot.world) === undefined;
   const hasOutcome = stop.kind === 'rest' && (isRecovering || isStuck);
+  const allTold = stop.kind === 'rest' ? [...told, ...stop.news] : told;
   return {
     topic: hasOutcome ? 'outcome' : 'routine',
     isRecovering: false,
     // A server that is still behind gets another stop when it goes on.
-    told: told.filter((news) => !news.startsWith('catchUp')),
+    told: allTold.filter((news) => !news.startsWith('catchUp')),
   };
 }
 
@@ -90,6 +92,7 @@ function* listBusyStops(branch: Branch, { isRecovering, told }: BusyProgress): G
   const catchUps = listCatchUps(branch).filter(({ followsRepair }) => followsRepair);
   let restsAt = cursor.eventIndex;
   let stuckAt: number | null = null;
+  let newsInOutcome: readonly News[] = [];
 
   function findUntold(part: MilestonePart): News | null {
     const news = (isRecovering ? findNews : findLateNews)(part, catchUps);
@@ -108,22 +111,26 @@ function* listBusyStops(branch: Branch, { isRecovering, told }: BusyProgress): G
     const action = milestone && toActionStop(milestone);
     // In a recorded run, the outcome was read just before the next request, or before the repair that it waited for.
     const followsOutcome = action?.kind === 'request' || (action !== null && wasStuck);
-    if (isRecovering && followsOutcome) yield { kind: 'rest', eventIndex: eventIndex - 1 };
+    // A stop of its own would tell the effect of a catch-up before the outcome has told the catch-up.
+    const isLeftToOutcome = isRecovering && news?.news.every((one) => one === 'min') === true;
+    if (isRecovering && followsOutcome)
+      yield { kind: 'rest', eventIndex: eventIndex - 1, news: newsInOutcome };
     else if (action) yield action;
+    else if (isLeftToOutcome) newsInOutcome = ['min'];
     else if (news) yield news;
     else if (!isRecovering && hasPart(milestone, 'answered')) yield { kind: 'answer', eventIndex };
     restsAt = eventIndex;
     // A script may wait for ever.
     if (!milestone && !cursor.isScriptOver(eventIndex, step.after)) break;
   }
-  yield { kind: 'rest', eventIndex: restsAt };
+  yield { kind: 'rest', eventIndex: restsAt, news: newsInOutcome };
 }
 
 /** The stop without its routine parts; null if it has no others. */
 function toNewsStop(
   { step, milestone }: Stop,
   findUntold: (part: MilestonePart) => News | null,
-): BusyStop | null {
+): NewsStop | null {
   const all = milestone?.parts ?? [];
   const untold = all.filter((part) => findUntold(part) !== null);
   // Min may move twice at one instant, and the caption must name where it ends.

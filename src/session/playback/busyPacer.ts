@@ -122,7 +122,7 @@ export function createBusyPacer(
     const isRecovering =
       !isOutcomeRead && findLastAction(branch) > getRequestedAt(trace, eventIndex);
     if (!hasOnlyActed) state = { ...state, isRecovering, told: [] };
-    if (isOutcomeRead) arrive({ kind: 'rest', eventIndex });
+    if (isOutcomeRead) arrive({ kind: 'rest', news: [], eventIndex });
     else if (action) arrive(action);
     else show({ ...state, topic: isRecovering && latest ? latest : 'routine' });
   }

@@ -92,6 +92,7 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     const told = captions.join('\n');
     expect(told).toMatch(new RegExp(`catches up on the ${slots.length} \\w+ that it missed`));
     expect(captions.at(-1), told).toMatch(new RegExp(`^S${server} .*caught up`));
+    expect(captions.slice(0, -1).join('\n')).not.toMatch(/forgets|garbage-collects/);
     if (getLeader(sandbox) !== leader)
       expect(told).toMatch(
         new RegExp(`S${getLeader(sandbox)} (is elected|took over|won a new|leads now)`),

@@ -162,7 +162,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   });
 });
 
-test('a crash is told once, and the restart has its catch-up, Min and outcome', {
+test('a crash is told once, and the restart has its catch-up and then what that frees', {
   tags: ['slow'],
 }, () => {
   const { state, act, listCaptions, playRequests } = openBusySandbox();
@@ -180,8 +180,7 @@ test('a crash is told once, and the restart has its catch-up, Min and outcome', 
   expect(listCaptions(3)).toEqual([
     'S3 restarts from its disk.',
     'S3 catches up on the 6 instances that it missed.',
-    expect.stringContaining('Min moves to'),
-    expect.stringContaining('S3 has caught up'),
+    expect.stringMatching(/^S3 has caught up.* garbage-collected up to instance 8\.$/),
     expect.stringMatching(/^All servers are up/),
   ]);
 });

@@ -15,6 +15,7 @@ import { findHeldSlots, findLowerMin } from '../../facts/minFacts';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import { getCause } from '../../facts/recentEvents';
 import { nameSlots, type Sentence } from './names';
+import { canBeForgotten } from './recoveries';
 
 /** The request in which a server fails is about the majority. Those that follow show what its absence costs. */
 export function describeBlockedMin(scope: OutcomeScope): Sentence {
@@ -46,10 +47,24 @@ export function describeDifferingMins(scope: OutcomeScope): Sentence {
 const listServersPast = (snapshot: Snapshot, slot: number): readonly Address[] =>
   listServers(snapshot).filter((server) => getLogProgress(snapshot, server).firstKept > slot);
 
+/** A backlog that has just been forgotten, unless the sentence on its catch-up says so. */
+export function describeFreedBacklog(scope: OutcomeScope): Sentence {
+  const isFreed = listCatchUps(scope).some((catchUp) => {
+    const { followsRepair, until, missed } = catchUp;
+    const hasJustEnded = followsRepair && until !== null && until > scope.since;
+    const freed = missed.filter((slot) => slot < getHighestMin(scope.snapshot));
+    return hasJustEnded && freed.length > 1 && !canBeForgotten(scope, catchUp);
+  });
+  return isFreed ? describeHighestMin(scope) : null;
+}
+
 /** With a leader, garbage collection follows the outcome, at stops of its own. */
 export function describeCollection(scope: OutcomeScope): Sentence {
-  const { snapshot, records, eventIndex } = scope;
-  if (!endsWithCollection(records, eventIndex)) return null;
+  return endsWithCollection(scope.records, scope.eventIndex) ? describeHighestMin(scope) : null;
+}
+
+function describeHighestMin(scope: OutcomeScope): Sentence {
+  const { snapshot } = scope;
   const last = getHighestMin(snapshot) - 1;
   const servers = listServersPast(snapshot, last);
   return cite(

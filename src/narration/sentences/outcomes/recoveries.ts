@@ -201,7 +201,7 @@ const hasVoted = ({ facts }: Snapshot, server: Address, slot: number): boolean =
   getSlotFacts(facts, slot).ballots.some(({ acceptors }) => acceptors.includes(server));
 
 /** Every server's Min has passed the missed slots, and did not do so without this server. */
-function canBeForgotten(scope: OutcomeScope, { missed, until }: CatchUp): boolean {
+export function canBeForgotten(scope: OutcomeScope, { missed, until }: CatchUp): boolean {
   const last = missed.at(-1) as number;
   const wasKept = getStanding(scope, (until as number) - 1).min <= last;
   return wasKept && isForgottenByAll(scope.snapshot, last) && !scope.hasBug;
