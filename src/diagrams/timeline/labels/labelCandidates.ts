@@ -34,7 +34,7 @@ const RING_OFFSET = 0.8;
 const MARKER_INSET = 0.5;
 const WAIT_OFFSET = 0.36;
 /** Between an arrow and its label, and between a label and a lane. */
-const ARROW_OFFSET = 0.2;
+const ARROW_OFFSET = { tight: 0.2, spacious: 0.45 };
 const LANE_OFFSET = 0.3;
 
 const getSize = (rows: readonly Label[]): Size => ({
@@ -219,6 +219,7 @@ export function getCandidatesAroundCross(
 /** A label that fills more of the gap than this rarely fits between two arrows. */
 const MAX_SHARE_OF_GAP = 0.45;
 const NARROW_GAP = 3;
+const SPACIOUS_GAP = 7;
 const STAR_CLEARANCE = 0.7;
 
 /**
@@ -259,6 +260,9 @@ export function getArrowCandidates(
     const [a, b] = [getShare(y), getShare(y + height)];
     return { y, leftShare: Math.min(a, b), rightShare: Math.max(a, b) };
   });
+  const isToOrFromClient = isClerk(arrow.from) || isClerk(arrow.to);
+  const offset =
+    isToOrFromClient && lanes.gap >= SPACIOUS_GAP ? ARROW_OFFSET.spacious : ARROW_OFFSET.tight;
   const mayBeginAtStar = arrow.category === 'accepted';
   const isPointedAt = arrow.focus === 'pointed';
   const isBulky = rows.length > 1 || height >= MAX_SHARE_OF_GAP * lanes.gap;
@@ -269,7 +273,10 @@ export function getArrowCandidates(
   if (height <= lanes.gap - LANE_OFFSET) {
     if (isPointedAt || isCramped)
       ends.push({ step: arrow.sent.step, y: getTop(y1, y2 > y1), align: 0 });
-    if ((isPointedAt || isNarrow) && arrow.status !== 'dropped')
+    // At its receiver's lane, a reported vote would read as the receiver's own.
+    const hasVote =
+      arrow.category === 'promise' && rows.flat().some(({ kind }) => kind === 'value');
+    if ((isPointedAt || isNarrow) && arrow.status !== 'dropped' && !hasVote)
       ends.push({ step: arrow.end.step, y: getTop(y2, y2 < y1), align: 1 });
   }
   return (xOf) => {
@@ -278,8 +285,8 @@ export function getArrowCandidates(
     const boxes: LabelBox[] = [];
     for (const { y, leftShare, rightShare } of places)
       boxes.push(
-        { x: x1 + leftShare * length - ARROW_OFFSET - width, y, width, height, align: 1 },
-        { x: x1 + rightShare * length + ARROW_OFFSET, y, width, height, align: 0 },
+        { x: x1 + leftShare * length - offset - width, y, width, height, align: 1 },
+        { x: x1 + rightShare * length + offset, y, width, height, align: 0 },
       );
     for (const { step, y, align } of ends)
       for (const left of [

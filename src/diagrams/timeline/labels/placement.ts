@@ -44,6 +44,8 @@ export interface Obstacles {
   readonly arrows: readonly PlacedArrow[];
   /** Further places that no label may cover. */
   readonly blocked?: readonly Box[];
+  /** A label directly under one of these would read as its second row. */
+  readonly headings?: readonly Box[];
   readonly stubs?: readonly Segment[];
   /** Where the vertical lines of markers are. */
   readonly markerXs?: readonly number[];
@@ -114,6 +116,7 @@ export function findPosition(
     if (isNearerToAnother(box, own, rivals)) cost += MISLEADING_COST;
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;
+    if (obstacles.headings?.some((other) => boxesOverlap(box, other, 0.8))) cost += NEIGHBOUR_COST;
     if (box.isAtEnd) cost += AT_END_COST + NEIGHBOUR_COST * countTipsAt(box, rivals);
     cost += strongCost;
     // However many past arrows it covers, that is better than one in focus.

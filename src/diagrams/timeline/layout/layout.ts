@@ -147,6 +147,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const stubs = (bands.length > 0 && model.stubs) || [];
   const openArea = {
     ...area,
+    headings: phases.map(({ heading }) => heading),
     stubs: stubs.map((stub) => placeStub({ lanes, xOf }, stub)),
     blocked: [...texts, ...outsideBand],
   };

@@ -91,9 +91,12 @@ export function placeBand(
   }
   // A closed band has no brackets, so its value moves into their row before its name loses a word.
   const mayStack = !isOpen && (lanes.ys[0] ?? 0) >= titleY + LINE_HEIGHT + TITLE_ROW;
-  const titles = band.titles.flatMap((title) =>
-    mayStack && title.length > 1 ? [[title], [title.slice(0, 1), title.slice(1)]] : [[title]],
-  );
+  const titles = band.titles.flatMap((title) => {
+    if (!mayStack || title.length === 1) return [[title]];
+    const stacked = [title.slice(0, 1), title.slice(1)];
+    const isTight = title.length > 2 && getLabelWidth(title) > x2 - x1 - 2 * titleY;
+    return isTight ? [stacked] : [[title], stacked];
+  });
   const title = titles.find((rows) => rows.every(fits)) ?? [band.titles.at(-1) ?? []];
   const resultY = getResultY(lanes);
   const joined = joinRows(band.result);
