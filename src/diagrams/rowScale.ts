@@ -51,7 +51,7 @@ interface Header {
 const BARE_HEADER: Header = { aboveLanes: LANE_MARGIN, aboveGrid: 0.15, rowHeight: 0 };
 /** From the highest to the lowest. */
 const HEADERS: readonly Header[] = [
-  { aboveLanes: 6.4, aboveGrid: 7.4, belowPanels: 0.55, rowHeight: 6.4 },
+  { aboveLanes: 6.4, aboveGrid: 7.9, belowPanels: 0.55, rowHeight: 6.4 },
   { aboveLanes: 4.8, aboveGrid: 5.9, belowPanels: 0.2, rowHeight: 5.2 },
   { aboveLanes: 4, aboveGrid: 4.6, rowHeight: 4.65 },
   { aboveLanes: 3.7, aboveGrid: 3.1, rowHeight: 4 },

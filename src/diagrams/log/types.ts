@@ -241,6 +241,8 @@ export const getCellText = (cell: LogCell | undefined): string =>
   [cell?.value?.text, cell?.detail, cell?.status, cell?.isHole].join();
 
 export interface LogNote {
+  /** It says what has been forgotten, so the cells need not. */
+  readonly explainsHatching?: boolean;
   readonly kind: 'hole' | 'gc' | 'store' | 'window' | 'info';
   /** Precedes the text. */
   readonly value?: LogValue;

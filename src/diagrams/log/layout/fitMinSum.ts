@@ -31,7 +31,7 @@ export const getSumRoom = ({ titleTop, headTop }: LogPanels): number =>
 
 /** Spare height is shared among the gaps around the sum's lines. */
 export const getSumSpacing = (panels: LogPanels): number =>
-  clamp((getSumRoom(panels) - BOX.height) / 6, 0, 0.4);
+  clamp((getSumRoom(panels) - BOX.height) / 7, 0, 0.5);
 
 /** All digits count alike, so that the wording holds still while the numbers change. */
 const measure = (text: string): number => REGULAR_SHARE * getTextWidth(text.replaceAll('1', '0'));
@@ -70,7 +70,7 @@ export function fitMinSum(minSum: MinSum, panels: LogPanels): SumForm | undefine
   return forms.find(({ lead, formula, namesServers, isBoxed, lineCount }) => {
     const termsWidth = sum(
       terms,
-      (term) => measure(`${namesServers ? `${term.server} ` : ''}${formatDone(term)}`) + TERM_ROOM,
+      (term) => measure(`${namesServers ? `${term.server}: ` : ''}${formatDone(term)}`) + TERM_ROOM,
     );
     const lines = [measure(lead) + termsWidth, measure(`${minName} ${formula} ${min}`)];
     const width = lineCount === 2 ? Math.max(...lines) : sum(lines) + TERM_ROOM;

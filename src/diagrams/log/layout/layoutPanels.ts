@@ -109,7 +109,8 @@ export function layoutPanelsBesideLanes(
 }
 
 /** A log that stands alone has a disc before each row, and its note inside the panel. */
-const ALONE = { padding: 0.55, nameWidth: 2, maxRowHeight: 8, minHeader: 1.8, maxHeader: 7 };
+const ALONE = { padding: 0.65, nameWidth: 2.3, maxRowHeight: 8, minHeader: 1.8, maxHeader: 7 };
+const SPACIOUS = { minWidth: 26, maxColumns: 2, cellWidth: 6.6 };
 export const NOTE_LINES_IN_PANEL = 2;
 
 /** Undefined if the panels would cost a cell its second line, or a row its server's roles. */
@@ -129,5 +130,12 @@ export function layoutPanelsAlone(
   if (rowHeight < getMinHeight(TWO_LINE_ROW) || model.detailWidth || model.membersHeading)
     return undefined;
   const firstRowY = header + headHeight + rowHeight / 2;
-  return arrange(model, { width, density: 'compact' }, { ...ALONE, firstRowY, rowHeight, height });
+  // A short log spends its width on its cells, rather than on a second empty column.
+  const isSpacious = width >= SPACIOUS.minWidth && model.columnCount <= SPACIOUS.maxColumns;
+  const valueWidth = Math.max(model.valueWidth, isSpacious ? SPACIOUS.cellWidth : 0);
+  return arrange(
+    { ...model, valueWidth },
+    { width, density: 'compact' },
+    { ...ALONE, firstRowY, rowHeight, height },
+  );
 }

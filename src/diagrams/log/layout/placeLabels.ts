@@ -134,7 +134,7 @@ export function placeLabels(source: LabelSource): LogLabels {
   return {
     head: head.labels.filter(({ kind }) => kind !== 'chosen'),
     rows: rows.map(({ labels }) => labels),
-    lacksForgottenTerm: !hasForgottenTerm,
+    lacksForgottenTerm: !hasForgottenTerm && !model.notes[0]?.explainsHatching,
   };
 }
 

@@ -115,7 +115,7 @@ export function fitCellWidth(
   const foldRoom = needsFold ? FOLD_WIDTH + room.gap : 0;
   const cellsWidth = room.slotsWidth - foldRoom - getSpareWidth(room) - room.gap;
   const forLongLog = cellsWidth / (needsFold ? LONG_LOG_COLUMNS : heldCount) - room.gap;
-  const wouldFold = heldCount * (room.cellWidth + room.gap) > room.slotsWidth + TOLERANCE;
+  const wouldFold = heldCount * (forKept + room.gap) > room.slotsWidth + TOLERANCE;
   const mayNarrow = wouldFold || heldCount >= LONG_LOG_COLUMNS;
   return mayNarrow && forLongLog >= least ? Math.min(forKept, forLongLog) : forKept;
 }

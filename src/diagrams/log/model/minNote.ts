@@ -107,5 +107,5 @@ export function explainForgetting(source: NoteContext): readonly LogNote[] {
   const reason = `all have ${labels.applied} it`;
   const verb = servers.length > 1 ? 'have' : 'has';
   const text = `${formatServers(servers)} ${verb} ${labels.forgotten} ${slot}, since ${reason}.`;
-  return [{ kind: 'gc', text }];
+  return [{ kind: 'gc', text, explainsHatching: true }];
 }

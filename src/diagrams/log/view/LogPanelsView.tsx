@@ -87,7 +87,7 @@ function MinSumView({ sum, form, panels }: MinSumViewProps): ReactElement {
             data-decisive={term.isDecisive || undefined}
             data-stuck={term.isStuck || undefined}
           >
-            {form.namesServers && `${term.server} `}
+            {form.namesServers && `${term.server}: `}
             <b>{formatDone(term)}</b>
           </span>
         ))}

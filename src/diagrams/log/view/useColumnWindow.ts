@@ -88,13 +88,17 @@ export function useColumnWindow(
 
   const narrowCount = isAnchored ? anchor.narrowCount : (model.forgottenCount ?? 0);
   function listTracks(): readonly Track[] {
-    if (isFolded)
+    if (isFolded) {
+      // Entries before the anchor stay behind "earlier", although the servers still held them then.
+      const first = isAnchored ? Math.min(anchor.start, model.firstHole ?? Infinity) : 0;
+      const forgottenCount = Math.max(first, model.forgottenCount ?? 0);
       return foldLog(
-        { ...model, narrowCount },
-        kept,
+        { ...model, narrowCount, forgottenCount },
+        kept.filter((column) => column >= first),
         { ...layout, cellWidth },
-        isAnchored ? anchor.start : 0,
+        first,
       );
+    }
     const window = listWindow(start, visible, layout);
     const lacksSpare = hasSpareColumn && start + visible === columnCount;
     return lacksSpare ? addEmptyColumns(window, columnCount, layout) : window;
