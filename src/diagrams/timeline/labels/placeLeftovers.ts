@@ -1,6 +1,6 @@
 /* The headings may take the usual places of other labels, which then search further. */
 
-import { cross } from 'd3-array';
+import { cross, least } from 'd3-array';
 import type { LaneLayout } from '../layout/geometry';
 import { getParts } from '../types';
 import type { StepScale } from './labelCandidates';
@@ -35,9 +35,14 @@ export function placeLeftovers(
     if (placed && placed.cost < STRONG_ARROW_COST) continue;
     const others = labels.filter((one) => one !== placed);
     const obstacles = { ...area, labels: others };
+    const forms = listForms(request, lanes);
     const position =
-      findNearby(listForms(request, lanes), lanes, xOf, obstacles) ??
-      (placed && findAtSender(request, xOf, obstacles));
+      findNearby(forms, lanes, xOf, obstacles) ??
+      (placed &&
+        least(
+          forms.flatMap((form) => findAtSender(form, xOf, obstacles) ?? []),
+          ({ cost }) => cost,
+        ));
     if (position) labels = [...others, position];
   }
   return labels;

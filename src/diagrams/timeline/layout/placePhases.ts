@@ -12,7 +12,7 @@
 import { max } from 'd3-array';
 import { type Box, clamp } from '../../../lib/geometry';
 import type { Fit } from '../labels/fitToLabels';
-import { getNoteRequest, type LabelRequest } from '../labels/labelRequests';
+import { getArrowRequest, getNoteRequest, type LabelRequest } from '../labels/labelRequests';
 import {
   getParts,
   type Label,
@@ -227,6 +227,22 @@ function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePha
   return isBroadcast && !saysMore && valueCount <= 1;
 }
 
+/** A cited accept that says more than its heading, such as "own vote", need not repeat its name and ballot. */
+function omitHeadingWords(
+  request: LabelRequest,
+  phases: readonly TimelinePhase[],
+  lanes: LaneLayout,
+): LabelRequest {
+  const { kind, arrow, rows } = request;
+  if (kind !== 'arrow' || !arrow?.isCited) return request;
+  const hasHeading = phases.some(
+    ({ broadcastIds, keepsLabels }) => !keepsLabels && broadcastIds.includes(arrow.id),
+  );
+  const rest = getParts(rows).filter((part) => part.kind !== 'name' && part.kind !== 'tag');
+  const hasOneValue = rest.filter((part) => part.kind === 'value').length === 1;
+  return hasHeading && hasOneValue ? getArrowRequest(arrow, [rest], lanes, 'inline') : request;
+}
+
 /** The labels without what the phases say. Where a tally says "chosen", the lane has only a disc with a star. */
 export function omitRepeatedLabels(
   fit: Pick<Fit, 'requests' | 'reserved'>,
@@ -239,14 +255,11 @@ export function omitRepeatedLabels(
     const lines = note.lines.filter((line) => !line[0]?.text.startsWith('★'));
     return lines.length > 0 ? [getNoteRequest(note, lines, lanes)] : [];
   }
-  return {
-    requests: fit.requests
-      .filter((request) => !isReplacedByHeading(request, phases))
-      .flatMap((request) => (repeatsTally(request.note) ? omitStar(request.note) : request)),
-    reserved: fit.reserved.filter(
-      ({ request }) => !isReplacedByHeading(request, phases) && !repeatsTally(request.note),
-    ),
-  };
+  const requests = fit.requests
+    .filter((request) => !isReplacedByHeading(request, phases))
+    .map((request) => omitHeadingWords(request, phases, lanes))
+    .flatMap((request) => (repeatsTally(request.note) ? omitStar(request.note) : request));
+  return { requests, reserved: fit.reserved.filter(({ request }) => requests.includes(request)) };
 }
 
 export function movePhase(placed: PlacedPhase, move: (x: number) => number): PlacedPhase {
