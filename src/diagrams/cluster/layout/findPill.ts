@@ -1,5 +1,6 @@
 /* The search for the place of one message's pill. Costs are those of lanes.ts. */
 
+import { pairs } from 'd3-array';
 import type { Point, Size } from '../../../lib/geometry';
 import type { MessageModel, TextLine, TextPart } from '../types';
 import {
@@ -81,6 +82,7 @@ const COST = {
   displaced: 2,
   overArrow: 9,
   overEdge: 0.5,
+  overLink: 4,
   hiddenLength: 0.45,
 } as const;
 
@@ -169,9 +171,15 @@ export function findPill(
   const others = drawing.arrows.filter((other) => other !== arrow);
   const taken = [...drawing.nodes, ...drawing.labels].map((box) => growBox(box, GAP));
   taken.push(...others.map(getHeadBox));
+  // On another link of a ring of discs, a pill would seem to travel along that one.
+  const discs = drawing.nodes.filter(({ isRound }) => isRound);
+  const otherLinks = pairs([...discs, ...discs.slice(0, 1)]).filter(
+    (link) => !link.every((disc) => arrow.ends.includes(disc)),
+  );
 
   function getCoverCost(label: CenteredBox): number {
     let cost = drawing.edges.some((edge) => pathCrossesBox(edge, label)) ? COST.overEdge : 0;
+    if (otherLinks.some((link) => pathCrossesBox(link, label))) cost += COST.overLink;
     // Beyond a partition's line, a message would seem to have got through.
     const isBeyond = (edge: Path): boolean =>
       pathCrossesBox(edge, label) || findCrossing([arrow.ends[0], label], edge) !== null;
