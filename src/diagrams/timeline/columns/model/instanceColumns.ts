@@ -78,6 +78,8 @@ export interface InstanceOptions extends HistoryOptions {
   readonly isBusy?: boolean | undefined;
 }
 
+/** With their unfinished proposals and catch-ups, so many instances fill a wide window. */
+const CROWDED_ENTRIES = 20;
 /** A longer catch-up is shown by its first and last slots. */
 const MAX_SQUARES = 6;
 /** A Min that has never moved is worth a row only once it keeps so many slots. */
@@ -93,17 +95,22 @@ const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
 /** A column for each instance of the run, for each catch-up, and for each fault. */
 export function buildInstanceColumns(source: ColumnSource, options: InstanceOptions): ColumnsModel {
   const { terms } = source;
-  const history = getSlotHistory(source, options);
+  const history = getHistoryInReach(source, options);
   const { entries, start, changes } = history;
   const adoptions = listAdoptions(source, entries);
-  const columns = entries.map((entry): Column => {
+  const storyStart = entries.findIndex((entry) => getImportance(entry, entries) !== undefined);
+  const columns = entries.map((entry, index): Column => {
     const isAdopted = adoptions.some((pair) => pair.includes(entry));
     const column = getColumn(
       source,
       entry,
       isAdopted ? { ...options, explainsWaiting: false } : options,
     );
-    if (!isAdopted) return { ...column, importance: getImportance(entry, entries) };
+    if (!isAdopted) {
+      const importance = getImportance(entry, entries);
+      const isBeforeStory = index < storyStart && !column.footer && !options.isBusy;
+      return { ...column, importance, ...(isBeforeStory && { isRoutine: true }) };
+    }
     // Once Keep sending has moved on, an adoption must not fold away the faults and elections after it.
     const isPast =
       options.isBusy && column.firstStep < getRequestedAt(source.trace, source.eventIndex);
@@ -117,10 +124,8 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
     ...getStretches('hole', describeHoles, start, changes),
   ];
   const hasLeader = stretches.some(({ kind }) => kind === 'leading');
-  const hasSquares = columns.some(({ group }) => group !== undefined);
   const key = [
     ...(columns.some(({ proposer }) => proposer !== undefined) ? ['▸ proposer'] : []),
-    ...(hasSquares ? [`solid: ${terms.decided}`] : []),
     ...(hasLeader ? ['thick lane: leader'] : []),
   ];
   return {
@@ -133,6 +138,16 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
     pannedBy: options.pannedBy,
     key,
   };
+}
+
+/** Building an unfinished column replays events. Where such columns abound, a fault is all that is worth looking far back for. */
+function getHistoryInReach(source: ColumnSource, options: InstanceOptions): SlotHistory {
+  const whole = getSlotHistory(source, options);
+  const { entries } = whole;
+  const isCrowded =
+    entries.length > options.minEntries && entries.some(({ kind }) => kind === 'unfinished');
+  if (!isCrowded || options.pannedBy || entries.some(({ kind }) => kind === 'status')) return whole;
+  return getSlotHistory(source, { ...options, minEntries: CROWDED_ENTRIES });
 }
 
 /** A server that is down waits for nothing, so its holes are drawn only while it runs. */
@@ -152,7 +167,8 @@ function listAdoptions(
     const { slot, value } = entry.proposal;
     const decided = entries.find((one) => one.kind === 'decided' && one.slot === slot);
     const isSameValue = decided?.kind === 'decided' && decided.value === value && value !== NO_OP;
-    return isSameValue && wasAdopted(source, decided) ? [[entry, decided]] : [];
+    const isTakenOver = isSameValue && decided.proposer !== entry.proposal.server;
+    return isTakenOver && wasAdopted(source, decided) ? [[entry, decided]] : [];
   });
 }
 
@@ -271,11 +287,24 @@ function getDecidedColumn(
     fullHeading: [getSlotName(source, slot), [chip]],
     marks: options.showsMessages ? addAnnouncements(source, entry, squares) : squares,
     footer: remark ? [remark] : (retry ?? waiting),
+    remark: describeAbsence(entry),
+    decidedValue: value,
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
     proposer,
     slot,
     group: String(slot),
   };
+}
+
+/** Names the servers that a fault has kept from a decision. */
+function describeAbsence({ decisions }: DecidedEntry): Label | undefined {
+  const { after } = decisions[0] as DecisionEvent;
+  const absent = after.servers
+    .flatMap(({ status, isCutOff }, index) => (status === 'crashed' || isCutOff ? index + 1 : []))
+    .filter((address) => decisions.every(({ server }) => server !== address));
+  if (absent.length === 0) return undefined;
+  const names = absent.map(formatAddress).join(' ');
+  return [{ text: `without ${names}`, narrowText: `${names} out` }];
 }
 
 /** Goes by the log of the server that decided first. A cluster without clients has no store to wait. */
@@ -349,7 +378,7 @@ function getCatchUpColumn(
     name: [`${name} ${isCatchUp ? 'catches up on' : verb} ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
-    heading: [verb, ...from].map((text) => [{ text }]),
+    heading: [[{ text: verb, narrowText: 'learns' }], ...from.map((text) => [{ text }])],
     marks: [
       {
         lane: server,
@@ -363,7 +392,8 @@ function getCatchUpColumn(
       tone: 'plain',
       ...(isSingle && { styleIndex: squares[0]?.styleIndex ?? null }),
     },
-    footer: isSingle ? [{ text: slots, narrowText: String(first.slot) }] : undefined,
+    remark: isSingle ? [{ text: slots }] : undefined,
+    isRoutine: true,
     slot: last.slot,
   };
   if (decisions.every((one) => isProposedAgain(source, one)))
@@ -398,7 +428,14 @@ function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
     lastStep: eventIndex,
     heading: [[chip]],
     fullHeading: [getSlotName(source, slot), [chip]],
-    marks: [{ lane: server, kind: 'proposed', label: [{ text: state }] }],
+    marks: [
+      {
+        lane: server,
+        kind: 'proposed',
+        label: [{ text: state }],
+        isEmphasized: reason === 'ignored',
+      },
+    ],
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
   };
