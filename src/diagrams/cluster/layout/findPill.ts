@@ -123,10 +123,21 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
 }
 
 /** What a message reports follows its name after a colon. */
-function joinLines([name = [], ...details]: readonly TextLine[]): TextLine | null {
+function joinLines({ lines: [name = [], ...details], category }: MessageModel): TextLine | null {
   const last = name.at(-1);
   const hasColon = name.some(({ text }) => text.includes(':'));
   if (details.length !== 1 || !last || last.kind === 'value' || hasColon) return null;
+  const [, ballot, value, ...rest] = details.flat();
+  // Two ballots on one line are hard to tell apart, so a promise names only that of its vote.
+  if (category === 'promise' && ballot && value?.kind === 'value')
+    return [
+      { ...last, text: `${name[0]?.text}:` },
+      { text: 'has' },
+      value,
+      { text: 'from' },
+      ballot,
+      ...rest,
+    ];
   return [...name.slice(0, -1), { ...last, text: `${last.text}:` }, ...details.flat()];
 }
 
@@ -137,7 +148,7 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
   const { x, y } = getPointOnPath(path, 0.5);
   const taken = [...drawing.nodes, ...drawing.labels, ...drawing.arrows.map(getHeadBox)];
   const paths = [...drawing.edges, ...drawing.arrows.map((arrow) => arrow.path)];
-  const joined = joinLines(message.lines);
+  const joined = joinLines(message);
   for (const lines of joined ? [[joined], message.lines] : [message.lines]) {
     const size = getNoteSize(lines);
     const label = { x, y: y - size.height / 2 - PLAIN_GAP, ...size };

@@ -29,7 +29,7 @@ const DIAMETERS = [5.8, 5.2, 4.6, 4, 3.5];
 const SMALLEST_DIAMETER = 3;
 const LINK_LENGTH = { comfortable: 5, least: 1.6 };
 /** A full line holds "accepted 1.S1 a=x", and a short one "promised 1.S1". */
-const LINE_WIDTH = { full: 10.2, short: 7.2 };
+const LINE_WIDTH = { full: 10.5, short: 7.2 };
 /** The wide gap clears the edge of a majority's ground. */
 const LINE_GAP = { wide: 0.7, narrow: 0.45 };
 /** In a narrow picture, a line at the ring's side moves outwards, off the arrows to its neighbours. */
@@ -79,7 +79,7 @@ function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number)
   const lineRoom = LINE_HEIGHT + gap + EDGE_GAP;
   // Up to three servers have none at the ring's sides.
   const overhang = counts.servers > 3 ? LINE_WIDTH.short / 2 + SIDE_SHIFT : LINE_WIDTH.full / 2;
-  const sideRoom = isWide ? gap + LINE_WIDTH.full + EDGE_GAP : overhang - diameter / 2 + EDGE_GAP;
+  const sideRoom = isWide ? gap + LINE_WIDTH.full + MARGIN : overhang - diameter / 2 + EDGE_GAP;
   // Lines under a pentagon's base leave room for a straight partition between any two neighbours.
   const hasLineBelow = !isWide || counts.servers % 2 === 0 || counts.servers === 5;
   const roomBelow =

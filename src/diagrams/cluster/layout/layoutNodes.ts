@@ -53,7 +53,7 @@ const SANDBOX_SIZE = { width: 51.9, height: 26 };
 /** Discs have their text beside the ring, so it grows later. */
 const DISCS_WIDTH = 55;
 /** Between the cards of the sandbox's triangle. Further room becomes its margin. */
-const TRIANGLE_GAP = { width: 18.8, height: 11.2 };
+const TRIANGLE_GAP = { width: 19.6, height: 11.2 };
 /** Between the rows of cards, for a client and a partition's line. */
 const MIN_TRIANGLE_HEIGHT = 7;
 /** The padding of the sandbox's cards, by the height that is left beyond that. */

@@ -140,7 +140,7 @@ export function placeSideNotes(
     const count = countVoters(side);
     const isMajority = 2 * count > total;
     const label: TextLine = [
-      { text: `${isMajority ? 'majority' : 'cut off'}: ${count} of ${total}` },
+      { text: `${isMajority ? 'connected' : 'cut off'}: ${count} of ${total}` },
     ];
     const { width } = getNoteSize([label]);
     const listAround = ({ x, y }: Point, gap: number): Point[] =>

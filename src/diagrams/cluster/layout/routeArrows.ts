@@ -44,7 +44,7 @@ export const TRIANGLE_SIDES = [0.5, -0.2] as const;
 /** In the sandbox each direction of a slanted link has a fixed lane, so that a reply pushes no arrow aside. */
 export const SANDBOX_SIDES = [0.3, -0.36] as const;
 /** A level link reads from top to bottom. */
-const LEVEL_SIDES = { earlier: -0.55, later: 0.4 } as const;
+const LEVEL_SIDES = { earlier: -0.55, later: 0.48 } as const;
 const DISC_SIDES = [0.3, -0.3] as const;
 const TWO_WAY_SIDES = [0.4, -0.4] as const;
 const MIN_LENGTH = 3;

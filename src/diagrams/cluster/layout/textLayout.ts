@@ -14,7 +14,7 @@ const CARD_PADDING = 1.3;
 /** What a box around rows adds to their width in em, and to their height in lines. */
 const BOX_PADDING = 0.8;
 export const BOX_LINES = 0.5;
-const DOT_WIDTH = 0.68;
+const DOT_WIDTH = 0.74;
 /** The server's name, and an icon beside it. */
 const NAME_WIDTH = 1.4;
 export const ICON_WIDTH = 1.1;

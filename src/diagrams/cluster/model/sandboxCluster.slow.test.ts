@@ -134,7 +134,7 @@ test('in a laptop window, the adoption reads from top to bottom, and its key exp
     .filter(({ visibleLines }) => visibleLines > 0)
     .sort((a, b) => a.label.y - b.label.y);
   expect(labels.map(({ lines }) => toPlainText(lines))).toEqual([
-    'promise 1.S3: accepted 1.S1 a=x',
+    'promise: has a=x from 1.S1',
     'accept 1.S3 a=x',
   ]);
   expect(model.messages.find(({ to }) => to === 1)).toMatchObject({
@@ -142,7 +142,7 @@ test('in a laptop window, the adoption reads from top to bottom, and its key exp
     isFaint: false,
   });
   expect(formatClusterKey(model, scene).split(SIGN_GAP)).toEqual([
-    '1.S3: round 1 of S3',
+    '1.S1: round 1 of S1',
     '★ chosen',
     '● said yes',
   ]);

@@ -335,7 +335,7 @@ interface TallyOptions {
   /** That of the value which is voted for, if it is known. */
   readonly styleIndex?: number | null | undefined;
   readonly hidesNeed?: boolean | undefined;
-  /** Beside a chosen value, needing more votes would seem a contradiction. */
+  /** Once its votes have chosen the value, needing more votes would seem a contradiction. */
   readonly isChosen: boolean;
 }
 
@@ -385,7 +385,7 @@ function getActivityRows(
       getTallyRow(activity, acceptors, {
         styleIndex,
         hidesNeed,
-        isChosen: facts.chosen.length > 0,
+        isChosen: facts.chosen.some(({ ballot }) => isSameBallot(ballot, ownBallot)),
       }),
     ];
   }
