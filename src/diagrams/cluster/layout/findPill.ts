@@ -1,5 +1,6 @@
 /* The search for the place of one message's pill. Costs are those of lanes.ts. */
 
+import { pairs } from 'd3-array';
 import type { Point, Size } from '../../../lib/geometry';
 import type { MessageModel, TextLine, TextPart } from '../types';
 import {
@@ -81,6 +82,7 @@ const COST = {
   displaced: 2,
   overArrow: 9,
   overEdge: 0.5,
+  overLink: 4,
   hiddenLength: 0.45,
 } as const;
 
@@ -121,10 +123,21 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
 }
 
 /** What a message reports follows its name after a colon. */
-function joinLines([name = [], ...details]: readonly TextLine[]): TextLine | null {
+function joinLines({ lines: [name = [], ...details], category }: MessageModel): TextLine | null {
   const last = name.at(-1);
   const hasColon = name.some(({ text }) => text.includes(':'));
   if (details.length !== 1 || !last || last.kind === 'value' || hasColon) return null;
+  const [, ballot, value, ...rest] = details.flat();
+  // Two ballots on one line are hard to tell apart, so a promise names only that of its vote.
+  if (category === 'promise' && ballot && value?.kind === 'value')
+    return [
+      { ...last, text: `${name[0]?.text}:` },
+      { text: 'has' },
+      value,
+      { text: 'from' },
+      ballot,
+      ...rest,
+    ];
   return [...name.slice(0, -1), { ...last, text: `${last.text}:` }, ...details.flat()];
 }
 
@@ -135,7 +148,7 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
   const { x, y } = getPointOnPath(path, 0.5);
   const taken = [...drawing.nodes, ...drawing.labels, ...drawing.arrows.map(getHeadBox)];
   const paths = [...drawing.edges, ...drawing.arrows.map((arrow) => arrow.path)];
-  const joined = joinLines(message.lines);
+  const joined = joinLines(message);
   for (const lines of joined ? [[joined], message.lines] : [message.lines]) {
     const size = getNoteSize(lines);
     const label = { x, y: y - size.height / 2 - PLAIN_GAP, ...size };
@@ -169,9 +182,15 @@ export function findPill(
   const others = drawing.arrows.filter((other) => other !== arrow);
   const taken = [...drawing.nodes, ...drawing.labels].map((box) => growBox(box, GAP));
   taken.push(...others.map(getHeadBox));
+  // On another link of a ring of discs, a pill would seem to travel along that one.
+  const discs = drawing.nodes.filter(({ isRound }) => isRound);
+  const otherLinks = pairs([...discs, ...discs.slice(0, 1)]).filter(
+    (link) => !link.every((disc) => arrow.ends.includes(disc)),
+  );
 
   function getCoverCost(label: CenteredBox): number {
     let cost = drawing.edges.some((edge) => pathCrossesBox(edge, label)) ? COST.overEdge : 0;
+    if (otherLinks.some((link) => pathCrossesBox(link, label))) cost += COST.overLink;
     // Beyond a partition's line, a message would seem to have got through.
     const isBeyond = (edge: Path): boolean =>
       pathCrossesBox(edge, label) || findCrossing([arrow.ends[0], label], edge) !== null;
