@@ -50,3 +50,6 @@ export function getArrowPoints(
 /** One coordinate of a cubic Bézier curve. */
 const bezier = (t: number, a: number, b: number, c: number, d: number): number =>
   (1 - t) ** 3 * a + 3 * t * (1 - t) * ((1 - t) * b + t * c) + t ** 3 * d;
+
+/** The sign on the buttons that crash a server, in em around its middle. */
+export const POWER_SIGN = 'M0 -.34V0M-.19 -.2A.29 .29 0 1 0 .19 -.2';

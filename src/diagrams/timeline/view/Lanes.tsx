@@ -1,7 +1,7 @@
 import { SLIDE_KEY_WIDTH, USUAL_KEY_WIDTH } from '../../panelSizes';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from '../layout/layout';
-import { getCrossPoints } from '../layout/paths';
+import { getCrossPoints, POWER_SIGN } from '../layout/paths';
 import { placeStub, placeStubLabel } from '../layout/placeStubs';
 import { formatTimelineKey } from '../layout/timelineKey';
 import type { TimelineLane, TimelineSpan, TimelineWait } from '../types';
@@ -26,8 +26,6 @@ const WAIT_HEIGHT = 0.45;
 const WAIT_INSET = 0.08;
 const RING_RADIUS = 0.55;
 const STUB_CROSS = 0.22;
-/** The sign on the buttons that crash a server, in em around its middle. */
-const POWER_SIGN = 'M0 -.34V0M-.19 -.2A.29 .29 0 1 0 .19 -.2';
 
 const isDown = (kind: TimelineSpan['kind']): boolean => kind === 'crashed' || kind === 'paused';
 

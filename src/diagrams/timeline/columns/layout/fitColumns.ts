@@ -33,12 +33,18 @@ const FORMS: readonly Form[] = [
 export const FOLD_WIDTH = 5;
 /** Phones have narrower plots than this. */
 const NARROW_PLOT = 30;
+/** From this width on, the columns that explain a choice fit with their words. */
+const WIDE_PLOT = 55;
 /** The plot keeps room for so many columns, which is a race of two with its outcome. */
 const USUAL_COLUMNS = 6;
 const USUAL_WIDTH = { least: 7.4, most: 11 };
 
 const isFailedTry = (column: Column | undefined): boolean =>
   column?.hasFailed === true && column.importance === 'minor';
+
+/** Nobody reads so many phases, so the older ones are folded and the others keep their words. */
+const isLongDuel = (columns: readonly Column[]): boolean =>
+  columns.filter(({ repliesTo }) => repliesTo !== undefined).length > 2 * USUAL_COLUMNS;
 
 function getFullness(column: Column, form: Form): Fullness {
   if (column.repliesTo !== undefined) return form.phase;
@@ -83,22 +89,14 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
     return enough === undefined ? fewest : foldUpTo(enough);
   }
 
-  /** Nobody reads so many phases, so the latest keep their words, unless that folds an important one. */
-  function isLongDuel(): boolean {
-    const phases = columns.filter(({ repliesTo }) => repliesTo !== undefined);
-    if (phases.length <= 2 * USUAL_COLUMNS) return false;
-    const needed = sum(columns, ({ importance = 'minor' }, index) =>
-      importance === 'minor' ? 0 : measureAt(index, WORDED) + PANEL_GAP,
-    );
-    return needed + FOLD_WIDTH <= room;
-  }
-
   function chooseShown(): readonly ShownColumn[] {
     const isNarrow = plotWidth < NARROW_PLOT;
     const withoutFailures = isNarrow || model.pannedBy ? null : foldFailures();
     if (withoutFailures) return withoutFailures;
     // Minor columns explain nothing, so a wide plot folds them before a mark loses its word.
-    const keepsWords = !isNarrow && (fits(foldMinorColumns(model), WORDED) || isLongDuel());
+    const keepsWords =
+      !isNarrow &&
+      ((isLongDuel(columns) && plotWidth >= WIDE_PLOT) || fits(foldMinorColumns(model), WORDED));
     const form = keepsWords ? WORDED : BRIEF;
     const widths = columns.map((_, index) => measureAt(index, form) + PANEL_GAP);
     const foldWidth = UPRIGHT_WIDTH + PANEL_GAP;

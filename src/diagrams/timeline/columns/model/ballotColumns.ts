@@ -255,12 +255,14 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
 /** Two ballots take this many columns, which a reader can still take in at once. */
 const MAX_EQUAL_PHASES = 4;
 
-/** Whether, in a long contest, a phase 1 has simply succeeded: it has found no vote and stopped no rival. */
+/** Whether, in a long contest, a phase 1 has simply succeeded: it has found no vote, stopped no rival and led to no choice. */
 function isUneventfulPrepare(
-  { phaseCount, rejections }: Context,
+  { phaseCount, rejections, contest }: Context,
   { kind, ballot, responses }: BallotPhase,
 ): boolean {
   if (kind !== 'prepare' || !ballot.proposal || phaseCount <= MAX_EQUAL_PHASES) return false;
+  if (contest.choices.some((choice) => compareBallots(choice.ballot, ballot.ballot) === 0))
+    return false;
   const hasStoppedRival = rejections.some(
     ({ higherBallot = null }) => compareBallots(higherBallot, ballot.ballot) === 0,
   );

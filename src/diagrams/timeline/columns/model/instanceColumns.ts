@@ -304,7 +304,8 @@ function describeAbsence({ decisions }: DecidedEntry): Label | undefined {
     .filter((address) => decisions.every(({ server }) => server !== address));
   if (absent.length === 0) return undefined;
   const names = absent.map(formatAddress).join(' ');
-  return [{ text: `without ${names}`, narrowText: `${names} out` }];
+  const areDown = absent.every((address) => after.servers[address - 1]?.status === 'crashed');
+  return [{ text: areDown ? `${names} down` : `without ${names}` }];
 }
 
 /** Goes by the log of the server that decided first. A cluster without clients has no store to wait. */

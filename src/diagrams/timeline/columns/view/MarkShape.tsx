@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { clamp } from '../../../../lib/geometry';
-import { getCrossPoints } from '../../layout/paths';
+import { getCrossPoints, POWER_SIGN } from '../../layout/paths';
 import { getText } from '../../types';
 import { createToPixels, LabelText } from '../../view/LabelText';
 import { LOST_REPLY } from '../layout/columnWordings';
@@ -23,7 +23,9 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
     return (
       <>
         <circle className="column-symbol" r={px(isFault ? width / 2 : 0.36)} />
-        {isFault && <path className="column-stop" d={`M${px(-0.3)} 0h${px(0.6)}`} />}
+        {isFault && (
+          <path className="column-stop" d={POWER_SIGN} transform={`scale(${fontSize})`} />
+        )}
       </>
     );
   }
