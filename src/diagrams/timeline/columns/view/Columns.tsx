@@ -9,7 +9,7 @@ import { useSlidingColumns } from '../../../useSlidingColumns';
 import type { TimelineTarget } from '../../layout/findTarget';
 import type { LaneLayout } from '../../layout/geometry';
 import { getTallyAt } from '../../layout/tally';
-import { getLook, getText, type Tally } from '../../types';
+import { getText, type Tally } from '../../types';
 import { BASELINE, createToPixels, type ToPixels } from '../../view/LabelText';
 import { TallyDots } from '../../view/TallyDots';
 import { BAR_HEIGHT } from '../layout/columnRows';
@@ -222,6 +222,8 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
   const { line } = column;
   const px = createToPixels(fontSize);
   const ownMark = marks.find(({ mark }) => mark.lane === column.proposer);
+  const isSolid = ownMark?.mark.kind === 'learned' || ownMark?.mark.kind === 'decided';
+  const isNamedDecision = isSolid && disc !== null;
   const renderMark = ({ mark, box, lines }: PlacedMark, i: number): ReactElement => (
     <g
       key={mark.lane}
@@ -231,9 +233,6 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
       data-broken={mark.brokenRule ? true : undefined}
       data-bare={isBare(mark) || undefined}
       data-report={mark.isReport}
-      data-look={
-        mark.isReport ? getLook(mark.label?.find(({ kind }) => kind === 'value')) : undefined
-      }
       data-reply={mark.reply}
       data-emphasized={mark.isEmphasized || undefined}
       transform={`translate(0 ${px(box.y + box.height / 2)})`}
@@ -284,7 +283,7 @@ const ColumnView = memoByValue(function ColumnView(props: ColumnViewProps): Reac
         {marks.map((one, i) => !isNamed(one, i) && renderMark(one, i))}
       </g>
       {marks.map((one, i) => isNamed(one, i) && renderMark(one, i))}
-      {proposerY !== null && (
+      {proposerY !== null && !isNamedDecision && (
         <polyline
           className="column-proposer"
           data-on={ownMark?.mark.kind}
