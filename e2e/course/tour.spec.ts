@@ -90,7 +90,7 @@ const readPlaces = (page: Page): Promise<[name: string, place: string][]> =>
     const getStartX = (line: SVGPolylineElement): number =>
       Math.round(DOMPoint.fromPoint(line.points[0]).matrixTransform(line.getScreenCTM()).x);
     const arrows = [...document.querySelectorAll('.timeline-arrow:not([data-status="dropped"])')];
-    const names = [...document.querySelectorAll('.timeline svg text')].filter(({ textContent }) =>
+    const names = [...document.querySelectorAll('.timeline-name')].filter(({ textContent }) =>
       /^[SC]\d$/.test(textContent),
     );
     return [
