@@ -110,7 +110,7 @@ export function layoutPanelsBesideLanes(
 
 /** A log that stands alone has a disc before each row, and its note inside the panel. */
 const ALONE = { padding: 0.65, nameWidth: 2.3, maxRowHeight: 8, minHeader: 1.8, maxHeader: 7 };
-const SPACIOUS = { minWidth: 26, maxColumns: 2, cellWidth: 6.6 };
+const SPACIOUS = { minWidth: 26, maxColumns: 2, cellWidth: 6.2 };
 export const NOTE_LINES_IN_PANEL = 2;
 
 /** Undefined if the panels would cost a cell its second line, or a row its server's roles. */

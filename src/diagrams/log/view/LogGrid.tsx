@@ -122,13 +122,14 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   useSlidingLog(focus.grid, { tracks, scale, layout }, slides);
 
   const hasTitle = panels?.titleTop !== undefined;
+  const hasEarlierButton = actions !== undefined && scale.start > 0;
   const source = {
     model,
     layout,
     tracks,
     scale,
     labelsEnd: panels && panels.storeMargin > 0 ? panels.logWidth - panels.padding : undefined,
-    termPlace: getTermPlace(model, layout, hasTitle),
+    termPlace: getTermPlace(model, layout, hasTitle, hasEarlierButton),
   };
   const getCellProps = actions ? focus.getCellProps : getStaticCellProps;
   const context: RowContext = {
@@ -146,7 +147,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const offersNewest = view.isScrolledAway && (actions !== undefined || props.folds === true);
   // Without cells that take focus, the keyboard needs another way to scroll.
   const isScrollStop = !actions && (layout.overflows || density === 'compact');
-  const earlierButton = actions && scale.start > 0 && (
+  const earlierButton = hasEarlierButton && (
     <EarlierButton source={source} isInTitle={hasTitle} onShow={view.show} />
   );
   const sumForm = model.minSum && panels && fitMinSum(model.minSum, panels);
@@ -244,10 +245,12 @@ function getTermPlace(
   model: LogGridModel,
   layout: LogLayout,
   hasTitle: boolean,
+  hasEarlierButton: boolean,
 ): LabelSource['termPlace'] {
   if (hasTitle || model.hasWordHeadings) return 'title';
   if (getTextWidth(model.slotTerm) <= layout.nameWidth) return 'names';
-  const fitsColumn = getTextWidth(`★ ${model.slotTerm} 0`) <= layout.cellWidth + layout.gap;
+  const fitsColumn =
+    !hasEarlierButton && getTextWidth(`★ ${model.slotTerm} 0`) <= layout.cellWidth + layout.gap;
   return fitsColumn || !hasSecondHeadRow(model) ? 'first column' : 'above';
 }
 

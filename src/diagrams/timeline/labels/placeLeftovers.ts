@@ -3,9 +3,15 @@
 import { cross, least } from 'd3-array';
 import type { LaneLayout } from '../layout/geometry';
 import { getParts } from '../types';
-import type { StepScale } from './labelCandidates';
+import { getArrowCandidates, type StepScale } from './labelCandidates';
 import { getArrowRequest, type LabelRequest } from './labelRequests';
-import { findPosition, type Obstacles, type PlacedLabel, STRONG_ARROW_COST } from './placement';
+import {
+  findPosition,
+  type Obstacles,
+  type PlacedArrow,
+  type PlacedLabel,
+  STRONG_ARROW_COST,
+} from './placement';
 
 /** In em. */
 const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
@@ -38,25 +44,48 @@ export function placeLeftovers(
     const forms = listForms(request, lanes);
     const position =
       findNearby(forms, lanes, xOf, obstacles) ??
-      (placed &&
-        least(
-          forms.flatMap((form) => findAtSender(form, xOf, obstacles) ?? []),
-          ({ cost }) => cost,
-        ));
+      findAtSender(forms, lanes, xOf, obstacles, placed ? Infinity : 2 * STRONG_ARROW_COST);
     if (position) labels = [...others, position];
   }
   return labels;
 }
 
-/** A promise's label that must cover an arrow stands where it leaves, or it would seem to name the accept. */
-function findAtSender(request: LabelRequest, xOf: StepScale, area: Obstacles): PlacedLabel | null {
-  if (request.arrow?.category !== 'promise') return null;
-  const boxes = request.getCandidates(xOf).filter(({ isAtEnd, align }) => isAtEnd && align === 0);
-  const position = findPosition({ ...request, getCandidates: () => boxes }, xOf, {
-    ...area,
-    avoidsNeighbours: false,
+/**
+ * Among the arrows, a reply's label would seem to name the next broadcast. Beyond the lane that it or
+ * an equal reply leaves, it reads as what that server says.
+ */
+function findAtSender(
+  forms: readonly LabelRequest[],
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+  limit: number,
+): PlacedLabel | undefined {
+  const { kind, arrow: own } = forms[0] as LabelRequest;
+  const isReply = own?.category === 'promise' || own?.category === 'accepted';
+  if (kind !== 'arrow' || !isReply) return undefined;
+  const isPlain =
+    !own.isCited && getParts(own.lines).every(({ kind }) => kind !== 'value' && kind !== 'data');
+  const isEqual = ({ arrow }: PlacedArrow): boolean =>
+    arrow.id === own.id ||
+    (isPlain &&
+      arrow.category === own.category &&
+      arrow.to === own.to &&
+      arrow.status === own.status);
+  const replies = area.arrows.filter(isEqual);
+  const positions = forms.flatMap((form) => {
+    const boxes = replies
+      .flatMap(({ arrow }) => getArrowCandidates(arrow, form.rows, lanes, true)(xOf))
+      .filter(({ isAtEnd, align }) => isAtEnd && align === 0);
+    const position = findPosition(
+      { ...form, getCandidates: () => boxes },
+      xOf,
+      { ...area, avoidsNeighbours: false },
+      limit,
+    );
+    return position ? { ...position, request: form } : [];
   });
-  return position && { ...position, request };
+  return least(positions, ({ cost }) => cost);
 }
 
 function findNearby(

@@ -10,7 +10,7 @@ export interface PlacedStar extends Point {
 }
 
 /** In em. */
-export const STAR_RADIUS = 0.75;
+export const STAR_RADIUS = 0.68;
 
 export function placeStars({
   model,
