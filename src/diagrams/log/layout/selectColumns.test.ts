@@ -80,3 +80,16 @@ test('a position in a fold lies within it, and one out of view at the edge', () 
   expect([0, 2, 3, 5, 7, 8, 99].map(scale.getEdge)).toEqual([5, 5, 10, 12, 14, 19, 19]);
   expect(scale.getSpan(3, 7)).toEqual({ left: '20.000%', width: '18.000%' });
 });
+
+test('a short log narrows its cells rather than fold one, and keeps its column to propose in', () => {
+  for (const columnCount of [3, 4])
+    for (const widthPerColumn of range(4.65, 5.25, 0.05)) {
+      const log = { columnCount, forgottenCount: 0, valueWidth: 3 };
+      const kept = [columnCount - 1, 0];
+      const room = { ...getRoom(columnCount * widthPerColumn), spareWidth: 0 };
+      const tracks = foldLog(log, kept, { ...room, cellWidth: fitCellWidth(log, kept, room) });
+      expect(tracks.filter(({ isFold }) => !isFold).map(({ first }) => first)).toEqual(
+        range(columnCount + 1),
+      );
+    }
+});

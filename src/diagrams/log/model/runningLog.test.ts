@@ -30,7 +30,7 @@ import { needsWideTimeline } from './needsWideTimeline';
 import { listKeptColumns, RUNNING_LOG_OPTIONS } from './runningLog';
 import { SANDBOX_NOTES } from './sandboxNotes';
 
-const build = ({ snapshot, scenario }, sumServers = [1]) =>
+const build = ({ snapshot, scenario }, sumServers = [1], focus = {}) =>
   buildLogModel({
     snapshot,
     scenario,
@@ -38,6 +38,7 @@ const build = ({ snapshot, scenario }, sumServers = [1]) =>
     ...RUNNING_LOG_OPTIONS,
     notes: SANDBOX_NOTES,
     sumServers,
+    ...focus,
   });
 
 const getStore = (model, row) => model.rows[row].values.at(-1);
@@ -203,6 +204,35 @@ test('the log, the timeline and the caption name the same server as holding Min'
   expect(getNotes(run)).toEqual(['Instances 0 to 3 are kept: Min waits for S3.']);
   expect(build(run.state()).rows.filter(({ holdUp }) => holdUp)).toMatchObject([{ name: 'S3' }]);
   expect(buildPicture(run.source(), 'instances').columns.row.holds.at(-1).label).toBe('held by S3');
+});
+
+test.each([
+  [{}, true],
+  [{ hasOtherFocus: true }, false],
+  [{ hasOtherFocus: true, isCaptionOnMin: true }, true],
+])(
+  'with %j, a Min that has waited from the start is drawn: %s',
+  { tags: ['slow'] },
+  (focus, isDrawn) => {
+    const run = openRun({ protocol: 'basic', peers: 3 });
+    crash(run, 3);
+    for (const value of '123') send(run, 'put', 'a', value);
+    const { rows, minSum, notes, isMinInFocus } = build(run.state(), [1], focus);
+    const parts = [rows[0].boundary, rows[2].holdUp, minSum, notes[0], isMinInFocus];
+    expect(parts.map(Boolean)).toEqual(parts.map(() => isDrawn));
+  },
+);
+
+test('only the stores that have the latest write tint it', { tags: ['slow'] }, () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  send(run, 'put', 'a', '1');
+  crash(run, 3);
+  send(run, 'put', 'b', '2');
+  const model = build(run.state());
+  const tinted = [0, 2].map(
+    (row) => getStore(model, row).entries.find(({ access }) => access)?.key,
+  );
+  expect(tinted).toEqual(['b', undefined]);
 });
 
 test('a server that is cut off holds Min in the view of the majority', { tags: ['slow'] }, () => {
