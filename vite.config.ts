@@ -52,18 +52,18 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|ValueText|copyText|courseLength|leaderView|useIsOnScreen|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|ValueText|copyText|courseLength|leaderView|useIsOnScreen|useSizeInEm|ScreenDialogs|useDownload|textWidth|truncateLongValue|valueBadges|labelParts|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
             // Every screen with a run draws these.
             {
               name: 'diagrams',
-              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource|buildTimelineModel|roundPhases|buildLogModel|forecast)\.tsx?$/,
+              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|MachineStrip|useCaptionSubject|columnTimeline|branchRecords|useTimelineSource|buildTimelineModel|roundPhases|divideIntoBands|bandTexts|buildLogModel|forecast)\.tsx?$/,
             },
             // Home and the sandbox follow a live run, and a lesson starts without one.
             {
               name: 'liveRun',
-              test: /[\\/](useTimelineModel|runningLog|clerkCalls|RunCaption)\.tsx?$/,
+              test: /[\\/](useTimelineModel|runningLog|useMinSubject|clerkCalls|RunCaption)\.tsx?$/,
             },
             // A lesson and the sandbox both need all of these, which would otherwise be a request each.
             {

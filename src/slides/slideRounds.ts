@@ -2,14 +2,14 @@
 
 import { sort } from 'd3-array';
 import { hasSucceeded, isMessageOf } from '../diagrams/timeline/bands/model/activities';
-import { describeBand } from '../diagrams/timeline/bands/model/bandTexts';
+import { concludePhase, describeBand } from '../diagrams/timeline/bands/model/bandTexts';
 import {
   type Band,
   countTries,
   divideIntoBands,
   getBandSlot,
 } from '../diagrams/timeline/bands/model/divideIntoBands';
-import { concludePhase } from '../diagrams/timeline/bands/model/storyTimeline';
+
 import type { TimelineBand } from '../diagrams/timeline/bands/types';
 import { omitParts } from '../diagrams/timeline/labels/labelRequests';
 import { toColumnSource } from '../diagrams/timeline/model/columnTimeline';

@@ -9,8 +9,8 @@ import { isPresent } from '../../../../run/history/slotTrace';
 import { getStanding, sliceBetween } from '../../../../run/history/traceQueries';
 import { type Address, formatAddress } from '../../../../sim/address';
 import { type ColumnSource, getChip } from '../../columns/model/columnParts';
-import { getText, type Label } from '../../types';
-import type { TimelineBand } from '../types';
+import { getText, type Label, type TimelinePhase } from '../../types';
+import { joinRows, type TimelineBand } from '../types';
 import {
   type AttemptResult,
   findAttemptResult,
@@ -190,4 +190,18 @@ export function describeBlock(source: ColumnSource, bands: readonly Band[]): Tim
   const without = absent.length > 0 ? [`without ${absent.map(formatAddress).join(', ')}`] : [];
   const titles = [[{ text: `${terms.position}s` }, { text: slots }], [{ text: slots }]];
   return { ...block, titles, result: toRows([terms.decided, ...without], 'strong') };
+}
+
+/** The tally that ends the attempt carries the band's result. */
+export function concludePhase(
+  phase: TimelinePhase,
+  { kind, result, hasFailed }: TimelineBand,
+  tries: number,
+): TimelinePhase {
+  const { steps, majority, value } = phase.tally;
+  if (tries > 1 && steps.length < majority)
+    return { ...phase, result: joinRows(result), tally: { ...phase.tally, isInProgress: false } };
+  const isLast = kind === 'election' || value !== undefined;
+  const concludes = isLast && steps.length >= majority && result.length > 0 && !hasFailed;
+  return concludes ? { ...phase, result: joinRows(result) } : phase;
 }

@@ -9,10 +9,10 @@ import { buildTimelineModel, type TimelineSource } from '../../model/buildTimeli
 import { markIfCited } from '../../model/citedArrows';
 import { toColumnSource } from '../../model/columnTimeline';
 import type { Emphasis } from '../../model/timelineStyle';
-import type { TimelineModel, TimelinePhase, TimelineSpan } from '../../types';
-import { type ClosedBand, joinRows, type TimelineBand } from '../types';
+import type { TimelineModel, TimelineSpan } from '../../types';
+import type { ClosedBand } from '../types';
 import { isMessageOf } from './activities';
-import { describeBand } from './bandTexts';
+import { concludePhase, describeBand } from './bandTexts';
 import { buildClosedBands, getHomeStep } from './closedBands';
 import {
   type Band,
@@ -163,18 +163,4 @@ function nameHole(
   if (!hole || band.subject.kind === 'catchUp') return [];
   const { servers } = getStanding(source, Math.max(band.firstStep, hole.from.step));
   return [{ ...hole, label: describeHoles(servers[hole.lane - 1] as ServerStanding) ?? '' }];
-}
-
-/** The tally that ends the attempt carries the band's result. */
-export function concludePhase(
-  phase: TimelinePhase,
-  { kind, result, hasFailed }: TimelineBand,
-  tries: number,
-): TimelinePhase {
-  const { steps, majority, value } = phase.tally;
-  if (tries > 1 && steps.length < majority)
-    return { ...phase, result: joinRows(result), tally: { ...phase.tally, isInProgress: false } };
-  const isLast = kind === 'election' || value !== undefined;
-  const concludes = isLast && steps.length >= majority && result.length > 0 && !hasFailed;
-  return concludes ? { ...phase, result: joinRows(result) } : phase;
 }
