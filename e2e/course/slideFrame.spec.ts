@@ -72,9 +72,12 @@ test.describe('without motion', () => {
   test('a value in a caption has the colour that it has in the diagram', async ({ page }) => {
     await openBeforeHarm(page);
     const chip = (area: string) => page.locator(`${area} .value-chip`, { hasText: 'Ann' }).first();
-    const colour = await chip('.slide-diagrams').evaluate(
-      (one) => getComputedStyle(one).backgroundColor,
-    );
+    // A vote is only outlined, so a probe inside its chip shows the fill of that value.
+    const colour = await chip('.slide-diagrams').evaluate((one) => {
+      const probe = one.appendChild(document.createElement('i'));
+      probe.style.background = 'var(--value-fill)';
+      return getComputedStyle(probe).backgroundColor;
+    });
     await expect(chip('.presentation-caption')).toHaveCSS('background-color', colour);
   });
 
