@@ -117,7 +117,7 @@ test.each(['local-read', 'multi-local-read', 'lease-never-ends'])(
       .map(({ lane, kind }) => `S${lane} ${kind}`);
     if (id === 'lease-never-ends')
       expect(leases).toEqual(['S1 lease', 'S1 expired-lease', 'S2 lease']);
-    else expect(findLane('rule')).toBe(reply.from);
+    expect(findLane('rule')).toBe(reply.from);
   },
 );
 

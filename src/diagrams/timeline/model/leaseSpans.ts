@@ -1,4 +1,5 @@
 import { getPresenter } from '../../../cluster/presenters';
+import type { Snapshot } from '../../../scenario/run';
 import type { Address } from '../../../sim/address';
 import type { Moment, TimelineSpan } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
@@ -33,4 +34,12 @@ export function getLeaseSpans(
     }
   }
   return [...ended, ...open.values()];
+}
+
+/** The server that still relies on a lease after its end. */
+export function findExpiredLease(snapshot: Snapshot | undefined): Address | undefined {
+  if (!snapshot) return undefined;
+  const { getLease } = getPresenter(snapshot.protocol);
+  return snapshot.world.nodes.find(({ state }) => state && getLease?.(state) === 'expired')
+    ?.address;
 }

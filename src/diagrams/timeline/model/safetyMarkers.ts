@@ -7,6 +7,7 @@ import { getPropertyStatement } from '../../../run/snapshot/violations';
 import type { Address } from '../../../sim/address';
 import type { Moment, TimelineMarker } from '../types';
 import type { TimelineSource } from './buildTimelineModel';
+import { findExpiredLease } from './leaseSpans';
 
 /** Where bugs were switched on or off, and where a rule was broken or safety violated. */
 export function getSafetyMarkers(
@@ -52,7 +53,10 @@ export function focusMarkers(
   const openingStep = scenario.cluster.broken.length > 0 ? trace.rules[0]?.eventIndex : undefined;
   return labelFirstViolations(markers).flatMap((marker) => {
     if (marker.kind === 'bug') return marker.at.step === openingStep ? [] : marker;
-    const node = records.recordAt(marker.at.step)?.node;
+    const { step } = marker.at;
+    // A second lease only reveals the fault, which lies with the server that has kept the first.
+    const culprit = marker.kind === 'rule' ? findExpiredLease(records.snapshotAt(step)) : undefined;
+    const node = culprit ?? records.recordAt(step)?.node;
     return node ? { ...marker, lane: getLane(node) } : marker;
   });
 }

@@ -59,7 +59,7 @@ export function placeKey(
   const symbols: readonly (readonly [isNeeded: boolean, text: string])[] = [
     [
       marks.some(({ kind, text, reply }) => (kind === 'pending' && !text) || reply === 'inFlight'),
-      'dotted: in flight',
+      losses.length > 0 ? 'dotted: not delivered' : 'dotted: in flight',
     ],
     [
       marks.some(({ reply, text }) => reply === 'lost' && !text.includes(lostReply)),

@@ -537,10 +537,9 @@ function getLook(
       const label = wasMissed
         ? [chip, { text: 'too late' }]
         : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
-      const fullLabel = [
-        [{ text: 'reports' }],
-        [chip, { text: wasMissed ? 'too late' : formatBallot(vote.ballot) }],
-      ];
+      const fullLabel = wasMissed
+        ? [[{ text: 'reports' }, chip], [{ text: 'too late' }]]
+        : [[{ text: 'reports' }], [chip, { text: formatBallot(vote.ballot) }]];
       const briefLabel = [{ text: 'has' }, chip];
       return { kind: 'promised', fullLabel, label, briefLabel, reply: fate, isReport: true };
     }

@@ -8,6 +8,7 @@ import {
   isVote,
   listPhases,
 } from '../../../../narration/facts/phases';
+import { pluralize } from '../../../../paxos/ruleText';
 import { VIOLATION_TITLES, type Violation } from '../../../../protocol-api/properties/property';
 import type { Label } from '../../types';
 import type { Column, ColumnMark, ColumnsModel } from '../types';
@@ -81,7 +82,7 @@ function findShortQuorum(phase: BallotPhase, step: number): Breach | null {
   const hasGoneOn =
     ballot.proposal !== null || promises.some(({ reply }) => reply?.endEventIndex === step);
   if (kind !== 'prepare' || !hasGoneOn || promises.length >= majority) return null;
-  const deed = `awaited ${promises.length}`;
+  const deed = pluralize(promises.length, 'promise');
   return { lane: ballot.proposer, deed, duty: `should await ${majority}`, isIn: isColumnOf(phase) };
 }
 
