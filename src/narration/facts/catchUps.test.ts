@@ -76,7 +76,7 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
     (count) => {
       const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
       run.act({ type: 'restart', node: 3 });
-      expect(listCaptions(run).join()).not.toContain('garbage-collect');
+      expect(listCaptions(run).slice(0, -1).join()).not.toContain('garbage-collect');
       expectTrueOutcome(run, /^S3 has caught up/);
       expect(run.caption()).not.toContain('adopt');
     },

@@ -193,7 +193,7 @@ export function getDropCandidates(
 /** From a cross to the nearest side of a label that stands off it. */
 const CROSS_OFFSETS = [0.5, 1.3];
 
-/** Beside a cross, and then just beyond the lane that its message did not reach. */
+/** Beside a cross, then just beyond the lane that its message did not reach, and then on its sender's side. */
 export function getCandidatesAroundCross(
   arrow: TimelineArrow,
   rows: readonly Label[],
@@ -203,6 +203,7 @@ export function getCandidatesAroundCross(
   return (xOf) => {
     const { y1, x2, y2 } = getArrowSegment(arrow, 0, xOf(arrow.end.step), lanes);
     const beside = CROSS_OFFSETS.flatMap((offset) => [offset, -offset - width]);
+    const onSendersSide = y2 > y1 ? y2 - CRASH_OFFSET - height : y2 + CRASH_OFFSET;
     const beyondLane = lanes.yOf(arrow.to) + (y2 > y1 ? NOTE_OFFSET : -NOTE_OFFSET - height);
     return [
       ...beside.map((dx) => ({ x: x2 + dx, y: y2 - height / 2, width, height })),
@@ -212,6 +213,7 @@ export function getCandidatesAroundCross(
         width,
         height,
       })),
+      ...[-0.5, -1.3].map((dx) => ({ x: x2 + dx, y: onSendersSide, width, height })),
     ];
   };
 }

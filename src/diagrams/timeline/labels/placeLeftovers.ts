@@ -6,8 +6,10 @@ import { getParts } from '../types';
 import { getArrowCandidates, type StepScale } from './labelCandidates';
 import { getArrowRequest, type LabelRequest } from './labelRequests';
 import {
+  findLastResort,
   findPosition,
   type Obstacles,
+  overlapsAny,
   type PlacedArrow,
   type PlacedLabel,
   STRONG_ARROW_COST,
@@ -16,14 +18,21 @@ import {
 /** In em. */
 const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
 
-/** The label as it is, in one row, and without a value, which the band's title has too. */
+/** A note may also stand behind the label that has its place on the lane. */
+const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
+
+/** The label as it is, in one row, and shorter: a request without the value that the band's title has too, or a promise with only its vote's value. */
 function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
   const { arrow, kind, rows } = request;
-  if (kind !== 'arrow' || !arrow) return [request];
+  if (kind !== 'arrow' || !arrow) return [request, ...((kind === 'drop' && request.shorter) || [])];
   const parts = getParts(rows);
   const withoutValue =
     arrow.category === 'request' ? [[parts.filter((part) => part.kind !== 'value')]] : [];
-  return [rows, [parts], ...withoutValue].map((lines) =>
+  const [value, ...otherValues] = parts.filter((part) => part.kind === 'value');
+  const reportsOneVote = arrow.category === 'promise' && value && otherValues.length === 0;
+  const withOnlyValue = reportsOneVote ? [[[...parts.slice(0, 1), { text: 'has' }, value]]] : [];
+  const summary = arrow.briefLines ? [arrow.briefLines, [getParts(arrow.briefLines)]] : [];
+  return [rows, [parts], ...withoutValue, ...withOnlyValue, ...summary].map((lines) =>
     getArrowRequest(arrow, lines, lanes, 'narrow'),
   );
 }
@@ -44,8 +53,9 @@ export function placeLeftovers(
     const forms = listForms(request, lanes);
     const position =
       findNearby(forms, lanes, xOf, obstacles) ??
-      findAtSender(forms, lanes, xOf, obstacles, placed ? Infinity : 2 * STRONG_ARROW_COST);
+      findAtSender(forms, lanes, xOf, obstacles, placed !== undefined);
     if (position) labels = [...others, position];
+    else if (!placed) labels = makeRoomIfCited(forms, xOf, obstacles);
   }
   return labels;
 }
@@ -59,7 +69,7 @@ function findAtSender(
   lanes: LaneLayout,
   xOf: StepScale,
   area: Obstacles,
-  limit: number,
+  isPlaced: boolean,
 ): PlacedLabel | undefined {
   const { kind, arrow: own } = forms[0] as LabelRequest;
   const isReply = own?.category === 'promise' || own?.category === 'accepted';
@@ -72,6 +82,8 @@ function findAtSender(
       arrow.category === own.category &&
       arrow.to === own.to &&
       arrow.status === own.status);
+  // A promise that stayed on the accept's arrow would mislead more than one that is merely near it.
+  const mustStand = isPlaced && own.category === 'promise';
   const replies = area.arrows.filter(isEqual);
   const positions = forms.flatMap((form) => {
     const boxes = replies
@@ -80,12 +92,27 @@ function findAtSender(
     const position = findPosition(
       { ...form, getCandidates: () => boxes },
       xOf,
-      { ...area, avoidsNeighbours: false },
-      limit,
+      { ...area, avoidsNeighbours: !mustStand },
+      mustStand ? Infinity : 2 * STRONG_ARROW_COST,
     );
     return position ? { ...position, request: form } : [];
   });
   return least(positions, ({ cost }) => cost);
+}
+
+/** A label that the caption needs displaces those that it does not. */
+function makeRoomIfCited(
+  forms: readonly LabelRequest[],
+  xOf: StepScale,
+  area: Obstacles,
+): readonly PlacedLabel[] {
+  const cited = area.labels.filter(({ request }) => request.arrow?.isCited);
+  for (const form of forms) {
+    const position = findLastResort(form, xOf, { ...area, labels: cited });
+    if (position)
+      return [...area.labels.filter(({ box }) => !overlapsAny(box, [position])), position];
+  }
+  return area.labels;
 }
 
 function findNearby(
@@ -94,7 +121,8 @@ function findNearby(
   xOf: StepScale,
   area: Obstacles,
 ): PlacedLabel | null {
-  for (const [form, [dx, dy]] of cross(forms, SHIFTS)) {
+  const isAtDot = forms.some(({ note }) => note && !note.span);
+  for (const [form, [dx, dy]] of cross(forms, isAtDot ? NOTE_SHIFTS : SHIFTS)) {
     const boxes = form
       .getCandidates(xOf)
       .map((box) => ({ ...box, x: box.x + dx, y: box.y + dy }))

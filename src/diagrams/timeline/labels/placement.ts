@@ -303,8 +303,10 @@ export function placeLabels(
     const shorter = (hidesArrow && request.shorter) || [];
     // The label of a loss is shortened to hide fewer arrows, and any other only to hide none.
     const limit = request.kind === 'drop' ? Infinity : STRONG_ARROW_COST;
+    // A loss is the point of its picture, so it may take the place that was kept for a lesser label.
+    const standing = request.kind === 'drop' ? peers : labels;
     const others = shorter.flatMap(
-      (one) => findPosition(one, xOf, { ...area, labels }, limit) ?? [],
+      (one) => findPosition(one, xOf, { ...area, labels: standing }, limit) ?? [],
     );
     const position = whole && least([whole, ...others], ({ cost }) => Math.floor(cost));
     if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);

@@ -23,7 +23,7 @@ import { createColumnLaneScale } from '../columns/layout/columnLanes';
 import { findColumnStepAt } from '../columns/layout/findColumnTarget';
 import { type ColumnsLayout, layoutColumns } from '../columns/layout/layoutColumns';
 import type { StepScale } from '../labels/labelCandidates';
-import { getArrowRequest, getLabelRequests } from '../labels/labelRequests';
+import { getArrowRequest, getLabelRequests, type LabelRequest } from '../labels/labelRequests';
 import { placeLeftovers } from '../labels/placeLeftovers';
 import {
   findPosition,
@@ -153,11 +153,15 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   };
   const usualLabels = placeLabels(requests, reserved, drawnXOf, openArea);
   const isSmall = options.width < SMALL_PLOT.width || lanes.gap < SMALL_PLOT.gap;
-  const searching = isSmall ? requests : requests.filter(({ arrow }) => arrow?.isCited);
-  const openLabels =
-    phases.length > 0
-      ? placeLeftovers(searching, lanes, drawnXOf, { ...openArea, labels: usualLabels })
-      : usualLabels;
+  function searchesFurther({ arrow, kind }: LabelRequest): boolean {
+    // A band that is too narrow for its headings has still kept room for them.
+    if (phases.length === 0) return isSmall && kind === 'note' && model.story !== undefined;
+    return isSmall || kind === 'drop' || arrow?.isCited === true;
+  }
+  const openLabels = placeLeftovers(requests.filter(searchesFurther), lanes, drawnXOf, {
+    ...openArea,
+    labels: usualLabels,
+  });
   const closedLabels = placeClosedLabels(closed, model, lanes, drawnXOf, {
     ...area,
     labels: openLabels,

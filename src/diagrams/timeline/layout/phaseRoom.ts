@@ -49,10 +49,11 @@ export function getPhaseRoom(
     ]),
     listPackedLabels(requests) {
       const kept = omitRepeatedLabels({ requests, reserved: [] }, phases, lanes).requests;
-      if (phases.length === 0) return kept;
       // A heading can stand between its own arrows, so a note at the same step chooses its side first.
-      const notes = kept.filter(({ kind }) => kind === 'note');
-      const others = kept.filter(({ kind }) => kind !== 'note');
+      const notes = kept.filter(
+        ({ kind, step }) => kind === 'note' && headings.some((one) => one.step === step),
+      );
+      const others = kept.filter((request) => !notes.includes(request));
       return [...fixed, ...notes, ...headings, ...others];
     },
   };

@@ -13,8 +13,8 @@ import './clickInvitation.css';
 
 const STORAGE_KEY = 'paxoscope.clicked';
 /** In em. */
-const HEIGHT = 1.6;
-const PADDING = 0.5;
+const HEIGHT = 1.5;
+const PADDING = 0.4;
 
 // Storage may be blocked. Then the next visit invites again.
 function hasClickedBefore(): boolean {
