@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { axe } from '../support/axe';
 import { checkSampleLog, findCounterexample, sendRequest } from '../support/mainFlows';
 import { Paxoscope } from '../support/paxoscope';
+import { withoutPrefetch } from '../support/prefetch';
 import { StaticHost } from '../support/staticHost';
 import { test as base, expect } from '../support/test';
 
@@ -30,6 +31,7 @@ test('after one visit, every part works offline, including a reload', async ({
   context,
   host,
 }) => {
+  await withoutPrefetch(page);
   await visit(page, LESSON);
   // This host allows no caching, so the first screen's files are counted twice.
   expect(host.requests.length).toBeLessThan(120);
