@@ -6,10 +6,8 @@ import { getParts } from '../types';
 import { getArrowCandidates, type StepScale } from './labelCandidates';
 import { getArrowRequest, type LabelRequest } from './labelRequests';
 import {
-  findLastResort,
   findPosition,
   type Obstacles,
-  overlapsAny,
   type PlacedArrow,
   type PlacedLabel,
   STRONG_ARROW_COST,
@@ -21,18 +19,17 @@ const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
 /** A note may also stand behind the label that has its place on the lane. */
 const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
 
-/** The label as it is, in one row, and shorter: a request without the value that the band's title has too, or a promise with only its vote's value. */
-function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
+/** The label as it is, in one row, and shorter: a request without the value that the band's title has too, or a promise with only its votes' values. */
+export function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
   const { arrow, kind, rows } = request;
   if (kind !== 'arrow' || !arrow) return [request, ...((kind === 'drop' && request.shorter) || [])];
   const parts = getParts(rows);
   const withoutValue =
     arrow.category === 'request' ? [[parts.filter((part) => part.kind !== 'value')]] : [];
-  const [value, ...otherValues] = parts.filter((part) => part.kind === 'value');
-  const reportsOneVote = arrow.category === 'promise' && value && otherValues.length === 0;
-  const withOnlyValue = reportsOneVote ? [[[...parts.slice(0, 1), { text: 'has' }, value]]] : [];
-  const summary = arrow.briefLines ? [arrow.briefLines, [getParts(arrow.briefLines)]] : [];
-  return [rows, [parts], ...withoutValue, ...withOnlyValue, ...summary].map((lines) =>
+  const values = parts.filter((part) => part.kind === 'value');
+  const reportsVotes = arrow.category === 'promise' && values.length > 0;
+  const withOnlyValues = reportsVotes ? [[[...parts.slice(0, 1), { text: 'has' }, ...values]]] : [];
+  return [rows, [parts], ...withoutValue, ...withOnlyValues].map((lines) =>
     getArrowRequest(arrow, lines, lanes, 'narrow'),
   );
 }
@@ -55,7 +52,6 @@ export function placeLeftovers(
       findNearby(forms, lanes, xOf, obstacles) ??
       findAtSender(forms, lanes, xOf, obstacles, placed !== undefined);
     if (position) labels = [...others, position];
-    else if (!placed) labels = makeRoomIfCited(forms, xOf, obstacles);
   }
   return labels;
 }
@@ -98,21 +94,6 @@ function findAtSender(
     return position ? { ...position, request: form } : [];
   });
   return least(positions, ({ cost }) => cost);
-}
-
-/** A label that the caption needs displaces those that it does not. */
-function makeRoomIfCited(
-  forms: readonly LabelRequest[],
-  xOf: StepScale,
-  area: Obstacles,
-): readonly PlacedLabel[] {
-  const cited = area.labels.filter(({ request }) => request.arrow?.isCited);
-  for (const form of forms) {
-    const position = findLastResort(form, xOf, { ...area, labels: cited });
-    if (position)
-      return [...area.labels.filter(({ box }) => !overlapsAny(box, [position])), position];
-  }
-  return area.labels;
 }
 
 function findNearby(

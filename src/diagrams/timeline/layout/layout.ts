@@ -155,7 +155,8 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const isSmall = options.width < SMALL_PLOT.width || lanes.gap < SMALL_PLOT.gap;
   function searchesFurther({ arrow, kind }: LabelRequest): boolean {
     // A band that is too narrow for its headings has still kept room for them.
-    if (phases.length === 0) return isSmall && kind === 'note' && model.story !== undefined;
+    if (phases.length === 0)
+      return isSmall && (kind === 'note' || arrow?.isCited === true) && model.story !== undefined;
     return isSmall || kind === 'drop' || arrow?.isCited === true;
   }
   const openLabels = placeLeftovers(requests.filter(searchesFurther), lanes, drawnXOf, {

@@ -7,7 +7,7 @@ import { MAX_DESCRIBED_STEPS } from './timelineNotes';
 
 const LOOKS = {
   valid: { kind: 'lease', label: 'has the lease' },
-  expired: { kind: 'expired-lease', label: 'keeps its expired lease' },
+  expired: { kind: 'expired-lease', label: 'lease expired' },
 } as const;
 
 /** The periods between two steps in which servers rely on a lease. A window that would take long to replay has none. */

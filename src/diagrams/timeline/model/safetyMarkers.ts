@@ -56,7 +56,9 @@ export function focusMarkers(
     const { step } = marker.at;
     // A second lease only reveals the fault, which lies with the server that has kept the first.
     const culprit = marker.kind === 'rule' ? findExpiredLease(records.snapshotAt(step)) : undefined;
-    const node = culprit ?? records.recordAt(step)?.node;
+    // The lanes already say who holds which lease.
+    if (culprit) return { ...marker, lane: getLane(culprit), detail: '' };
+    const node = records.recordAt(step)?.node;
     return node ? { ...marker, lane: getLane(node) } : marker;
   });
 }

@@ -5,6 +5,7 @@ import type { Box } from '../../../../lib/geometry';
 import { getTitleTop } from '../../../panelSizes';
 import type { StepScale } from '../../labels/labelCandidates';
 import { getLabelRequests, type LabelRequest } from '../../labels/labelRequests';
+import { listForms } from '../../labels/placeLeftovers';
 import {
   findLastResort,
   findPosition,
@@ -143,7 +144,8 @@ export function placeClosedLabels(
       getLabelRequests(content, lanes, 'narrow'),
       ({ arrow }) => !arrow?.isCited,
     )) {
-      const position = place(request.shorter?.at(-1) ?? request);
+      const shortest = request.arrow?.isCited && listForms(request, lanes).at(-1);
+      const position = place(request.shorter?.at(-1) ?? request) ?? (shortest && place(shortest));
       if (position) labels.push(position);
     }
   }
