@@ -43,5 +43,11 @@ export function noteLeapingMin(source: ColumnSource, band: Band): readonly Timel
   const after = followsLag && source.records.snapshotAt(eventIndex);
   if (!after) return [];
   const text = `Min moves to ${getLogProgress(after, server).firstKept}`;
-  return [{ ...createLaneNote(source, server, eventIndex, [text]), importance: 'essential', isBehindHeadings: true }];
+  return [
+    {
+      ...createLaneNote(source, server, eventIndex, [text]),
+      importance: 'essential',
+      isBehindHeadings: true,
+    },
+  ];
 }
