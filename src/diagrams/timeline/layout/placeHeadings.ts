@@ -72,8 +72,9 @@ export function placeHeadings(
 ): readonly PlacedHeading[] {
   const arrows = round.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
   const stubs = (round.stubs ?? []).map((stub) => placeStub({ lanes, xOf }, stub));
+  // No plan foresees a crash, so a heading that made way for its note would hop.
   const notes = getLabelRequests({ ...round, arrows: [] }, lanes, 'inline')
-    .filter(({ note }) => !note?.kinds.includes('chosen'))
+    .filter(({ note }) => !note?.kinds.some((kind) => kind === 'chosen' || kind === 'crash'))
     .flatMap(({ getCandidates }) => getCandidates(xOf).find(({ x }) => x >= room.x1) ?? []);
   // A band's title says what the proposer wants.
   const forms = HEADING_FORMS.slice(round.story ? 1 : 0);
