@@ -303,8 +303,10 @@ export function placeLabels(
     const shorter = (hidesArrow && request.shorter) || [];
     // The label of a loss is shortened to hide fewer arrows, and any other only to hide none.
     const limit = request.kind === 'drop' ? Infinity : STRONG_ARROW_COST;
-    // A loss is the point of its picture, so it may take the place that was kept for a lesser label.
-    const standing = request.kind === 'drop' ? peers : labels;
+    // A loss is the point of its picture, so it may take the place that was kept for a phase's name.
+    const standing = labels.filter(
+      (label) => request.kind !== 'drop' || peers.includes(label) || !label.request.isPhaseName,
+    );
     const others = shorter.flatMap(
       (one) => findPosition(one, xOf, { ...area, labels: standing }, limit) ?? [],
     );
