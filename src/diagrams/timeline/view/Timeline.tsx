@@ -81,8 +81,6 @@ interface TimelineProps extends TimelineClickProps {
 
 /** The size of a slide, for a handout that stays hidden until it is printed. */
 const UNMEASURED = { width: 1184, height: 446, em: 17 };
-/** A message ends this many em before the broadcast that it causes, so that its head stands free. */
-const TIP_GAP = 0.3;
 const PROBE_WIDTH_EM = 10;
 const MAX_STRETCH = 4;
 /** One for the hovered message and one for the selected. More would cover the diagram. */
@@ -300,10 +298,6 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               const endsAtStar = stars.some(
                 ({ step }) => step === arrow.end.step && step <= shownStep,
               );
-              const beginsPhase = layout.brackets.some(
-                ({ firstStep }) => firstStep === arrow.end.step,
-              );
-              const tipGap = beginsPhase ? TIP_GAP : 0;
               const groupProps = {
                 'data-message': arrow.id,
                 'data-waiting': travel === 'unsent' || undefined,
@@ -323,7 +317,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                     { ...placed, arrow },
                     layout.lanes,
                     px,
-                    endsAtStar ? STAR_RADIUS : tipGap,
+                    endsAtStar ? STAR_RADIUS : 0,
                   )}
                   tooltip={getTooltip(arrow)}
                   isDropped={arrow.status === 'dropped'}
