@@ -53,3 +53,41 @@ test('in PMMC, a crashed replica’s cell offers no proposal', async ({ page }) 
   await scope.cell(/^S1, slot 2/).hover();
   await expect(label).toHaveCount(0);
 });
+
+test('a clicked instance stays under the pointer, during an outage and after it', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  async function put(count) {
+    for (let i = 0; i < count; i++) {
+      await scope.button('Put').click();
+      await scope.toEnd();
+    }
+  }
+  async function expectStill(instance) {
+    const heading = page.getByRole('columnheader', {
+      name: new RegExp(`^Instance ${instance}\\b`),
+    });
+    const findLeft = async () => (await heading.boundingBox()).x;
+    await heading.hover();
+    const before = await findLeft();
+    await heading.click();
+    await expect(scope.cell(new RegExp(`^S1, instance ${instance + 1}\\b`))).toHaveAccessibleName(
+      /untouched/,
+    );
+    await expect.poll(findLeft).toBeCloseTo(before, 0);
+    await scope.toEnd();
+  }
+  await put(2);
+  await scope.button('Crash server S3').click();
+  await put(8);
+  await expectStill(8);
+  await scope.button('Restart server S3').click();
+  await put(3);
+  for (const instance of [7, 8, 11]) await expectStill(instance);
+
+  // Instance 10 left S3 with a hole, and showing that matters more than holding still.
+  await page.getByRole('columnheader', { name: /^Instance 10\b/ }).click();
+  await expect(scope.cell(/^S3, instance 2\b/)).toBeInViewport();
+});

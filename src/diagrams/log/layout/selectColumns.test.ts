@@ -1,12 +1,12 @@
 import { cross, pairs, range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
-import { fitCellWidth, foldLog } from './selectColumns';
+import { fitCellWidth, foldLog, holdColumn } from './selectColumns';
 import { createSlotScale } from './slotScale';
 
 const getRoom = (slotsWidth) => ({ slotsWidth, cellWidth: 5, gap: 0.3 });
 
-const draw = (columnCount, forgottenCount, kept, width, start = 0) =>
-  foldLog({ columnCount, forgottenCount }, kept, getRoom(width), start)
+const draw = (columnCount, forgottenCount, kept, width) =>
+  foldLog({ columnCount, forgottenCount }, kept, getRoom(width))
     .map(({ first, last, isFold }) => (isFold ? `+${last - first + 1}` : first))
     .join(' ');
 
@@ -23,9 +23,29 @@ test('an entry that is kept comes before the empty column', () => {
   expect(draw(9, 1, [8, 7, 1], 19)).toBe('1 +5 7 8');
 });
 
-test('a given start leaves out older entries only if they are forgotten', () => {
-  expect(draw(9, 8, [8], 34, 6)).toBe('6 7 8 9 10 11');
-  expect(draw(9, 4, [8, 4], 34, 6)).toBe('4 5 6 7 8 9 10');
+test('going back to any drawn column leaves it where it was', () => {
+  const findLeft = (tracks, column) =>
+    sum(tracks, (one) => (one.last < column ? one.width + 0.3 : 0));
+  for (const [count, width] of cross([3, 7, 20], [20, 27, 34, 45]))
+    for (const min of range(count)) {
+      const room = getRoom(width);
+      const log = { columnCount: count, forgottenCount: min, narrowCount: min, valueWidth: 3 };
+      const drawn = foldLog(log, [count - 1, min], room);
+      for (const { first } of drawn.filter((one) => !one.isFold && one.first < count)) {
+        const held = holdColumn(first, drawn, { columnCount: first + 1 }, room);
+        expect(findLeft(held, first)).toBe(findLeft(drawn, first));
+        expect(findLeft(held, Infinity)).toBeLessThan(width + 0.02);
+      }
+    }
+});
+
+test('a column is not held if the log has grown, the room has shrunk, or a hole would be hidden', () => {
+  const drawn = foldLog({ columnCount: 20, forgottenCount: 1 }, [19, 1], getRoom(34));
+  const hold = (log, width = 34) => holdColumn(17, drawn, log, getRoom(width));
+  expect(hold({ columnCount: 18, firstHole: 16 })).not.toBeNull();
+  expect(hold({ columnCount: 18, firstHole: 9 })).toBeNull();
+  expect(hold({ columnCount: 19 })).toBeNull();
+  expect(hold({ columnCount: 18 }, 15)).toBeNull();
 });
 
 test('any log fits its room, shows its most important column, and skips none unnoticed', {

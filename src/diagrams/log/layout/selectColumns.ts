@@ -41,6 +41,9 @@ const toTrack = (column: number, width: number): Track => ({
   width,
 });
 
+export const hasColumn = (tracks: readonly Track[], column: number): boolean =>
+  tracks.some(({ first, isFold }) => first === column && !isFold);
+
 /** An empty column that is too narrow to look like a cell is there only to propose in. */
 export const isSpare = (
   { first, width }: Pick<Track, 'first' | 'width'>,
@@ -123,21 +126,15 @@ export function fitCellWidth(
 /**
  * Shows the kept columns, and then as many of the newest as fit.
  * @param kept the most important first
- * @param start forgotten columns before this one are left out, unless they are kept
  */
-export function foldLog(
-  extent: Extent,
-  kept: readonly number[],
-  room: Room,
-  start = 0,
-): readonly Track[] {
+export function foldLog(extent: Extent, kept: readonly number[], room: Room): readonly Track[] {
   const { columnCount } = extent;
   const getFree = (columns: readonly number[]): number =>
     getFreeWidth(listTracks(columns, extent, room), room);
   const maxCells = Math.floor(
     room.slotsWidth / (Math.min(room.cellWidth, getForgottenWidth(extent)) + room.gap),
   );
-  const oldest = Math.max(columnCount - 1 - maxCells, Math.min(start, extent.forgottenCount ?? 0));
+  const oldest = Math.max(columnCount - 1 - maxCells, 0);
   const newest = range(columnCount - 1, oldest - 1, -1);
   const candidates = [...new Set([...kept, ...newest])].filter(
     (column) => column >= 0 && column < columnCount,
@@ -158,6 +155,25 @@ export function foldLog(
   const tracks = listTracks(shown, extent, room);
   if (getFreeWidth(tracks, room) < 0) return tracks.filter(({ isFold }) => !isFold);
   return addEmptyColumns(tracks, columnCount, room);
+}
+
+/**
+ * Going back to a column shortens the log, and the room that this frees must not move the column from
+ * under the pointer. So the tracks before it stay as they were drawn, for as long as it is the newest.
+ * @returns null if the log has to be folded anew
+ */
+export function holdColumn(
+  column: number,
+  drawn: readonly Track[],
+  { columnCount, firstHole }: Pick<LogGridModel, 'columnCount' | 'firstHole'>,
+  room: Room,
+): readonly Track[] | null {
+  const isNewest = column === columnCount - 1 || column === columnCount;
+  if (!isNewest || !hasColumn(drawn, column)) return null;
+  const tracks = [...drawn.filter(({ last }) => last < column), toTrack(column, room.cellWidth)];
+  const hidesHole = firstHole !== undefined && !hasColumn(tracks, firstHole);
+  if (hidesHole || getFreeWidth(tracks, room) < 0) return null;
+  return addEmptyColumns(tracks, column + 1, room);
 }
 
 /** The first visible column: the last ones are shown, unless that would hide `focus`. */

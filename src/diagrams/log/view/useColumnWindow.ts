@@ -7,6 +7,8 @@ import {
   foldLog,
   getDefaultStart,
   getStartShowing,
+  hasColumn,
+  holdColumn,
   listWindow,
   type Track,
 } from '../layout/selectColumns';
@@ -42,8 +44,12 @@ interface ColumnWindow {
   onScroll(): void;
 }
 
-const hasColumn = (tracks: readonly Track[], column: number): boolean =>
-  tracks.some(({ first, isFold }) => first === column && !isFold);
+/** The log as it was drawn when the user went to one of its columns. */
+interface Anchor {
+  readonly column: number;
+  readonly tracks: readonly Track[];
+  readonly cellWidth: number;
+}
 
 /**
  * Maps a native scrollbar to a window of whole columns. The window follows the end of the log until
@@ -65,13 +71,7 @@ export function useColumnWindow(
     null,
   );
   const kept = pinned?.columnCount === columnCount ? pinned.kept : (options.keptColumns ?? []);
-  /** Going to a column shortens the log, and older entries must not push that column from under the pointer. */
-  const [anchor, setAnchor] = useState<{
-    column: number;
-    start: number;
-    narrowCount: number;
-  } | null>(null);
-  const isAnchored = anchor !== null && [columnCount - 1, columnCount].includes(anchor.column);
+  const [anchor, setAnchor] = useState<Anchor | null>(null);
 
   const end = isOpenEnded ? Math.max(columnCount, layout.visibleColumns) : columnCount;
   const total = Math.max(end, columnCount + (hasSpareColumn ? 1 : 0));
@@ -83,27 +83,29 @@ export function useColumnWindow(
   const start = Math.min(hidden, scrolledStart ?? defaultStart);
   const step = Math.min(PIXELS_PER_COLUMN, MAX_SCROLL_WIDTH / Math.max(1, hidden));
 
-  const isFolded = folds && scrolledStart === null;
-  const cellWidth = isFolded ? fitCellWidth(model, kept, layout) : layout.cellWidth;
+  const heldTracks =
+    anchor &&
+    holdColumn(anchor.column, anchor.tracks, model, { ...layout, cellWidth: anchor.cellWidth });
+  // Another run would otherwise get these tracks once its log is as long.
+  const hasLeftAnchor = anchor !== null && heldTracks === null && focus === null;
+  if (hasLeftAnchor) setAnchor(null);
 
-  const narrowCount = isAnchored ? anchor.narrowCount : (model.forgottenCount ?? 0);
-  function listTracks(): readonly Track[] {
-    if (isFolded) {
-      // Entries before the anchor stay behind "earlier", although the servers still held them then.
-      const first = isAnchored ? Math.min(anchor.start, model.firstHole ?? Infinity) : 0;
-      const forgottenCount = Math.max(first, model.forgottenCount ?? 0);
-      return foldLog(
-        { ...model, narrowCount, forgottenCount },
-        kept.filter((column) => column >= first),
-        { ...layout, cellWidth },
-        first,
-      );
-    }
+  const isFolded = folds && scrolledStart === null;
+  const { tracks, cellWidth } = isFolded
+    ? getFoldedTracks()
+    : { tracks: listScrolledTracks(), cellWidth: layout.cellWidth };
+
+  function getFoldedTracks(): Pick<ColumnWindow, 'tracks' | 'cellWidth'> {
+    if (anchor && heldTracks) return { tracks: heldTracks, cellWidth: anchor.cellWidth };
+    const cellWidth = fitCellWidth(model, kept, layout);
+    const extent = { ...model, narrowCount: model.forgottenCount ?? 0 };
+    return { tracks: foldLog(extent, kept, { ...layout, cellWidth }), cellWidth };
+  }
+  function listScrolledTracks(): readonly Track[] {
     const window = listWindow(start, visible, layout);
     const lacksSpare = hasSpareColumn && start + visible === columnCount;
     return lacksSpare ? addEmptyColumns(window, columnCount, layout) : window;
   }
-  const tracks = listTracks();
 
   function show(column: number): void {
     if (hasColumn(tracks, column)) return;
@@ -119,31 +121,18 @@ export function useColumnWindow(
     if (column !== start) setScrolledStart(column === defaultStart ? null : column);
   }
 
-  const drawn = useRef({ kept, tracks, narrowCount });
+  const drawn = useRef({ kept, tracks, cellWidth });
   const [previous, setPrevious] = useState({ focus, reveal });
   if (previous.focus !== focus || previous.reveal !== reveal) {
     setPrevious({ focus, reveal });
-    if (focus !== null && previous.focus !== focus) {
-      const place = drawn.current.tracks.findIndex(
-        ({ first, isFold }) => first === focus && !isFold,
-      );
-      setAnchor(
-        place < 0
-          ? null
-          : {
-              column: focus,
-              start: focus - place,
-              narrowCount: Math.min(focus, drawn.current.narrowCount),
-            },
-      );
-    }
+    if (focus !== null && previous.focus !== focus) setAnchor({ ...drawn.current, column: focus });
     if (previous.focus !== focus || reveal === null) follow();
     else if (hasColumn(drawn.current.tracks, reveal))
       setPinned({ kept: drawn.current.kept, columnCount });
     else show(reveal);
   }
   useLayoutEffect(() => {
-    drawn.current = { kept, tracks, narrowCount };
+    drawn.current = { kept, tracks, cellWidth };
   });
   useLayoutEffect(() => {
     const element = scroller.current;
