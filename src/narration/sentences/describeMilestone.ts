@@ -77,8 +77,10 @@ export function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
   if (isInMinority(parts)) return first;
   const isRoutine = ({ kind, step, slot = -1 }: MilestonePart): boolean =>
     kind === 'min' || kind === 'prepare' || (kind === 'accept' && !isAdopted(step.outcome, slot));
-  const isNews = ({ kind, step, slot = 0 }: MilestonePart): boolean =>
-    kind === 'min' && isNotableForgetting(step, slot);
+  // Min may move twice at one instant, and the log shows only the whole jump.
+  const firstMove = parts.find(({ kind }) => kind === 'min') ?? first;
+  const isNews = ({ kind, slot = 0 }: MilestonePart): boolean =>
+    kind === 'min' && isNotableForgetting(firstMove.step, slot);
   return (parts.every(isRoutine) && parts.find(isNews)) || first;
 }
 

@@ -9,7 +9,7 @@ import { getLogProgress } from '../../../../run/snapshot/logMarkers';
 import type { ColumnSource } from '../../columns/model/columnParts';
 import type { TimelineNote } from '../../types';
 import type { Band } from './divideIntoBands';
-import { createLaneNote } from './laneMarks';
+import { createLaneNote, getMoment } from './laneMarks';
 
 const hasMin = ({ snapshot }: ColumnSource): boolean => !getProtocol(snapshot.protocol).hasLeader;
 
@@ -29,10 +29,14 @@ export function noteLeapingMin(source: ColumnSource, band: Band): readonly Timel
   const moves = listBetween(trace.notables, band.firstStep, band.lastStep).filter(
     ({ kind }) => kind === 'forget',
   );
-  const leap = moves.find(
-    ({ eventIndex }) =>
-      getStanding(source, eventIndex).min > getStanding(source, eventIndex - 1).min + 1,
-  );
+  // Two messages that arrive at one instant may each move Min by a single slot.
+  const leap = moves.find((move) => {
+    const { time } = getMoment(source, move.eventIndex);
+    const first = moves.find((one) => getMoment(source, one.eventIndex).time === time) ?? move;
+    return (
+      getStanding(source, move.eventIndex).min > getStanding(source, first.eventIndex - 1).min + 1
+    );
+  });
   if (!leap) return [];
   const previousRequestAt = getRequestedAt(
     trace,
