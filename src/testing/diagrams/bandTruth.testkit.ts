@@ -103,6 +103,14 @@ function isTrue(source, band) {
   if (title.includes('adopts') && !hasAdopted) return false;
   const isOwn = ({ ballot }) => ballot.server === server;
   const choice = chosen.slice(getSlotFacts(before.facts, slot).chosen.length).find(isOwn);
+  const resentChoice = getSlotFacts(before.facts, slot).chosen.find(({ ballot }) =>
+    listMessagesSentAt(source.trace, band.startStep).some(
+      ({ message }) =>
+        getMessageCategory(message) === 'accept' && isSameBallot(message.ballot, ballot),
+    ),
+  );
+  if (resentChoice)
+    return result === '★ already chosen' && toText(resentChoice.value) === values.at(-1);
   if (result.startsWith('★') !== (choice !== undefined)) return false;
   if (choice && toText(choice.value) !== values.at(-1)) return false;
   const hasHole = ({ state }, one) => state !== null && isHole(state, one);

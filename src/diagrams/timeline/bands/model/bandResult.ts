@@ -63,10 +63,11 @@ export function findAttemptResult(position: Position, band: Band, attempt: Attem
   const choices = listChoices(trace, slot).filter((choice) => choice.eventIndex <= at);
   if (new Set(choices.map(({ value }) => value)).size > 1) return { kind: 'twoValues' };
   const own = choices.find((choice) => isSameBallot(choice.ballot, ballot));
-  if (own)
-    return own === choices[0]
-      ? judgeChoice(trace, attempt, own, at, isOver)
-      : { kind: 'alreadyChosen' };
+  if (own) {
+    // An attempt that is resumed after a repair keeps its ballot, which may have chosen long before.
+    const isNewChoice = own === choices[0] && own.eventIndex >= startedAt;
+    return isNewChoice ? judgeChoice(trace, attempt, own, at, isOver) : { kind: 'alreadyChosen' };
+  }
 
   if (countTries(band) > 1) return { kind: 'noMajority' };
   if (hasCrashed) return { kind: 'unfinished' };
