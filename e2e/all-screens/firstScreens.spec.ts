@@ -396,7 +396,7 @@ test('the invitation stands beside a message until the first click, also after a
 }) => {
   await page.setViewportSize(WINDOWS[0]);
   const scope = await openSandbox(page);
-  const invitation = page.getByText('Click to drop it');
+  const invitation = page.locator('button', { hasText: 'Click to drop it' });
   await expect(invitation).toHaveCount(0);
   await put(scope, 'a');
   const id = await invitation.getAttribute('data-beside');
