@@ -21,12 +21,22 @@ export interface Lane {
   readonly cost: number;
 }
 
+export interface LaneRoom {
+  readonly bounds: Size;
+  /** The servers stand in a group for each role, and not in a ring. */
+  readonly hasRoleGroups: boolean;
+}
+
 /** Between a node and an arrow's ends. It clears the outline of an emphasized card. */
 const ARROW_GAP = 0.3;
 const CORNER_MARGIN = 0.6;
 /** Where straight lanes run, from one side of their nodes at -1 to the other at 1. */
 const SIDES = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
 const SIDE_COST = 4;
+/** Where lanes meet the facing edges of two cards, from their tops at -1 to their bottoms at 1. */
+const FACING_SIDES = [0, -0.7, 0.7];
+const MIN_FACING_GAP = 4;
+const FACING_COST = 8;
 const CURVE_COST = 10;
 /** Where a curve has its apex, along and beside the link. */
 const BENDS = cross(
@@ -96,7 +106,7 @@ export function* listLanes(
   from: CenteredBox,
   to: CenteredBox,
   preferredSide: number,
-  bounds: Size,
+  { bounds, hasRoleGroups }: LaneRoom,
 ): Generator<Lane> {
   if (from === to) return yield* listLoops(from);
   const getCost = (side: number): number => SIDE_COST * Math.abs(side - preferredSide);
@@ -106,6 +116,8 @@ export function* listLanes(
     const vertical = i === 1 && getVerticalLane(from, to, bounds);
     if (vertical) yield { path: vertical, cost: getCost(side) };
   }
+  if (hasRoleGroups)
+    for (const path of listFacingLanes(from, to)) yield { path, cost: FACING_COST };
 
   const link = getLinkLine(from, to);
   const outwards = getOutwards(from, to, bounds);
@@ -129,6 +141,20 @@ function getVerticalLane(from: CenteredBox, to: CenteredBox, bounds: Size): Path
     { x, y: from.y + sign * (from.height / 2 + ARROW_GAP) },
     { x, y: to.y - sign * (to.height / 2 + ARROW_GAP) },
   ];
+}
+
+/** Between two columns of cards, a slanted lane cuts the neighbours' corners unless it joins the facing edges. */
+function listFacingLanes(from: CenteredBox, to: CenteredBox): readonly Path[] {
+  const gap = Math.abs(to.x - from.x) - (from.width + to.width) / 2;
+  if (from.isRound || to.isRound || gap < MIN_FACING_GAP) return [];
+  const getEnd = (box: CenteredBox, other: CenteredBox, side: number): Point => ({
+    x: box.x + Math.sign(other.x - box.x) * (box.width / 2 + ARROW_GAP),
+    y: box.y + (side * box.height) / 2,
+  });
+  return cross(FACING_SIDES, FACING_SIDES, (start, end) => [
+    getEnd(from, to, start),
+    getEnd(to, from, end),
+  ]);
 }
 
 /** A quadratic curve through the apex. */

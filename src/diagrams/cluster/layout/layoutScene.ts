@@ -109,6 +109,7 @@ function placeAll(
   const discTexts = placeDiscTexts(model, layout, [...nodes, ...titles], partition?.line);
   const drawing: Drawing = {
     bounds,
+    hasRoleGroups: !isRing,
     nodes,
     labels: [...titles, ...discTexts.flatMap(({ rows, box }) => (rows.length > 0 ? box : []))],
     edges: partition ? [...outlines, partition.line] : outlines,
@@ -146,7 +147,12 @@ function placeAll(
   // An arrow that ends at the partition's line has no other lane to move to.
   const isEarly = (one: MessageModel): boolean => isStopped(one) || early.includes(one);
   const stopped = route(pale.filter(isEarly));
-  const strongPills = placePills(route(citedFirst), drawing, isSlide);
+  // Between two groups of roles, a repeated pill would take the only place beside a pale reply.
+  const hasPaleReply = pale.some(({ from, to }) =>
+    strong.some((one) => one.from === to && one.to === from),
+  );
+  const mayRepeat = isSlide && (isRing || !hasPaleReply);
+  const strongPills = placePills(route(citedFirst), drawing, { isSlide, mayRepeat });
   // Other pale messages come later, so that they move no pill. On a slide they are the step's context.
   const passing = route(pale.filter((one) => !isEarly(one)));
   const hidden = passing.filter((arrow) =>
@@ -181,7 +187,8 @@ function placeAll(
     return { ...quorum, path: getQuorumPath(cards, servers, waist) };
   });
 
-  const pills = new Map([...strongPills, ...placePills(context, drawing, isSlide)]);
+  const contextPills = placePills(context, drawing, { isSlide, mayRepeat: isSlide });
+  const pills = new Map([...strongPills, ...contextPills]);
   return {
     servers,
     clients,

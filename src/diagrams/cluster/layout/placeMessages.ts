@@ -31,11 +31,17 @@ function getClearWidth({ path }: Arrow, arrows: readonly Arrow[]): number {
   return Math.abs(getPointOnPath(path, 1).x - getPointOnPath(path, 0).x) / (crossings.length + 1);
 }
 
-/** Gives one message of each group a pill. A slide with few messages labels the others too, where there is room. */
+interface PillOptions {
+  readonly isSlide: boolean;
+  /** With few messages, the others of a group get a pill too, where there is room. */
+  readonly mayRepeat: boolean;
+}
+
+/** Gives one message of each group a pill. */
 export function placePills(
   arrows: readonly Arrow[],
   drawing: Drawing,
-  isSlide: boolean,
+  { isSlide, mayRepeat }: PillOptions,
 ): ReadonlyMap<Arrow, Pill> {
   const pills = new Map<Arrow, Pill>();
   const isCrowded = !isSlide && arrows.length > MAX_SPARSE_ARROWS;
@@ -88,7 +94,7 @@ export function placePills(
     else if (i < MAX_SANDBOX_PILLS)
       labelOneOf(members, i === 0 ? MAX_COST.context : MAX_COST.optional);
   }
-  if (isSlide && arrows.length <= MAX_MESSAGES_ALL_LABELLED)
+  if (mayRepeat && arrows.length <= MAX_MESSAGES_ALL_LABELLED)
     for (const arrow of arrows)
       if (!pills.has(arrow) && !arrow.isBlocked) labelOneOf([arrow], MAX_COST.repeat);
   return pills;

@@ -1,6 +1,6 @@
 /* Messages get their lanes before their pills, so that no pill can hide an arrowhead. */
 
-import type { Point, Size } from '../../../lib/geometry';
+import type { Point } from '../../../lib/geometry';
 import type { MessageModel } from '../types';
 import {
   type CenteredBox,
@@ -15,11 +15,10 @@ import {
   type Path,
   pathCrossesBox,
 } from './geometry';
-import { getCore, getStraightLane, type Lane, listLanes } from './lanes';
+import { getCore, getStraightLane, type Lane, type LaneRoom, listLanes } from './lanes';
 
 /** What is drawn so far. Whatever is placed adds itself. */
-export interface Drawing {
-  readonly bounds: Size;
+export interface Drawing extends LaneRoom {
   readonly nodes: readonly CenteredBox[];
   readonly labels: CenteredBox[];
   /** The edges of majorities and partitions. */
@@ -146,10 +145,10 @@ function getLevelSide(
   return downwards * (isBelow ? LEVEL_SIDES.later : LEVEL_SIDES.earlier);
 }
 
-export const listArrowLanes = (arrow: Arrow, { bounds }: Drawing): Iterable<Lane> =>
+export const listArrowLanes = (arrow: Arrow, room: LaneRoom): Iterable<Lane> =>
   arrow.isBlocked
     ? [{ path: arrow.path, cost: 0 }]
-    : listLanes(...arrow.ends, arrow.preferredSide, bounds);
+    : listLanes(...arrow.ends, arrow.preferredSide, room);
 
 function findBestLane(arrow: Arrow, drawing: Drawing): Path {
   let best: Lane = { path: arrow.path, cost: Number.POSITIVE_INFINITY };
